@@ -34,11 +34,10 @@ QString titleOf(const QString& product)
     return title;
 }
 
-tl::unexpected<Error> damaged(const QString& name, const QString& why)
+tl::unexpected<Error> damaged(const QString& name, const Text& why)
 {
     return fail(ErrorKind::Validation, QStringLiteral("activation-damaged"),
-                Text::tr("%1 is damaged: %2").arg(name, why),
-                Text::tr("Download it once more"));
+                Text::tr("%1 is damaged: %2").arg(name, why), Text::tr("Download the file again"));
 }
 
 /// Product, version, and the kind where the product is known by name.
@@ -49,11 +48,12 @@ Result<Activation> fromName(const QString& name)
     const auto match = form.match(name);
     const auto version = Version::parse(match.captured(2));
     if (!match.hasMatch() || !version) {
-        return fail(ErrorKind::Validation, QStringLiteral("activation-name"),
-                    Text::tr("%1 is not named like an activation file "
-                                   "(activation.PRODUCT-VERSION.jaw)")
-                        .arg(name),
-                    Text::tr("Give it back the name that it was downloaded with"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("activation-name"),
+            Text::tr(
+                "%1 is not a valid name for an activation file (activation.PRODUCT-VERSION.jaw)")
+                .arg(name),
+            Text::tr("Restore the name that the file was downloaded with"));
     }
     Activation out;
     out.file = name;
@@ -77,7 +77,7 @@ Result<ActivationFile> readContent(const Activation& named, const QByteArray& co
     const QByteArray sum =
         "sha256:" + QCryptographicHash::hash(line, QCryptographicHash::Sha256).toHex();
     if (end < 0 || content.mid(end + 1).trimmed() != sum) {
-        return damaged(named.file, Text::tr("its checksum is missing or wrong"));
+        return damaged(named.file, Text::tr("the checksum is missing or incorrect"));
     }
     const auto object = parseJsonObject(line);
     if (!object) {
@@ -100,7 +100,7 @@ Result<ActivationFile> readContent(const Activation& named, const QByteArray& co
         file.system = SystemKind::Generic;
     }
     if (product != named.product || !version || *version != named.version) {
-        return damaged(named.file, Text::tr("it holds %1 %2")
+        return damaged(named.file, Text::tr("the file contains %1 %2")
                                        .arg(product, version ? version->toString() : QString()));
     }
     return file;
@@ -118,6 +118,18 @@ QString toString(ProductKind kind)
     return {};
 }
 
+Text displayName(ProductKind kind)
+{
+    switch (kind) {
+    case ProductKind::Base: return Text::tr("Base product");
+    case ProductKind::AddOn: return Text::tr("Add-on");
+    case ProductKind::Unknown: break;
+    }
+    return Text::tr("Unknown");
+}
+
+QString Activation::label() const { return title + u' ' + version.toString(); }
+
 ProductKind productKindFrom(const QString& text)
 {
     return text == QLatin1String("base")     ? ProductKind::Base
@@ -132,12 +144,12 @@ Result<ActivationFile> readActivation(const QString& name, const QByteArray& con
         return fail(named.error());
     }
     if (content.isEmpty()) {
-        return damaged(name, Text::tr("it is empty"));
+        return damaged(name, Text::tr("the file is empty"));
     }
     if (content.size() > kActivationBytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("activation-too-large"),
-                    Text::tr("%1 is larger than any activation file").arg(name),
-                    Text::tr("Choose the .jaw file, not the product's package"));
+                    Text::tr("%1 is too large to be an activation file").arg(name),
+                    Text::tr("Choose the .jaw file, not the product package"));
     }
     if (content.startsWith('{')) {
         return readContent(*named, content);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Ids.h"
+#include "core/base/Text.h"
 #include "core/base/Time.h"
 #include "core/base/Version.h"
 #include "core/domain/Enums.h"
@@ -14,6 +15,7 @@ namespace quorate::product {
 /// At least one base product must be there; add-ons extend one. Unknown: the file does not say.
 enum class ProductKind { Base, AddOn, Unknown };
 QString toString(ProductKind kind); ///< "base", "add-on", "unknown"
+Text displayName(ProductKind kind);
 ProductKind productKindFrom(const QString& text);
 
 /// Activates one version of a product, as described by its file or by a node.
@@ -25,6 +27,7 @@ struct Activation {
     ProductKind kind = ProductKind::Unknown;
     std::optional<TimePoint> validUntil{}; ///< nullopt: no expiry, or unknown
     bool answers = true; ///< on a node: false while the product is still starting there
+    [[nodiscard]] QString label() const; ///< "Host Access for the Cloud 14.1.0"
     bool operator==(const Activation&) const = default;
 };
 
@@ -79,12 +82,13 @@ struct JudgedActivation {
     std::optional<ActivationFile> file{}; ///< nullopt: it cannot be read
     std::vector<NodeId> goesTo{};         ///< nodes that lack it; empty: it is not sent
     Severity severity = Severity::Info;   ///< Error: it is not sent; Warning: read the text first
-    QString text{};                       ///< the reason, or what the file provides
+    Text text{};                          ///< the reason, or what the file provides
+    std::optional<Version> replaces{};    ///< the older version that becomes obsolete
     bool operator==(const JudgedActivation&) const = default;
 };
 struct ActivationChoice {
     std::vector<JudgedActivation> files{};
-    QString refusal{}; ///< why nothing may be sent; if empty, files with a `goesTo` may be
+    Text refusal{}; ///< why nothing may be sent; if empty, files with a `goesTo` may be
     bool operator==(const ActivationChoice&) const = default;
 };
 

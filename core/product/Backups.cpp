@@ -15,14 +15,14 @@ BackupState judgeBackups(const std::vector<Backup>& backups, TimePoint now)
         }
     }
     if (newest == nullptr) {
-        return {Severity::Error,
-                backups.empty() ? Text::tr("No node lists a backup")
-                                : Text::tr("There is no complete backup on this computer; if "
-                                                 "the nodes are lost, so are theirs")};
+        return {Severity::Error, backups.empty()
+                                     ? Text::tr("No node reports a backup")
+                                     : Text::tr("There is no complete backup on this computer. If "
+                                                "the nodes are lost, their backups are lost too")};
     }
     const Millis age = now - newest->createdAt;
     return {age > kBackupOldAfter ? Severity::Warning : Severity::Info,
-            Text::tr("The newest complete backup here is from %1, %2 old")
+            Text::tr("The latest complete backup on this computer is from %1 and is %2 old")
                 .arg(newest->nodeName, toDurationText(age))};
 }
 

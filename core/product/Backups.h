@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Ids.h"
+#include "core/base/Text.h"
 #include "core/base/Time.h"
 #include "core/base/Version.h"
 #include "core/domain/Enums.h"
@@ -31,7 +32,7 @@ inline constexpr Millis kBackupOldAfter = std::chrono::hours(7 * 24);
 
 struct BackupState {
     Severity severity = Severity::Info;
-    QString text{}; ///< "The newest complete backup here is of node-1, 3 h old"
+    Text text{}; ///< the age and node of the newest complete local copy
     bool operator==(const BackupState&) const = default;
 };
 /// How well the cluster could be restored from the local copies.

@@ -25,26 +25,25 @@ public:
         out.file = *chosen.second;
         const Activation& what = out.file->what;
         if (out.file->system && *out.file->system != m_system) {
-            return refuse(
-                std::move(out),
-                Text::tr("It is for a system other than %1").arg(displayName(m_system)));
+            return refuse(std::move(out),
+                          Text::tr("This file is not for %1").arg(displayName(m_system)));
         }
         if (what.validUntil && *what.validUntil <= m_now) {
             return refuse(std::move(out),
-                          Text::tr("It expired on %1").arg(toIso(*what.validUntil).left(10)));
+                          Text::tr("Expired on %1").arg(toIso(*what.validUntil).left(10)));
         }
         const bool twice = std::ranges::any_of(before, [&](const JudgedActivation& other) {
             return other.file && other.file->what.product == what.product
                    && other.file->what.version == what.version;
         });
         if (twice) {
-            return refuse(std::move(out), Text::tr("It is chosen twice"));
+            return refuse(std::move(out), Text::tr("Selected more than once"));
         }
         return compare(std::move(out));
     }
 
 private:
-    static JudgedActivation refuse(JudgedActivation out, const QString& why)
+    static JudgedActivation refuse(JudgedActivation out, const Text& why)
     {
         out.severity = Severity::Error;
         out.text = why;
@@ -62,10 +61,9 @@ private:
                 continue;
             }
             if (newest != nullptr && what.version < newest->version) {
-                return refuse(std::move(out),
-                              Text::tr("It is older than %1, which %2 has: beside a newer "
-                                             "one it could cut users off")
-                                  .arg(newest->version.toString(), node.name));
+                return refuse(std::move(out), Text::tr("%2 has the newer version %1. Installing an "
+                                                       "older file beside it may disconnect users")
+                                                  .arg(newest->version.toString(), node.name));
             }
             if (newest == nullptr || newest->version < what.version) {
                 out.goesTo.push_back(node.node);
@@ -73,16 +71,17 @@ private:
             }
         }
         if (out.goesTo.empty()) {
-            return refuse(std::move(out), Text::tr("Every node has it already"));
+            return refuse(std::move(out), Text::tr("Already installed on every node"));
         }
-        out.text = replaced ? Text::tr("Newer than %1; remove that one afterwards, left in "
-                                             "place it can cut users off")
-                                  .arg(replaced->toString())
-                            : QStringLiteral("New");
+        out.replaces = replaced;
+        out.text =
+            replaced ? Text::tr("Supersedes %1. Remove %1 afterwards, or users may be disconnected")
+                           .arg(replaced->toString())
+                     : Text::tr("New product");
         if (out.file->opaque) {
             out.severity = Severity::Warning;
-            out.text +=
-                Text::tr("; only its name can be read here, so its expiry date is unknown");
+            out.text = Text::sentences({out.text, Text::tr("Quorate can read only the name of this "
+                                                           "file, so its expiry date is unknown")});
         }
         return out;
     }
@@ -95,8 +94,7 @@ private:
 bool mayBeBase(const Activation& what) { return what.kind != ProductKind::AddOn; }
 
 /// Checks for a node that would have add-ons but no base product.
-QString missingBase(const std::vector<JudgedActivation>& files,
-                    const std::vector<NodeProducts>& nodes)
+Text missingBase(const std::vector<JudgedActivation>& files, const std::vector<NodeProducts>& nodes)
 {
     for (const NodeProducts& node : nodes) {
         const auto comesHere = [&node](const JudgedActivation& each) {
@@ -108,8 +106,8 @@ QString missingBase(const std::vector<JudgedActivation>& files,
                                  return comesHere(each) && mayBeBase(each.file->what);
                              });
         if (anything && !base) {
-            return Text::tr("%1 has no base product, and these are add-ons: choose the "
-                                  "activation file of a base product too")
+            return Text::tr("These files are add-ons, and %1 has no base product. Include the "
+                            "activation file of a base product")
                 .arg(node.name);
         }
     }
@@ -130,13 +128,13 @@ ActivationChoice judgeActivations(const std::vector<ChosenFile>& chosen,
     const auto silent = std::ranges::find_if(
         nodes, [](const NodeProducts& node) { return node.error.has_value(); });
     if (silent != nodes.end()) {
-        choice.refusal = Text::tr("What %1 has is not known (%2). All nodes need the same "
-                                        "products, so wait until it answers")
+        choice.refusal = Text::tr("The products on %1 are unknown (%2). All nodes need the same "
+                                  "products, so wait until it responds")
                              .arg(silent->name, silent->error->message);
     } else if (std::ranges::all_of(choice.files, [](const JudgedActivation& each) {
                    return each.goesTo.empty();
                })) {
-        choice.refusal = Text::tr("None of these files is to be sent");
+        choice.refusal = Text::tr("None of these files can be installed");
     } else {
         choice.refusal = missingBase(choice.files, nodes);
     }

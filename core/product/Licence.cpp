@@ -26,4 +26,15 @@ QString toString(LicenceState state)
     return QStringLiteral("invalid");
 }
 
+Text displayName(LicenceState state)
+{
+    switch (state) {
+    case LicenceState::Valid: return Text::tr("Valid");
+    case LicenceState::ExpiresSoon: return Text::tr("Expires soon");
+    case LicenceState::Expired: return Text::tr("Expired");
+    case LicenceState::Invalid: break;
+    }
+    return Text::tr("Invalid");
+}
+
 } // namespace quorate::product

@@ -26,12 +26,13 @@ struct Licence {
 
 struct LicenceList {
     std::vector<Licence> licences{};
-    QStringList problems{}; ///< one sentence for each node that could not be asked
+    TextList problems{}; ///< one sentence for each node that could not be asked
 };
 
 enum class LicenceState { Valid, ExpiresSoon, Expired, Invalid };
 [[nodiscard]] LicenceState stateOf(const Licence& licence, TimePoint now);
 /// "valid", "expires-soon", "expired", "invalid"
 [[nodiscard]] QString toString(LicenceState state);
+[[nodiscard]] Text displayName(LicenceState state);
 
 } // namespace quorate::product

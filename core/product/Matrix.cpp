@@ -31,7 +31,7 @@ void markDifferences(MatrixRow& row)
     std::map<QString, int> counts;
     for (const Cell& cell : row.cells) {
         if (cell.text != kNotKnown) {
-            ++counts[cell.text];
+            ++counts[cell.text.english()];
         }
     }
     if (counts.size() < 2) {
@@ -42,7 +42,7 @@ void markDifferences(MatrixRow& row)
         return std::tuple(count, text != kNone, Version::parse(text).value_or(Version{}), text);
     });
     for (Cell& cell : row.cells) {
-        cell.differs = cell.text != kNotKnown && cell.text != usual->first;
+        cell.differs = cell.text != kNotKnown && cell.text.english() != usual->first;
     }
     row.differs = true;
 }
@@ -64,7 +64,7 @@ MatrixRow versionRow(const ClusterSnapshot& snapshot, const Matrix& matrix)
 {
     MatrixRow row{.id = QStringLiteral("version"),
                   .title = displayName(snapshot.identity.system),
-                  .kind = QStringLiteral("system")};
+                  .kind = Text::tr("System")};
     for (const NodeId& id : matrix.nodes) {
         const NodeRecord* node = snapshot.node(id);
         const bool known = node != nullptr && node->last && !node->last->self.version.isNull();
@@ -80,24 +80,23 @@ Cell activationCell(const NodeProducts& node, const QString& product, TimePoint 
         return {.text = kNotKnown, .note = node.error->message};
     }
     if (newest == nullptr) {
-        return {.text = kNone, .note = Text::tr("%1 does not have it").arg(node.name)};
+        return {.text = kNone, .note = Text::tr("Not installed on %1").arg(node.name)};
     }
     Cell cell{.text = newest->version.toString()};
     if (!newest->answers) {
-        cell.note = Text::tr("It is starting and will answer in a few minutes");
+        cell.note = Text::tr("The product is starting and will respond in a few minutes");
     }
     if (newest->validUntil && *newest->validUntil <= now) {
         cell.warns = true;
-        cell.note = Text::tr("It expired on %1").arg(toIso(*newest->validUntil).left(10));
+        cell.note = Text::tr("Expired on %1").arg(toIso(*newest->validUntil).left(10));
     }
     for (const Activation& other : node.activations) {
         if (other.product == product && isObsolete(other, node)) {
             cell.warns = true;
-            cell.text += QStringLiteral(" + ") + other.version.toString();
-            cell.note =
-                Text::tr("The activation file of %1 is obsolete; left in place it can "
-                               "cut users off")
-                    .arg(other.version.toString());
+            cell.text = Text::layout("%1 + %2").arg(cell.text, other.version.toString());
+            cell.note = Text::tr("The activation file for %1 is obsolete. Remove it, or users may "
+                                 "be disconnected")
+                            .arg(other.version.toString());
         }
     }
     return cell;
@@ -114,7 +113,7 @@ void addProducts(Matrix& matrix, const std::vector<NodeProducts>& products, Time
             MatrixRow& row = rows[title + QLatin1Char('\n') + each.product];
             row.id = QStringLiteral("product ") + each.product;
             row.title = title;
-            row.kind = toString(each.kind);
+            row.kind = displayName(each.kind);
         }
     }
     for (auto& [key, row] : rows) {
@@ -138,7 +137,7 @@ void addTrusted(Matrix& matrix, const std::vector<NodeProducts>& products)
             MatrixRow& row = rows[each.name + QLatin1Char('\n') + each.sha256];
             row.id = QStringLiteral("certificate ") + each.sha256;
             row.title = each.name;
-            row.kind = Text::tr("trusted certificate");
+            row.kind = Text::tr("Trusted certificate");
         }
     }
     for (auto& [key, row] : rows) {
@@ -147,7 +146,7 @@ void addTrusted(Matrix& matrix, const std::vector<NodeProducts>& products)
             const auto found = std::ranges::find(products, id, &NodeProducts::node);
             const bool isKnown = found != products.end() && found->trusted;
             row.cells.push_back({.text = !isKnown                ? kNotKnown
-                                         : found->trusts(sha256) ? QStringLiteral("trusted")
+                                         : found->trusts(sha256) ? Text::tr("trusted")
                                                                  : kNone});
         }
         matrix.rows.push_back(std::move(row));
@@ -156,17 +155,17 @@ void addTrusted(Matrix& matrix, const std::vector<NodeProducts>& products)
 
 void addPackages(Matrix& matrix, const ClusterSnapshot& snapshot)
 {
-    std::map<QString, std::map<NodeId, QString>> packages;
+    std::map<QString, std::map<NodeId, Text>> packages;
     for (const NodeRecord& node : snapshot.nodes) {
         for (const StagedPackage& staged :
              node.last ? node.last->self.stagedPackages : std::vector<StagedPackage>()) {
             packages[staged.id.value][node.id] =
-                staged.verified ? QStringLiteral("staged") : Text::tr("not verified");
+                staged.verified ? Text::tr("staged") : Text::tr("not verified");
         }
     }
     for (const auto& [id, where] : packages) {
         MatrixRow row{
-            .id = QStringLiteral("package ") + id, .title = id, .kind = QStringLiteral("package")};
+            .id = QStringLiteral("package ") + id, .title = id, .kind = Text::tr("Package")};
         for (const NodeId& node : matrix.nodes) {
             const auto found = where.find(node);
             const NodeRecord* record = snapshot.node(node);

@@ -9,8 +9,8 @@ namespace quorate::product {
 
 /// The state of one item on one node.
 struct Cell {
-    QString text{};       ///< "14.1.0", "14.1.0 starting", "—": has none; "?": not known
-    QString note{};       ///< an optional explanatory sentence
+    Text text{};          ///< "14.1.0", "14.1.0 starting", "—": has none; "?": not known
+    Text note{};          ///< an optional explanatory sentence
     bool differs = false; ///< from what most nodes have
     bool warns = false;   ///< expired or obsolete
     bool operator==(const Cell&) const = default;
@@ -18,8 +18,8 @@ struct Cell {
 
 struct MatrixRow {
     QString id{};              ///< "version", "product host_access", "package mss-appliance-14.2.0"
-    QString title{};           ///< "Host Access for the Cloud"
-    QString kind{};            ///< "system", "base", "add-on", "package", "deployment"
+    Text title{};              ///< "Host Access for the Cloud"
+    Text kind{};               ///< "System", "Base product", "Add-on", "Package"
     std::vector<Cell> cells{}; ///< one per node, in the order of `Matrix::nodes`
     bool differs = false;
     bool operator==(const MatrixRow&) const = default;

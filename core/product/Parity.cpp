@@ -60,8 +60,8 @@ void addCopies(Parity& parity, const NodeProducts& target,
             }
             return false;
         });
-        mend.text = Text::tr("Copy %1 from %2 to %3")
-                        .arg(mend.files.join(QStringLiteral(", ")), best->name, target.name);
+        mend.text =
+            Text::tr("Copy %1 from %2 to %3").arg(Text::list(mend.files), best->name, target.name);
         parity.mends.push_back(std::move(mend));
     }
 }
@@ -77,32 +77,36 @@ void compareProducts(Parity& parity, const std::vector<NodeProducts>& products)
         }
         std::vector<Activation> missing;
         QStringList obsolete;
+        QStringList labels;
         for (const auto& [product, wanted] : newest) {
             if (!has(node, wanted)) {
                 missing.push_back(wanted);
+                parity.isOnlyObsolete = false;
                 const Activation* own = node.newest(product);
                 parity.differences.append(
-                    own == nullptr ? Text::tr("%1 has no %2").arg(node.name, wanted.title)
-                                   : Text::tr("%1 has %2 %3, and not %4")
-                                         .arg(node.name, wanted.title, own->version.toString(),
-                                              wanted.version.toString()));
+                    own == nullptr ? Text::tr("%1 is missing %2").arg(node.name, wanted.label())
+                                   : Text::tr("%1 has %2 instead of %3")
+                                         .arg(node.name, own->label(), wanted.version.toString()));
             }
         }
         for (const Activation& each : node.activations) {
             if (each.version < newest.at(each.product).version) {
                 obsolete.append(each.file);
+                labels.append(each.label());
             }
         }
         addCopies(parity, node, products, std::move(missing));
         if (!obsolete.isEmpty()) {
-            parity.differences.append(Text::tr("%1 still has %2, which is obsolete")
-                                          .arg(node.name, obsolete.join(QStringLiteral(", "))));
-            removals.push_back({.kind = Mend::Kind::Remove,
-                                .node = node.node,
-                                .nodeName = node.name,
-                                .files = obsolete,
-                                .text = Text::tr("Remove %1 from %2")
-                                            .arg(obsolete.join(QStringLiteral(", ")), node.name)});
+            parity.differences.append(Text::tr("%1 has obsolete activation files: %2",
+                                               "%1 has an obsolete activation file: %2",
+                                               labels.size())
+                                          .arg(node.name, Text::list(labels)));
+            removals.push_back(
+                {.kind = Mend::Kind::Remove,
+                 .node = node.node,
+                 .nodeName = node.name,
+                 .files = obsolete,
+                 .text = Text::tr("Remove %1 from %2").arg(Text::list(obsolete), node.name)});
         }
     }
     parity.mends.insert(parity.mends.end(), removals.begin(), removals.end());
@@ -136,13 +140,13 @@ void compareTrust(Parity& parity, const std::vector<NodeProducts>& products, Tim
             if (node.trusted && !node.trusts(sha256)) {
                 mend.certificates.push_back(certificate);
                 names.append(QStringLiteral("%1 (SHA-256 %2)").arg(certificate.name, sha256));
-                parity.differences.append(Text::tr("%1 does not trust %2, and others do")
+                parity.differences.append(Text::tr("%1 does not trust %2, but other nodes do")
                                               .arg(node.name, certificate.name));
             }
         }
         if (!names.isEmpty()) {
-            mend.text =
-                Text::tr("Let %1 trust %2").arg(node.name, names.join(QStringLiteral(", ")));
+            mend.text = Text::tr("Add %2 to the trusted certificates of %1")
+                            .arg(node.name, Text::list(names));
             parity.mends.push_back(std::move(mend));
         }
     }
@@ -159,26 +163,25 @@ void compareRest(Parity& parity, const ClusterSnapshot& snapshot)
             }
             const QString name = matrix.names[static_cast<qsizetype>(at)];
             const bool isVersion = row.id == QLatin1String("version");
-            const QString& found = row.cells[at].text;
+            const Text& found = row.cells[at].text;
             parity.differences.append(
-                isVersion ? Text::tr("%1 runs %2, most others do not").arg(name, found)
+                isVersion ? Text::tr("%1 runs %2, unlike most other nodes").arg(name, found)
                 : found == QStringLiteral("—")
-                    ? Text::tr("%1 lacks the package %2").arg(name, row.title)
-                    : Text::tr("%1 has the package %2, most others do not")
+                    ? Text::tr("%1 is missing the package %2").arg(name, row.title)
+                    : Text::tr("%1 has the package %2, unlike most other nodes")
                           .arg(name, row.title));
             parity.mends.push_back(
                 {.kind = Mend::Kind::ByHand,
                  .node = matrix.nodes[at],
                  .nodeName = name,
-                 .text = isVersion ? Text::tr("Make a plan that brings all nodes to one "
-                                                    "version (on the Upgrade tab)")
+                 .text = isVersion ? Text::tr("Upgrade all nodes to the same version")
                                    : Text::tr("Stage %1 on every node").arg(row.title)});
         }
     }
     // Merge identical manual instructions for several nodes.
     std::set<QString> said;
     std::erase_if(parity.mends, [&said](const Mend& mend) {
-        return mend.kind == Mend::Kind::ByHand && !said.insert(mend.text).second;
+        return mend.kind == Mend::Kind::ByHand && !said.insert(mend.text.english()).second;
     });
 }
 
@@ -186,10 +189,13 @@ void compareRest(Parity& parity, const ClusterSnapshot& snapshot)
 
 Parity parityOf(const ClusterSnapshot& snapshot, const std::vector<NodeProducts>& products)
 {
-    Parity parity;
+    Parity parity{.isOnlyObsolete = true};
     compareProducts(parity, products);
+    const qsizetype ofProducts = parity.differences.size();
     compareTrust(parity, products, snapshot.takenAt);
     compareRest(parity, snapshot);
+    parity.isOnlyObsolete =
+        parity.isOnlyObsolete && ofProducts > 0 && ofProducts == parity.differences.size();
     return parity;
 }
 

@@ -17,14 +17,15 @@ struct Mend {
     NodeId from{}; ///< for Copy
     QStringList files{};
     std::vector<TrustedCertificate> certificates{}; ///< for Trust
-    QString text{}; ///< "Copy activation.x-14.1.0.jaw from node-1 to node-3"
+    Text text{}; ///< "Copy activation.x-14.1.0.jaw from node-1 to node-3"
     bool operator==(const Mend&) const = default;
 };
 
 struct Parity {
-    QStringList differences{}; ///< one sentence each
-    std::vector<Mend> mends{}; ///< in execution order
-    QStringList unseen{};      ///< nodes that did not report their products
+    TextList differences{};      ///< one sentence each
+    std::vector<Mend> mends{};   ///< in execution order
+    QStringList unseen{};        ///< nodes that did not report their products
+    bool isOnlyObsolete = false; ///< the nodes match, but have obsolete files
     bool operator==(const Parity&) const = default;
     [[nodiscard]] bool isAlike() const { return differences.isEmpty() && unseen.isEmpty(); }
 };

@@ -31,6 +31,8 @@ QString ServiceId::text() const
            + (nameSpace.isEmpty() ? name : nameSpace + QLatin1Char('/') + name);
 }
 
+QString ServiceId::label() const { return kind == QLatin1String("service") ? name : text(); }
+
 PropertyType propertyTypeFrom(const QString& text)
 {
     return text == QLatin1String("number")    ? PropertyType::Number
@@ -45,7 +47,7 @@ const Property* PropertySet::find(const QString& key) const
     return found == properties.end() ? nullptr : &*found;
 }
 
-QString problemOf(const Property& property, const QString& value)
+Text problemOf(const Property& property, const QString& value)
 {
     bool isNumber = false;
     switch (property.type) {
@@ -54,16 +56,15 @@ QString problemOf(const Property& property, const QString& value)
         value.toUInt(&isNumber);
         return isNumber
                    ? QString()
-                   : Text::tr("%1 needs a whole number, not \"%2\"").arg(property.key, value);
+                   : Text::tr("%1 must be a whole number, not \"%2\"").arg(property.key, value);
     case PropertyType::Boolean:
         return value == QLatin1String("true") || value == QLatin1String("false")
                    ? QString()
-                   : Text::tr("%1 needs true or false, not \"%2\"").arg(property.key, value);
+                   : Text::tr("%1 must be true or false, not \"%2\"").arg(property.key, value);
     case PropertyType::Url:
         return value.isEmpty() || isWebAddress(value)
                    ? QString()
-                   : Text::tr("%1 needs an address such as https://host.example.com, not "
-                                    "\"%2\"")
+                   : Text::tr("%1 must be a URL such as https://host.example.com, not \"%2\"")
                          .arg(property.key, value);
     }
     return {};
@@ -133,14 +134,14 @@ bool isSecret(const QString& key, const QString& value)
     return key.contains(named) || value.contains(within);
 }
 
-QString diffText(const std::vector<PropertyChange>& changes)
+Text diffText(const std::vector<PropertyChange>& changes, const char* separator)
 {
-    QStringList lines;
+    TextList lines;
     for (const PropertyChange& change : changes) {
         const auto line = [&change](const char* sign, const QString& value) {
-            return QStringLiteral("%1 %2 = %3")
+            return Text::layout("%1 %2 = %3")
                 .arg(QLatin1String(sign), change.key,
-                     isSecret(change.key, value) ? Text::tr("(not shown)") : value);
+                     isSecret(change.key, value) ? Text::tr("(hidden)") : value);
         };
         if (change.before) {
             lines.append(line("-", *change.before));
@@ -149,7 +150,7 @@ QString diffText(const std::vector<PropertyChange>& changes)
             lines.append(line("+", *change.after));
         }
     }
-    return lines.join(QLatin1Char('\n'));
+    return Text::join(lines, separator);
 }
 
 } // namespace quorate::product

@@ -15,7 +15,8 @@ struct ServiceId {
     QString nameSpace{};
     QString name{};
     bool operator==(const ServiceId&) const = default;
-    [[nodiscard]] QString text() const; ///< "deployment shop/web", "service mss-server"
+    [[nodiscard]] QString text() const;  ///< "deployment shop/web", "service mss-server"
+    [[nodiscard]] QString label() const; ///< "deployment shop/web", "mss-server"
 };
 
 enum class PropertyType { Text, Number, Boolean, Url };
@@ -26,15 +27,15 @@ struct Property {
     QString value{};
     PropertyType type = PropertyType::Text;
     std::optional<QString> usual{}; ///< the default, used after removal; nullopt: none
-    QString description{};
+    Text description{};
     bool operator==(const Property&) const = default;
 };
 
 /// Properties that are read and changed together.
 struct PropertySet {
-    QString id{};    ///< within its service: "properties", "configmap web-config"
-    QString title{}; ///< "Properties", "ConfigMap shop/web-config"
-    QString tag{};   ///< changes whenever anyone modifies the set
+    QString id{};  ///< within its service: "properties", "configmap web-config"
+    Text title{};  ///< "Properties", "ConfigMap shop/web-config"
+    QString tag{}; ///< changes whenever anyone modifies the set
     /// A change replaces the instances automatically. If false, they keep the old values until the
     /// service is redeployed.
     bool redeploysItself = false;
@@ -54,7 +55,7 @@ struct PropertyChange {
 };
 
 /// Why the value is invalid; empty if no problem was found.
-[[nodiscard]] QString problemOf(const Property& property, const QString& value);
+[[nodiscard]] Text problemOf(const Property& property, const QString& value);
 /// The edits that change something.
 [[nodiscard]] std::vector<PropertyChange> changesOf(const PropertySet& set,
                                                     const PropertyEdits& edits);
@@ -71,7 +72,8 @@ struct PropertyChange {
 [[nodiscard]] bool isSecret(const QString& key, const QString& value);
 /// "- session.timeout.minutes = 30" and "+ session.timeout.minutes = 45", a line each. Secrets are
 /// left out.
-[[nodiscard]] QString diffText(const std::vector<PropertyChange>& changes);
+[[nodiscard]] Text diffText(const std::vector<PropertyChange>& changes,
+                            const char* separator = "\n");
 
 struct LogLine {
     TimePoint at{};

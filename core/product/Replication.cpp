@@ -28,15 +28,15 @@ void judgeTest(std::vector<ReplicationFinding>& out, const ReplicationState& fro
 {
     const ReplicationPeer* peer = peerOf(from, to.node);
     if (peer == nullptr) {
-        out.push_back(
-            {Severity::Error, Text::tr("%1 does not know %2 yet").arg(from.name, to.name)});
+        out.push_back({Severity::Error,
+                       Text::tr("%2 has not been added as a peer on %1").arg(from.name, to.name)});
     } else if (peer->outcome.isEmpty()) {
         out.push_back(
             {Severity::Warning,
-             Text::tr("The link from %1 to %2 was never tested").arg(from.name, to.name)});
+             Text::tr("The connection from %1 to %2 has not been tested").arg(from.name, to.name)});
     } else if (peer->outcome != QLatin1String("passed")) {
-        out.push_back({Severity::Error,
-                       Text::tr("From %1 to %2: %3").arg(from.name, to.name, peer->text)});
+        out.push_back({Severity::Error, Text::tr("The connection test from %1 to %2 failed: %3")
+                                            .arg(from.name, to.name, peer->text)});
     }
 }
 
@@ -53,13 +53,13 @@ ReplicationStep stepOf(ReplicationStep::Kind kind, const ReplicationState& on,
     switch (kind) {
     case ReplicationStep::Kind::SetRole: break;
     case ReplicationStep::Kind::AddPeer:
-        step.text = Text::tr("Add %1 on %2").arg(other.name, on.name);
+        step.text = Text::tr("Add %1 as a peer on %2").arg(other.name, on.name);
         break;
     case ReplicationStep::Kind::TestPeer:
-        step.text = Text::tr("Test the link from %1 to %2").arg(on.name, other.name);
+        step.text = Text::tr("Test the connection from %1 to %2").arg(on.name, other.name);
         break;
     case ReplicationStep::Kind::CopyData:
-        step.text = Text::tr("Copy the package data of %1 to %2").arg(other.name, on.name);
+        step.text = Text::tr("Copy the package data from %1 to %2").arg(other.name, on.name);
         break;
     }
     return step;
@@ -70,8 +70,8 @@ ReplicationStep roleStep(const ReplicationState& on, ReplicationRole role)
     return {.kind = ReplicationStep::Kind::SetRole,
             .node = on.node,
             .role = role,
-            .text =
-                Text::tr("Make %1 %2 (%3)").arg(on.name, toString(role), vendorWord(role))};
+            .text = Text::tr("Set the role of %1 to %2 (%3)")
+                        .arg(on.name, displayName(role), vendorWord(role))};
 }
 
 } // namespace
@@ -84,6 +84,16 @@ QString toString(ReplicationRole role)
     case ReplicationRole::Replica: return QStringLiteral("replica");
     }
     return {};
+}
+
+Text displayName(ReplicationRole role)
+{
+    switch (role) {
+    case ReplicationRole::Standalone: break;
+    case ReplicationRole::Primary: return Text::tr("Primary");
+    case ReplicationRole::Replica: return Text::tr("Replica");
+    }
+    return Text::tr("Standalone");
 }
 
 std::optional<ReplicationRole> replicationRoleFrom(const QString& text)
@@ -113,7 +123,7 @@ std::vector<ReplicationFinding> judgeReplication(const Servers& servers)
     Servers tied;
     for (const ReplicationState& server : servers) {
         if (server.error) {
-            out.push_back({Severity::Warning, Text::tr("How %1 replicates is not known: %2")
+            out.push_back({Severity::Warning, Text::tr("The replication state of %1 is unknown: %2")
                                                   .arg(server.name, server.error->message)});
         } else if (server.role != ReplicationRole::Standalone) {
             tied.push_back(server);
@@ -125,19 +135,18 @@ std::vector<ReplicationFinding> judgeReplication(const Servers& servers)
         out.push_back(
             {Severity::Error,
              primaries == 0
-                 ? Text::tr("No server is the primary: the replicas get no settings")
-                 : Text::tr("%1 servers are primaries: each overwrites the settings "
-                                  "of its replicas")
+                 ? Text::tr("There is no primary, so the replicas receive no settings")
+                 : Text::tr(
+                       "There are %1 primaries, and each overwrites the settings of its replicas")
                        .arg(primaries)});
         return out;
     }
     if (!isSame(tied, &ReplicationState::transport)) {
         out.push_back(
-            {Severity::Error, Text::tr("Some replicate by HTTP and some by HTTPS")});
+            {Severity::Error, Text::tr("Some servers replicate over HTTP and others over HTTPS")});
     }
     if (!isSame(tied, &ReplicationState::lockSeconds)) {
-        out.push_back(
-            {Severity::Warning, Text::tr("The lock time-out is not the same on all")});
+        out.push_back({Severity::Warning, Text::tr("The lock timeout differs between servers")});
     }
     const ReplicationState* primary = primaryOf(tied);
     for (const ReplicationState& server : tied) {
@@ -145,10 +154,10 @@ std::vector<ReplicationFinding> judgeReplication(const Servers& servers)
             judgeTest(out, server, *primary);
             judgeTest(out, *primary, server);
             if (server.packageData != primary->packageData) {
-                out.push_back({Severity::Warning,
-                               Text::tr("The package data of %1 is not that of %2; it is not "
-                                              "replicated and must be copied")
-                                   .arg(server.name, primary->name)});
+                out.push_back(
+                    {Severity::Warning, Text::tr("The package data on %1 differs from that on %2. "
+                                                 "It is not replicated and must be copied")
+                                            .arg(server.name, primary->name)});
             }
         }
     }

@@ -16,6 +16,7 @@ namespace quorate::product {
 
 enum class ReplicationRole { Standalone, Primary, Replica };
 QString toString(ReplicationRole role); ///< "standalone", "primary", "replica"
+Text displayName(ReplicationRole role);
 std::optional<ReplicationRole> replicationRoleFrom(const QString& text);
 QString vendorWord(ReplicationRole role); ///< "Stand-alone", "Master", "Slave"
 
@@ -42,7 +43,7 @@ struct ReplicationState {
 
 struct ReplicationFinding {
     Severity severity = Severity::Warning;
-    QString text{};
+    Text text{};
     bool operator==(const ReplicationFinding&) const = default;
 };
 /// Problems with the replication as a whole. Empty if it works or is not in use.
@@ -54,7 +55,7 @@ struct ReplicationStep {
     NodeId node{};
     ReplicationRole role = ReplicationRole::Standalone; ///< for SetRole
     NodeId peer{};                                      ///< for all other kinds
-    QString text{};
+    Text text{};
     bool operator==(const ReplicationStep&) const = default;
 };
 /// Sets the primary's role, then adds and tests the primary on each replica, then adds and tests

@@ -12,6 +12,7 @@
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/MatrixView.h"
+#include "ui/products/Outcome.h"
 
 #include <QDragEnterEvent>
 #include <QFileInfo>
@@ -26,33 +27,29 @@ namespace {
 
 constexpr int kDifferencesShown = 5; ///< the others are in the table
 
-/// One line per file: what it is and what would happen to it.
-QString lineOf(const product::JudgedActivation& judged)
+Text expiryOf(const product::ActivationFile& file)
 {
-    if (!judged.file) {
-        return ActivationsPage::tr("✕ %1").arg(judged.text);
-    }
-    const product::Activation& what = judged.file->what;
-    const QString until =
-        what.validUntil ? ActivationsPage::tr("until %1").arg(toIso(*what.validUntil).left(10))
-        : judged.file->opaque ? ActivationsPage::tr("expiry date unknown here")
-                              : ActivationsPage::tr("without an end");
-    const QString head =
-        ActivationsPage::tr("%1 %2 (%3, %4)")
-            .arg(what.title, what.version.toString(), product::toString(what.kind), until);
-    return judged.goesTo.empty()
-               ? ActivationsPage::tr("✕ %1: not sent. %2").arg(head, judged.text)
-               : ActivationsPage::tr("✓ %1: to %n node(s). %2", nullptr, int(judged.goesTo.size()))
-                     .arg(head, judged.text);
+    return file.what.validUntil ? toIso(*file.what.validUntil).section(u'T', 0, 0)
+           : file.opaque        ? Text::tr("Unknown")
+                                : Text::tr("Never");
 }
 
-QString textOfChoice(const product::ActivationChoice& choice)
+/// One row per file: what it is and what would happen to it.
+service::ChangeTable tableOfChoice(const product::ActivationChoice& choice)
 {
-    QStringList lines;
+    service::ChangeTable table{
+        .head = {Text::tr("Product"), Text::tr("Type"), Text::tr("Expires"), Text::tr("Result")}};
     for (const product::JudgedActivation& judged : choice.files) {
-        lines.append(lineOf(judged));
+        const Text result = judged.goesTo.empty()
+                                ? Text::sentences({Text::tr("Skipped"), judged.text})
+                                : Text::tr("Will be installed on %n nodes.",
+                                           "Will be installed on %n node.", judged.goesTo.size());
+        const auto& file = judged.file;
+        table.rows.push_back(file ? TextList{file->what.label(), displayName(file->what.kind),
+                                             expiryOf(*file), result}
+                                  : TextList{judged.name, {}, {}, result});
     }
-    return lines.join(QLatin1Char('\n'));
+    return table;
 }
 
 QStringList pathsIn(const QMimeData& data)
@@ -99,7 +96,7 @@ ActivationsPage::ActivationsPage(const UiContext& context, QWidget* parent)
     column->addWidget(makeDifferences());
     auto* card = new Card(theme, tr("Products on each node"), this, Card::Padding::Flush);
     m_matrix = new MatrixView(theme, QStringLiteral("productTable"), card);
-    m_matrix->setEmptyText(tr("No product is known."),
+    m_matrix->setEmptyText(tr("No products to show."),
                            tr("Drop activation files (.jaw) here to install them."));
     card->add(m_matrix, 1);
     column->addWidget(card, 1);
@@ -114,10 +111,10 @@ ActivationsPage::ActivationsPage(const UiContext& context, QWidget* parent)
 
 QWidget* ActivationsPage::makeDifferences()
 {
-    m_differencesCard = new Card(m_context.theme, tr("Not alike"), this);
+    m_differencesCard = new Card(m_context.theme, tr("Nodes are out of sync"), this);
     m_differences = new AttentionList(m_context.theme, m_differencesCard);
     m_differencesCard->add(m_differences);
-    m_mend = new QPushButton(tr("Make the nodes alike…"), m_differencesCard);
+    m_mend = new QPushButton(tr("Sync nodes…"), m_differencesCard);
     m_mend->setObjectName(QStringLiteral("mendButton"));
     m_differencesCard->content()->addWidget(m_mend, 0, Qt::AlignLeft);
     m_differencesCard->hide();
@@ -153,12 +150,17 @@ void ActivationsPage::showProducts()
     }
     m_matrix->setMatrix(matrix);
     std::vector<AttentionItem> items;
-    for (const QString& difference : m_parity.differences.mid(0, kDifferencesShown)) {
-        items.push_back({.id = difference, .text = difference});
+    for (const Text& difference : m_parity.differences.mid(0, kDifferencesShown)) {
+        items.push_back({.id = difference.english(), .text = difference.translated()});
     }
     if (const auto more = m_parity.differences.size() - kDifferencesShown; more > 0) {
-        items.push_back({.id = QStringLiteral("more"), .text = tr("%n more", nullptr, int(more))});
+        items.push_back(
+            {.id = QStringLiteral("more"),
+             .text = Text::tr("%n more differences", "%n more difference", more).translated()});
     }
+    m_differencesCard->setTitle(m_parity.isOnlyObsolete ? tr("Obsolete activation files")
+                                                        : tr("Nodes are out of sync"));
+    m_mend->setText(m_parity.isOnlyObsolete ? tr("Remove obsolete files…") : tr("Sync nodes…"));
     m_differences->setItems(items);
     m_differencesCard->setVisible(!items.empty());
     refreshActions();
@@ -167,10 +169,10 @@ void ActivationsPage::showProducts()
 QString ActivationsPage::whyNotChange() const
 {
     if (cluster() == nullptr || !m_nodes.value()) {
-        return tr("What the nodes have is not known yet");
+        return tr("The products have not been loaded yet");
     }
     return cluster()->status()->readOnly
-               ? tr("This cluster is read-only; switch that off in the Cluster menu")
+               ? tr("This cluster is read-only. Turn off Read-only in the Cluster menu")
                : QString();
 }
 
@@ -189,7 +191,7 @@ void ActivationsPage::refreshActions()
     m_remove->setEnabled(reason.isEmpty() && isProduct);
     m_remove->setToolTip(!reason.isEmpty() ? reason
                          : isProduct       ? QString()
-                                           : tr("Choose a product first"));
+                                           : tr("Select a product first"));
     m_mend->setEnabled(reason.isEmpty() && canMend);
     m_mend->setToolTip(!reason.isEmpty() ? reason
                        : canMend         ? QString()
@@ -249,52 +251,90 @@ void ActivationsPage::install(const QStringList& paths)
 
 void ActivationsPage::askInstall(const product::ActivationChoice& choice)
 {
-    const QString lines = textOfChoice(choice);
+    const service::ChangeTable table = tableOfChoice(choice);
     if (!choice.refusal.isEmpty()) {
-        m_context.dialogs.showMessage({.tone = Tone::Warn,
-                                       .title = tr("Nothing was sent"),
-                                       .text = choice.refusal + QStringLiteral("\n\n") + lines},
-                                      [] {});
+        Message message{.tone = Tone::Warn,
+                        .title = tr("Nothing was installed"),
+                        .text = Text::sentences({choice.refusal}).translated(),
+                        .table = {.head = translated(table.head)}};
+        for (const TextList& row : table.rows) {
+            message.table.rows.push_back(translated(row));
+        }
+        m_context.dialogs.showMessage(message, [] {});
         return;
     }
     service::Change change = service::installActivations(choice, *cluster()->status());
-    change.consequence = lines + QStringLiteral("\n\n") + change.consequence;
-    const QString title = change.title;
+    change.table = table;
+    const Text title = change.title;
     askChange(m_context, this, {cluster()->status()->identity.id, change, tr("Install")},
               [this, title](const Result<int>& done) { onChanged(title, done); });
 }
 
+/// Asks for the version, if there are several, and then for the nodes.
 void ActivationsPage::removeChosen()
 {
     const QString product = m_matrix->chosenIds().value(0).section(QLatin1Char(' '), 1);
     QStringList options;
-    std::vector<std::pair<product::NodeProducts, QStringList>> choices;
+    std::vector<product::Activation> files;
     for (const product::NodeProducts& node : m_nodes.value().value_or(Nodes{})) {
         for (const product::Activation& each : node.activations) {
-            if (each.product == product) {
-                options.append(tr("%1 from %2").arg(each.version.toString(), node.name));
-                choices.emplace_back(node, QStringList(each.file));
+            if (each.product == product
+                && std::ranges::count(files, each.file, &product::Activation::file) == 0) {
+                options.append(product::isObsolete(each, node)
+                                   ? tr("%1 (obsolete)").arg(each.label())
+                                   : each.label());
+                files.push_back(each);
             }
         }
     }
-    m_context.dialogs.choose({.title = tr("Remove an activation file"),
-                              .text = tr("Which one, and from which node?"),
-                              .options = options},
-                             [guard = QPointer(this), choices](int option) {
-                                 if (guard && option >= 0) {
-                                     const auto& [node, files] = choices[std::size_t(option)];
-                                     guard->removeFrom(node, files);
+    if (files.size() == 1) {
+        askNodes(files.front());
+        return;
+    }
+    m_context.dialogs.choose({.title = tr("Remove activation file"),
+                              .text = tr("Select the version to remove."),
+                              .options = options,
+                              .action = tr("Next")},
+                             [guard = QPointer(this), asked = cluster(), files](int option) {
+                                 if (guard && option >= 0 && asked == guard->cluster()) {
+                                     guard->askNodes(files[std::size_t(option)]);
                                  }
                              });
 }
 
-void ActivationsPage::removeFrom(const product::NodeProducts& node, const QStringList& files)
+void ActivationsPage::askNodes(const product::Activation& file)
+{
+    Nodes holders;
+    QStringList names;
+    for (const product::NodeProducts& node : m_nodes.value().value_or(Nodes{})) {
+        if (std::ranges::count(node.activations, file.file, &product::Activation::file) > 0) {
+            holders.push_back(node);
+            names.append(node.name);
+        }
+    }
+    m_context.dialogs.chooseSeveral(
+        {.title = tr("Remove %1").arg(file.label()),
+         .text = tr("Select the nodes to remove it from."),
+         .options = names,
+         .action = tr("Next")},
+        [guard = QPointer(this), asked = cluster(), holders, file](const QList<int>& options) {
+            Nodes chosen;
+            for (const int option : options) {
+                chosen.push_back(holders[std::size_t(option)]);
+            }
+            if (guard && !chosen.empty() && asked == guard->cluster()) {
+                guard->removeFrom(chosen, file.file);
+            }
+        });
+}
+
+void ActivationsPage::removeFrom(const Nodes& nodes, const QString& file)
 {
     if (cluster() == nullptr) {
         return;
     }
     const auto change =
-        service::removeActivations({node}, files, service::activationFolder(m_context.home));
+        service::removeActivations(nodes, {file}, service::activationFolder(m_context.home));
     askChange(m_context, this, {cluster()->status()->identity.id, change, tr("Remove")},
               [this, title = change.title](const Result<int>& done) { onChanged(title, done); });
 }
@@ -306,14 +346,14 @@ void ActivationsPage::mend()
     }
     const auto change =
         service::mendParity(m_parity, *m_nodes.value(), service::activationFolder(m_context.home));
-    askChange(m_context, this, {cluster()->status()->identity.id, change, tr("Make alike")},
+    askChange(m_context, this,
+              {cluster()->status()->identity.id, change, change.title.translated()},
               [this, title = change.title](const Result<int>& done) { onChanged(title, done); });
 }
 
-void ActivationsPage::onChanged(const QString& what, const Result<int>& done)
+void ActivationsPage::onChanged(const Text& what, const Result<int>& done)
 {
-    m_notice->setNotice(done ? Glyph::Check : Glyph::Cross, done ? Tone::Ok : Tone::Bad,
-                        done ? tr("%1: done").arg(what) : tr("%1: failed").arg(what));
+    showOutcome(*m_notice, what, done.has_value());
     m_nodes.askSoon();
     refresh();
 }

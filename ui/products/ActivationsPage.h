@@ -43,9 +43,10 @@ private:
     void installPracticeFile();
     void askInstall(const product::ActivationChoice& choice);
     void removeChosen();
-    void removeFrom(const product::NodeProducts& node, const QStringList& files);
+    void askNodes(const product::Activation& file);
+    void removeFrom(const Nodes& nodes, const QString& file);
     void mend();
-    void onChanged(const QString& what, const Result<int>& done);
+    void onChanged(const Text& what, const Result<int>& done);
 
     const UiContext& m_context;
     FilterBar* m_filter = nullptr;

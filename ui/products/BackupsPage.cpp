@@ -9,6 +9,7 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/products/Outcome.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -40,7 +41,7 @@ std::vector<BackupColumn> backupColumns()
 {
     std::vector<BackupColumn> columns;
     columns.push_back(
-        backupColumn("taken", BackupsPage::tr("Taken"),
+        backupColumn("taken", BackupsPage::tr("Created"),
                      [](const product::Backup& each) { return dateTimeText(each.createdAt); }));
     columns.back().sortValue = [](const product::Backup& each) {
         return QVariant(qint64(each.createdAt.time_since_epoch().count()));
@@ -57,11 +58,11 @@ std::vector<BackupColumn> backupColumns()
     columns.back().info.numeric = true;
     columns.back().sortValue = [](const product::Backup& each) { return QVariant(each.sizeBytes); };
     columns.push_back(
-        backupColumn("where", BackupsPage::tr("Where"), [](const product::Backup& each) {
+        backupColumn("where", BackupsPage::tr("Location"), [](const product::Backup& each) {
             return each.complete && !each.isOnNode ? BackupsPage::tr("On this computer")
-                   : each.complete                 ? BackupsPage::tr("Here and on the node")
-                   : each.path.isEmpty()           ? BackupsPage::tr("On the node only")
-                                                   : BackupsPage::tr("Here, but not complete");
+                   : each.complete       ? BackupsPage::tr("On this computer and the node")
+                   : each.path.isEmpty() ? BackupsPage::tr("On the node only")
+                                         : BackupsPage::tr("Incomplete on this computer");
         }));
     columns.back().tone = [](const product::Backup& each) {
         return each.complete ? Tone::Ok : Tone::Warn;
@@ -99,10 +100,10 @@ BackupsPage::BackupsPage(const UiContext& context, QWidget* parent)
     m_state->setObjectName(QStringLiteral("backupState"));
     m_state->setWordWrap(true);
     row->addWidget(m_state, 1);
-    m_prune = new QPushButton(tr("Remove old ones…"), this);
+    m_prune = new QPushButton(tr("Remove old backups…"), this);
     m_prune->setObjectName(QStringLiteral("pruneBackupsButton"));
     row->addWidget(m_prune);
-    m_take = new QPushButton(tr("Take a backup…"), this);
+    m_take = new QPushButton(tr("Create backup…"), this);
     m_take->setObjectName(QStringLiteral("takeBackupButton"));
     row->addWidget(m_take);
     column->addLayout(row);
@@ -118,8 +119,8 @@ BackupsPage::BackupsPage(const UiContext& context, QWidget* parent)
     m_table->setObjectName(QStringLiteral("backupTable"));
     m_table->setAccessibleName(tr("Backups"));
     m_table->setTable(m_model);
-    m_table->setEmptyText(tr("No backup was ever taken."),
-                          tr("Take one before anything is changed that cannot be undone."));
+    m_table->setEmptyText(tr("No backups to show."),
+                          tr("Create one before you make a change that cannot be undone."));
     card->add(m_table, 1);
     column->addWidget(card, 1);
     connect(m_take, &QPushButton::clicked, this, &BackupsPage::take);
@@ -156,7 +157,7 @@ void BackupsPage::showBackups()
     }
     const auto state = service::backupState(
         shown, *cluster()->status(), folderOf(*cluster(), m_context.home), m_context.clock.now());
-    m_state->setText(state.text);
+    m_state->setText(state.text.translated());
     m_state->setTone(state.severity == Severity::Info      ? Tone::Plain
                      : state.severity == Severity::Warning ? Tone::Warn
                                                            : Tone::Bad);
@@ -168,7 +169,7 @@ void BackupsPage::take()
     for (const NodeRecord& node : status->snapshot->nodes) {
         if (node.isReachable()) { // all hold the same data; one is enough
             carryOut(service::takeBackups(*status, {node.id}, folderOf(*cluster(), m_context.home)),
-                     tr("Take a backup"));
+                     tr("Create backup"));
             return;
         }
     }
@@ -184,9 +185,7 @@ void BackupsPage::carryOut(const service::Change& change, const QString& action)
 {
     askChange(m_context, this, {cluster()->status()->identity.id, change, action},
               [this, title = change.title](const Result<int>& done) {
-                  m_notice->setNotice(
-                      done ? Glyph::Check : Glyph::Cross, done ? Tone::Ok : Tone::Bad,
-                      done ? tr("%1: done").arg(title) : tr("%1: failed").arg(title));
+                  showOutcome(*m_notice, title, done.has_value());
                   m_backups.askSoon();
                   refresh();
               });

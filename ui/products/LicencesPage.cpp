@@ -16,7 +16,6 @@ namespace {
 using product::LicenceState;
 
 struct LicenceMark {
-    QString word;
     Tone tone;
     Glyph glyph;
 };
@@ -24,13 +23,12 @@ struct LicenceMark {
 LicenceMark licenceMark(const LicenceRow& row)
 {
     switch (row.state) {
-    case LicenceState::Valid: return {LicencesPage::tr("Valid"), Tone::Ok, Glyph::Check};
-    case LicenceState::ExpiresSoon:
-        return {LicencesPage::tr("Expires soon"), Tone::Warn, Glyph::Triangle};
-    case LicenceState::Expired: return {LicencesPage::tr("Expired"), Tone::Bad, Glyph::Cross};
+    case LicenceState::Valid: return {Tone::Ok, Glyph::Check};
+    case LicenceState::ExpiresSoon: return {Tone::Warn, Glyph::Triangle};
+    case LicenceState::Expired:
     case LicenceState::Invalid: break;
     }
-    return {LicencesPage::tr("Not valid"), Tone::Bad, Glyph::Cross};
+    return {Tone::Bad, Glyph::Cross};
 }
 
 QString licenceExpiry(const LicenceRow& row)
@@ -48,7 +46,7 @@ std::vector<Column<LicenceRow>> licenceColumns()
     columns.push_back({.info = {.id = QStringLiteral("name"), .title = LicencesPage::tr("Licence")},
                        .text = [](const Row& row) { return row.licence.name; }});
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = LicencesPage::tr("State")},
-                       .text = [](const Row& row) { return licenceMark(row).word; },
+                       .text = [](const Row& row) { return displayName(row.state).translated(); },
                        .tone = [](const Row& row) { return licenceMark(row).tone; },
                        .glyph = [](const Row& row) { return licenceMark(row).glyph; }});
     columns.push_back(
@@ -132,12 +130,12 @@ void LicencesPage::showLicences()
     }
     m_model->setRows(std::move(rows));
     m_table->setEmptyText(m_licences.value() ? tr("No node reports a licence.")
-                                             : tr("The licences have not been read yet."),
+                                             : tr("The licences have not been loaded yet."),
                           {});
     if (m_licences.error()) {
         m_notice->setError(*m_licences.error());
     } else {
-        m_notice->setNotice(Glyph::Triangle, Tone::Warn, list.problems.join(u'\n'));
+        m_notice->setNotice(Glyph::Triangle, Tone::Warn, translated(list.problems).join(u'\n'));
     }
     showAge(*m_age, m_licences.readAt(), now);
 }

@@ -29,7 +29,7 @@ QString nameOf(const service::ClusterService& cluster, const NodeId& node)
 LogDialog::LogDialog(const UiContext& context, service::ClusterService& cluster,
                      product::ServiceId service, QWidget* parent)
     : LogDialog(
-        context, cluster, service.text(),
+        context, cluster, service.label(),
         [service](platform::Properties& of) { return of.serviceLog(service, kShownLast, {}); },
         parent)
 {}
@@ -49,7 +49,7 @@ LogDialog::LogDialog(const UiContext& context, service::ClusterService& cluster,
 {
     const Theme& theme = context.theme;
     setObjectName(QStringLiteral("logDialog"));
-    setWindowTitle(tr("What %1 logged in the last 15 minutes").arg(whose));
+    setWindowTitle(tr("Logs of %1 (last 15 minutes)").arg(whose));
     resize(theme.px(kLogWidth), theme.px(kLogHeight));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(16), theme.px(16), theme.px(16), theme.px(16));
@@ -113,8 +113,9 @@ void LogDialog::showLines()
     QScrollBar* bar = m_text->verticalScrollBar();
     const bool atEnd = bar->value() == bar->maximum();
     const int place = bar->value();
-    m_text->setPlainText(shown.isEmpty() ? tr("Nothing was written.")
-                                         : shown.join(QLatin1Char('\n')));
+    m_text->setPlainText(m_lines.empty()   ? tr("No log entries.")
+                         : shown.isEmpty() ? tr("No log entries match the search.")
+                                           : shown.join(QLatin1Char('\n')));
     bar->setValue(atEnd ? bar->maximum() : place); // keep the position if scrolled up
 }
 

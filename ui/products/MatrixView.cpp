@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/MatrixView.h"
-#include "core/base/VisibleText.h"
 
 #include <QVBoxLayout>
 
@@ -21,7 +20,7 @@ MatrixColumn nodeColumn(std::size_t at, const QString& name)
     MatrixColumn column;
     column.info.id = QStringLiteral("node ") + name;
     column.info.title = name;
-    column.text = [at](const product::MatrixRow& row) { return cellOf(row, at).text; };
+    column.text = [at](const product::MatrixRow& row) { return cellOf(row, at).text.translated(); };
     column.tone = [at](const product::MatrixRow& row) {
         const product::Cell& cell = cellOf(row, at);
         return cell.differs || cell.warns ? Tone::Warn : Tone::Plain;
@@ -30,7 +29,9 @@ MatrixColumn nodeColumn(std::size_t at, const QString& name)
         const product::Cell& cell = cellOf(row, at);
         return cell.differs || cell.warns ? Glyph::Triangle : Glyph::None;
     };
-    column.toolTip = [at](const product::MatrixRow& row) { return cellOf(row, at).note; };
+    column.toolTip = [at](const product::MatrixRow& row) {
+        return cellOf(row, at).note.translated();
+    };
     return column;
 }
 
@@ -56,13 +57,13 @@ void MatrixView::makeTable(const QStringList& names)
     title.info.id = QStringLiteral("title");
     title.info.title = tr("Name");
     title.info.stretch = true;
-    title.text = [](const product::MatrixRow& row) { return row.title; };
+    title.text = [](const product::MatrixRow& row) { return row.title.translated(); };
     title.toolTip = [](const product::MatrixRow& row) { return row.id; };
     columns.push_back(std::move(title));
     MatrixColumn kind;
     kind.info.id = QStringLiteral("kind");
-    kind.info.title = tr("Kind");
-    kind.text = [](const product::MatrixRow& row) { return shownWord(row.kind); };
+    kind.info.title = tr("Type");
+    kind.text = [](const product::MatrixRow& row) { return row.kind.translated(); };
     columns.push_back(std::move(kind));
     for (qsizetype at = 0; at < names.size(); ++at) {
         columns.push_back(nodeColumn(std::size_t(at), names.at(at)));
@@ -71,7 +72,7 @@ void MatrixView::makeTable(const QStringList& names)
         std::move(columns), [](const product::MatrixRow& row) { return row.id; }, this);
     m_table = new TableView(m_theme, this);
     m_table->setObjectName(m_name);
-    m_table->setAccessibleName(tr("What each node has"));
+    m_table->setAccessibleName(tr("Products on each node"));
     m_table->setTable(m_model);
     m_table->setEmptyText(m_why, m_whatToDo);
     connect(m_table, &TableView::selectedIdsChanged, this, &MatrixView::choiceChanged);

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/MembersPage.h"
 
-#include "core/base/VisibleText.h"
 #include "core/platform/feature/Members.h"
+#include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/products/Outcome.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -28,7 +30,7 @@ Async<std::vector<quorum::Candidate>> readCandidates(service::ClusterService& cl
 QString howToBringOne(service::ClusterService& cluster)
 {
     const auto members = cluster.platform().offered<platform::Members>();
-    return members ? (*members)->howToBringOne() : QString();
+    return members ? (*members)->howToBringOne().translated() : QString();
 }
 
 using MemberColumn = Column<MemberRow>;
@@ -42,12 +44,12 @@ MemberColumn memberColumn(const char* id, const QString& title, QString MemberRo
     return column;
 }
 
-MemberRow rowOf(const quorum::VoterVerdict& voter)
+MemberRow rowOf(const quorum::VoterVerdict& voter, bool isLeader)
 {
     MemberRow row{.id = voter.node.value,
                   .name = voter.name.isEmpty() ? voter.node.value : voter.name,
-                  .role = MembersPage::tr("Voter"),
-                  .note = voter.text,
+                  .role = isLeader ? MembersPage::tr("Leader") : MembersPage::tr("Voter"),
+                  .note = voter.text.translated(),
                   .isMember = true};
     switch (voter.state) {
     case quorum::VoterState::Ready:
@@ -69,31 +71,73 @@ MemberRow rowOf(const quorum::VoterVerdict& voter)
     return row;
 }
 
-MemberRow rowOf(const quorum::Candidate& candidate)
+MemberRow rowOf(const quorum::Candidate& candidate, bool wasMember)
 {
-    const bool fits = candidate.ready && candidate.sameProducts.value_or(true);
-    return {.id = candidate.id.value,
-            .name = candidate.name,
-            .role = MembersPage::tr("Could join"),
-            .state = candidate.ready ? MembersPage::tr("Ready") : MembersPage::tr("Not ready"),
-            .note = candidate.learns ? MembersPage::tr("A learner: it does not vote yet")
-                    : candidate.sameProducts.value_or(true)
-                        ? candidate.address
-                        : MembersPage::tr("Its products or version are different"),
-            .tone = fits ? Tone::Muted : Tone::Warn,
-            .glyph = fits ? Glyph::Plus : Glyph::Triangle};
+    const bool isSame = candidate.sameProducts.value_or(true);
+    MemberRow row{.id = candidate.id.value,
+                  .name = candidate.name,
+                  .role = MembersPage::tr("Not a member"),
+                  .state =
+                      candidate.ready ? MembersPage::tr("Can join") : MembersPage::tr("Not ready"),
+                  .note = candidate.address,
+                  .tone = Tone::Warn,
+                  .glyph = Glyph::Triangle};
+    if (candidate.learns) {
+        row.note = MembersPage::tr("Learner: it does not vote yet");
+    } else if (wasMember) {
+        row.state = MembersPage::tr("Removed");
+        row.note = MembersPage::tr("Reset it before it rejoins. Quorate cannot verify the reset");
+        return row;
+    } else if (!isSame) {
+        row.state = candidate.ready ? MembersPage::tr("Out of sync") : row.state;
+        row.note = MembersPage::tr("Its products or version differ from the members'");
+    }
+    if (candidate.ready && isSame) {
+        row.tone = Tone::Muted;
+        row.glyph = Glyph::Plus;
+    }
+    return row;
+}
+
+/// The nodes that, according to the leader, receive the cluster's data but do not vote yet.
+std::vector<MemberRow> joiningRows(const service::ClusterStatus& status)
+{
+    const NodeRecord* leader = status.snapshot->node(status.assessment.leader.value_or(NodeId{}));
+    if (leader == nullptr || !leader->last) {
+        return {};
+    }
+    std::vector<MemberRow> rows;
+    for (const PeerView& peer : leader->last->cluster.members) {
+        if (peer.learner) {
+            rows.push_back(
+                {.id = peer.id.value,
+                 .name = peer.name.isEmpty() ? peer.id.value : peer.name,
+                 .role = MembersPage::tr("Learner"),
+                 .state = MembersPage::tr("Joining"),
+                 .note = MembersPage::tr("Receiving the cluster's data; it does not vote yet"),
+                 .tone = Tone::Accent,
+                 .glyph = Glyph::Ring});
+        }
+    }
+    return rows;
 }
 
 KeyValueItem itemOf(const quorum::MemberCheck& check)
 {
+    const QString title = check.title.translated();
+    const QString text = check.text.translated();
     switch (check.verdict) {
-    case quorum::Verdict::Yes:
-        return {shownWord(check.title), check.text, TextStyle::Body, Tone::Plain, Glyph::Check};
-    case quorum::Verdict::No:
-        return {shownWord(check.title), check.text, TextStyle::Body, Tone::Bad, Glyph::Cross};
+    case quorum::Verdict::Yes: return {title, text, TextStyle::Body, Tone::Plain, Glyph::Check};
+    case quorum::Verdict::No: return {title, text, TextStyle::Body, Tone::Bad, Glyph::Cross};
     case quorum::Verdict::Unknown: break;
     }
-    return {shownWord(check.title), check.text, TextStyle::Body, Tone::Warn, Glyph::Triangle};
+    return {title, text, TextStyle::Body, Tone::Warn, Glyph::Triangle};
+}
+
+/// True if the newcomer must be compared with the members before it can join.
+bool isOutOfSync(const service::MemberWish& wish)
+{
+    return wish.newcomer && !wish.newcomer->sameProducts.value_or(true);
 }
 
 } // namespace
@@ -117,21 +161,24 @@ MembersPage::MembersPage(const UiContext& context, QWidget* parent)
     columns.push_back(memberColumn("state", tr("State"), &MemberRow::state));
     columns.back().tone = [](const MemberRow& row) { return row.tone; };
     columns.back().glyph = [](const MemberRow& row) { return row.glyph; };
-    columns.push_back(memberColumn("note", tr("What is known"), &MemberRow::note));
+    columns.push_back(memberColumn("note", tr("Details"), &MemberRow::note));
     columns.back().info.stretch = true;
     m_model = new SnapshotTableModel<MemberRow>(
         std::move(columns), [](const MemberRow& row) { return row.id; }, this);
-    auto* card =
-        new Card(theme, tr("Members, and nodes that could join"), this, Card::Padding::Flush);
+    auto* card = new Card(theme, tr("Members and available nodes"), this, Card::Padding::Flush);
     m_table = new TableView(theme, card);
     m_table->setObjectName(QStringLiteral("memberTable"));
     m_table->setAccessibleName(tr("Members"));
     m_table->setTable(m_model);
-    m_table->setEmptyText(tr("No member is known."), tr("They appear when a node answers."));
+    m_table->setEmptyText(tr("No members to show."), tr("They appear when a node responds."));
     card->add(m_table, 1);
     column->addWidget(card, 1);
     column->addWidget(makeForecast());
     connect(m_table, &TableView::selectedIdsChanged, this, &MembersPage::showForecast);
+    connect(m_notice, &NoticeBar::actionChosen, this, [this] {
+        m_notice->setNotice(Glyph::None, Tone::Plain, {});
+        askFor(m_postponed);
+    });
 }
 
 QWidget* MembersPage::makeButtons()
@@ -149,16 +196,21 @@ QWidget* MembersPage::makeButtons()
     };
     m_replace = add(tr("Replace…"), "replaceMemberButton");
     m_remove = add(tr("Remove…"), "removeMemberButton");
-    m_join = add(tr("Join…"), "joinMemberButton");
-    connect(m_join, &QPushButton::clicked, this, [this] { askFor(wish(), tr("Join")); });
-    connect(m_remove, &QPushButton::clicked, this, [this] { askFor(wish(), tr("Remove")); });
+    m_join = add(tr("Add to cluster…"), "joinMemberButton");
+    connect(m_join, &QPushButton::clicked, this, [this] { askFor(wish()); });
+    connect(m_remove, &QPushButton::clicked, this, [this] { askFor(wish()); });
     connect(m_replace, &QPushButton::clicked, this, &MembersPage::askReplacement);
     return bar;
 }
 
 QWidget* MembersPage::makeForecast()
 {
-    auto* card = new Card(m_context.theme, tr("What it would mean"), this);
+    auto* card = new Card(m_context.theme, tr("Impact"), this);
+    m_hint = new TextLabel(m_context.theme, TextStyle::Body,
+                           tr("Select a node to see the impact of removing or adding it."), card,
+                           Tone::Muted);
+    m_hint->setWordWrap(true);
+    card->add(m_hint);
     m_moments = new KeyValueList(m_context.theme, card);
     m_moments->setObjectName(QStringLiteral("memberMoments"));
     m_checks = new KeyValueList(m_context.theme, card);
@@ -171,6 +223,7 @@ QWidget* MembersPage::makeForecast()
 void MembersPage::onOtherCluster()
 {
     m_candidates.forget();
+    m_seenAsVoters.clear();
     m_notice->setNotice(Glyph::None, Tone::Plain, {});
     showMembers();
 }
@@ -189,12 +242,20 @@ std::vector<quorum::Candidate> MembersPage::candidates() const
 void MembersPage::showMembers()
 {
     std::vector<MemberRow> rows;
-    if (cluster() != nullptr) {
-        for (const quorum::VoterVerdict& voter : cluster()->status()->assessment.verdicts) {
-            rows.push_back(rowOf(voter));
+    const auto add = [&rows](MemberRow row) {
+        if (std::ranges::count(rows, row.id, &MemberRow::id) == 0) {
+            rows.push_back(std::move(row));
         }
+    };
+    if (cluster() != nullptr) {
+        const service::StatusPtr status = cluster()->status();
+        for (const quorum::VoterVerdict& voter : status->assessment.verdicts) {
+            add(rowOf(voter, voter.node == status->assessment.leader));
+            m_seenAsVoters.insert(voter.node);
+        }
+        std::ranges::for_each(joiningRows(*status), add);
         for (const quorum::Candidate& candidate : candidates()) {
-            rows.push_back(rowOf(candidate));
+            add(rowOf(candidate, m_seenAsVoters.contains(candidate.id)));
         }
     }
     m_model->setRows(std::move(rows));
@@ -226,21 +287,18 @@ void MembersPage::showForecast()
         const auto forecast = service::forecastOf(wanted, *cluster()->status());
         allowed = forecast.refusal().isEmpty();
         for (const quorum::MemberMoment& moment : forecast.moments) {
-            moments.push_back({shownWord(moment.when), moment.sentence, TextStyle::Body,
-                               moment.margin() < 0 ? Tone::Bad : Tone::Plain});
+            moments.push_back({moment.when.translated(), moment.sentence.translated(),
+                               TextStyle::Body, moment.margin() < 0 ? Tone::Bad : Tone::Plain});
         }
         std::ranges::transform(forecast.checks, std::back_inserter(checks), itemOf);
-    } else {
-        moments.push_back(
-            {tr("Choose a node"), tr("to see what removing or joining it would mean")});
-        if (const QString how = cluster() != nullptr ? howToBringOne(*cluster()) : QString();
-            !how.isEmpty()) {
-            moments.push_back({tr("A new node"), how});
-        }
+    } else if (const QString how = cluster() != nullptr ? howToBringOne(*cluster()) : QString();
+               !how.isEmpty()) {
+        moments.push_back({tr("To add a node"), how});
     }
+    m_hint->setVisible(!wanted.leaving && !wanted.newcomer);
     m_moments->setItems(moments);
     m_checks->setItems(checks);
-    m_join->setEnabled(mayWrite && allowed && wanted.newcomer);
+    m_join->setEnabled(mayWrite && (allowed || isOutOfSync(wanted)) && wanted.newcomer);
     m_remove->setEnabled(mayWrite && allowed && wanted.leaving);
     m_replace->setEnabled(mayWrite && wanted.leaving && !candidates().empty());
 }
@@ -249,32 +307,79 @@ void MembersPage::askReplacement()
 {
     QStringList names;
     for (const quorum::Candidate& candidate : candidates()) {
-        names.append(candidate.name);
+        names.append(candidate.address.isEmpty()
+                         ? candidate.name
+                         : QStringLiteral("%1 (%2)").arg(candidate.name, candidate.address));
     }
     const service::MemberWish wanted = wish();
-    m_context.dialogs.choose({.title = tr("Replace %1").arg(m_table->chosenId()),
-                              .text = tr("Which node takes its place?"),
-                              .options = names},
-                             [guard = QPointer(this), wanted, all = candidates()](int option) {
-                                 if (guard && option >= 0) {
-                                     service::MemberWish both = wanted;
-                                     both.newcomer = all[static_cast<std::size_t>(option)];
-                                     guard->askFor(both, tr("Replace"));
-                                 }
-                             });
+    m_context.dialogs.choose(
+        {.title = tr("Replace %1").arg(m_model->find(m_table->chosenId())->name),
+         .text = tr("Select the node that will take its place."),
+         .options = names,
+         .action = tr("Next")},
+        [guard = QPointer(this), asked = cluster(), wanted, all = candidates()](int option) {
+            if (guard && option >= 0 && asked == guard->cluster()) {
+                guard->askFor({wanted.leaving, all[static_cast<std::size_t>(option)]});
+            }
+        });
 }
 
-void MembersPage::askFor(const service::MemberWish& wish, const QString& action)
+void MembersPage::askFor(const service::MemberWish& wish)
 {
     if (cluster() == nullptr) {
         return;
     }
+    if (!isOutOfSync(wish)) {
+        confirm(wish);
+        return;
+    }
+    deliver(service::checkNewcomer(*cluster(), wish.newcomer->id,
+                                   service::activationFolder(m_context.home)),
+            this,
+            [this, asked = cluster(),
+             leaving = wish.leaving](const Result<service::NewcomerCheck>& check) {
+                if (asked != cluster()) {
+                    return;
+                }
+                if (!check) {
+                    m_notice->setError(check.error());
+                } else if (check->fix.steps.empty()) {
+                    confirm({leaving, check->newcomer});
+                } else {
+                    offerSync({leaving, check->newcomer}, check->fix);
+                }
+            });
+}
+
+void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix)
+{
+    const QString name = wish.newcomer->name;
+    fix.consequence = Text::sentences(
+        {Text::tr("%1 cannot join: %2").arg(name, wish.newcomer->difference), fix.consequence});
+    askChange(m_context, this, {cluster()->status()->identity.id, fix, tr("Sync products")},
+              [this, asked = cluster(), wish, name, title = fix.title](const Result<int>& done) {
+                  m_candidates.askSoon();
+                  if (!done || asked != cluster()) {
+                      showOutcome(*m_notice, title, done.has_value());
+                      return;
+                  }
+                  m_postponed = wish;
+                  m_notice->setNotice(
+                      Glyph::Check, Tone::Ok,
+                      tr("The products were synced to %1. It is not a member yet.").arg(name),
+                      wish.leaving ? tr("Continue replacement…") : tr("Add to cluster…"));
+              });
+}
+
+void MembersPage::confirm(const service::MemberWish& wish)
+{
     const auto change = service::changeMembers(wish, *cluster());
+    const QString action = !wish.newcomer ? tr("Remove")
+                           : wish.leaving ? tr("Replace")
+                                          : tr("Add to cluster");
     askChange(m_context, this, {cluster()->status()->identity.id, change, action},
               [this, title = change.title](const Result<int>& done) {
-                  m_notice->setNotice(
-                      done ? Glyph::Check : Glyph::Cross, done ? Tone::Ok : Tone::Bad,
-                      done ? tr("%1: done").arg(title) : tr("%1: failed").arg(title));
+                  showOutcome(*m_notice, title, done.has_value());
                   m_candidates.askSoon();
               });
 }

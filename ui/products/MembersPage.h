@@ -6,6 +6,8 @@
 #include "ui/cluster/Reading.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
+#include <set>
+
 class QPushButton;
 
 namespace quorate::ui {
@@ -13,6 +15,7 @@ namespace quorate::ui {
 class KeyValueList;
 class NoticeBar;
 class TableView;
+class TextLabel;
 
 struct MemberRow {
     QString id{};
@@ -46,12 +49,15 @@ private:
     [[nodiscard]] std::vector<quorum::Candidate> candidates() const;
     [[nodiscard]] service::MemberWish wish() const; ///< for the chosen row
     void askReplacement();
-    void askFor(const service::MemberWish& wish, const QString& action);
+    void askFor(const service::MemberWish& wish);
+    void offerSync(const service::MemberWish& wish, service::Change fix);
+    void confirm(const service::MemberWish& wish);
 
     const UiContext& m_context;
     NoticeBar* m_notice = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<MemberRow>* m_model = nullptr;
+    TextLabel* m_hint = nullptr;
     KeyValueList* m_moments = nullptr;
     KeyValueList* m_checks = nullptr;
     QPushButton* m_join = nullptr;
@@ -59,6 +65,8 @@ private:
     QPushButton* m_replace = nullptr;
     using Candidates = std::vector<quorum::Candidate>;
     Reading<Candidates> m_candidates;
+    std::set<NodeId> m_seenAsVoters; ///< a candidate among these has been removed
+    service::MemberWish m_postponed; ///< until the newcomer's products are in sync
 };
 
 } // namespace quorate::ui

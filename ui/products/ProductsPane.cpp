@@ -146,15 +146,15 @@ void ProductsPane::refreshTabs()
 void ProductsPane::showProgress(const service::ChangeProgress& progress)
 {
     m_progress->setVisible(!progress.ended);
-    m_progress->setTitle(progress.title);
+    m_progress->setTitle(progress.title.translated());
     ProgressRow::Progress shown;
     shown.isBytes = false;
     shown.total = 100LL * progress.steps;
     shown.done = 100LL * progress.done + qint64(100 * progress.progress);
-    shown.state = tr("%1 of %2 · %3 · %4")
+    shown.state = tr("Step %1 of %2 · %3 · %4")
                       .arg(std::min(progress.done + 1, progress.steps))
                       .arg(progress.steps)
-                      .arg(progress.step, progress.message);
+                      .arg(progress.step.translated(), progress.message.translated());
     m_progress->setProgress(shown);
     m_progress->setCancellable(progress.steps > 1);
 }

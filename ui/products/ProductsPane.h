@@ -12,7 +12,7 @@ namespace quorate::ui {
 class PageStack;
 class ProgressRow;
 
-/// "Products & services": a page for each thing that the cluster's platform offers, and the change
+/// "Products": a page for each thing that the cluster's platform offers, and the change
 /// that is under way, whichever page began it.
 class ProductsPane final : public Pane {
     Q_OBJECT

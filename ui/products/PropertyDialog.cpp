@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/PropertyDialog.h"
 
+#include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/products/PropertyDelegate.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -16,11 +18,11 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kDialogWidth = 760;
+constexpr int kDialogWidth = 860;
 constexpr int kDialogHeight = 540;
 enum PropertyColumn { KeyColumn, ValueColumn, WhatColumn, ColumnCount };
 
-QString hidden() { return PropertyDialog::tr("(not shown)"); }
+QString hidden() { return PropertyDialog::tr("(hidden)"); }
 
 } // namespace
 
@@ -33,7 +35,7 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
 {
     const Theme& theme = context.theme;
     setObjectName(QStringLiteral("propertyDialog"));
-    setWindowTitle(tr("Properties of %1").arg(service.text()));
+    setWindowTitle(tr("Properties of %1").arg(service.label()));
     resize(theme.px(kDialogWidth), theme.px(kDialogHeight));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(20), theme.px(20), theme.px(20), theme.px(16));
@@ -41,11 +43,14 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
     column->addWidget(new TextLabel(theme, TextStyle::SentenceStrong, windowTitle(), this));
     m_sets = new QComboBox(this);
     m_sets->setObjectName(QStringLiteral("setCombo"));
-    m_sets->setAccessibleName(tr("Which properties"));
+    m_sets->setAccessibleName(tr("Property set"));
     column->addWidget(m_sets);
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("propertyNotice"));
     column->addWidget(m_notice);
+    m_pending = new NoticeBar(theme, this);
+    m_pending->setObjectName(QStringLiteral("redeployNotice"));
+    column->addWidget(m_pending);
     makeTable();
     column->addWidget(m_table, 1);
     m_diff = new TextLabel(theme, TextStyle::Fixed, {}, this);
@@ -62,11 +67,12 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
                     refill();
                     return;
                 }
-                m_diff->setText(tr("Under way: %1").arg(progress.step));
+                m_diff->setText(tr("In progress: %1").arg(progress.step.translated()));
                 m_apply->setEnabled(false);
             });
     connect(m_sets, &QComboBox::activated, m_editor, &PropertyEditor::choose);
     connect(m_table, &QTableWidget::cellChanged, this, &PropertyDialog::onCellChanged);
+    connect(m_pending, &NoticeBar::actionChosen, this, &PropertyDialog::redeploy);
     connect(m_notice, &NoticeBar::actionChosen, this, [this] {
         m_editor->takeBack(m_made);
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
@@ -80,7 +86,7 @@ void PropertyDialog::makeTable()
     m_table = new QTableWidget(0, ColumnCount, this);
     m_table->setObjectName(QStringLiteral("propertyTable"));
     m_table->setAccessibleName(tr("Properties"));
-    m_table->setHorizontalHeaderLabels({tr("Property"), tr("Value"), tr("What it is")});
+    m_table->setHorizontalHeaderLabels({tr("Property"), tr("Value"), tr("Description")});
     m_table->horizontalHeader()->setSectionResizeMode(KeyColumn, QHeaderView::ResizeToContents);
     m_table->horizontalHeader()->setSectionResizeMode(ValueColumn, QHeaderView::Stretch);
     m_table->horizontalHeader()->setSectionResizeMode(WhatColumn, QHeaderView::Stretch);
@@ -91,6 +97,20 @@ void PropertyDialog::makeTable()
     m_table->setWordWrap(false);
     m_table->setTabKeyNavigation(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    const Theme& theme = m_context.theme;
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setFont(theme.font(TextStyle::Body));
+    m_table->horizontalHeader()->setFont(theme.font(TextStyle::CaptionStrong));
+    m_table->horizontalHeader()->setHighlightSections(false);
+    m_table->setItemDelegate(new PropertyDelegate(
+        theme, [this](int row, const QString& text) { onTyped(row, text); }, this));
+    connect(m_table->itemDelegate(), &QAbstractItemDelegate::closeEditor, this,
+            &PropertyDialog::showChanges);
+    connect(m_table, &QTableWidget::itemClicked, this, [this](QTableWidgetItem* item) {
+        if (item->column() == ValueColumn) {
+            m_table->editItem(item);
+        }
+    });
 }
 
 void PropertyDialog::makeButtons()
@@ -111,8 +131,8 @@ void PropertyDialog::makeButtons()
     m_redeploy = new QCheckBox(tr("Redeploy afterwards"), this);
     m_redeploy->setObjectName(QStringLiteral("redeployCheck"));
     row->addWidget(m_redeploy);
-    m_try = add(tr("Try out"), "tryPropertiesButton");
-    m_try->setToolTip(tr("The cluster checks the change but saves nothing"));
+    m_try = add(tr("Dry run"), "tryPropertiesButton");
+    m_try->setToolTip(tr("The cluster validates the changes without saving them"));
     m_apply = add(tr("Apply…"), "applyPropertiesButton");
     auto* close = add(tr("Close"), "closePropertiesButton");
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
@@ -139,7 +159,7 @@ void PropertyDialog::refill()
     const product::PropertySet& set = m_editor->set();
     m_sets->clear();
     for (const product::PropertySet& each : m_editor->sets()) {
-        m_sets->addItem(each.title);
+        m_sets->addItem(each.title.translated());
     }
     m_sets->setCurrentIndex(m_editor->chosen());
     m_sets->setVisible(m_editor->sets().size() > 1);
@@ -153,16 +173,33 @@ void PropertyDialog::refill()
         fillRow(row++, {.key = key, .description = tr("New")});
     }
     m_isFilling = false;
+    showChanges();
+}
+
+void PropertyDialog::onTyped(int row, const QString& text)
+{
+    showChanges();
+    const product::Property* property = m_editor->set().find(m_table->item(row, KeyColumn)->text());
+    if (const Text problem = property != nullptr ? product::problemOf(*property, text) : Text();
+        !problem.isEmpty()) {
+        m_diff->setText(problem.translated());
+        m_diff->setTone(Tone::Bad);
+    }
+}
+
+void PropertyDialog::showChanges()
+{
     const auto changes = m_editor->changes();
     const QString problem = m_editor->problem();
     m_diff->setText(!problem.isEmpty() ? problem
-                    : changes.empty()  ? tr("Nothing will be sent.")
-                                       : tr("Will be sent:\n%1").arg(product::diffText(changes)));
+                    : changes.empty()
+                        ? tr("No changes. Click a value to edit it.")
+                        : tr("Changes to apply:\n%1").arg(product::diffText(changes).translated()));
     m_diff->setTone(!problem.isEmpty() ? Tone::Bad : changes.empty() ? Tone::Muted : Tone::Plain);
     m_undo->setEnabled(m_editor->canUndo());
     m_try->setEnabled(!changes.empty() && problem.isEmpty());
     m_apply->setEnabled(!changes.empty() && problem.isEmpty());
-    m_redeploy->setVisible(!set.redeploysItself);
+    m_redeploy->setVisible(!m_editor->set().redeploysItself);
 }
 
 void PropertyDialog::fillRow(int row, const product::Property& property)
@@ -183,20 +220,21 @@ void PropertyDialog::fillRow(int row, const product::Property& property)
     font.setBold(isEdited);
     font.setStrikeOut(m_editor->isRemoved(property.key) && !property.usual);
     value->setFont(font);
-    put(WhatColumn, property.description, false);
+    put(WhatColumn, property.description.translated(), false);
 }
 
 void PropertyDialog::onCellChanged(int row, int column)
 {
-    if (!m_isFilling && column == ValueColumn) {
-        m_editor->edit(m_table->item(row, KeyColumn)->text(), m_table->item(row, column)->text());
+    if (m_isFilling || column != ValueColumn) {
+        return;
     }
+    m_editor->edit(m_table->item(row, KeyColumn)->text(), m_table->item(row, column)->text());
 }
 
 void PropertyDialog::addProperty()
 {
     m_context.dialogs.askText(
-        {.title = tr("Add a property"), .label = tr("Its name"), .action = tr("Add")},
+        {.title = tr("Add property"), .label = tr("Name"), .action = tr("Add")},
         [guard = QPointer(this)](const QString& key) {
             if (guard && !key.trimmed().isEmpty()) {
                 guard->m_editor->edit(key.trimmed(), QString());
@@ -215,8 +253,9 @@ void PropertyDialog::tryOut()
 {
     deliver(m_editor->tryOut(), this, [this](const Result<bool>& taken) {
         if (taken) {
-            m_notice->setNotice(Glyph::Check, Tone::Ok,
-                                tr("The cluster would accept it. Nothing was changed."));
+            m_notice->setNotice(
+                Glyph::Check, Tone::Ok,
+                tr("Dry run passed: the cluster would accept the changes. Nothing was saved."));
         } else {
             m_notice->setError(taken.error());
         }
@@ -231,14 +270,16 @@ void PropertyDialog::apply()
             m_notice->setError(newer.error());
         } else if (*newer) {
             const QStringList clashes = m_editor->clashes();
+            const QString advice = clashes.isEmpty()
+                                       ? tr("Your changes do not conflict with these. Nothing was "
+                                            "sent. Review them, then apply again.")
+                                       : tr("Your changes would overwrite %1. Nothing was sent. "
+                                            "Review them, then apply again.")
+                                             .arg(Text::list(clashes).translated());
             m_notice->setNotice(
                 Glyph::Triangle, Tone::Warn,
-                tr("Somebody has changed this meanwhile:\n%1\n%2 Nothing was sent; look at it, and "
-                   "apply again.")
-                    .arg(product::diffText(m_editor->theirs()),
-                         clashes.isEmpty() ? tr("Your changes do not touch that.")
-                                           : tr("You would overwrite %1.")
-                                                 .arg(clashes.join(QStringLiteral(", ")))));
+                tr("These properties have changed since you opened them:\n%1\n%2")
+                    .arg(product::diffText(m_editor->theirs()).translated(), advice));
         } else {
             send();
         }
@@ -248,8 +289,14 @@ void PropertyDialog::apply()
 void PropertyDialog::send()
 {
     const auto changes = m_editor->changes();
+    const bool isActivated = m_redeploy->isChecked() || m_editor->set().redeploysItself;
     askChange(m_context, this, {m_cluster, m_editor->change(m_redeploy->isChecked()), tr("Apply")},
-              [this, changes](const Result<int>& done) { onSent(changes, done); });
+              [this, changes, isActivated](const Result<int>& done) {
+                  onSent(changes, done);
+                  if (done) {
+                      showPending(!isActivated);
+                  }
+              });
 }
 
 void PropertyDialog::onSent(const std::vector<product::PropertyChange>& made,
@@ -258,11 +305,39 @@ void PropertyDialog::onSent(const std::vector<product::PropertyChange>& made,
     if (done) {
         m_editor->forget();
         m_made = made;
-        m_notice->setNotice(Glyph::Check, Tone::Ok, tr("Done."), tr("Take it back"));
+        m_notice->setNotice(Glyph::Check, Tone::Ok, tr("The changes were saved."), tr("Revert"));
     } else {
         m_notice->setError(done.error());
     }
+    // Apply is disabled now, and would take the keyboard focus with it.
+    activateWindow();
+    m_table->setFocus();
     read();
+}
+
+void PropertyDialog::showPending(bool isPending)
+{
+    m_pending->setNotice(
+        Glyph::Triangle, Tone::Warn,
+        isPending
+            ? tr("Redeploy %1 to activate the saved changes.").arg(m_editor->service().label())
+            : QString(),
+        tr("Redeploy…"));
+}
+
+void PropertyDialog::redeploy()
+{
+    const service::ClusterService* cluster = m_context.clusters.service(m_cluster);
+    if (cluster == nullptr) {
+        return;
+    }
+    askChange(m_context, this,
+              {m_cluster, service::redeployService(m_editor->service(), *cluster->status()),
+               tr("Redeploy")},
+              [this](const Result<int>& done) {
+                  showPending(!done);
+                  m_table->setFocus();
+              });
 }
 
 } // namespace quorate::ui

@@ -31,6 +31,8 @@ private:
     void makeButtons();
     void read();
     void refill();
+    void showChanges();
+    void onTyped(int row, const QString& text);
     void fillRow(int row, const product::Property& property);
     void onCellChanged(int row, int column);
     void addProperty();
@@ -39,6 +41,8 @@ private:
     void apply();
     void send();
     void onSent(const std::vector<product::PropertyChange>& made, const Result<int>& done);
+    void showPending(bool isPending);
+    void redeploy();
 
     const UiContext& m_context;
     ClusterId m_cluster;
@@ -46,6 +50,7 @@ private:
     QComboBox* m_sets = nullptr;
     QTableWidget* m_table = nullptr;
     NoticeBar* m_notice = nullptr;
+    NoticeBar* m_pending = nullptr; ///< saved changes that need a redeploy
     TextLabel* m_diff = nullptr;
     QCheckBox* m_redeploy = nullptr;
     QPushButton* m_undo = nullptr;

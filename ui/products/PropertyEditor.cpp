@@ -87,7 +87,7 @@ QString PropertyEditor::problem() const
     for (const product::PropertyChange& change : changes()) {
         const product::Property* property = set().find(change.key);
         const QString wrong = property != nullptr && change.after
-                                  ? product::problemOf(*property, *change.after)
+                                  ? product::problemOf(*property, *change.after).translated()
                                   : QString();
         if (!wrong.isEmpty()) {
             return wrong;

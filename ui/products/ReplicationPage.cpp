@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/ReplicationPage.h"
 
-#include "core/base/VisibleText.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/products/Outcome.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -47,14 +47,14 @@ std::vector<ServerColumn> serverColumns()
     columns.push_back(serverColumn("name", ReplicationPage::tr("Server"),
                                    [](const State& state) { return state.name; }));
     columns.push_back(serverColumn("role", ReplicationPage::tr("Role"), [](const State& state) {
-        return state.error ? ReplicationPage::tr("not known")
-                           : QStringLiteral("%1 (%2)").arg(shownWord(toString(state.role)),
+        return state.error ? ReplicationPage::tr("Unknown")
+                           : QStringLiteral("%1 (%2)").arg(displayName(state.role).translated(),
                                                            product::vendorWord(state.role));
     }));
     columns.push_back(serverColumn("transport", ReplicationPage::tr("Transport"),
                                    [](const State& state) { return state.transport.toUpper(); }));
     columns.push_back(
-        serverColumn("lock", ReplicationPage::tr("Lock time-out"), [](const State& state) {
+        serverColumn("lock", ReplicationPage::tr("Lock timeout"), [](const State& state) {
             return state.error ? QString() : ReplicationPage::tr("%1 s").arg(state.lockSeconds);
         }));
     columns.push_back(serverColumn("tests", ReplicationPage::tr("Tests"), testsOf));
@@ -76,7 +76,7 @@ ReplicationPage::ReplicationPage(const UiContext& context, QWidget* parent)
     auto* row = new QHBoxLayout;
     row->setSpacing(theme.px(8));
     row->addStretch(1);
-    m_takeApart = new QPushButton(tr("Take apart…"), this);
+    m_takeApart = new QPushButton(tr("Disable replication…"), this);
     m_takeApart->setObjectName(QStringLiteral("takeApartButton"));
     m_setUp = new QPushButton(tr("Make primary…"), this);
     m_setUp->setObjectName(QStringLiteral("makePrimaryButton"));
@@ -86,9 +86,9 @@ ReplicationPage::ReplicationPage(const UiContext& context, QWidget* parent)
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("replicationNotice"));
     column->addWidget(m_notice);
-    auto* findings = new Card(theme, tr("What is wrong"), this);
+    auto* findings = new Card(theme, tr("Problems"), this);
     m_findings = new AttentionList(theme, findings);
-    m_findings->setEmptyText(tr("Nothing."));
+    m_findings->setEmptyText(tr("None found."));
     findings->add(m_findings);
     column->addWidget(findings);
     auto* card = new Card(theme, tr("Servers"), this, Card::Padding::Flush);
@@ -99,16 +99,17 @@ ReplicationPage::ReplicationPage(const UiContext& context, QWidget* parent)
     m_table->setObjectName(QStringLiteral("replicationTable"));
     m_table->setAccessibleName(tr("Servers"));
     m_table->setTable(m_model);
-    m_table->setEmptyText(tr("No server is known."), tr("These servers do not replicate."));
+    m_table->setEmptyText(tr("No servers to show."),
+                          tr("Servers appear here if they use replication."));
     card->add(m_table, 1);
     column->addWidget(card, 1);
     connect(m_table, &TableView::selectedIdsChanged, this, &ReplicationPage::showServers);
     connect(m_setUp, &QPushButton::clicked, this, &ReplicationPage::askPassphrase);
     connect(m_takeApart, &QPushButton::clicked, this, [this] {
-        carryOut(service::changeReplication(tr("Take the replication apart"), *m_states.value(),
+        carryOut(service::changeReplication(Text::tr("Disable replication"), *m_states.value(),
                                             product::takeApartSteps(*m_states.value()),
                                             {.transport = QStringLiteral("https")}),
-                 tr("Take apart"));
+                 tr("Disable replication"));
     });
 }
 
@@ -132,15 +133,15 @@ void ReplicationPage::showServers()
     std::vector<AttentionItem> items;
     for (const product::ReplicationFinding& finding : product::judgeReplication(shown)) {
         const bool isError = finding.severity == Severity::Error;
-        items.push_back({.id = finding.text,
+        items.push_back({.id = finding.text.english(),
                          .glyph = isError ? Glyph::Cross : Glyph::Triangle,
                          .tone = isError ? Tone::Bad : Tone::Warn,
-                         .text = finding.text});
+                         .text = finding.text.translated()});
     }
     m_findings->setItems(items);
     const bool mayWrite = cluster() != nullptr && !cluster()->status()->readOnly;
     m_setUp->setEnabled(mayWrite && !m_table->chosenId().isEmpty());
-    m_setUp->setToolTip(m_table->chosenId().isEmpty() ? tr("Choose a server first") : QString());
+    m_setUp->setToolTip(m_table->chosenId().isEmpty() ? tr("Select a server first") : QString());
     m_takeApart->setEnabled(mayWrite && !product::takeApartSteps(shown).empty());
 }
 
@@ -148,9 +149,9 @@ void ReplicationPage::askPassphrase()
 {
     const NodeId primary{m_table->chosenId()};
     m_context.dialogs.askText(
-        {.title = tr("Let %1 hand its settings to the others").arg(primary.value),
-         .label = tr("A passphrase that all servers will have, at least 8 characters"),
-         .action = tr("Go on"),
+        {.title = tr("Make %1 the primary").arg(primary.value),
+         .label = tr("Shared passphrase for all servers (at least 8 characters)"),
+         .action = tr("Next"),
          .secret = true},
         [guard = QPointer(this), primary](const QString& text) {
             if (!guard || text.isEmpty() || !guard->m_states.value()) {
@@ -160,7 +161,7 @@ void ReplicationPage::askPassphrase()
                 .transport = QStringLiteral("https"),
                 .passphrase = std::make_shared<const Secret>(text.toUtf8())};
             guard->carryOut(service::changeReplication(
-                                tr("Make %1 the primary").arg(primary.value),
+                                Text::tr("Make %1 the primary").arg(primary.value),
                                 *guard->m_states.value(),
                                 product::setUpSteps(*guard->m_states.value(), primary), settings),
                             tr("Make primary"));
@@ -171,9 +172,7 @@ void ReplicationPage::carryOut(const service::Change& change, const QString& act
 {
     askChange(m_context, this, {cluster()->status()->identity.id, change, action},
               [this, title = change.title](const Result<int>& done) {
-                  m_notice->setNotice(
-                      done ? Glyph::Check : Glyph::Cross, done ? Tone::Ok : Tone::Bad,
-                      done ? tr("%1: done").arg(title) : tr("%1: failed").arg(title));
+                  showOutcome(*m_notice, title, done.has_value());
                   m_states.askSoon();
               });
 }

@@ -13,6 +13,9 @@ namespace {
 
 Tone readyTone(const Workload& workload)
 {
+    if (workload.wanted == 0) {
+        return Tone::Muted;
+    }
     if (workload.ready >= workload.wanted) {
         return workload.progress.isEmpty() ? Tone::Ok : Tone::Warn;
     }
@@ -22,10 +25,23 @@ Tone readyTone(const Workload& workload)
 Glyph readyGlyph(const Workload& workload)
 {
     switch (readyTone(workload)) {
+    case Tone::Muted: return Glyph::None;
     case Tone::Ok: return Glyph::Check;
     case Tone::Bad: return Glyph::Cross;
     default: return Glyph::Triangle; // neither healthy nor down
     }
+}
+
+QString readyText(const Workload& workload)
+{
+    if (workload.wanted == 0 && workload.ready == 0) {
+        return QObject::tr("Not running");
+    }
+    const bool needsRedeploy = workload.kind == QLatin1String("service")
+                               && !workload.progress.isEmpty() && workload.updated < workload.ready;
+    return (needsRedeploy ? QObject::tr("%1 of %2, redeploy needed") : QObject::tr("%1 of %2"))
+        .arg(workload.ready)
+        .arg(workload.wanted);
 }
 
 } // namespace
@@ -66,17 +82,16 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
     std::vector<Column<Row>> columns;
     columns.push_back(
         {.info = {.id = QStringLiteral("ready"), .title = readyTitle},
-         .text =
-             [](const Row& row) {
-                 return QObject::tr("%1 of %2").arg(row.workload.ready).arg(row.workload.wanted);
-             },
+         .text = [](const Row& row) { return readyText(row.workload); },
          .sortValue =
              [](const Row& row) { return QVariant(row.workload.ready - row.workload.wanted); },
          .tone = [](const Row& row) { return readyTone(row.workload); },
          .glyph = [](const Row& row) { return readyGlyph(row.workload); },
-         .toolTip = [](const Row& row) { return row.workload.progress; }});
+         .toolTip = [](const Row& row) { return row.workload.progress.translated(); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("restarts"), .title = QObject::tr("Restarts"), .numeric = true},
+        {.info = {.id = QStringLiteral("restarts"),
+                  .title = QObject::tr("Restarts"),
+                  .numeric = true},
          .text =
              [](const Row& row) {
                  return row.workload.restarts < 0 ? QString()
@@ -121,9 +136,10 @@ WorkloadTableModel* modelOf(std::vector<Column<WorkloadRow>> columns, QObject* p
 WorkloadTableModel* makeServiceTableModel(QObject* parent)
 {
     std::vector<Column<WorkloadRow>> columns = instanceColumns(QObject::tr("Running"));
-    columns.insert(columns.begin(),
-                   {.info = {.id = QStringLiteral("name"), .title = QObject::tr("Name"), .stretch = true},
-                    .text = [](const WorkloadRow& row) { return row.workload.name; }});
+    columns.insert(
+        columns.begin(),
+        {.info = {.id = QStringLiteral("name"), .title = QObject::tr("Name"), .stretch = true},
+         .text = [](const WorkloadRow& row) { return row.workload.name; }});
     columns.push_back(imageColumn(QObject::tr("Version")));
     return modelOf(std::move(columns), parent);
 }
@@ -132,11 +148,13 @@ WorkloadTableModel* makeWorkloadTableModel(QObject* parent)
 {
     using Row = WorkloadRow;
     std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("name"), .title = QObject::tr("Name"), .stretch = true},
-                       .text = [](const Row& row) { return row.workload.name; },
-                       .toolTip = [](const Row& row) { return row.id; }});
-    columns.push_back({.info = {.id = QStringLiteral("namespace"), .title = QObject::tr("Namespace")},
-                       .text = [](const Row& row) { return row.workload.nameSpace; }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("name"), .title = QObject::tr("Name"), .stretch = true},
+         .text = [](const Row& row) { return row.workload.name; },
+         .toolTip = [](const Row& row) { return row.id; }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("namespace"), .title = QObject::tr("Namespace")},
+         .text = [](const Row& row) { return row.workload.nameSpace; }});
     columns.push_back({.info = {.id = QStringLiteral("kind"), .title = QObject::tr("Kind")},
                        .text = [](const Row& row) { return row.workload.kind; }});
     std::ranges::move(instanceColumns(QObject::tr("Ready")), std::back_inserter(columns));
@@ -166,13 +184,14 @@ EventTableModel* makeEventTableModel(QObject* parent)
     columns.push_back({.info = {.id = QStringLiteral("object"), .title = QObject::tr("Object")},
                        .text = [](const Row& row) { return row.event.object; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("count"), .title = QObject::tr("Times"), .numeric = true},
+        {.info = {.id = QStringLiteral("count"), .title = QObject::tr("Count"), .numeric = true},
          .text = [](const Row& row) { return QString::number(row.event.count); },
          .sortValue = [](const Row& row) { return QVariant(row.event.count); }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("message"), .title = QObject::tr("What"), .stretch = true},
-         .text = [](const Row& row) { return row.event.message; },
-         .toolTip = [](const Row& row) { return row.event.message; }});
+    columns.push_back({.info = {.id = QStringLiteral("message"),
+                                .title = QObject::tr("Message"),
+                                .stretch = true},
+                       .text = [](const Row& row) { return row.event.message; },
+                       .toolTip = [](const Row& row) { return row.event.message; }});
     return new EventTableModel(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
 }

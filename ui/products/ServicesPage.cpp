@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/ServicesPage.h"
 
-#include "core/domain/PlatformFacts.h"
 #include "core/base/VisibleText.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/platform/feature/Properties.h"
 #include "core/platform/feature/Workloads.h"
+#include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ProductChanges.h"
 #include "core/service/cluster/StatusWords.h"
 #include "ui/cluster/ChangeQuestion.h"
@@ -16,6 +17,7 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/LogDialog.h"
+#include "ui/products/Outcome.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
 
@@ -73,7 +75,7 @@ ServicesPage::ServicesPage(const UiContext& context, QWidget* parent)
     m_filter->addWidget(m_redeploy);
     m_webServer = new QPushButton(tr("Web server…"), this);
     m_webServer->setObjectName(QStringLiteral("webServerButton"));
-    m_webServer->setToolTip(tr("Put the cluster behind a web server, such as IIS"));
+    m_webServer->setToolTip(tr("Put the cluster behind a web server such as IIS"));
     m_filter->addWidget(m_webServer);
     column->addWidget(m_filter);
     m_notice = new NoticeBar(theme, this);
@@ -131,10 +133,10 @@ void ServicesPage::makeTable()
     m_workloads->setTable(m_workloadModel);
     m_workloads->rememberLayout(m_context.settings, workloads ? QStringLiteral("workloads")
                                                               : QStringLiteral("services"));
-    m_workloads->setEmptyText(workloads ? tr("No workload is known.") : tr("No service is known."),
+    m_workloads->setEmptyText(workloads ? tr("No workloads to show.") : tr("No services to show."),
                               workloads
                                   ? tr("Deployments, stateful sets and daemon sets appear here.")
-                                  : tr("What runs on the nodes appears here."));
+                                  : tr("The services on the nodes appear here."));
     m_workloads->proxy()->setFilterText(m_filter->text());
     m_card->add(m_workloads, 1);
     connect(m_workloads, &TableView::selectedIdsChanged, this, &ServicesPage::refreshAge);
@@ -150,7 +152,7 @@ QWidget* ServicesPage::makeEvents()
     m_events->setTable(m_eventModel);
     m_events->rememberLayout(m_context.settings, QStringLiteral("events"));
     m_events->sortByColumn(0, Qt::DescendingOrder);
-    m_events->setEmptyText(tr("No event is known."),
+    m_events->setEmptyText(tr("No events to show."),
                            tr("Recent activity on the cluster appears here."));
     card->add(m_events, 1);
     return card;
@@ -183,7 +185,7 @@ void ServicesPage::onRead()
     const std::optional<Error>& error = m_inventory.error();
     const QString silence = m_hasWorkloads || cluster() == nullptr
                                 ? QString()
-                                : service::silenceText(*cluster()->status());
+                                : service::silenceText(*cluster()->status()).translated();
     const bool hadError = std::exchange(m_hadError, error || !silence.isEmpty());
     if (!error && !silence.isEmpty()) {
         m_notice->setNotice(Glyph::Triangle, Tone::Warn, silence);
@@ -192,7 +194,7 @@ void ServicesPage::onRead()
             m_notice->setNotice(Glyph::None, Tone::Plain, {});
         }
     } else if (error->code == QLatin1String("not-offered")) {
-        m_notice->setNotice(Glyph::None, Tone::Muted, error->message);
+        m_notice->setNotice(Glyph::None, Tone::Muted, error->message.translated());
     } else {
         m_notice->setError(*error);
     }
@@ -202,13 +204,15 @@ void ServicesPage::onRead()
 void ServicesPage::showInventory()
 {
     Inventory shown = m_inventory.value().value_or(Inventory{});
+    Text later; // entries come newest first
     for (const store::ActivityEntry& entry : m_context.activity.entries()) {
         if (cluster() != nullptr && entry.cluster == cluster()->status()->identity.id
-            && m_context.clock.now() - entry.at < kOwnEventsAge) {
+            && m_context.clock.now() - entry.at < kOwnEventsAge
+            && !service::isSupersededBy(entry.text, std::exchange(later, entry.text))) {
             shown.events.push_back({.lastAt = entry.at,
-                                    .reason = tr("Done from here"),
+                                    .reason = tr("Operator action"),
                                     .object = entry.actor,
-                                    .message = entry.text});
+                                    .message = entry.text.translated()});
         }
     }
     m_workloadModel->setRows(workloadRows(shown));
@@ -220,18 +224,18 @@ void ServicesPage::showInventory()
 QString ServicesPage::whyNotRedeploy() const
 {
     if (cluster() == nullptr || m_inventory.error() || m_workloads->chosenId().isEmpty()) {
-        return m_hasWorkloads ? tr("Choose a workload first") : tr("Choose a service first");
+        return m_hasWorkloads ? tr("Select a workload first") : tr("Select a service first");
     }
     if (cluster()->status()->readOnly) {
-        return tr("This cluster is read-only; switch that off in the Cluster menu");
+        return tr("This cluster is read-only. Turn off Read-only in the Cluster menu");
     }
     const auto able = cluster()->platform().capabilities();
     if (const auto found = able.forbidden.find(actName(act::Redeploy{}));
         found != able.forbidden.end()) {
-        return found->second;
+        return found->second.translated();
     }
     const auto lease = platform::leaseRefusal(able);
-    return lease ? lease->message : QString();
+    return lease ? lease->message.translated() : QString();
 }
 
 void ServicesPage::refreshAge()
@@ -267,6 +271,7 @@ void ServicesPage::openDialog(const std::function<QDialog*(const product::Servic
     if (const auto service = chosenService()) {
         QDialog* dialog = make(*service);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::finished, this, [this] { m_inventory.askSoon(); });
         dialog->open();
     }
 }
@@ -279,15 +284,14 @@ void ServicesPage::askRedeploy()
     }
     const ClusterId id = cluster()->status()->identity.id;
     const auto change = service::redeployService(*service, *cluster()->status());
-    const QString title = change.title;
-    askChange(
-        m_context, this, {id, change, tr("Redeploy")}, [this, id, title](const Result<int>& done) {
-            if (cluster() != nullptr && cluster()->status()->identity.id == id) {
-                m_notice->setNotice(done ? Glyph::Check : Glyph::Cross, done ? Tone::Ok : Tone::Bad,
-                                    done ? tr("%1: done").arg(title) : tr("%1: failed").arg(title));
-            }
-            m_inventory.askSoon();
-        });
+    const Text title = change.title;
+    askChange(m_context, this, {id, change, tr("Redeploy")},
+              [this, id, title](const Result<int>& done) {
+                  if (cluster() != nullptr && cluster()->status()->identity.id == id) {
+                      showOutcome(*m_notice, title, done.has_value());
+                  }
+                  m_inventory.askSoon();
+              });
 }
 
 } // namespace quorate::ui

@@ -47,25 +47,25 @@ void listBackups(Session& session)
                                     const Backups& backups) {
         const auto state = service::backupState(backups, *cluster.status(), folder, session.now());
         QJsonArray list;
-        std::vector<QStringList> rows;
+        std::vector<TextList> rows;
         for (const product::Backup& backup : backups) {
             list.append(backupJson(backup));
             rows.push_back(
                 {backup.nodeName, backup.id, toDurationText(session.now() - backup.createdAt),
                  backup.version.isNull() ? QStringLiteral("-") : backup.version.toString(),
                  toBytesText(backup.sizeBytes),
-                 backup.complete         ? QStringLiteral("here")
-                 : backup.path.isEmpty() ? Text::tr("on the node only")
-                                         : Text::tr("here, not complete")});
+                 backup.complete         ? Text::tr("On this computer")
+                 : backup.path.isEmpty() ? Text::tr("On the node only")
+                                         : Text::tr("Incomplete on this computer")});
         }
         if (session.arguments().json()) {
             printJson({{QStringLiteral("folder"), folder},
                        {QStringLiteral("backups"), list},
                        {QStringLiteral("severity"), toString(state.severity)},
-                       {QStringLiteral("sentence"), state.text}});
+                       {QStringLiteral("sentence"), state.text.english()}});
         } else {
-            printTable({QStringLiteral("NODE"), QStringLiteral("BACKUP"), QStringLiteral("AGE"),
-                        QStringLiteral("VERSION"), QStringLiteral("SIZE"), QStringLiteral("WHERE")},
+            printTable({Text::tr("NODE"), Text::tr("BACKUP"), Text::tr("AGE"), Text::tr("VERSION"),
+                        Text::tr("SIZE"), Text::tr("LOCATION")},
                        rows);
             print(state.text);
         }
@@ -87,8 +87,8 @@ void takeBackup(Session& session)
         }
         if (nodes.empty()) {
             session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("node-unknown"),
-                                      Text::tr("No such node answers"),
-                                      Text::tr("See: nodes")));
+                                      Text::tr("No matching node is responding"),
+                                      Text::tr("Run \"quoratectl nodes\" to see the nodes")));
             return;
         }
         if (wanted.isEmpty()) { // all hold the same data; one is enough
@@ -104,7 +104,7 @@ void pruneBackups(Session& session)
     const int keep =
         session.arguments().value("--keep", QString::number(kBackupsKept)).toInt(&isNumber);
     if (!isNumber || keep < 1) {
-        session.endWith(usage(Text::tr("--keep needs a number of at least 1")));
+        session.endWith(usage(Text::tr("--keep must be a number of at least 1")));
         return;
     }
     withBackups(session, [&session, keep](service::ClusterService& cluster, const QString&,
@@ -118,22 +118,22 @@ void pruneBackups(Session& session)
 Commands backupCommands()
 {
     const OptionSpec backupFolderOption{"--backup-folder", "DIR",
-                                            Text::tr("where backups are downloaded to")};
+                                        Text::tr("the folder that backups are downloaded to")};
     return {
         {"backup list",
          "",
-         Text::tr("List backups: on which node, how old, and which are local"),
+         Text::tr("List backups with their node, age and location"),
          {backupFolderOption},
          inSession(listBackups)},
         {"backup take",
          "[NODE]",
-         Text::tr("Take a backup and bring it and its key here"),
+         Text::tr("Create a backup, and download it with its key"),
          {backupFolderOption, kYesOption},
          inSession(takeBackup)},
         {"backup prune",
          "",
-         Text::tr("Remove old backups from the nodes; copies here stay"),
-         {{"--keep", "N", Text::tr("how many backups stay on each node (default 3)")},
+         Text::tr("Remove old backups from the nodes; downloaded copies are not deleted"),
+         {{"--keep", "N", Text::tr("how many backups to keep on each node (default 3)")},
           backupFolderOption,
           kYesOption,
           kConfirmOption},

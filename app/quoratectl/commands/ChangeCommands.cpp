@@ -10,13 +10,13 @@
 namespace quorate::ctl {
 namespace {
 
-void refuseChange(Session& session, const service::Change& change, const QString& sentence,
+void refuseChange(Session& session, const service::Change& change, const Text& sentence,
                   const Error& error)
 {
     if (session.arguments().json()) {
         printJson({{QStringLiteral("result"), QStringLiteral("refused")},
-                   {QStringLiteral("title"), change.title},
-                   {QStringLiteral("sentence"), sentence},
+                   {QStringLiteral("title"), change.title.english()},
+                   {QStringLiteral("sentence"), sentence.english()},
                    {QStringLiteral("error"), toJson(error)}});
     }
     printError(Text::tr("%1: refused. Nothing was sent.").arg(change.title));
@@ -29,7 +29,7 @@ bool mayChange(Session& session, const service::Change& change, bool needsName, 
 {
     const Arguments& arguments = session.arguments();
     if (needsName && arguments.value("--confirm") != name) {
-        session.endWith(usage(Text::tr("This cluster counts as production"),
+        session.endWith(usage(Text::tr("This cluster is treated as production"),
                               Text::tr("Confirm with --confirm %1").arg(name)));
         return false;
     }
@@ -37,8 +37,8 @@ bool mayChange(Session& session, const service::Change& change, bool needsName, 
         return true;
     }
     if (!isTerminal()) {
-        session.endWith(
-            usage(Text::tr("Cannot prompt for input here"), Text::tr("Say --yes")));
+        session.endWith(usage(Text::tr("Cannot ask for confirmation without a terminal"),
+                              Text::tr("Add --yes to confirm")));
         return false;
     }
     QTextStream in(stdin);
@@ -55,18 +55,18 @@ void followChange(Session& session, service::ClusterService& cluster)
 {
     QObject::connect(new Signals(&session), &Signals::interrupted, &session, [&cluster] {
         if (cluster.stopChange()) {
-            printError(Text::tr("Ends after this step"));
+            printError(Text::tr("Stopping after this step"));
         }
     });
     if (session.arguments().json()) {
         return;
     }
     QObject::connect(&cluster, &service::ClusterService::changeProgressed, &session,
-                     [last = QString()](const service::ChangeProgress& progress) mutable {
-                         const QString line = Text::tr("  %1 of %2  %3: %4")
-                                                  .arg(progress.done + 1)
-                                                  .arg(progress.steps)
-                                                  .arg(progress.step, progress.message);
+                     [last = Text()](const service::ChangeProgress& progress) mutable {
+                         const Text line = Text::tr("  Step %1 of %2  %3: %4")
+                                               .arg(progress.done + 1)
+                                               .arg(progress.steps)
+                                               .arg(progress.step, progress.message);
                          if (line != last && !progress.ended) {
                              last = line;
                              print(line);
@@ -82,7 +82,15 @@ void carryOut(Session& session, service::ClusterService& cluster, const service:
     if (!session.arguments().json()) {
         printHead(change.title);
         print(preview.sentence);
-        print(change.consequence);
+        for (const Text& risk : change.risks) {
+            print(Text::layout("! %1").arg(risk));
+        }
+        if (!change.consequence.isEmpty()) {
+            printLines(change.consequence);
+        }
+        if (!change.table.rows.empty()) {
+            printTable(change.table.head, change.table.rows);
+        }
         printLines(preview.whatIsSent);
     }
     if (!preview.refusal.isEmpty()) {
@@ -107,8 +115,8 @@ void carryOut(Session& session, service::ClusterService& cluster, const service:
                 }
                 if (session.arguments().json()) {
                     printJson({{QStringLiteral("result"), QStringLiteral("done")},
-                               {QStringLiteral("title"), change.title},
-                               {QStringLiteral("sentence"), preview.sentence},
+                               {QStringLiteral("title"), change.title.english()},
+                               {QStringLiteral("sentence"), preview.sentence.english()},
                                {QStringLiteral("steps"), *done}});
                 } else {
                     print(Text::tr("%1: done").arg(change.title));

@@ -6,11 +6,12 @@
 /// What the commands that change a cluster have in common.
 namespace quorate::ctl {
 
-inline const OptionSpec kYesOption{"--yes", "", Text::tr("do it without asking")};
+inline const OptionSpec kYesOption{"--yes", "", Text::tr("do not ask for confirmation")};
 inline const OptionSpec kConfirmOption{
-    "--confirm", "NAME", Text::tr("the node's or cluster's name, for destructive acts on production")};
+    "--confirm", "NAME",
+    Text::tr("the name of the node or cluster, to confirm a destructive action in production")};
 inline const OptionSpec kDryRunOption{"--dry-run", "",
-                                          Text::tr("have the cluster check it; save nothing")};
+                                      Text::tr("check the change without making it")};
 
 /// Previews the change, asks for confirmation unless --yes is given, runs it and ends the session.
 void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change);

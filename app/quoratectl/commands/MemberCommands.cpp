@@ -4,6 +4,7 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/platform/feature/Members.h"
 #include "core/service/change/MemberChanges.h"
+#include "core/service/change/ProductChanges.h"
 
 #include <QJsonArray>
 
@@ -28,10 +29,10 @@ void withCandidates(Session& session, const UseCandidates& use)
 }
 
 /// Instructions for providing a new node. Empty if new nodes appear automatically.
-QString howToBringOne(service::ClusterService& cluster)
+Text howToBringOne(service::ClusterService& cluster)
 {
     const auto members = cluster.platform().offered<platform::Members>();
-    return members ? (*members)->howToBringOne() : QString();
+    return members ? (*members)->howToBringOne() : Text();
 }
 
 QJsonObject forecastJson(const quorum::MemberForecast& forecast)
@@ -39,16 +40,16 @@ QJsonObject forecastJson(const quorum::MemberForecast& forecast)
     QJsonArray moments;
     QJsonArray checks;
     for (const quorum::MemberMoment& moment : forecast.moments) {
-        moments.append(QJsonObject{{QStringLiteral("when"), moment.when},
+        moments.append(QJsonObject{{QStringLiteral("when"), moment.when.english()},
                                    {QStringLiteral("voters"), moment.voters},
                                    {QStringLiteral("ready"), moment.ready},
                                    {QStringLiteral("majority"), moment.majority},
                                    {QStringLiteral("margin"), moment.margin()}});
     }
     for (const quorum::MemberCheck& check : forecast.checks) {
-        checks.append(QJsonObject{{QStringLiteral("title"), check.title},
+        checks.append(QJsonObject{{QStringLiteral("title"), check.title.english()},
                                   {QStringLiteral("verdict"), quorum::toString(check.verdict)},
-                                  {QStringLiteral("text"), check.text}});
+                                  {QStringLiteral("text"), check.text.english()}});
     }
     return {{QStringLiteral("moments"), moments}, {QStringLiteral("checks"), checks}};
 }
@@ -59,7 +60,7 @@ void sayChecks(const quorum::MemberForecast& forecast)
         const char* sign = check.verdict == quorum::Verdict::Yes  ? "✓"
                            : check.verdict == quorum::Verdict::No ? "✕"
                                                                   : "!";
-        print(QStringLiteral("%1 %2: %3").arg(QString::fromUtf8(sign), check.title, check.text));
+        print(Text::layout("%1 %2: %3").arg(QString::fromUtf8(sign), check.title, check.text));
     }
 }
 
@@ -71,6 +72,22 @@ std::optional<NodeId> memberNamed(const service::ClusterStatus& status, const QS
         return node.name == text || node.id.value == text;
     });
     return found == nodes.end() ? std::nullopt : std::optional(found->id);
+}
+
+void previewOrChange(Session& session, service::ClusterService& cluster,
+                     const service::MemberWish& wish)
+{
+    const auto forecast = service::forecastOf(wish, *cluster.status());
+    if (!session.arguments().json()) {
+        sayChecks(forecast);
+    } else if (session.arguments().has("--dry-run")) {
+        printJson(forecastJson(forecast));
+    }
+    if (session.arguments().has("--dry-run")) {
+        session.end(forecast.refusal().isEmpty() ? kDone : kRefused);
+    } else {
+        carryOut(session, cluster, service::changeMembers(wish, cluster));
+    }
 }
 
 void change(Session& session, const QString& leaving, const QString& joining)
@@ -91,24 +108,23 @@ void change(Session& session, const QString& leaving, const QString& joining)
         }
         if ((!leaving.isEmpty() && !wish.leaving) || (!joining.isEmpty() && !wish.newcomer)) {
             const bool isNew = leaving.isEmpty() || wish.leaving;
-            const QString how = isNew ? howToBringOne(cluster) : QString();
+            const Text how = isNew ? howToBringOne(cluster) : Text();
             session.endWith(makeError(
                 ErrorKind::NotFound, QStringLiteral("node-unknown"),
-                Text::tr("There is no such node: %1").arg(isNew ? joining : leaving),
-                how.isEmpty() ? Text::tr("See: member list") : how));
+                Text::tr("There is no node \"%1\"").arg(isNew ? joining : leaving),
+                how.isEmpty() ? Text::tr("Run \"quoratectl member list\" to see the nodes") : how));
             return;
         }
-        const auto forecast = service::forecastOf(wish, *status);
-        if (!session.arguments().json()) {
-            sayChecks(forecast);
-        } else if (session.arguments().has("--dry-run")) {
-            printJson(forecastJson(forecast));
+        if (!wish.newcomer || wish.newcomer->sameProducts.value_or(true)) {
+            previewOrChange(session, cluster, wish);
+            return;
         }
-        if (session.arguments().has("--dry-run")) {
-            session.end(forecast.refusal().isEmpty() ? kDone : kRefused);
-        } else {
-            carryOut(session, cluster, service::changeMembers(wish, cluster));
-        }
+        session.whenReady<service::NewcomerCheck>(
+            service::checkNewcomer(cluster, wish.newcomer->id,
+                                   service::activationFolder(session.services().home())),
+            [&session, &cluster, wish](const service::NewcomerCheck& check) {
+                previewOrChange(session, cluster, {wish.leaving, check.newcomer});
+            });
     });
 }
 
@@ -118,13 +134,18 @@ void listMembers(Session& session)
                                        const service::StatusPtr& status, const Candidates& found) {
         QJsonArray members;
         QJsonArray candidates;
-        std::vector<QStringList> rows;
+        std::vector<TextList> rows;
         for (const quorum::VoterVerdict& voter : status->assessment.verdicts) {
             members.append(QJsonObject{{QStringLiteral("id"), voter.node.value},
                                        {QStringLiteral("name"), voter.name},
                                        {QStringLiteral("counts"), quorum::toString(voter.state)}});
             rows.push_back(
-                {voter.name, QStringLiteral("voter"), quorum::toString(voter.state), {}});
+                {voter.name,
+                 voter.node == status->assessment.leader ? Text::tr("Leader") : Text::tr("Voter"),
+                 voter.state == quorum::VoterState::Ready  ? Text::tr("Ready")
+                 : voter.state == quorum::VoterState::Down ? Text::tr("Down")
+                                                           : Text::tr("Unknown"),
+                 {}});
         }
         for (const quorum::Candidate& each : found) {
             candidates.append(
@@ -133,22 +154,21 @@ void listMembers(Session& session)
                             {QStringLiteral("version"), each.version.toString()},
                             {QStringLiteral("ready"), each.ready},
                             {QStringLiteral("sameProducts"), each.sameProducts.value_or(false)}});
-            rows.push_back({each.name, Text::tr("could join"),
-                            each.ready ? QStringLiteral("ready") : Text::tr("not ready"),
-                            each.learns ? Text::tr("learner, does not vote yet")
-                            : each.sameProducts.value_or(false)
-                                ? QString()
-                                : Text::tr("other products")});
+            rows.push_back({each.name, Text::tr("Not a member"),
+                            each.ready ? Text::tr("Ready") : Text::tr("Not ready"),
+                            each.learns ? Text::tr("Learner: it does not vote yet")
+                            : each.sameProducts.value_or(true)
+                                ? Text()
+                                : Text::tr("Its products or version differ from the members'")});
         }
         if (session.arguments().json()) {
             printJson(
                 {{QStringLiteral("members"), members}, {QStringLiteral("candidates"), candidates}});
         } else {
-            printTable({QStringLiteral("NODE"), QStringLiteral("ROLE"), QStringLiteral("STATE"),
-                        QStringLiteral("NOTE")},
+            printTable({Text::tr("NODE"), Text::tr("ROLE"), Text::tr("STATE"), Text::tr("NOTE")},
                        rows);
-            if (const QString how = howToBringOne(cluster); found.empty() && !how.isEmpty()) {
-                print(Text::tr("A new node: ") + how);
+            if (const Text how = howToBringOne(cluster); found.empty() && !how.isEmpty()) {
+                print(Text::tr("To add a node: %1").arg(how));
             }
         }
         session.end(kDone);
@@ -171,22 +191,22 @@ Commands memberCommands()
     return {
         {"member list",
          "",
-         Text::tr("List the members, and nodes that could join"),
+         Text::tr("List the members and the nodes that are available to join"),
          {},
          inSession(listMembers)},
         {"member join",
          "NODE",
-         Text::tr("Let a node join; it loses its own data"),
+         Text::tr("Add a node to the cluster; its own data is erased"),
          {kYesOption, kDryRunOption, kConfirmOption},
          inSession(joinMember)},
         {"member remove",
          "NODE",
-         Text::tr("Remove a member, even one that is lost"),
+         Text::tr("Remove a member, even if it is unreachable"),
          {kYesOption, kDryRunOption, kConfirmOption},
          inSession(removeMember)},
         {"member replace",
          "NODE NEW",
-         Text::tr("Remove a member, then let another node join"),
+         Text::tr("Remove a member, then add another node"),
          {kYesOption, kDryRunOption, kConfirmOption},
          inSession(replaceMember)},
     };

@@ -60,17 +60,17 @@ QJsonArray productsJson(const Nodes& nodes)
 
 void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
 {
-    QStringList head{QStringLiteral(" "), QStringLiteral("PRODUCT"), QStringLiteral("KIND")};
+    TextList head{QStringLiteral(" "), Text::tr("PRODUCT"), Text::tr("TYPE")};
     for (const QString& name : matrix.names) {
         head.append(name.toUpper());
     }
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const product::MatrixRow& row : matrix.rows) {
         const bool warns = std::ranges::any_of(row.cells, &product::Cell::warns);
-        QStringList line{row.differs ? QStringLiteral("≠")
-                         : warns     ? QStringLiteral("!")
-                                     : QStringLiteral(" "),
-                         row.title, row.kind};
+        TextList line{row.differs ? QStringLiteral("≠")
+                      : warns     ? QStringLiteral("!")
+                                  : QStringLiteral(" "),
+                      row.title, row.kind};
         for (const product::Cell& cell : row.cells) {
             line.append(cell.text);
         }
@@ -79,14 +79,15 @@ void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
     printTable(head, rows);
     const QStringList odd = matrix.oddNodes();
     if (!unseen.isEmpty()) {
-        print(Text::tr("? What %1 has is not known").arg(unseen.join(QStringLiteral(", "))));
+        print(Text::tr("? The products on %1 are unknown").arg(Text::list(unseen)));
     }
     if (odd.isEmpty() && !unseen.isEmpty()) {
         return;
     }
-    print(odd.isEmpty() ? Text::tr("All nodes are alike.")
-                        : Text::tr("Not like the others: %1. See: product parity")
-                              .arg(odd.join(QStringLiteral(", "))));
+    print(odd.isEmpty()
+              ? Text::tr("All nodes are in sync.")
+              : Text::tr("Out of sync: %1. Run \"quoratectl product compare\" for details.")
+                    .arg(Text::list(odd)));
 }
 
 /// Reads and checks the activation files without sending anything.
@@ -118,14 +119,15 @@ QJsonObject choiceJson(const product::ActivationChoice& choice)
                                               : QJsonValue(QJsonValue::Null)},
                                  {QStringLiteral("nodes"), nodes},
                                  {QStringLiteral("severity"), toString(judged.severity)},
-                                 {QStringLiteral("text"), judged.text}});
+                                 {QStringLiteral("text"), judged.text.english()}});
     }
-    return {{QStringLiteral("files"), files}, {QStringLiteral("refusal"), choice.refusal}};
+    return {{QStringLiteral("files"), files},
+            {QStringLiteral("refusal"), choice.refusal.english()}};
 }
 
 void sayChoice(const product::ActivationChoice& choice)
 {
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const product::JudgedActivation& judged : choice.files) {
         const auto& file = judged.file;
         const QString until = !file || !file->what.validUntil
@@ -133,11 +135,11 @@ void sayChoice(const product::ActivationChoice& choice)
                                   : toIso(*file->what.validUntil).left(10);
         rows.push_back({file ? file->what.title : judged.name,
                         file ? file->what.version.toString() : QStringLiteral("-"),
-                        file ? product::toString(file->what.kind) : QStringLiteral("-"), until,
+                        file ? displayName(file->what.kind) : QStringLiteral("-"), until,
                         QString::number(judged.goesTo.size()), judged.text});
     }
-    printTable({QStringLiteral("PRODUCT"), QStringLiteral("VERSION"), QStringLiteral("KIND"),
-                QStringLiteral("UNTIL"), QStringLiteral("NODES"), QStringLiteral("WHAT")},
+    printTable({Text::tr("PRODUCT"), Text::tr("VERSION"), Text::tr("TYPE"), Text::tr("EXPIRES"),
+                Text::tr("NODES"), Text::tr("NOTE")},
                rows);
 }
 
@@ -153,27 +155,28 @@ QJsonObject parityJson(const product::Parity& parity)
                                  {QStringLiteral("node"), mend.node.value},
                                  {QStringLiteral("from"), mend.from.value},
                                  {QStringLiteral("files"), QJsonArray::fromStringList(mend.files)},
-                                 {QStringLiteral("text"), mend.text}});
+                                 {QStringLiteral("text"), mend.text.english()}});
     }
-    return {{QStringLiteral("alike"), parity.isAlike()},
-            {QStringLiteral("differences"), QJsonArray::fromStringList(parity.differences)},
-            {QStringLiteral("mends"), mends},
-            {QStringLiteral("unseen"), QJsonArray::fromStringList(parity.unseen)}};
+    return {
+        {QStringLiteral("alike"), parity.isAlike()},
+        {QStringLiteral("differences"), QJsonArray::fromStringList(english(parity.differences))},
+        {QStringLiteral("mends"), mends},
+        {QStringLiteral("unseen"), QJsonArray::fromStringList(parity.unseen)}};
 }
 
 void sayParity(const product::Parity& parity)
 {
-    for (const QString& difference : parity.differences) {
-        print(QStringLiteral("≠ ") + difference);
+    for (const Text& difference : parity.differences) {
+        print(Text::layout("≠ %1").arg(difference));
     }
     for (const QString& node : parity.unseen) {
-        print(Text::tr("? What %1 has is not known").arg(node));
+        print(Text::tr("? The products on %1 are unknown").arg(node));
     }
     for (const product::Mend& mend : parity.mends) {
-        print(QStringLiteral("→ ") + mend.text);
+        print(Text::layout("→ %1").arg(mend.text));
     }
     if (parity.isAlike()) {
-        print(Text::tr("All nodes are alike."));
+        print(Text::tr("All nodes are in sync."));
     }
 }
 
@@ -241,9 +244,10 @@ void removeProduct(Session& session)
         }
         const service::Change change = service::removeActivations(from, {file}, keepIn);
         if (change.steps.empty()) {
-            session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("activation-unknown"),
-                                      Text::tr("No such node has %1").arg(file),
-                                      Text::tr("See: product list --json")));
+            session.endWith(makeError(
+                ErrorKind::NotFound, QStringLiteral("activation-unknown"),
+                Text::tr("%1 is not installed on any of the selected nodes").arg(file),
+                Text::tr("Run \"quoratectl product list --json\" to see the file names")));
         } else {
             carryOut(session, cluster, change);
         }
@@ -274,7 +278,7 @@ void compareProducts(Session& session)
 void showLicences(Session& session, const product::LicenceList& list)
 {
     QJsonArray items;
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     bool areAllValid = true;
     for (const product::Licence& licence : list.licences) {
         const product::LicenceState state = product::stateOf(licence, session.now());
@@ -288,24 +292,25 @@ void showLicences(Session& session, const product::LicenceList& list)
             {QStringLiteral("count"), licence.count ? QJsonValue(*licence.count) : QJsonValue()},
             {QStringLiteral("note"), licence.note},
             {QStringLiteral("nodes"), QJsonArray::fromStringList(licence.nodes)}});
-        rows.push_back({licence.name, product::toString(state),
+        rows.push_back({licence.name, displayName(state),
                         licence.expires       ? toIso(*licence.expires).section(u'T', 0, 0)
-                        : licence.isPerpetual ? QStringLiteral("never")
-                                              : QStringLiteral("unknown"),
+                        : licence.isPerpetual ? Text::tr("Never")
+                                              : Text::tr("Unknown"),
                         licence.count ? QString::number(*licence.count) : QStringLiteral("-"),
                         licence.nodes.join(QStringLiteral(", ")), licence.note});
     }
     if (session.arguments().json()) {
-        printJson({{QStringLiteral("licences"), items},
-                   {QStringLiteral("problems"), QJsonArray::fromStringList(list.problems)}});
+        printJson(
+            {{QStringLiteral("licences"), items},
+             {QStringLiteral("problems"), QJsonArray::fromStringList(english(list.problems))}});
     } else if (rows.empty()) {
         print(Text::tr("No node reports a licence."));
     } else {
-        printTable({QStringLiteral("LICENCE"), QStringLiteral("STATE"), QStringLiteral("EXPIRES"),
-                    QStringLiteral("COUNT"), QStringLiteral("NODES"), QStringLiteral("NOTE")},
+        printTable({Text::tr("LICENCE"), Text::tr("STATE"), Text::tr("EXPIRES"), Text::tr("COUNT"),
+                    Text::tr("NODES"), Text::tr("NOTE")},
                    rows);
     }
-    for (const QString& problem : list.problems) {
+    for (const Text& problem : list.problems) {
         printError(problem);
     }
     session.end(!areAllValid ? kRefused : list.problems.isEmpty() ? kDone : kCouldNotTell);
@@ -329,7 +334,7 @@ Commands productCommands()
     return {
         {"product list",
          "",
-         Text::tr("Show which node has which product, differences first"),
+         Text::tr("List the products on each node, differences first"),
          {},
          inSession(listProducts)},
         {"product licences",
@@ -339,18 +344,20 @@ Commands productCommands()
          inSession(listLicences)},
         {"product add",
          "FILE...",
-         Text::tr("Install activation files on the nodes that lack them"),
+         Text::tr("Install activation files on the nodes that do not have them"),
          {kYesOption, kDryRunOption},
          inSession(addProducts)},
         {"product remove",
          "FILE",
-         Text::tr("Remove an activation file from its nodes; a copy is kept"),
-         {{"--nodes", "A,B", Text::tr("only these nodes")}, kYesOption, kConfirmOption},
+         Text::tr("Remove an activation file from the nodes; a copy is saved"),
+         {{"--nodes", "A,B", Text::tr("remove it only from these nodes")},
+          kYesOption,
+          kConfirmOption},
          inSession(removeProduct)},
         {"product parity",
          "",
-         Text::tr("Show what nodes do not have in common"),
-         {{"--mend", "", Text::tr("apply the changes that bring the nodes in sync")}, kYesOption},
+         Text::tr("Show the differences between the nodes"),
+         {{"--mend", "", Text::tr("sync the nodes")}, kYesOption},
          inSession(compareProducts)},
     };
 }

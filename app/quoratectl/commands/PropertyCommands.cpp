@@ -47,10 +47,10 @@ QJsonObject setJson(const product::PropertySet& set)
                                                       : QJsonValue(each.value)},
                         {QStringLiteral("usual"),
                          each.usual ? QJsonValue(*each.usual) : QJsonValue(QJsonValue::Null)},
-                        {QStringLiteral("description"), each.description}});
+                        {QStringLiteral("description"), each.description.english()}});
     }
     return {{QStringLiteral("id"), set.id},
-            {QStringLiteral("title"), set.title},
+            {QStringLiteral("title"), set.title.english()},
             {QStringLiteral("tag"), set.tag},
             {QStringLiteral("redeploysItself"), set.redeploysItself},
             {QStringLiteral("properties"), properties}};
@@ -63,7 +63,7 @@ Result<product::PropertyEdits> editsFrom(const Arguments& arguments)
     for (const QString& text : arguments.positionals().mid(1)) {
         const qsizetype at = text.indexOf(QLatin1Char('='));
         if (at <= 0) {
-            return fail(usage(Text::tr("\"%1\" is not KEY=VALUE").arg(text)));
+            return fail(usage(Text::tr("\"%1\" is not in the form KEY=VALUE").arg(text)));
         }
         edits[text.left(at)] = text.mid(at + 1);
     }
@@ -84,18 +84,18 @@ Result<product::PropertySet> setNamed(const Sets& sets, const QString& name)
     }
     return fail(
         usage(sets.empty() ? Text::tr("This service has no properties")
-                           : Text::tr("Say which properties are meant"),
-              Text::tr("--set is one of: %1").arg(choices.join(QStringLiteral(", ")))));
+                           : Text::tr("This service has several property sets"),
+              Text::tr("Add --set with one of: %1").arg(choices.join(QStringLiteral(", ")))));
 }
 
-QString firstProblem(const product::PropertySet& set,
-                     const std::vector<product::PropertyChange>& changes)
+Text firstProblem(const product::PropertySet& set,
+                  const std::vector<product::PropertyChange>& changes)
 {
     for (const product::PropertyChange& change : changes) {
         const product::Property* property = set.find(change.key);
-        const QString problem = property != nullptr && change.after
-                                    ? product::problemOf(*property, *change.after)
-                                    : QString();
+        const Text problem = property != nullptr && change.after
+                                 ? product::problemOf(*property, *change.after)
+                                 : QString();
         if (!problem.isEmpty()) {
             return problem;
         }
@@ -117,11 +117,12 @@ void tryChange(Session& session, service::ClusterService& cluster, const product
         [&session, changes](const product::PropertySet& after) {
             if (session.arguments().json()) {
                 printJson({{QStringLiteral("result"), QStringLiteral("would-do")},
-                           {QStringLiteral("diff"), product::diffText(changes)},
+                           {QStringLiteral("diff"), product::diffText(changes).english()},
                            {QStringLiteral("properties"), setJson(after)}});
             } else {
                 printLines(product::diffText(changes));
-                print(Text::tr("The cluster would accept it. Nothing was changed."));
+                print(Text::tr(
+                    "Dry run passed: the cluster would accept the changes. Nothing was saved."));
             }
             session.end(kDone);
         });
@@ -138,17 +139,15 @@ void showProperties(Session& session)
             }
             printHead(set.title, set.id == QLatin1String("properties")
                                      ? QString()
-                                     : Text::tr("  --set \"%1\"").arg(set.id));
-            std::vector<QStringList> rows;
+                                     : QStringLiteral("  --set \"%1\"").arg(set.id));
+            std::vector<TextList> rows;
             for (const product::Property& each : set.properties) {
-                rows.push_back({each.key,
-                                product::isSecret(each.key, each.value)
-                                    ? Text::tr("(not shown)")
-                                    : each.value,
-                                each.description});
+                rows.push_back(
+                    {each.key,
+                     product::isSecret(each.key, each.value) ? Text::tr("(hidden)") : each.value,
+                     each.description});
             }
-            printTable({QStringLiteral("KEY"), QStringLiteral("VALUE"), QStringLiteral("WHAT")},
-                       rows);
+            printTable({Text::tr("KEY"), Text::tr("VALUE"), Text::tr("DESCRIPTION")}, rows);
         }
         if (session.arguments().json()) {
             printJson({{QStringLiteral("sets"), list}});
@@ -171,11 +170,11 @@ void setProperties(Session& session)
             return;
         }
         const auto changes = product::changesOf(*set, *edits);
-        const QString problem = firstProblem(*set, changes);
+        const Text problem = firstProblem(*set, changes);
         if (!problem.isEmpty() || changes.empty()) {
             session.endWith(changes.empty()
                                 ? makeError(ErrorKind::Validation, QStringLiteral("no-change"),
-                                            Text::tr("It is set like that already"))
+                                            Text::tr("The properties already have these values"))
                                 : makeError(ErrorKind::Validation,
                                             QStringLiteral("property-invalid"), problem));
             return;
@@ -198,9 +197,10 @@ void redeployService(Session& session)
             const auto service = serviceNamed(session.arguments().positional(0));
             const auto change = service::redeployService(service, *status);
             if (change.steps.empty()) {
-                session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("service-unknown"),
-                                          Text::tr("No node runs %1").arg(service.name),
-                                          Text::tr("See: service list")));
+                session.endWith(
+                    makeError(ErrorKind::NotFound, QStringLiteral("service-unknown"),
+                              Text::tr("No node runs %1").arg(service.name),
+                              Text::tr("Run \"quoratectl service list\" to see the services")));
             } else {
                 carryOut(session, cluster, change);
             }
@@ -214,7 +214,7 @@ void showLogs(Session& session)
     const int minutes =
         session.arguments().value("--minutes", QStringLiteral("15")).toInt(&isNumber);
     if (!isNumber || minutes < 1) {
-        session.endWith(usage(Text::tr("--minutes needs a number of at least 1")));
+        session.endWith(usage(Text::tr("--minutes must be a number of at least 1")));
         return;
     }
     session.withFreshStatus(
@@ -253,27 +253,27 @@ Commands propertyCommands()
     return {
         {"service properties",
          "SERVICE",
-         Text::tr("Show how a service is set"),
+         Text::tr("Show the properties of a service"),
          {},
          inSession(showProperties)},
         {"service set",
          "SERVICE KEY=VALUE...",
-         Text::tr("Change properties; KEY= without a value empties it"),
-         {{"--set", "NAME", Text::tr("which properties, where a service has several sets of them")},
+         Text::tr("Change properties; KEY= sets an empty value"),
+         {{"--set", "NAME", Text::tr("the property set, if the service has several")},
           {"--unset", "KEY", Text::tr("remove this property (may be repeated)")},
-          {"--redeploy", "", Text::tr("redeploy the service afterwards so that they take effect")},
+          {"--redeploy", "", Text::tr("redeploy the service afterwards to activate the changes")},
           kDryRunOption,
           kYesOption},
          inSession(setProperties)},
         {"service redeploy",
          "SERVICE",
-         Text::tr("Restart a service, node by node"),
+         Text::tr("Restart a service, one node at a time"),
          {kYesOption},
          inSession(redeployService)},
         {"service logs",
          "SERVICE",
-         Text::tr("Show a service's latest logs"),
-         {{"--minutes", "N", Text::tr("how many minutes back (default 15)")}},
+         Text::tr("Show the recent logs of a service"),
+         {{"--minutes", "N", Text::tr("how many minutes to show (default 15)")}},
          inSession(showLogs)},
     };
 }

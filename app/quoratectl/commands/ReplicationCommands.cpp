@@ -3,7 +3,6 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/PlainFile.h"
-#include "core/os/Os.h"
 #include "core/service/change/ReplicationChanges.h"
 
 #include <QFileInfo>
@@ -50,12 +49,13 @@ QJsonObject replicationJson(const product::ReplicationState& state)
 
 Result<std::shared_ptr<const Secret>> readPassphrase(const QString& path)
 {
-    const auto others = QFile::ReadGroup | QFile::ReadOther;
-    if (path.isEmpty() || (os::permissionsOf(QFile(path)) & others)) {
+    const auto isPrivate = path.isEmpty()
+                               ? fail(usage(Text::tr("Replication requires a passphrase")))
+                               : requirePrivate(QFile(path), "usage");
+    if (!isPrivate) {
         return fail(
-            usage(path.isEmpty() ? Text::tr("Replication needs a passphrase")
-                                 : Text::tr("%1 can be read by others").arg(path),
-                  Text::tr("Name a file that only you can read: --passphrase-file FILE")));
+            usage(isPrivate.error().message,
+                  Text::tr("Use --passphrase-file FILE with a file that only you can read")));
     }
     return readPlainFile(path, kPassphraseBytesMax).map([](QByteArray bytes) {
         auto secret = std::make_shared<const Secret>(
@@ -71,31 +71,31 @@ void showReplication(Session& session)
         const auto findings = product::judgeReplication(states);
         QJsonArray servers;
         QJsonArray texts;
-        std::vector<QStringList> rows;
+        std::vector<TextList> rows;
         for (const product::ReplicationState& state : states) {
             servers.append(replicationJson(state));
             if (state.error) {
-                rows.push_back({state.name, Text::tr("not known"), {}, {}, {}});
+                rows.push_back({state.name, Text::tr("Unknown"), {}, {}, {}});
                 continue;
             }
             const auto passed = std::ranges::count(state.peers, QStringLiteral("passed"),
                                                    &product::ReplicationPeer::outcome);
-            rows.push_back({state.name, toString(state.role), product::vendorWord(state.role),
+            rows.push_back({state.name, displayName(state.role), product::vendorWord(state.role),
                             state.transport,
                             Text::tr("%1 of %2").arg(passed).arg(state.peers.size())});
         }
         for (const product::ReplicationFinding& finding : findings) {
             texts.append(QJsonObject{{QStringLiteral("severity"), toString(finding.severity)},
-                                     {QStringLiteral("text"), finding.text}});
+                                     {QStringLiteral("text"), finding.text.english()}});
         }
         if (session.arguments().json()) {
             printJson({{QStringLiteral("servers"), servers}, {QStringLiteral("findings"), texts}});
         } else {
-            printTable({QStringLiteral("SERVER"), QStringLiteral("ROLE"), QStringLiteral("VENDOR"),
-                        QStringLiteral("TRANSPORT"), QStringLiteral("TESTS PASSED")},
+            printTable({Text::tr("SERVER"), Text::tr("ROLE"), Text::tr("VENDOR TERM"),
+                        Text::tr("TRANSPORT"), Text::tr("TESTS PASSED")},
                        rows);
             for (const product::ReplicationFinding& finding : findings) {
-                print(QStringLiteral("! ") + finding.text);
+                print(Text::layout("! %1").arg(finding.text));
             }
         }
         session.end(findings.empty() ? kDone : kRefused);
@@ -109,25 +109,26 @@ void setUpReplication(Session& session)
         session.endWith(passphrase.error());
         return;
     }
-    withReplication(session, [&session, passphrase](service::ClusterService& cluster,
-                                                    const States& states) {
-        const QString wanted = session.arguments().positional(0);
-        const auto primary = std::ranges::find_if(states, [&wanted](const auto& state) {
-            return state.name == wanted || state.node.value == wanted;
+    withReplication(
+        session, [&session, passphrase](service::ClusterService& cluster, const States& states) {
+            const QString wanted = session.arguments().positional(0);
+            const auto primary = std::ranges::find_if(states, [&wanted](const auto& state) {
+                return state.name == wanted || state.node.value == wanted;
+            });
+            if (primary == states.end()) {
+                session.endWith(
+                    makeError(ErrorKind::NotFound, QStringLiteral("node-unknown"),
+                              Text::tr("There is no server \"%1\"").arg(wanted),
+                              Text::tr("Run \"quoratectl replication show\" to see the servers")));
+                return;
+            }
+            const platform::ReplicationSettings settings{.transport = QStringLiteral("https"),
+                                                         .passphrase = *passphrase};
+            carryOut(session, cluster,
+                     service::changeReplication(Text::tr("Make %1 the primary").arg(primary->name),
+                                                states, product::setUpSteps(states, primary->node),
+                                                settings));
         });
-        if (primary == states.end()) {
-            session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("node-unknown"),
-                                      Text::tr("There is no server %1").arg(wanted),
-                                      Text::tr("See: replication show")));
-            return;
-        }
-        const platform::ReplicationSettings settings{.transport = QStringLiteral("https"),
-                                                     .passphrase = *passphrase};
-        carryOut(session, cluster,
-                 service::changeReplication(
-                     Text::tr("Let %1 hand its settings to the others").arg(primary->name),
-                     states, product::setUpSteps(states, primary->node), settings));
-    });
 }
 
 void takeReplicationApart(Session& session)
@@ -135,7 +136,7 @@ void takeReplicationApart(Session& session)
     withReplication(session, [&session](service::ClusterService& cluster, const States& states) {
         const platform::ReplicationSettings settings{.transport = QStringLiteral("https")};
         carryOut(session, cluster,
-                 service::changeReplication(Text::tr("Take the replication apart"), states,
+                 service::changeReplication(Text::tr("Disable replication"), states,
                                             product::takeApartSteps(states), settings));
     });
 }
@@ -147,19 +148,20 @@ Commands replicationCommands()
     return {
         {"replication show",
          "",
-         Text::tr("Show how servers replicate, and what is wrong with it"),
+         Text::tr("Show the replication roles, connection tests and problems"),
          {},
          inSession(showReplication)},
         {"replication set-up",
          "NODE",
-         Text::tr("Let NODE hand its settings to all others, tested in both directions"),
-         {{"--passphrase-file", "FILE", Text::tr("holds the passphrase; only its owner may read it")},
+         Text::tr("Make NODE the primary and all other servers its replicas"),
+         {{"--passphrase-file", "FILE",
+           Text::tr("a file with the passphrase, readable only by its owner")},
           kYesOption,
           kConfirmOption},
          inSession(setUpReplication)},
         {"replication take-apart",
          "",
-         Text::tr("Make every server stand-alone, replicas first"),
+         Text::tr("Make every server standalone, replicas first"),
          {kYesOption},
          inSession(takeReplicationApart)},
     };

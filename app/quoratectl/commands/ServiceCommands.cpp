@@ -22,7 +22,7 @@ QJsonObject workloadJson(const Workload& workload)
             {QStringLiteral("restarts"), workload.restarts < 0 ? QJsonValue() : workload.restarts},
             {QStringLiteral("nodes"), QJsonArray::fromStringList(workload.nodes)},
             {QStringLiteral("images"), QJsonArray::fromStringList(workload.images)},
-            {QStringLiteral("progress"), workload.progress},
+            {QStringLiteral("progress"), workload.progress.english()},
             {QStringLiteral("since"),
              workload.since ? QJsonValue(toIso(*workload.since)) : QJsonValue(QJsonValue::Null)}};
 }
@@ -51,7 +51,7 @@ void sayInventory(Session& session, const Inventory& inventory)
         session.end(kDone);
         return;
     }
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const Workload& workload : inventory.workloads) {
         rows.push_back(
             {workload.kind,
@@ -62,8 +62,8 @@ void sayInventory(Session& session, const Inventory& inventory)
              workload.nodes.join(QStringLiteral(", ")),
              workload.images.join(QStringLiteral(", "))});
     }
-    printTable({QStringLiteral("KIND"), QStringLiteral("NAME"), QStringLiteral("READY"),
-                QStringLiteral("RESTARTS"), QStringLiteral("NODES"), QStringLiteral("IMAGE")},
+    printTable({Text::tr("KIND"), Text::tr("NAME"), Text::tr("READY"), Text::tr("RESTARTS"),
+                Text::tr("NODES"), Text::tr("IMAGE")},
                rows);
     for (const ClusterEvent& event : inventory.events) {
         if (event.warning) {
@@ -78,7 +78,7 @@ void listServices(Session& session)
 {
     session.withFreshStatus(
         [&session](service::ClusterService& cluster, const service::StatusPtr& status) {
-            const QString silence = service::silenceText(*status);
+            const Text silence = service::silenceText(*status);
             if (!silence.isEmpty() && !factsOf(status->identity.platform).listsWorkloads) {
                 printError(silence);
             }
@@ -95,7 +95,7 @@ void redeploy(Session& session)
     const QString name = session.arguments().positional(1);
     const qsizetype slash = name.indexOf(QLatin1Char('/'));
     if (slash <= 0 || slash == name.size() - 1) {
-        session.endWith(usage(Text::tr("Name it as NAMESPACE/NAME, not \"%1\"").arg(name)));
+        session.endWith(usage(Text::tr("\"%1\" is not in the form NAMESPACE/NAME").arg(name)));
         return;
     }
     actOnCluster(session, act::Redeploy{name.left(slash), session.arguments().positional(0),
@@ -109,7 +109,7 @@ Commands serviceCommands()
     return {
         {"services",
          "",
-         Text::tr("List a cluster's workloads and warnings, if any"),
+         Text::tr("List the workloads of a cluster, and any warnings"),
          {},
          inSession(listServices)},
         {"redeploy",
@@ -119,7 +119,7 @@ Commands serviceCommands()
          inSession(redeploy)},
         {"service list",
          "",
-         Text::tr("List services, or the workloads of a cluster that has some"),
+         Text::tr("List the services or workloads of a cluster"),
          {},
          inSession(listServices)},
     };

@@ -15,11 +15,11 @@ constexpr qint64 kKeyBytesMax = 1024 * 1024; // a key file is a few kilobytes
 constexpr Millis kIdle{30'000};              // a list call's budget (docs/limits.md)
 constexpr int kPagesMax = 100;               // when listing backups
 
-Error storageError(const QString& path, const QString& reason)
+Error storageError(const QString& path, const Text& reason)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("backup-not-written"),
-                     Text::tr("%1 cannot be written: %2").arg(path, reason),
-                     Text::tr("Choose a folder that you can write to, with enough room"));
+                     Text::tr("Cannot write %1: %2").arg(path, reason),
+                     Text::tr("Choose a writable folder with enough free space"));
 }
 
 /// A file that gets its final name only when complete. An incomplete one is removed.
@@ -58,7 +58,8 @@ public:
     Result<void> keep()
     {
         if (!os::syncFile(m_file.handle())) {
-            return fail(storageError(m_file.fileName(), Text::tr("it cannot be synced")));
+            return fail(
+                storageError(m_file.fileName(), Text::tr("the data cannot be flushed to disk")));
         }
         m_file.close();
         QFile::remove(m_path);
@@ -107,16 +108,18 @@ Async<bool> downloadFile(const std::shared_ptr<NodeClient>& node, net::HttpReque
     request.limits.total = Millis(0);
     request.limits.idle = kIdle;
     request.sink = [file](const QByteArray& part) { return file->write(part); };
-    return andThen(node->send(std::move(request), std::move(stop)),
-                   [file, sha256](const net::HttpResponse&) -> Result<bool> {
-                       if (!sha256.isEmpty() && file->sha256() != sha256) {
-                           return fail(ErrorKind::Protocol, QStringLiteral("backup-corrupt"),
-                                       Text::tr("The backup that arrived is not the one that "
-                                                      "the node listed"),
-                                       Text::tr("Take the backup again"));
-                       }
-                       return file->keep().map([] { return true; });
-                   });
+    return andThen(
+        node->send(std::move(request), std::move(stop)),
+        [file, sha256](const net::HttpResponse&) -> Result<bool> {
+            if (!sha256.isEmpty() && file->sha256() != sha256) {
+                return fail(
+                    ErrorKind::Protocol, QStringLiteral("backup-corrupt"),
+                    Text::tr(
+                        "The downloaded backup does not match the checksum that the node reported"),
+                    Text::tr("Create the backup again"));
+            }
+            return file->keep().map([] { return true; });
+        });
 }
 
 Async<BackupAnswer> findBackup(std::shared_ptr<NodeClient> node, QString id, QString cursor,
@@ -164,7 +167,7 @@ Async<BackupFiles> downloadBackup(std::shared_ptr<NodeClient> node, QString back
     const BackupFiles files = backupFiles(folder, node->id().value, backupId);
     if (!QDir().mkpath(folder)) {
         return ready<BackupFiles>(
-            fail(storageError(folder, Text::tr("the folder cannot be made"))));
+            fail(storageError(folder, Text::tr("the folder cannot be created"))));
     }
     auto content = andThen(
         findBackup(node, backupId, {}, kPagesMax, stop),

@@ -43,7 +43,7 @@ OperationStatus Backups::adjusted(const std::shared_ptr<NodeClient>& node,
     case Job::State::Done: status.message = Text::tr("Saved as %1").arg(job->savedAs); break;
     case Job::State::Failed:
         status.state = OperationStatus::State::Failed;
-        status.message = Text::tr("The backup was made but could not be downloaded");
+        status.message = Text::tr("The backup was created but could not be downloaded");
         status.error = job->error;
         job->state = Job::State::Waiting; // the next poll retries
         job->attempts = 0;

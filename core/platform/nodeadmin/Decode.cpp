@@ -10,7 +10,7 @@ QString readId(JsonReader& in, const char* key)
 {
     const QString text = in.string(key);
     if (text.isEmpty() || text.size() > kIdMax) {
-        in.reject(key, Text::tr("an id of 1 to %1 characters").arg(kIdMax));
+        in.reject(key, Text::tr("an ID of 1 to %1 characters").arg(kIdMax));
     }
     return text;
 }
@@ -19,7 +19,7 @@ qint64 readCount(JsonReader& in, const char* key)
 {
     const qint64 value = in.integer(key);
     if (value < 0) {
-        in.reject(key, Text::tr("a number that is not negative"));
+        in.reject(key, Text::tr("a non-negative number"));
     }
     return std::max<qint64>(value, 0);
 }
@@ -28,7 +28,7 @@ Version readVersion(JsonReader& in, const char* key, const QString& text)
 {
     const auto version = Version::parse(text);
     if (!version) {
-        in.reject(key, Text::tr("a version like 14.2.0"));
+        in.reject(key, Text::tr("a version such as 14.2.0"));
         return {};
     }
     return *version;
@@ -48,7 +48,7 @@ double readFraction(JsonReader& in, const char* key, double max)
 {
     const double value = in.number(key);
     if (!(value >= 0 && value <= max)) {
-        in.reject(key, Text::tr("a number from 0 to %1").arg(max));
+        in.reject(key, Text::tr("a number from 0 to %1").arg(QString::number(max)));
         return 0;
     }
     return value;
@@ -137,7 +137,7 @@ PeerView readMember(JsonReader& in, Millis downAfter)
     member.voter = in.boolean("voter");
     member.learner = in.boolean("learner");
     member.stateText = in.string("state");
-    member.state = peerStateFrom(member.stateText);
+    member.state = peerStateFrom(member.stateText.english());
     if (const auto version = in.optionalString("version")) {
         member.version = readVersion(in, "version", *version);
     }
@@ -154,7 +154,7 @@ Millis readDownAfter(JsonReader& in)
     JsonReader limits = in.object("limits");
     const qint64 value = limits.integer("downMs");
     if (value < 1 || value > kDayMs) {
-        limits.reject("downMs", Text::tr("from 1 to %1").arg(kDayMs));
+        limits.reject("downMs", Text::tr("a number from 1 to %1").arg(kDayMs));
     }
     in.absorb(limits);
     return Millis(std::clamp<qint64>(value, 1, kDayMs));
@@ -175,11 +175,11 @@ OperationStatus::State readOperationState(JsonReader& in)
     return OperationStatus::State::Failed;
 }
 
-Error readOperationError(JsonReader& in, const QString& message)
+Error readOperationError(JsonReader& in, const Text& message)
 {
     Error error = makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
-                            message.isEmpty() ? Text::tr("The node could not do it")
-                                              : message.left(1000));
+                            message.isEmpty() ? Text::tr("The operation failed on the node")
+                                              : message.english().left(1000));
     if (in.optionalObject("problem")) {
         JsonReader problem = in.object("problem");
         error.code = problem.stringOr("code", error.code).left(64);
@@ -213,7 +213,7 @@ NodeSelf readSelf(JsonReader& in)
     NodeSelf self;
     self.name = in.string("name");
     self.stateText = in.string("state");
-    self.state = nodeStateFrom(self.stateText);
+    self.state = nodeStateFrom(self.stateText.english());
     self.version = readVersion(in, "version", in.string("version"));
     self.voter = in.boolean("voter");
     self.learner = in.boolean("learner");
@@ -288,7 +288,7 @@ Result<ClusterView> decodeCluster(const QJsonObject& object)
         const auto& id = view.members[at].id;
         const auto same = [&id](const PeerView& other) { return other.id == id; };
         if (std::count_if(view.members.begin(), view.members.end(), same) > 1) {
-            in.reject("members", Text::tr("each member once"));
+            in.reject("members", Text::tr("no duplicate members"));
             break;
         }
     }
@@ -331,7 +331,7 @@ Result<Page<UploadAnswer>> decodeUploads(const QJsonObject& object)
         upload.length = readCount(in, "length");
         upload.offset = readCount(in, "offset");
         if (upload.offset > upload.length) {
-            in.reject("offset", Text::tr("at most the length"));
+            in.reject("offset", Text::tr("a value no greater than the length"));
         }
         return upload;
     });

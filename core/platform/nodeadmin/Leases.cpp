@@ -12,12 +12,14 @@ QString freshKey() { return QUuid::createUuid().toString(QUuid::WithoutBraces); 
 
 Error withOwner(Error error, const Lease& lease, TimePoint now)
 {
-    error.message =
-        Text::tr("%1 has coordinated this cluster for %2%3")
-            .arg(lease.owner, toDurationText(now - lease.acquiredAt),
-                 lease.note.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(lease.note));
-    error.cure = Text::tr("Ask the owner, or wait: unless it is renewed the lease ends in %1")
-                     .arg(toDurationText(lease.expiresAt - now));
+    const Text age = toDurationText(now - lease.acquiredAt);
+    error.message = lease.note.isEmpty()
+                        ? Text::tr("%1 has held the maintenance lease for %2").arg(lease.owner, age)
+                        : Text::tr("%1 has held the maintenance lease for %2 (%3)")
+                              .arg(lease.owner, age, lease.note);
+    error.cure =
+        Text::tr("Contact the holder, or wait. Unless it is renewed, the lease expires in %1")
+            .arg(toDurationText(lease.expiresAt - now));
     return error;
 }
 
@@ -67,20 +69,21 @@ Async<Lease> Leases::take(const QByteArray& method, const QString& owner, const 
         request.idempotencyKey = freshKey();
         return node->send(std::move(request), stop);
     });
-    auto taken =
-        andThen(std::move(asked),
-                [self = shared_from_this()](const net::HttpResponse& response) -> Result<Lease> {
-                    auto lease = self->decode(response);
-                    if (!lease) {
-                        return fail(lease.error());
-                    }
-                    if (!*lease || !(*lease)->ours) {
-                        return fail(ErrorKind::Protocol, QStringLiteral("lease-not-ours"),
-                                    Text::tr("The node says yes to the lease but "
-                                                   "names another owner"));
-                    }
-                    return **lease;
-                });
+    auto taken = andThen(
+        std::move(asked),
+        [self = shared_from_this()](const net::HttpResponse& response) -> Result<Lease> {
+            auto lease = self->decode(response);
+            if (!lease) {
+                return fail(lease.error());
+            }
+            if (!*lease || !(*lease)->ours) {
+                return fail(
+                    ErrorKind::Protocol, QStringLiteral("lease-not-ours"),
+                    Text::tr(
+                        "The node granted the maintenance lease but reports a different holder"));
+            }
+            return **lease;
+        });
     Resolver<Lease> out;
     auto future = out.future();
     detail::onAnswer<Lease>(

@@ -33,8 +33,18 @@ Async<CandidateList> MembersApi::candidates(std::stop_token stop)
     auto answer = m_nodes->askAny([stop](const NodeClientPtr& node) {
         return node->send(node->request("GET", QStringLiteral("/cluster/candidates")), stop);
     });
-    return andThen(std::move(answer), [](const net::HttpResponse& response) {
-        return net::jsonBody(response).and_then(decodeCandidates);
+    return andThen(std::move(answer), [nodes = m_nodes](const net::HttpResponse& response) {
+        auto list = net::jsonBody(response).and_then(decodeCandidates);
+        if (list) {
+            std::vector<ClusterFileNode> found;
+            for (const quorum::Candidate& each : *list) {
+                found.push_back({.id = each.id,
+                                 .name = each.name,
+                                 .address = QUrl(QStringLiteral("https://") + each.address)});
+            }
+            nodes->learnCandidates(found);
+        }
+        return list;
     });
 }
 
@@ -65,12 +75,12 @@ Async<OperationStatus> MembersApi::join(NodeId newcomer, IdempotencyKey key, std
                   std::move(stop));
 }
 
-QString MembersApi::joinRequests(const NodeId& newcomer) const
+Text MembersApi::joinRequests(const NodeId& newcomer) const
 {
     return QStringLiteral("POST /cluster/members {\"id\": \"%1\"}").arg(newcomer.value);
 }
 
-QString MembersApi::removalRequests(const NodeId& member) const
+Text MembersApi::removalRequests(const NodeId& member) const
 {
     return QStringLiteral("DELETE /cluster/members/%1").arg(member.value);
 }

@@ -14,10 +14,10 @@ public:
         : m_nodes(std::move(nodes))
     {}
     [[nodiscard]] Async<std::vector<quorum::Candidate>> candidates(std::stop_token stop) override;
-    [[nodiscard]] QString joinRequests(const NodeId& newcomer) const override;
+    [[nodiscard]] Text joinRequests(const NodeId& newcomer) const override;
     [[nodiscard]] Async<OperationStatus> join(NodeId newcomer, IdempotencyKey key,
                                               std::stop_token stop) override;
-    [[nodiscard]] QString removalRequests(const NodeId& member) const override;
+    [[nodiscard]] Text removalRequests(const NodeId& member) const override;
     [[nodiscard]] Async<OperationStatus> removeMember(NodeId member, IdempotencyKey key,
                                                       std::stop_token stop) override;
 

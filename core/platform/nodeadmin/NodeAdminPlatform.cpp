@@ -14,9 +14,9 @@ namespace {
 Error wrongNode(const NodeId& wanted, const NodeId& found)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("wrong-node"),
-                     Text::tr("The node at this address calls itself \"%1\", not \"%2\"")
+                     Text::tr("The node at this address identifies itself as \"%1\", not \"%2\"")
                          .arg(found.value, wanted.value),
-                     Text::tr("Correct the addresses of the cluster"));
+                     Text::tr("Correct the node addresses of this cluster"));
 }
 
 Result<Observation> joinObservation(const NodeClientPtr& node, const QJsonObject& self,
@@ -79,7 +79,7 @@ Result<std::pair<NodeClientPtr, OperationId>>
 resolveOperation(const Nodes& nodes, const ActTarget& target, const OperationId& operation)
 {
     if (target.node) {
-        return nodes.find(*target.node).map([&operation](const NodeClientPtr& node) {
+        return nodes.findWithCandidates(*target.node).map([&operation](const NodeClientPtr& node) {
             return std::pair(node, operation);
         });
     }
@@ -90,7 +90,7 @@ resolveOperation(const Nodes& nodes, const ActTarget& target, const OperationId&
         }
     }
     return fail(ErrorKind::NotFound, QStringLiteral("operation-unknown"),
-                Text::tr("No node of the cluster has operation %1").arg(operation.value));
+                Text::tr("Operation %1 was not found on any node").arg(operation.value));
 }
 
 Result<void> checkFolder(const Act& act)
@@ -98,7 +98,7 @@ Result<void> checkFolder(const Act& act)
     const auto* backup = std::get_if<act::TakeBackup>(&act);
     if (backup != nullptr && !QDir::isAbsolutePath(backup->folder)) {
         return fail(ErrorKind::Validation, QStringLiteral("no-backup-folder"),
-                    Text::tr("A backup needs a folder of this workstation"),
+                    Text::tr("The backup needs a folder on this computer"),
                     Text::tr("Choose a folder"));
     }
     return {};
@@ -111,8 +111,7 @@ Async<OperationId> performOn(std::shared_ptr<Backups> backups, NodeClientPtr nod
     if (!wanted) {
         return ready<OperationId>(
             fail(ErrorKind::Validation, QStringLiteral("act-not-remote"),
-                 Text::tr("\"%1\" is not something a node can be asked to do")
-                     .arg(actTitle(act))));
+                 Text::tr("\"%1\" cannot be sent to a node").arg(actTitle(act))));
     }
     if (auto folder = checkFolder(act); !folder) {
         return ready<OperationId>(fail(folder.error()));

@@ -48,7 +48,7 @@ Error explained(Error error)
 {
     if (error.code == QLatin1String("certificate-changed")) {
         error.code = QStringLiteral("pair-changed");
-        error.cure = Text::tr("Look at what is there now, and begin again");
+        error.cure = Text::tr("Refresh to see the current certificate, then start again");
     }
     return error;
 }
@@ -151,7 +151,7 @@ Async<std::vector<CertificateSite>> NodeCertificates::certificateSites(std::stop
                            const QUrl address = node->url({});
                            CertificateSite site;
                            site.endpoint = {address.host(), address.port(443), net::Opening::None};
-                           site.place.role = QStringLiteral("node");
+                           site.place.role = Text::tr("node");
                            sites.push_back(std::move(site));
                        }
                        return sites;
@@ -163,15 +163,15 @@ Async<std::shared_ptr<const Secret>> NodeCertificates::readPair(QString, std::st
     return ready<std::shared_ptr<const Secret>>(nullptr);
 }
 
-Async<QStringList> NodeCertificates::rehearseExchange(CertificateExchange exchange,
-                                                      std::stop_token stop)
+Async<TextList> NodeCertificates::rehearseExchange(CertificateExchange exchange,
+                                                   std::stop_token stop)
 {
     return andThen(certificatePairs(stop), [nodes = m_nodes, exchange,
                                             stop](const std::vector<CertificatePair>& now) {
         const QString key = QUuid::createUuid().toString(QUuid::Id128);
         return andThen(
             sendPair(nodes, "POST", kPath + QStringLiteral("/check"), exchange, key, stop),
-            [before = now.front().chainPem](const CertificatePair& after) -> Result<QStringList> {
+            [before = now.front().chainPem](const CertificatePair& after) -> Result<TextList> {
                 return certificate::differences(before, after.chainPem);
             });
     });

@@ -20,8 +20,8 @@ public:
     certificatePairs(std::stop_token stop) override;
     [[nodiscard]] Async<std::shared_ptr<const Secret>> readPair(QString id,
                                                                 std::stop_token stop) override;
-    [[nodiscard]] Async<QStringList> rehearseExchange(CertificateExchange exchange,
-                                                      std::stop_token stop) override;
+    [[nodiscard]] Async<TextList> rehearseExchange(CertificateExchange exchange,
+                                                   std::stop_token stop) override;
     [[nodiscard]] Async<bool> exchange(CertificateExchange exchange, IdempotencyKey key,
                                        std::stop_token stop) override;
 

@@ -151,8 +151,7 @@ void NodeClient::logIn()
     auto credentials = m_credentials ? m_credentials() : nullptr;
     if (!credentials || !credentials->password) {
         loggedIn(nullptr, fail(ErrorKind::Unauthorized, QStringLiteral("password-needed"),
-                               Text::tr("The cluster asks for a password"),
-                               Text::tr("Sign in")));
+                               Text::tr("The cluster requires a password"), Text::tr("Sign in")));
         return;
     }
     if (credentials == m_refused) {
@@ -183,7 +182,7 @@ void NodeClient::loggedIn(std::shared_ptr<const Credentials> used, Result<TokenP
         m_token = *result;
         m_refused.reset();
     } else if (used && result.error().kind == ErrorKind::Unauthorized) {
-        result.error().cure = Text::tr("Sign in with another user or password");
+        result.error().cure = Text::tr("Sign in with a different user name or password");
         m_refused = std::move(used);
         m_refusal = result.error();
     }

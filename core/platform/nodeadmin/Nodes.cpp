@@ -70,6 +70,28 @@ Result<NodeClientPtr> Nodes::find(const NodeId& id) const
                 Text::tr("The cluster has no node \"%1\"").arg(id.value));
 }
 
+Result<NodeClientPtr> Nodes::findWithCandidates(const NodeId& id) const
+{
+    auto known = find(id);
+    const auto candidate = std::ranges::find(m_candidates, id, &NodeClient::id);
+    return known || candidate == m_candidates.end() ? known : *candidate;
+}
+
+/// Keeps existing clients, so that a rejected password is not tried again.
+void Nodes::learnCandidates(const std::vector<ClusterFileNode>& candidates)
+{
+    std::vector<NodeClientPtr> clients;
+    for (const ClusterFileNode& node : candidates) {
+        auto fresh =
+            std::make_shared<NodeClient>(node, m_http, m_options.credentials, m_options.limits);
+        const auto same = std::ranges::find_if(m_candidates, [&fresh](const NodeClientPtr& each) {
+            return each->id() == fresh->id() && each->url({}) == fresh->url({});
+        });
+        clients.push_back(same == m_candidates.end() ? std::move(fresh) : *same);
+    }
+    m_candidates = std::move(clients);
+}
+
 void Nodes::learnMembers(const ClusterView& view)
 {
     const bool isWhole =
@@ -102,7 +124,7 @@ Async<net::HttpResponse> Nodes::askAny(Send send)
 {
     if (m_clients.empty()) {
         return ready<Response>(fail(ErrorKind::Validation, QStringLiteral("no-nodes"),
-                                    Text::tr("The cluster has no node")));
+                                    Text::tr("The cluster has no nodes")));
     }
     Resolver<Response> out;
     auto future = out.future();

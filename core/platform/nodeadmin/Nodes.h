@@ -20,6 +20,10 @@ public:
     [[nodiscard]] const std::shared_ptr<net::HttpClient>& http() const { return m_http; }
     /// Validation "unknown-node" when the cluster file does not have it.
     [[nodiscard]] Result<NodeClientPtr> find(const NodeId& id) const;
+    /// Like `find`, but also finds the nodes given to `learnCandidates`.
+    [[nodiscard]] Result<NodeClientPtr> findWithCandidates(const NodeId& id) const;
+    /// Notes the nodes that could join. They are never polled, and the same TLS trust applies.
+    void learnCandidates(const std::vector<ClusterFileNode>& candidates);
     /// Cluster-wide requests go first to the node that responded last.
     void answered(const NodeClientPtr& node) { m_preferred = node; }
     /// The voters in the latest accepted view, with their addresses.
@@ -41,6 +45,7 @@ private:
     std::shared_ptr<const Clock> m_clock;
     std::shared_ptr<net::HttpClient> m_http;
     std::vector<NodeClientPtr> m_clients;
+    std::vector<NodeClientPtr> m_candidates;
     NodeClientPtr m_preferred;
     std::vector<ClusterFileNode> m_members;
     qint64 m_term = -1; ///< term of the view that `m_members` came from

@@ -39,7 +39,7 @@ product::Activation readActivationEntry(JsonReader& in)
     out.answers = in.booleanOr("answers", true);
     const auto version = Version::parse(in.string("version"));
     if (!version) {
-        in.reject("version", Text::tr("a version like 14.2.0"));
+        in.reject("version", Text::tr("a version such as 14.2.0"));
         return out;
     }
     out.version = *version;
@@ -71,7 +71,7 @@ Result<std::vector<product::TrustedCertificate>> decodeTrusted(const QJsonObject
         const QByteArray pem = entry.string("certificate").toLatin1();
         const auto read = certificate::readBundle(pem).certificates;
         if (read.size() != 1) {
-            entry.reject("certificate", Text::tr("one certificate as PEM"));
+            entry.reject("certificate", Text::tr("one certificate in PEM format"));
         }
         in.absorb(entry);
         if (in.error() || list.size() == kActivationsMax) {
@@ -85,7 +85,7 @@ Result<std::vector<product::TrustedCertificate>> decodeTrusted(const QJsonObject
 Async<std::vector<product::Activation>> ProductsApi::activations(NodeId node, std::stop_token stop)
 {
     using List = std::vector<product::Activation>;
-    const auto client = m_nodes->find(node);
+    const auto client = m_nodes->findWithCandidates(node);
     if (!client) {
         return ready<List>(fail(client.error()));
     }
@@ -99,7 +99,7 @@ Async<std::vector<product::Activation>> ProductsApi::activations(NodeId node, st
 
 Async<QByteArray> ProductsApi::activationContent(NodeId node, QString file, std::stop_token stop)
 {
-    const auto client = m_nodes->find(node);
+    const auto client = m_nodes->findWithCandidates(node);
     if (!client) {
         return ready<QByteArray>(fail(client.error()));
     }
@@ -115,7 +115,7 @@ Async<OperationStatus> ProductsApi::activate(NodeId node,
                                              std::vector<product::ActivationFile> files,
                                              IdempotencyKey key, std::stop_token stop)
 {
-    const auto client = m_nodes->find(node);
+    const auto client = m_nodes->findWithCandidates(node);
     if (!client) {
         return ready<OperationStatus>(fail(client.error()));
     }
@@ -134,7 +134,7 @@ Async<OperationStatus> ProductsApi::activate(NodeId node,
 Async<OperationStatus> ProductsApi::deactivate(NodeId node, QString file, IdempotencyKey key,
                                                std::stop_token stop)
 {
-    const auto client = m_nodes->find(node);
+    const auto client = m_nodes->findWithCandidates(node);
     if (!client) {
         return ready<OperationStatus>(fail(client.error()));
     }

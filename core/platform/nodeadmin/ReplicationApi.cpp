@@ -131,7 +131,7 @@ Async<bool> ReplicationApi::carryOut(ReplicationStep step, ReplicationSettings s
                        }
                        if (isTest && peer.outcome != QLatin1String("passed")) {
                            return fail(ErrorKind::Conflict, peer.outcome, peer.text,
-                                       Text::tr("Fix that, then test again"));
+                                       Text::tr("Fix the problem, then test again"));
                        }
                        return true;
                    });

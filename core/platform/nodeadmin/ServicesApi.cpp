@@ -132,7 +132,7 @@ ClusterEvent eventOf(const QString& node, const OperationAnswer& operation)
     event.warning = failed;
     event.reason = operation.kind;
     event.object = operation.subject.isEmpty() ? node : node + QLatin1Char(' ') + operation.subject;
-    event.message = operation.status.message;
+    event.message = operation.status.message.english();
     event.source = node;
     return event;
 }
@@ -188,8 +188,10 @@ Inventory inventoryOf(const std::vector<NodeServices>& nodes, TimePoint now)
         each.workload.wanted = each.workload.ready == 0 ? 0 : each.instances;
         if (each.outdated > 0 && each.workload.ready > 0) {
             each.workload.progress =
-                Text::tr("%1 of %2 instances keep the old properties until it is redeployed")
-                    .arg(each.outdated)
+                Text::tr(
+                    "%n of %1 instances use the old properties until the service is redeployed",
+                    "%n of %1 instances uses the old properties until the service is redeployed",
+                    each.outdated)
                     .arg(each.instances);
         }
         each.workload.nodes.sort();
@@ -204,7 +206,7 @@ Result<product::PropertySet> decodePropertySet(const QJsonObject& object)
     JsonReader in(object);
     product::PropertySet set;
     set.id = QStringLiteral("properties");
-    set.title = QStringLiteral("Properties");
+    set.title = Text::tr("Properties");
     set.tag = in.string("tag");
     for (JsonReader& entry : in.objects("items")) {
         set.properties.push_back(readProperty(entry));

@@ -42,10 +42,10 @@ Error notVerified(const StagedPackage& package, const QString& code)
 {
     return makeError(ErrorKind::Validation,
                      code.isEmpty() ? QStringLiteral("package-not-verified") : code.left(64),
-                     Text::tr("The node does not accept the package: %1")
-                         .arg(package.problem.isEmpty() ? Text::tr("it gives no reason")
-                                                        : package.problem.left(500)),
-                     Text::tr("Get the package again from its publisher"));
+                     Text::tr("The node rejected the package: %1")
+                         .arg(package.problem.isEmpty() ? Text::tr("no reason given")
+                                                        : package.problem.english().left(500)),
+                     Text::tr("Download the package again from its publisher"));
 }
 
 } // namespace
@@ -240,9 +240,10 @@ Async<bool> Stager::judge(std::size_t index, const net::UploadOutcome& outcome)
         persistently(look, m_stop.get_token()),
         [self = shared_from_this(), index, out](Result<StagedPackage> found) {
             if (found && found->sha256 != self->m_package.sha256) {
-                found = fail(ErrorKind::Conflict, QStringLiteral("other-package"),
-                             Text::tr("The node lists another file under this name"),
-                             Text::tr("Remove it from the node and stage again"));
+                found =
+                    fail(ErrorKind::Conflict, QStringLiteral("other-package"),
+                         Text::tr("The node has a different file with this name"),
+                         Text::tr("Remove that file from the node, then stage the package again"));
             }
             self->end(index, std::move(found));
             out.resolve(true);

@@ -24,29 +24,23 @@ Millis scaled(Millis time, double speed)
     return speed > 1 ? std::max(divided, kScaledLimitMin) : divided;
 }
 
-QString titleOf(const QString& nodeName, const Act& act)
-{
-    const ActInfo& info = infoOf(act);
-    if (*info.titleOn != '\0') {
-        return actText(info.titleOn, act, nodeName);
-    }
-    return isOfNode(act) ? QStringLiteral("%1 %2").arg(actTitle(act), nodeName) : actTitle(act);
-}
+Text titleOf(const QString& nodeName, const Act& act) { return actTitleOn(act, nodeName); }
 
-QString consequenceOf(const QString& nodeName, const Act& act)
+Text consequenceOf(const QString& nodeName, const Act& act)
 {
     return actText(infoOf(act).consequence, act, nodeName);
 }
 
-QString byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned)
+Text byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned)
 {
-    const QString drain =
+    const Text drain =
         cordoned
-            ? Text::tr("%1 takes no new work; if it is not drained yet, do that first.")
-            : Text::tr("%1 still takes work: drain it first, or what runs there is cut off.");
-    return Text::tr(
-               "%1 %2 If Quorate exits meanwhile, or you stop waiting, there is nothing to undo.")
-        .arg(actText(infoOf(act).consequenceByHand, act, nodeName), drain.arg(nodeName));
+            ? Text::tr("%1 accepts no new work. If it has not been drained yet, drain it first")
+            : Text::tr(
+                "%1 still accepts work. Drain it first, or its workloads will be interrupted");
+    return Text::sentences(
+        {actText(infoOf(act).consequenceByHand, act, nodeName), drain.arg(nodeName),
+         Text::tr("If you stop waiting or quit Quorate, there is nothing to undo")});
 }
 
 bool isOfNode(const Act& act) { return infoOf(act).scope != ActInfo::Scope::Cluster; }
@@ -60,7 +54,6 @@ std::optional<quorum::GateRequest> leavingBy(const NodeId& node, const Act& act,
     }
     quorum::GateRequest request;
     request.leaving = node;
-    request.verb = QString::fromLatin1(infoOf(act).verb);
     request.expected =
         Millis(static_cast<Millis::rep>(double(timesOf(act).expected.count()) / speed));
     request.permanent = infoOf(act).isPermanent;

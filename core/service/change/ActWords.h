@@ -19,11 +19,11 @@ inline constexpr Millis kByHandLimit = std::chrono::minutes(32);
 Millis scaled(Millis time, double speed);
 
 /// "Reboot node-2".
-QString titleOf(const QString& nodeName, const Act& act);
+Text titleOf(const QString& nodeName, const Act& act);
 /// What will be sent, and what it does to users.
-QString consequenceOf(const QString& nodeName, const Act& act);
+Text consequenceOf(const QString& nodeName, const Act& act);
 /// The same for an act done by hand (Capabilities::byHand). `cordoned`: the node takes no new work.
-QString byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned);
+Text byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned);
 
 /// The gate request for this act; nullopt if it takes no node out. `speed` is the practice
 /// cluster's speed.

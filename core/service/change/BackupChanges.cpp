@@ -45,7 +45,7 @@ Async<Backups> lookAtBackups(ClusterService& cluster, const QString& folder)
                 together.insert(together.end(), answer->begin(), answer->end());
             } else {
                 error = answer.error();
-                error->cure = Text::tr("Copies on this computer are kept in %1").arg(folder);
+                error->cure = Text::tr("Downloaded backups are stored in %1").arg(folder);
             }
         }
         std::ranges::stable_sort(together, std::greater<>{}, &product::Backup::createdAt);
@@ -60,12 +60,10 @@ product::BackupState backupState(const Backups& backups, const ClusterStatus& st
                                  const QString& folder, TimePoint now)
 {
     product::BackupState state = product::judgeBackups(backups, now);
-    if (const QString silence = silenceText(status); !silence.isEmpty()) {
+    if (const Text silence = silenceText(status); !silence.isEmpty()) {
         state.severity = std::max(state.severity, Severity::Warning);
-        state.text =
-            QStringList{state.text, silence,
-                        Text::tr("Copies on this computer are kept in %1").arg(folder)}
-                .join(QStringLiteral(". "));
+        state.text = Text::sentences(
+            {state.text, silence, Text::tr("Downloaded backups are stored in %1").arg(folder)});
     }
     return state;
 }
@@ -74,22 +72,21 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
                    const QString& folder)
 {
     Change change;
-    change.title = nodes.size() == 1
-                       ? Text::tr("Take a backup")
-                       : Text::tr("Take a backup of %1 nodes").arg(nodes.size());
+    change.title = nodes.size() == 1 ? Text::tr("Create a backup")
+                                     : Text::tr("Back up %1 nodes").arg(nodes.size());
     const bool usesSsh = factsOf(status.identity.platform).usesSsh;
     change.consequence =
-        (usesSsh ? Text::tr("The service is not interrupted. The backup is downloaded to %1; "
-                                  "Quorate does not encrypt it.")
-                 : Text::tr("Nobody is cut off. Backups and their keys are brought to %1; "
-                                  "whoever has both can read them."))
+        (usesSsh ? Text::tr("The service is not interrupted. The backup will be downloaded to %1. "
+                            "Quorate does not encrypt it.")
+                 : Text::tr("No users are disconnected. The backup and its key will be downloaded "
+                            "to %1. Anyone with both files can read the backup."))
             .arg(folder);
     for (const NodeId& id : nodes) {
         const NodeRecord* node = status.snapshot->node(id);
         const QString name = node == nullptr || node->name.isEmpty() ? id.value : node->name;
         ChangeStep step;
         step.title = Text::tr("Back up %1").arg(name);
-        step.request = usesSsh ? Text::tr("Run the action take-backup on %1").arg(name)
+        step.request = usesSsh ? Text::tr("Run the take-backup action on %1").arg(name)
                                : QStringLiteral("POST /backups → %1").arg(name);
         step.target.node = id;
         step.act = act::TakeBackup{folder};
@@ -102,12 +99,16 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
 Change removeBackups(const Backups& backups)
 {
     Change change;
-    change.title = Text::tr("Remove %1 backups from their nodes").arg(backups.size());
-    change.consequence =
-        Text::tr("They cannot be restored from the nodes any more. Copies on "
-                       "this computer stay.");
+    change.title = Text::tr("Remove %n backups from the nodes", "Remove %n backup from its node",
+                            backups.size());
+    change.consequence = Text::tr("Removed backups can no longer be restored from the nodes. "
+                                  "Copies on this computer are not deleted.");
     change.destructive = std::ranges::any_of(
         backups, [](const product::Backup& backup) { return !backup.complete; });
+    if (change.destructive) {
+        change.risks.append(
+            Text::tr("Backups without a complete copy on this computer will be lost."));
+    }
     for (const product::Backup& backup : backups) {
         ChangeStep step;
         step.title = Text::tr("Remove %1 from %2").arg(backup.id, backup.nodeName);

@@ -12,8 +12,8 @@ struct ClusterStatus;
 
 /// One request of a change. It can be resent with the same key: the receiver will not act twice.
 struct ChangeStep {
-    QString title{};    ///< "Install activation.x-14.1.0.jaw on node-3": shown and logged
-    QString request{};  ///< shown in the preview: "POST /products → node-3"
+    Text title{};       ///< "Remove node-3 from the cluster": shown and logged
+    Text request{};     ///< shown in the preview: "POST /products → node-3"
     ActTarget target{}; ///< passed to `Platform::follow`
     /// Which node's vote or service the step takes away, and how. The gate is asked right before
     /// sending.
@@ -36,34 +36,42 @@ struct ChangeStep {
     Millis limit = std::chrono::minutes(20); ///< timeout of the step; shorter on a practice cluster
 };
 
+/// Facts to compare before confirming a change.
+struct ChangeTable {
+    TextList head{};
+    std::vector<TextList> rows{};
+};
+
 /// What a person changes on a cluster in one go: a sequence of steps under one lease. It stops at
 /// the first failure and does not roll back. An act on one node is a change with one step.
 struct Change {
-    QString title{};       ///< "Install 2 activation files"
-    QString consequence{}; ///< what it does to users, and what cannot be undone
+    Text title{};       ///< "Install 2 activation files"
+    Text consequence{}; ///< what it does to users, and what cannot be undone
     std::vector<ChangeStep> steps{};
     bool destructive = false; ///< production clusters ask for a typed name
     /// Allowed while a node fails the TLS check, which the change may fix. That node is sent
     /// nothing.
     bool despiteTlsErrors = false;
+    TextList risks{}; ///< what can be lost or disrupted; whole sentences, shown first
+    ChangeTable table{};
 };
 
 /// What a change would mean at this moment.
 struct ChangePreview {
-    QString refusal{};           ///< why it is refused, and what to do; empty: allowed
-    QString sentence{};          ///< the quorum sentence during the change
-    QString whatIsSent{};        ///< one line per request
+    Text refusal{};              ///< why it is refused, and what to do; empty: allowed
+    Text sentence{};             ///< the quorum sentence during the change
+    Text whatIsSent{};           ///< one line per request
     bool needsTypedName = false; ///< the operator must type the cluster's name
     bool operator==(const ChangePreview&) const = default;
 };
 
 struct ChangeProgress {
-    QString title{}; ///< title of the change
-    QString step{};  ///< title of the current step
-    int done = 0;    ///< completed steps
+    Text title{}; ///< title of the change
+    Text step{};  ///< title of the current step
+    int done = 0; ///< completed steps
     int steps = 0;
     double progress = 0; ///< within the current step
-    QString message{};
+    Text message{};
     bool ended = false;
     std::optional<Error> error{};
     bool operator==(const ChangeProgress&) const = default;

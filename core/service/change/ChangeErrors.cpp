@@ -30,7 +30,7 @@ bool isHeldByAnother(const Error& error)
     return error.kind == ErrorKind::Conflict && error.code != QLatin1String("lease-contended");
 }
 
-OperationStatus succeeded(const std::optional<OperationId>& id, const QString& message)
+OperationStatus succeeded(const std::optional<OperationId>& id, const Text& message)
 {
     return {.id = id.value_or(OperationId{}),
             .state = OperationStatus::State::Succeeded,
@@ -39,23 +39,64 @@ OperationStatus succeeded(const std::optional<OperationId>& id, const QString& m
             .error = {}};
 }
 
+bool isSupersededBy(const Text& earlier, const Text& later)
+{
+    const QString suffix = Text::tr("%1: sent").arg(QString()).english();
+    const QString note = earlier.english();
+    return note.endsWith(suffix) && later.english().startsWith(note.chopped(suffix.size()) + u':');
+}
+
 Error undoneError()
 {
     return makeError(ErrorKind::Conflict, QStringLiteral("undone"),
-                     Text::tr("It was done, but has been undone since"),
-                     Text::tr("Find out why before you do it again"));
+                     Text::tr("The action completed, but has since been reverted"),
+                     Text::tr("Find out why before you repeat it"));
 }
 
 Error cutShortError()
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("cut-short"),
-                     Text::tr("It was begun before, and cut short"));
+                     Text::tr("An earlier attempt was interrupted"));
 }
 
 QString ChangeWords::whom() const
 {
-    const std::optional<NodeId>& node = step.target.node;
-    return !step.whom.isEmpty() ? step.whom : node ? node->value : Text::tr("the cluster");
+    return step.whom.isEmpty() ? step.target.node.value_or(NodeId{}).value : step.whom;
+}
+
+Text ChangeWords::about(const Text& ofNode, const Text& ofCluster) const
+{
+    return whom().isEmpty() ? ofCluster : ofNode.arg(whom());
+}
+
+Text ChangeWords::sendNote() const
+{
+    const Text line = step.byHand ? Text::tr("%1: waiting for the operator to do it manually")
+                      : wasSent   ? Text::tr("%1: sent again")
+                      : step.logsTitleOnly ? Text::layout("%1")
+                                           : Text::tr("%1: sent");
+    return line.arg(step.title);
+}
+
+Error ChangeWords::timeoutError(Millis limit) const
+{
+    const bool isRollout = step.act && std::holds_alternative<act::Redeploy>(*step.act);
+    const Text message = isRollout ? Text::tr("\"%1\" has made no progress for %2")
+                                   : Text::tr("\"%1\" timed out after %2");
+    return makeError(ErrorKind::Timeout, QStringLiteral("limit-passed"),
+                     message.arg(step.title, toDurationText(limit)),
+                     isRollout
+                         ? Text::tr("Check the workload. The rollout may still be running")
+                         : about(Text::tr("Check %1. The action may still be running"),
+                                 Text::tr("Check the cluster. The action may still be running")));
+}
+
+Error ChangeWords::notReceivedError() const
+{
+    return makeError(ErrorKind::Transport, QStringLiteral("not-sent"),
+                     about(Text::tr("%1 never received the request"),
+                           Text::tr("The cluster never received the request")),
+                     Text::tr("Check the network connection and try again"));
 }
 
 /// Drains are the only acts that a platform can stop.
@@ -66,19 +107,17 @@ Error ChangeWords::stoppedError() const
                          Text::tr("You stopped \"%1\"").arg(change.title));
     }
     if (step.byHand) {
-        return makeError(
-            ErrorKind::Cancelled, QStringLiteral("stopped-waiting"),
-            Text::tr("You stopped waiting for %1").arg(whom()),
-            Text::tr("Nothing was sent and nothing has to be undone; look at the node "
-                           "yourself if you had begun"));
+        return makeError(ErrorKind::Cancelled, QStringLiteral("stopped-waiting"),
+                         Text::tr("You stopped waiting for %1").arg(whom()),
+                         Text::tr("Nothing was sent, so there is nothing to undo. If you had "
+                                  "already started, check the node"));
     }
-    return makeError(
-        ErrorKind::Cancelled, QStringLiteral("drain-stopped"),
-        Text::tr("You stopped draining %1").arg(whom()),
-        wasSent ? Text::tr("Pods that have moved stay where they are, and %1 takes no new "
-                                 "work until it is resumed")
-                      .arg(whom())
-                : Text::tr("Nothing was sent and nothing has to be undone"));
+    return makeError(ErrorKind::Cancelled, QStringLiteral("drain-stopped"),
+                     Text::tr("You stopped draining %1").arg(whom()),
+                     wasSent ? Text::tr("Pods that have already moved stay where they are. %1 "
+                                        "accepts no new work until you return it to service")
+                                   .arg(whom())
+                             : Text::tr("Nothing was sent, so there is nothing to undo"));
 }
 
 /// Precondition must mean that nothing was sent. Completed steps stay done, and a retry does not
@@ -89,29 +128,29 @@ Error ChangeWords::explained(Error error) const
     if (error.kind == ErrorKind::Precondition && (isOpen || done > 0)) {
         error.kind = ErrorKind::Conflict;
         if (isOpen && !hasBegun) {
-            error.cure = Text::tr("A request was sent before and got no clear answer; look "
-                                        "at %1 before you try again")
-                             .arg(whom());
+            error.cure = about(
+                Text::tr("An earlier request got no clear response. Check %1 before you try again"),
+                Text::tr("An earlier request got no clear response. Check the cluster before you "
+                         "try again"));
         }
     }
     if (done > 0) {
-        const QString before = Text::tr("%1 of %2 steps were done and stay: the last was "
-                                              "\"%3\"")
-                                   .arg(done)
-                                   .arg(change.steps.size())
-                                   .arg(change.steps[std::size_t(done) - 1].title);
-        error.cure = error.cure.isEmpty() ? before : error.cure + QStringLiteral(". ") + before;
+        const Text before =
+            Text::tr("%n of %1 steps completed and were not rolled back. The last was \"%2\"",
+                     "%n of %1 steps completed and was not rolled back: \"%2\"", done)
+                .arg(change.steps.size(), change.steps[std::size_t(done) - 1].title);
+        error.cure = Text::join({error.cure, before}, ". ");
     }
     return step.title == change.title ? error : error.withContext(step.title);
 }
 
-QString ChangeWords::endText(const Error& error) const
+Text ChangeWords::endText(const Error& error) const
 {
-    const QString line = !wasSent || error.kind == ErrorKind::Precondition
-                             ? Text::tr("%1: refused, nothing was sent: %2")
-                         : step.byHand ? Text::tr("%1: not seen done, nothing was sent: %2")
-                         : error.kind == ErrorKind::Cancelled ? Text::tr("%1: stopped: %2")
-                                                              : Text::tr("%1: failed: %2");
+    const Text line = !wasSent || error.kind == ErrorKind::Precondition
+                          ? Text::tr("%1: refused, nothing was sent: %2")
+                      : step.byHand ? Text::tr("%1: completion not confirmed, nothing was sent: %2")
+                      : error.kind == ErrorKind::Cancelled ? Text::tr("%1: stopped: %2")
+                                                           : Text::tr("%1: failed: %2");
     return line.arg(step.title, error.message);
 }
 

@@ -19,7 +19,10 @@ bool isHeldByAnother(const Error& error);
 /// The error for a step that may have been started before a gap, or by a process that has exited.
 Error cutShortError();
 [[nodiscard]] Error undoneError(); ///< somebody reversed the act before we saw it end
-OperationStatus succeeded(const std::optional<OperationId>& id, const QString& message);
+OperationStatus succeeded(const std::optional<OperationId>& id, const Text& message);
+/// Whether the activity entry `earlier` only says that a step was sent, and `later` is about it
+/// too.
+bool isSupersededBy(const Text& earlier, const Text& later);
 
 /// How far a change got, and the messages for ending at that point.
 struct ChangeWords {
@@ -30,10 +33,15 @@ struct ChangeWords {
     bool hasBegun = false;     ///< the node has returned an operation id
     bool isUnanswered = false; ///< the last request got no definite response
 
-    [[nodiscard]] QString whom() const;
+    [[nodiscard]] QString whom() const; ///< empty: the whole cluster
+    /// `ofNode` with the name as its argument, or `ofCluster`.
+    [[nodiscard]] Text about(const Text& ofNode, const Text& ofCluster) const;
+    [[nodiscard]] Error notReceivedError() const;
     [[nodiscard]] Error stoppedError() const;
+    [[nodiscard]] Error timeoutError(Millis limit) const;
+    [[nodiscard]] Text sendNote() const; ///< for the activity log, before each send
     [[nodiscard]] Error explained(Error error) const;
-    [[nodiscard]] QString endText(const Error& error) const; ///< for the activity log
+    [[nodiscard]] Text endText(const Error& error) const; ///< for the activity log
 };
 
 } // namespace quorate::service

@@ -75,14 +75,15 @@ void ChangeRun::begin()
         onHeld();
         return;
     }
-    say(Text::tr("Taking the right to change this cluster"), 0);
+    say(Text::tr("Acquiring the maintenance lease"), 0);
     if (m_progress.ended) {
         return; // a slot has stopped the change
     }
     m_leaseAsked = true;
     // No stop token: the lease could be granted despite a stop, and must then be released.
-    deliver(m_environment.platform.acquireLease(m_environment.leaseOwner, m_change.title, {}), this,
-            [this](const Result<platform::Lease>& lease) { onLease(lease); });
+    deliver(
+        m_environment.platform.acquireLease(m_environment.leaseOwner, m_change.title.english(), {}),
+        this, [this](const Result<platform::Lease>& lease) { onLease(lease); });
 }
 
 bool ChangeRun::isOutdated() const { return m_environment.clock.awakeSince() != m_awakeSince; }
@@ -101,9 +102,7 @@ void ChangeRun::onLease(const Result<platform::Lease>& lease)
         onHeld();
     } else if (m_sends > 0 ? !isHeldByAnother(lease.error()) // the step may still succeed
                            : mayPass(lease.error()) && ++m_leaseTries < kLeaseTriesMax) {
-        say(Text::tr("Waiting for the right to change this cluster: %1")
-                .arg(lease.error().message),
-            0);
+        say(Text::tr("Waiting for the maintenance lease: %1").arg(lease.error().message), 0);
         m_again.start();
     } else {
         Error error = lease.error();
@@ -140,13 +139,13 @@ void ChangeRun::takeUp(const store::OpenAct& open)
     m_sends = 1;
     m_isLeftOver = true;
     m_limit.start(limit());
-    say(Text::tr("Asking whether it was done: it was begun before, and cut short"), 0);
+    say(Text::tr("Checking whether an earlier, interrupted attempt completed"), 0);
     probe();
 }
 
 void ChangeRun::askGate()
 {
-    say(Text::tr("Asking every node for the cluster's state"), 0);
+    say(Text::tr("Refreshing the state of every node"), 0);
     deliver(m_environment.askGate(step()), this, [this](Result<std::optional<Error>> refusal) {
         if (m_progress.ended) {
             return;
@@ -189,11 +188,7 @@ void ChangeRun::send()
     if (m_sends == 0 && step().act && step().target.node) {
         m_before = m_environment.lastObservation(*step().target.node);
     }
-    const QString line = step().byHand          ? Text::tr("%1: to be done by hand; watching")
-                         : m_sends > 0          ? Text::tr("%1: sent again")
-                         : step().logsTitleOnly ? QStringLiteral("%1")
-                                                : Text::tr("%1: sent");
-    const auto noted = keep().and_then([&] { return m_environment.note(line.arg(step().title)); });
+    const auto noted = keep().and_then([&] { return m_environment.note(words().sendNote()); });
     if (!noted) {
         finish(fail(noted.error()));
         return;
@@ -202,8 +197,9 @@ void ChangeRun::send()
         begin();
         return;
     }
-    say((step().byHand ? Text::tr("Looking at %1") : Text::tr("Sending to %1"))
-            .arg(words().whom()),
+    say(step().byHand
+            ? Text::tr("Watching %1").arg(words().whom())
+            : words().about(Text::tr("Sending to %1"), Text::tr("Sending to the cluster")),
         0);
     if (m_progress.ended) {
         return; // a slot has stopped the change
@@ -242,7 +238,7 @@ void ChangeRun::onSent(Result<OperationStatus> answer)
     const bool isOpen = step().act ? !step().byHand && !isRefusal(error)
                                    : m_sends < kSendsMax && (isNoAnswer(error) || isByGap(error));
     if (isOpen) {
-        say(Text::tr("No answer: %1").arg(error.message), 0);
+        say(Text::tr("No response: %1").arg(error.message), 0);
         m_unanswered = error;
         m_again.start();
     } else {
@@ -285,9 +281,10 @@ void ChangeRun::onFollowed(const Result<OperationStatus>& answer)
     } else if (isNoAnswer(answer.error()) && isAct<act::Shutdown>(step())) {
         stepDone(succeeded(
             m_operation,
-            Text::tr("%1 accepted and does not answer any more").arg(words().whom())));
+            Text::tr("%1 accepted the request and has stopped responding").arg(words().whom())));
     } else {
-        say(Text::tr("Waiting for %1 to answer again").arg(words().whom()),
+        say(words().about(Text::tr("Waiting for %1 to respond again"),
+                          Text::tr("Waiting for the cluster to respond again")),
             m_progress.progress);
         m_again.start();
     }
@@ -339,8 +336,8 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
         finish(fail(undoneError()));
     } else if (outcome == ProbeOutcome::Done) {
         stepDone(succeeded(m_operation,
-                           isOld ? Text::tr("It was already done, so it was not sent again")
-                                 : QStringLiteral("Done")));
+                           isOld ? Text::tr("Already completed, so the request was not sent again")
+                                 : Text::tr("Done")));
     } else if (!isNotDone || m_operation) {
         m_again.start();
     } else if (m_stopWanted) {
@@ -352,16 +349,14 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
     } else if (m_unanswered && !isNoAnswer(*m_unanswered)) {
         finish(fail(*m_unanswered));
     } else {
-        finish(fail(ErrorKind::Transport, QStringLiteral("not-sent"),
-                    Text::tr("%1 never received the request").arg(words().whom()),
-                    Text::tr("Check the route to the node and try again")));
+        finish(fail(words().notReceivedError()));
     }
 }
 
 void ChangeRun::stepDone(const OperationStatus& status)
 {
     m_limit.stop();
-    const QString line = Text::tr("%1: done").arg(step().title);
+    const Text line = Text::tr("%1: done").arg(step().title);
     const auto noted = step().logsTitleOnly ? Result<void>() : m_environment.note(line);
     if (!noted) {
         finish(fail(noted.error()));
@@ -392,16 +387,7 @@ void ChangeRun::beginAfresh()
     }
 }
 
-void ChangeRun::onLimit()
-{
-    const bool isRollout = isAct<act::Redeploy>(step());
-    const QString message = isRollout ? Text::tr("%1 has made no progress for %2")
-                                      : Text::tr("%1 has not ended within its limit of %2");
-    finish(fail(ErrorKind::Timeout, QStringLiteral("limit-passed"),
-                message.arg(step().title, toDurationText(limit())),
-                Text::tr("Look at %1; it may still be at work")
-                    .arg(isRollout ? Text::tr("the workload") : words().whom())));
-}
+void ChangeRun::onLimit() { finish(fail(words().timeoutError(limit()))); }
 
 Millis ChangeRun::limit() const { return scaled(step().limit, m_environment.speed); }
 
@@ -415,11 +401,11 @@ void ChangeRun::stop()
         finish(fail(words().stoppedError()));
     } else {
         m_stopWanted = true;
-        say(Text::tr("Ends after this step"), m_progress.progress);
+        say(Text::tr("Stopping after this step"), m_progress.progress);
     }
 }
 
-void ChangeRun::say(const QString& message, double progress)
+void ChangeRun::say(const Text& message, double progress)
 {
     m_progress.message = message;
     m_progress.progress = progress;

@@ -24,7 +24,7 @@ struct ChangeEnvironment {
     std::function<Async<std::optional<Error>>(const ChangeStep&)> askGate{};
     std::function<std::optional<Observation>(const NodeId&)> lastObservation{};
     /// Adds an activity entry, which is durable on return.
-    std::function<Result<void>(const QString& text)> note{};
+    std::function<Result<void>(const Text& text)> note{};
     /// Durably records an open act, for crash recovery.
     std::function<Result<void>(const store::OpenAct&)> keep{};
     std::function<void(const ActTarget&)> forget{};
@@ -78,7 +78,7 @@ private:
     [[nodiscard]] bool isOutdated() const; ///< the lease and the gate's verdict predate a gap
     [[nodiscard]] Millis limit() const;
     [[nodiscard]] ChangeWords words() const;
-    void say(const QString& message, double progress);
+    void say(const Text& message, double progress);
     void finish(Result<OperationStatus> outcome);
     void releaseLease();
     void tellOutcome();

@@ -24,13 +24,13 @@ std::optional<Error> permissionRefusal(const platform::Capabilities& able, const
 {
     if (const auto found = able.forbidden.find(actName(act)); found != able.forbidden.end()) {
         return makeError(ErrorKind::Precondition, QStringLiteral("not-permitted"), found->second,
-                         Text::tr("Ask the administrator of the cluster for these rights"));
+                         Text::tr("Ask the cluster administrator for these permissions"));
     }
     if (!able.acts.empty() && !able.can(act) && !able.isByHand(act)) {
         return makeError(
             ErrorKind::Precondition, QStringLiteral("not-by-machine"),
-            Text::tr("\"%1\" cannot be done from here on this cluster").arg(actTitle(act)),
-            Text::tr("Do it on the node itself"));
+            Text::tr("Quorate cannot perform \"%1\" on this cluster").arg(actTitle(act)),
+            Text::tr("Do it directly on the node"));
     }
     return platform::leaseRefusal(able);
 }
@@ -64,8 +64,8 @@ std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& stat
     }
     const auto gate = quorum::decideLeave(*status.snapshot, now, *step.leaving, policy);
     qCInfo(log::gate).noquote() << QStringLiteral("%1: %2. %3 %4")
-                                       .arg(step.title, toString(gate.verdict), gate.sentence,
-                                            gate.refusal);
+                                       .arg(step.title.english(), toString(gate.verdict),
+                                            gate.sentence.english(), gate.refusal.english());
     return gate.verdict == quorum::Verdict::Yes
                ? std::nullopt
                : std::optional(makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"),
@@ -105,59 +105,64 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
     preview.canStop = preview.byHand || able.canStop(act);
     preview.consequence = preview.byHand ? byHandConsequenceOf(nameOf(node), act, isCordoned(node))
                                          : consequenceOf(nameOf(node), act);
+    Text command;
     if (able.definition && able.definition->actions.contains(actName(act))) {
-        preview.consequence = Text::tr("This runs on %1:").arg(nameOf(node)) + u'\n'
-                              + able.definition->actions.at(actName(act)).run.text + u'\n';
+        command = able.definition->actions.at(actName(act)).run.text;
+        preview.consequence = Text::tr("This command will run on %1:").arg(nameOf(node));
     }
+    Text earlier;
     const auto open = std::ranges::find_if(m_cutShort, [&](const store::OpenAct& each) {
         return each.node == node && each.act == act;
     });
     if (open != m_cutShort.end()) {
-        preview.consequence += Text::tr(" It started at %1 and was not seen to finish: "
-                                              "Quorate first checks whether it was done.")
-                                   .arg(toIso(open->at));
+        earlier =
+            Text::tr(
+                "An attempt at %1 was interrupted. Quorate will first check whether it completed.")
+                .arg(toIso(open->at));
     } else if (const auto sent = isRepeatable(act)
                                      ? std::nullopt
                                      : m_context.store.acts().lastSent(m_link.profile().id, node);
                sent && sent->act == act && m_context.clock->now() - sent->at < kSentLately) {
-        preview.consequence +=
-            u' ' + Text::tr("The same was already sent at %1.").arg(toIso(sent->at));
+        earlier = Text::tr("The same request was already sent at %1.").arg(toIso(sent->at));
     }
+    preview.consequence =
+        Text::join({preview.consequence, command, earlier}, command.isEmpty() ? " " : "\n");
     preview.needsTypedName =
         countsAsProduction(m_link.profile().file.environment) && infoOf(act).isDestructive;
     if (const auto refusal = refusalBeforehand(node, act)) {
         preview.gate.verdict = quorum::Verdict::No;
-        preview.gate.refusal = refusal->message + QStringLiteral(". ") + refusal->cure;
+        preview.gate.refusal = Text::sentences({refusal->message, refusal->cure});
     }
     return preview;
 }
 
 /// Advice for an act blocked by a run. Cancelling the run may already have the requested effect.
-QString ClusterActs::cureOfRun(const NodeId& node, const Act& act) const
+Text ClusterActs::cureOfRun(const NodeId& node, const Act& act) const
 {
     const bool isBack = std::holds_alternative<act::Resume>(act) && m_context.backByCancel
                         && m_context.backByCancel(m_link.profile().id) == node;
     if (!isBack) {
-        return Text::tr("Let it end, or cancel it first");
+        return Text::tr("Wait for the run to finish, or cancel it");
     }
     const quorum::Assessment& now = status()->assessment;
     return now.state == quorum::ClusterState::Lost && now.ready + 1 == now.majority
-               ? Text::tr("Cancel the run: that brings %1 back, and with it the majority")
+               ? Text::tr("Cancel the run. This returns %1 to service and restores quorum")
                      .arg(node.value)
-               : Text::tr("Cancel the run: that brings %1 back").arg(node.value);
+               : Text::tr("Cancel the run. This returns %1 to service").arg(node.value);
 }
 
 std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Act& act) const
 {
     if (!isSingleAct(act)) {
-        return makeError(ErrorKind::Validation, QStringLiteral("not-a-single-act"),
-                         Text::tr("\"%1\" is part of a procedure").arg(actTitle(act)),
-                         Text::tr("Make a plan and run it"));
+        return makeError(
+            ErrorKind::Validation, QStringLiteral("not-a-single-act"),
+            Text::tr("\"%1\" is available only as part of a procedure").arg(actTitle(act)),
+            Text::tr("Create a plan and run it"));
     }
     if (node.isEmpty() ? isOfNode(act) : !status()->snapshot->node(node)) {
         return makeError(ErrorKind::Validation, QStringLiteral("node-unknown"),
                          Text::tr("This cluster has no node \"%1\"").arg(node.value),
-                         Text::tr("List the nodes to see their names"));
+                         Text::tr("Check the name in the list of nodes"));
     }
     if (m_link.profile().readOnly) {
         return readOnlyError();
@@ -169,15 +174,14 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(m_link.profile().id)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         Text::tr("A run of this cluster has not ended"),
-                         cureOfRun(node, act));
+                         Text::tr("A run on this cluster has not finished"), cureOfRun(node, act));
     }
     if (takesVoterAway(act) && std::ranges::any_of(m_acts, [](const ChangeRun* other) {
             return other->step().leaving.has_value();
         })) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
-                         Text::tr("Another node is being taken out right now"),
-                         Text::tr("Wait until it is back"));
+                         Text::tr("Another node is being taken out of service"),
+                         Text::tr("Wait until it has returned to service"));
     }
     return tlsRefusal(m_link.polls()->records());
 }
@@ -210,7 +214,7 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.target.node = node.isEmpty() ? std::nullopt : std::optional(node);
     step.leaving = leavingBy(node, act, status()->speed);
     step.act = act;
-    step.whom = nameOf(node);
+    step.whom = node.isEmpty() ? QString() : nameOf(node);
     step.byHand = able.isByHand(act);
     step.canStop = step.byHand || able.canStop(act);
     step.limit = step.byHand ? kByHandLimit : timesOf(act).limit;
@@ -257,13 +261,13 @@ std::optional<Error> ClusterActs::changeRefusal(const Change& change) const
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(m_link.profile().id)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         Text::tr("A run of this cluster has not ended"),
-                         Text::tr("Let it end, or cancel it first"));
+                         Text::tr("A run on this cluster has not finished"),
+                         Text::tr("Wait for the run to finish, or cancel it"));
     }
     if (isAtWork()) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
-                         Text::tr("This cluster is being changed from here now"),
-                         Text::tr("Wait until that has ended"));
+                         Text::tr("Another change to this cluster is in progress"),
+                         Text::tr("Wait for it to finish"));
     }
     if (m_link.knowsRights()) {
         if (auto refusal = platform::leaseRefusal(m_link.platform().capabilities())) {
@@ -279,7 +283,7 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
     preview.sentence = status()->assessment.sentence.text();
     preview.needsTypedName =
         change.destructive && countsAsProduction(m_link.profile().file.environment);
-    QStringList sent;
+    TextList sent;
     bool isFirst = true;
     for (const ChangeStep& step : change.steps) {
         sent.append(step.request);
@@ -291,14 +295,14 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
             preview.refusal = gate.refusal;
         }
     }
-    preview.whatIsSent = sent.join(QLatin1Char('\n'));
+    preview.whatIsSent = Text::join(sent, "\n");
     if (!change.steps.empty() && change.steps.front().refusal) {
         if (const auto refusal = change.steps.front().refusal(*status())) {
-            preview.refusal = describe(*refusal);
+            preview.refusal = Text::sentences({refusal->message, refusal->cure});
         }
     }
     if (const auto refusal = changeRefusal(change)) {
-        preview.refusal = refusal->message + QStringLiteral(". ") + refusal->cure;
+        preview.refusal = Text::sentences({refusal->message, refusal->cure});
     }
     return preview;
 }
@@ -335,7 +339,7 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change)
                 return record ? record->last : std::nullopt;
             },
         .note =
-            [this](const QString& text) {
+            [this](const Text& text) {
                 return m_context.store.log().addActivity(m_context.actor(), m_link.profile().id,
                                                          QStringLiteral("act"), text);
             },
@@ -349,7 +353,7 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change)
                 if (auto done = m_context.store.acts().forgetAct(m_link.profile().id,
                                                                  target.node.value_or(NodeId{}));
                     !done) {
-                    qWarning("%s", qUtf8Printable(describe(done.error())));
+                    qWarning("%s", qUtf8Printable(describe(done.error()).english()));
                 }
             },
         .findOpen =
@@ -448,11 +452,11 @@ void ClusterActs::settle(const store::OpenAct& open)
     auto done = m_context.store.acts().forgetAct(open.cluster, open.node).and_then([&] {
         return m_context.store.log().addActivity(
             m_context.actor(), open.cluster, QStringLiteral("act"),
-            Text::tr("%1: done, as was found when Quorate looked again")
+            Text::tr("%1: done (confirmed after an interruption)")
                 .arg(titleOf(nameOf(open.node), open.act)));
     });
     if (!done) {
-        qWarning("%s", qUtf8Printable(describe(done.error())));
+        qWarning("%s", qUtf8Printable(describe(done.error()).english()));
     }
     Q_EMIT settled();
 }

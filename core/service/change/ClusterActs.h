@@ -39,7 +39,7 @@ Q_SIGNALS:
 private:
     [[nodiscard]] StatusPtr status() const { return m_service.status(); }
     [[nodiscard]] std::optional<Error> refusalBeforehand(const NodeId& node, const Act& act) const;
-    [[nodiscard]] QString cureOfRun(const NodeId& node, const Act& act) const;
+    [[nodiscard]] Text cureOfRun(const NodeId& node, const Act& act) const;
     [[nodiscard]] std::optional<Error> changeRefusal(const Change& change) const;
     [[nodiscard]] Async<std::optional<Error>> askGate(const ChangeStep& step);
     [[nodiscard]] ChangeRun* newRun(const QString& kind, Change change);

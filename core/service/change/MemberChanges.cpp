@@ -2,6 +2,12 @@
 #include "core/service/change/MemberChanges.h"
 
 #include "core/platform/feature/Members.h"
+#include "core/platform/feature/Products.h"
+#include "core/service/change/ProductChanges.h"
+
+#include <QPointer>
+
+#include <algorithm>
 
 namespace quorate::service {
 namespace {
@@ -16,13 +22,12 @@ QString memberName(const ClusterStatus& status, const NodeId& id)
 std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const MemberWish& wish)
 {
     return [wish](const ClusterStatus& fresh) -> std::optional<Error> {
-        const QString refusal = forecastOf(wish, fresh).refusal();
+        const Text refusal = forecastOf(wish, fresh).refusal();
         if (refusal.isEmpty()) {
             return std::nullopt;
         }
-        return makeError(
-            ErrorKind::Precondition, QStringLiteral("members-refused"), refusal,
-            Text::tr("Fix that first, then start again: anything already done is skipped"));
+        return makeError(ErrorKind::Precondition, QStringLiteral("members-refused"), refusal,
+                         Text::tr("Fix this and try again. Completed steps will be skipped"));
     };
 }
 
@@ -33,7 +38,7 @@ ChangeStep removeMemberStep(const MemberWish& wish, const QString& name, Cluster
     const auto members = cluster.platform().offered<platform::Members>();
     ChangeStep step;
     step.title = Text::tr("Remove %1 from the cluster").arg(name);
-    step.request = members ? (*members)->removalRequests(id) : QString();
+    step.request = members ? (*members)->removalRequests(id) : Text();
     step.refusal = refusalOf(wish);
     step.send = [id](platform::Platform& platform, const platform::IdempotencyKey& key,
                      const std::stop_token& stop) {
@@ -47,8 +52,8 @@ ChangeStep joinStep(const quorum::Candidate& newcomer, ClusterService& cluster)
 {
     const auto members = cluster.platform().offered<platform::Members>();
     ChangeStep step;
-    step.title = Text::tr("Join %1 to the cluster").arg(newcomer.name);
-    step.request = members ? (*members)->joinRequests(newcomer.id) : QString();
+    step.title = Text::tr("Add %1 to the cluster").arg(newcomer.name);
+    step.request = members ? (*members)->joinRequests(newcomer.id) : Text();
     step.refusal = refusalOf({.newcomer = newcomer});
     step.send = [id = newcomer.id](platform::Platform& platform,
                                    const platform::IdempotencyKey& key,
@@ -59,7 +64,114 @@ ChangeStep joinStep(const quorum::Candidate& newcomer, ClusterService& cluster)
     return step;
 }
 
+ChangeTable momentTable(const quorum::MemberForecast& forecast)
+{
+    ChangeTable table{.head = {Text::tr("When"), Text::tr("Voters ready"),
+                               Text::tr("Needed for quorum"), Text::tr("Failures tolerated")}};
+    for (const quorum::MemberMoment& moment : forecast.moments) {
+        table.rows.push_back(
+            {moment.when, Text::tr("%1 of %2").arg(moment.ready, moment.voters),
+             QString::number(moment.majority),
+             moment.margin() < 0 ? Text::tr("Quorum lost") : QString::number(moment.margin())});
+    }
+    return table;
+}
+
+/// The products that `has` has and `lacks` does not.
+QStringList productsOnlyOn(const product::NodeProducts& has, const product::NodeProducts& lacks)
+{
+    QStringList labels;
+    for (const product::Activation& each : has.activations) {
+        if (std::ranges::count(lacks.activations, each.file, &product::Activation::file) == 0) {
+            labels.append(each.label());
+        }
+    }
+    return labels;
+}
+
+Text productDifference(const product::NodeProducts& newcomer, const product::NodeProducts& member)
+{
+    const Text missing = Text::list(productsOnlyOn(member, newcomer));
+    const Text extra = Text::list(productsOnlyOn(newcomer, member));
+    if (extra.isEmpty()) {
+        return missing.isEmpty() ? Text() : Text::tr("it is missing %1").arg(missing);
+    }
+    return missing.isEmpty()
+               ? Text::tr("it has %1, which the members do not have").arg(extra)
+               : Text::tr("it is missing %1, and it has %2, which the members do not have")
+                     .arg(missing, extra);
+}
+
+const NodeRecord* readyMember(const ClusterStatus& status)
+{
+    for (const quorum::VoterVerdict& voter : status.assessment.verdicts) {
+        const NodeRecord* record = status.snapshot->node(voter.node);
+        if (voter.state == quorum::VoterState::Ready && record != nullptr && record->last) {
+            return record;
+        }
+    }
+    return nullptr;
+}
+
+Async<NewcomerCheck> compareNewcomer(ClusterService& cluster, quorum::Candidate newcomer,
+                                     const QString& keepIn)
+{
+    using Files = std::vector<product::Activation>;
+    const StatusPtr status = cluster.status();
+    const NodeRecord* member = readyMember(*status);
+    const auto products = cluster.platform().offered<platform::Products>();
+    if (newcomer.sameProducts.value_or(true) || member == nullptr || !products) {
+        return ready<NewcomerCheck>(NewcomerCheck{newcomer});
+    }
+    if (const Version& wanted = member->last->self.version;
+        !newcomer.version.isNull() && newcomer.version != wanted) {
+        newcomer.difference = Text::tr("it runs version %1 instead of %2")
+                                  .arg(newcomer.version.toString(), wanted.toString());
+        return ready<NewcomerCheck>(NewcomerCheck{newcomer});
+    }
+    const Resolver<NewcomerCheck> out;
+    all<Files>(
+        {(*products)->activations(newcomer.id, {}), (*products)->activations(member->id, {})})
+        .then([out, newcomer, keepIn, id = member->id,
+               name = memberName(*status, member->id)](const std::vector<Result<Files>>& files) {
+            NewcomerCheck check{newcomer};
+            if (files[0] && files[1]) {
+                const product::NodeProducts own{newcomer.id, newcomer.name, *files[0]};
+                const product::NodeProducts wanted{id, name, *files[1]};
+                check.newcomer.difference = productDifference(own, wanted);
+                check.fix = matchActivations(own, wanted, keepIn);
+            } else {
+                check.newcomer.difference =
+                    Text::tr("its products differ from those of the members, and Quorate cannot "
+                             "list them (%1)")
+                        .arg((files[0] ? files[1] : files[0]).error().message);
+            }
+            out.resolve(std::move(check));
+        });
+    return out.future();
+}
+
 } // namespace
+
+Async<NewcomerCheck> checkNewcomer(ClusterService& cluster, const NodeId& newcomer,
+                                   const QString& keepIn)
+{
+    return andThen(
+        platform::askOffered<platform::Members>(
+            cluster.platform(), [](platform::Members& of) { return of.candidates({}); }),
+        [alive = QPointer(&cluster), newcomer, keepIn](const std::vector<quorum::Candidate>& now) {
+            const auto found = std::ranges::find(now, newcomer, &quorum::Candidate::id);
+            if (!alive) {
+                return ready<NewcomerCheck>(fail(cancelledError()));
+            }
+            if (found == now.end()) {
+                return ready<NewcomerCheck>(
+                    fail(ErrorKind::NotFound, QStringLiteral("node-unknown"),
+                         Text::tr("%1 is no longer available to join").arg(newcomer.value)));
+            }
+            return compareNewcomer(*alive, *found, keepIn);
+        });
+}
 
 quorum::MemberForecast forecastOf(const MemberWish& wish, const ClusterStatus& status)
 {
@@ -72,16 +184,21 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
     const StatusPtr shown = cluster.status();
     const ClusterStatus& status = *shown;
     Change change;
-    QStringList lines;
-    for (const quorum::MemberMoment& moment : forecastOf(wish, status).moments) {
-        lines.append(QStringLiteral("%1: %2").arg(moment.when, moment.sentence));
+    const quorum::MemberForecast forecast = forecastOf(wish, status);
+    TextList notes;
+    if (wish.leaving && wish.leaving == status.assessment.leader) {
+        notes.append(Text::tr("%1 is the leader. The remaining members will elect a new one")
+                         .arg(memberName(status, *wish.leaving)));
     }
-    for (const quorum::MemberCheck& check : forecastOf(wish, status).checks) {
-        if (check.verdict == quorum::Verdict::Unknown) { // for the operator to judge
-            lines.append(check.text + QLatin1Char('.'));
+    for (const quorum::MemberCheck& check : forecast.checks) {
+        if (check.isRisk) {
+            change.risks.append(Text::sentences({check.text}));
+        } else if (check.verdict == quorum::Verdict::Unknown) { // for the operator to judge
+            notes.append(check.text);
         }
     }
-    change.consequence = lines.join(QLatin1Char('\n'));
+    change.consequence = Text::sentences(notes);
+    change.table = momentTable(forecast);
     change.destructive = wish.leaving.has_value();
     QString name;
     if (wish.leaving) {
@@ -90,9 +207,8 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
         change.steps.push_back(removeMemberStep(wish, name, cluster));
     }
     if (wish.newcomer) {
-        change.title = wish.leaving
-                           ? Text::tr("Replace %1 with %2").arg(name, wish.newcomer->name)
-                           : Text::tr("Join %1").arg(wish.newcomer->name);
+        change.title = wish.leaving ? Text::tr("Replace %1 with %2").arg(name, wish.newcomer->name)
+                                    : Text::tr("Add %1").arg(wish.newcomer->name);
         change.steps.push_back(joinStep(*wish.newcomer, cluster));
     }
     return change;

@@ -19,4 +19,13 @@ struct MemberWish {
 /// refusal ends the change and leaves an intact cluster with different members.
 [[nodiscard]] Change changeMembers(const MemberWish& wish, ClusterService& cluster);
 
+/// How a newcomer differs from the members, and the change that fixes it.
+struct NewcomerCheck {
+    quorum::Candidate newcomer{}; ///< as the cluster reports it now, with its `difference`
+    Change fix{};                 ///< no steps: Quorate cannot fix it
+};
+/// Signs in to the newcomer and compares it with a ready member. `keepIn`: see removeActivations.
+[[nodiscard]] Async<NewcomerCheck> checkNewcomer(ClusterService& cluster, const NodeId& newcomer,
+                                                 const QString& keepIn);
+
 } // namespace quorate::service

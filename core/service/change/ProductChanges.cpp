@@ -34,11 +34,10 @@ Result<bool> keepActivation(const QString& folder, const QString& name, const QB
     return savePlainFile(path, content, "activation-not-kept").map([] { return true; });
 }
 
-quorum::GateRequest withoutProduct(const NodeId& node, const QString& verb, Millis expected)
+quorum::GateRequest withoutProduct(const NodeId& node, Millis expected)
 {
     quorum::GateRequest request;
     request.leaving = node;
-    request.verb = verb;
     request.expected = expected;
     request.permanent = expected.count() == 0;
     request.drainOnly = true; // the node keeps its vote
@@ -48,7 +47,7 @@ quorum::GateRequest withoutProduct(const NodeId& node, const QString& verb, Mill
 ChangeStep activateStep(const NodeId& node, const QString& name, const QStringList& files)
 {
     ChangeStep step;
-    step.title = Text::tr("Install %1 on %2").arg(files.join(QStringLiteral(", ")), name);
+    step.title = Text::tr("Install on %1 (%2)").arg(name, files.join(QStringLiteral(", ")));
     step.request =
         QStringLiteral("POST /products (%1) → %2").arg(files.join(QStringLiteral(", ")), name);
     step.target.node = node;
@@ -132,8 +131,7 @@ ChangeStep removeStep(const NodeProducts& node, const QString& file, const QStri
     step.target.node = node.node;
     const auto found = std::ranges::find(node.activations, file, &Activation::file);
     if (found != node.activations.end() && !product::isObsolete(*found, node)) {
-        step.leaving =
-            withoutProduct(node.node, Text::tr("has no %1").arg(found->title), Millis(0));
+        step.leaving = withoutProduct(node.node, Millis(0));
     }
     step.send = [id = node.node, file, keepIn](platform::Platform& platform,
                                                const platform::IdempotencyKey& key,
@@ -161,13 +159,12 @@ ChangeStep redeployStep(const product::ServiceId& service, const std::optional<N
 {
     ChangeStep step;
     step.title = node ? Text::tr("Redeploy %1 on %2").arg(service.name, name)
-                      : Text::tr("Redeploy %1").arg(service.text());
+                      : Text::tr("Redeploy %1").arg(service.label());
     step.request = node ? QStringLiteral("POST /services/%1/redeploy → %2").arg(service.name, name)
                         : Text::tr("redeploy → %1").arg(service.text());
     step.target.node = node;
     if (node) {
-        step.leaving = withoutProduct(*node, Text::tr("starts %1 anew").arg(service.name),
-                                      kRedeployExpected);
+        step.leaving = withoutProduct(*node, kRedeployExpected);
     }
     step.send = [service, node](platform::Platform& platform, const platform::IdempotencyKey& key,
                                 const std::stop_token& stop) {
@@ -181,8 +178,8 @@ ChangeStep redeployStep(const product::ServiceId& service, const std::optional<N
 ChangeStep rolloutStep(const product::ServiceId& service)
 {
     ChangeStep step;
-    step.title = Text::tr("New instances of %1").arg(service.text());
-    step.request = Text::tr("then its new instances are watched until all are available");
+    step.title = Text::tr("Wait for the new instances of %1").arg(service.text());
+    step.request = Text::tr("Then watch the new instances until all are available");
     step.send = [service](platform::Platform& platform, const platform::IdempotencyKey&,
                           const std::stop_token& stop) {
         return platform::askOffered<platform::Properties>(
@@ -214,15 +211,20 @@ void addRedeploys(Change& change, const product::ServiceId& service, const Clust
     }
 }
 
-QString redeployConsequence(const product::ServiceId& service)
+Text redeployConsequence(const product::ServiceId& service)
 {
     return service.kind == QLatin1String("service")
-               ? Text::tr("%1 is restarted one node at a time. Anyone using it on that node "
-                                "is cut off and has to reconnect.")
+               ? Text::tr("%1 will be restarted one node at a time. Users on that node will be "
+                          "disconnected and must reconnect.")
                      .arg(service.name)
-               : Text::tr("Every instance of %1 is restarted, a few at a time, as the "
-                                "workload specifies. Its users may have to reconnect.")
+               : Text::tr("Every instance of %1 will be restarted, a few at a time, as configured "
+                          "for the workload. Users may have to reconnect.")
                      .arg(service.text());
+}
+
+Text copyNote(const QString& keepIn)
+{
+    return Text::tr("A copy of each removed file is saved in %1").arg(keepIn);
 }
 
 /// Sends both requests at once, since `of` may be destroyed before they complete.
@@ -279,12 +281,14 @@ Change installActivations(const product::ActivationChoice& choice, const Cluster
     int files = 0;
     for (const product::JudgedActivation& judged : choice.files) {
         files += judged.goesTo.empty() ? 0 : 1;
+        if (judged.replaces && !judged.goesTo.empty()) {
+            change.risks.append(Text::tr("Remove %1 %2 afterwards, or users may be disconnected.")
+                                    .arg(judged.file->what.title, judged.replaces->toString()));
+        }
     }
-    change.title = files == 1 ? Text::tr("Install an activation file")
-                              : Text::tr("Install %1 activation files").arg(files);
-    change.consequence =
-        Text::tr("Nobody is cut off. The products take a few minutes to respond after "
-                       "installation; browsers must reload the console.");
+    change.title = Text::tr("Install %n activation files", "Install %n activation file", files);
+    change.consequence = Text::tr("Products take a few minutes to respond after installation. "
+                                  "Reload the web console afterwards.");
     for (const NodeRecord& node : status.snapshot->nodes) {
         std::vector<product::ActivationFile> wanted;
         for (const product::JudgedActivation& judged : choice.files) {
@@ -320,16 +324,70 @@ Change removeActivations(const std::vector<NodeProducts>& nodes, const QStringLi
     }
     const auto listed = [](QStringList all) {
         all.removeDuplicates();
-        return all.join(QStringLiteral(", "));
+        return Text::list(all);
     };
     change.title = Text::tr("Remove %1 from %2").arg(listed(files), listed(names));
-    change.consequence = stopped.isEmpty()
-                             ? Text::tr("The newer version stays, so nobody is cut off.")
-                             : Text::tr("%1 stops on %2. Its users there are cut off, and "
-                                              "its settings there are deleted.")
-                                   .arg(listed(stopped), listed(stoppedOn));
-    change.consequence += Text::tr(" A copy of the file is kept in %1.").arg(keepIn);
     change.destructive = !stopped.isEmpty();
+    if (change.destructive) {
+        change.risks.append(Text::tr("%1 will stop on %2. Its users there will be disconnected, "
+                                     "and its settings there will be deleted.")
+                                .arg(listed(stopped), listed(stoppedOn)));
+    }
+    change.consequence = Text::sentences(
+        {change.destructive
+             ? Text()
+             : Text::tr("The newer version stays installed, so no users are disconnected"),
+         copyNote(keepIn)});
+    return change;
+}
+
+/// A node rejects a file that is older than one it has, and keeps its last base product. So newer
+/// files are removed first, missing ones are copied oldest first, and the rest are removed last.
+Change matchActivations(const NodeProducts& newcomer, const NodeProducts& member,
+                        const QString& keepIn)
+{
+    const auto lacks = [](const NodeProducts& node, const Activation& each) {
+        return std::ranges::count(node.activations, each.file, &Activation::file) == 0;
+    };
+    Change change{.title = Text::tr("Sync products to %1").arg(newcomer.name),
+                  .table = {.head = {Text::tr("Product"), Text::tr("Action")}}};
+    product::Mend copy{.node = newcomer.node, .nodeName = newcomer.name, .from = member.node};
+    std::vector<Activation> wanted = member.activations;
+    std::ranges::stable_sort(
+        wanted, [](const Activation& a, const Activation& b) { return a.version < b.version; });
+    for (const Activation& each : wanted) {
+        if (lacks(newcomer, each)) {
+            copy.files.append(each.file);
+            change.table.rows.push_back({each.label(), Text::tr("Copy from %1").arg(member.name)});
+        }
+    }
+    if (!copy.files.isEmpty()) {
+        copy.text = Text::tr("Copy %1 from %2 to %3")
+                        .arg(Text::list(copy.files), member.name, newcomer.name);
+        change.steps.push_back(copyStep(copy));
+    }
+    for (const Activation& each : newcomer.activations) {
+        if (lacks(member, each)) {
+            ChangeStep step = removeStep(newcomer, each.file, keepIn);
+            step.leaving.reset(); // it is not a member
+            const Activation* theirs = member.newest(each.product);
+            const bool isNewer = theirs != nullptr && theirs->version < each.version;
+            change.steps.insert(isNewer ? change.steps.begin() : change.steps.end(),
+                                std::move(step));
+            change.table.rows.push_back(
+                {each.label(), Text::tr("Remove from %1").arg(newcomer.name)});
+            change.destructive = true;
+        }
+    }
+    if (change.destructive) {
+        change.risks.append(Text::sentences(
+            {Text::tr(
+                 "Products that are removed from %1 stop there, and their settings are deleted")
+                 .arg(newcomer.name),
+             copyNote(keepIn)}));
+    }
+    change.consequence =
+        Text::tr("Only %1 is changed. It does not join the cluster yet.").arg(newcomer.name);
     return change;
 }
 
@@ -337,11 +395,20 @@ Change mendParity(const product::Parity& parity, const std::vector<NodeProducts>
                   const QString& keepIn)
 {
     Change change;
-    change.title = Text::tr("Make the nodes alike");
-    change.consequence = Text::tr(
-        "Missing activation files are copied from other nodes, and obsolete ones are removed. "
-        "Nobody is cut off; new products take a few minutes to respond. All nodes will trust what "
-        "any one trusts: compare the fingerprints first.");
+    change.title =
+        parity.isOnlyObsolete ? Text::tr("Remove obsolete files") : Text::tr("Sync nodes");
+    change.consequence =
+        parity.isOnlyObsolete
+            ? Text::sentences(
+                {Text::tr("The newer version stays installed, so no users are disconnected"),
+                 copyNote(keepIn)})
+            : Text::tr(
+                "Missing activation files are copied from other nodes, and obsolete files are "
+                "removed. No users are disconnected. New products take a few minutes to respond.");
+    if (std::ranges::count(parity.mends, product::Mend::Kind::Trust, &product::Mend::kind) > 0) {
+        change.risks.append(Text::tr("Every node will trust each certificate that any one node "
+                                     "trusts. Verify the fingerprints first."));
+    }
     for (const product::Mend& mend : parity.mends) {
         if (mend.kind == product::Mend::Kind::Copy) {
             change.steps.push_back(copyStep(mend));
@@ -358,13 +425,17 @@ Change mendParity(const product::Parity& parity, const std::vector<NodeProducts>
             }
         }
     }
+    change.table.head = {Text::tr("Steps")};
+    for (const ChangeStep& step : change.steps) {
+        change.table.rows.push_back({step.title});
+    }
     return change;
 }
 
 Change redeployService(const product::ServiceId& service, const ClusterStatus& status)
 {
     Change change;
-    change.title = Text::tr("Redeploy %1").arg(service.text());
+    change.title = Text::tr("Redeploy %1").arg(service.label());
     change.consequence = redeployConsequence(service);
     addRedeploys(change, service, status);
     return change;
@@ -375,16 +446,17 @@ Change changeProperties(const product::ServiceId& service, const product::Proper
                         const ClusterStatus& status)
 {
     Change change;
-    change.title = Text::tr("Change %1 of %2").arg(set.title, service.text());
-    change.consequence =
-        redeploy || set.redeploysItself
-            ? redeployConsequence(service)
-            : Text::tr("The service keeps the old values until it is redeployed.");
+    change.title =
+        set.id == QLatin1String("properties")
+            ? Text::tr("Change the properties of %1").arg(service.label())
+            : Text::tr("Change the properties of %1 (%2)").arg(service.label(), set.title);
+    change.consequence = redeploy || set.redeploysItself
+                             ? redeployConsequence(service)
+                             : Text::tr("The service keeps the old values until it is redeployed.");
     ChangeStep step;
-    step.title = QStringLiteral("%1: %2").arg(
-        change.title, product::diffText(changes).replace(QLatin1Char('\n'), QLatin1String("; ")));
-    step.request = QStringLiteral("PATCH %1, %2\n%3")
-                       .arg(service.text(), set.title, product::diffText(changes));
+    step.title = Text::layout("%1: %2").arg(change.title, product::diffText(changes, "; "));
+    step.request =
+        Text::layout("PATCH %1, %2\n%3").arg(service.text(), set.title, product::diffText(changes));
     step.send = [service, set, changes](platform::Platform& platform,
                                         const platform::IdempotencyKey& key,
                                         const std::stop_token& stop) {

@@ -17,6 +17,9 @@ namespace quorate::service {
 /// Removes the files from the nodes. Each is first saved in `keepIn`, so it can be reinstalled.
 [[nodiscard]] Change removeActivations(const std::vector<product::NodeProducts>& nodes,
                                        const QStringList& files, const QString& keepIn);
+/// Gives a node that is not yet a member exactly the activation files that `member` has.
+[[nodiscard]] Change matchActivations(const product::NodeProducts& newcomer,
+                                      const product::NodeProducts& member, const QString& keepIn);
 /// Applies the fixes that `parityOf` found, except those done by hand.
 [[nodiscard]] Change mendParity(const product::Parity& parity,
                                 const std::vector<product::NodeProducts>& nodes,

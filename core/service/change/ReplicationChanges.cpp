@@ -37,14 +37,13 @@ Async<ReplicationStates> lookAtReplication(ClusterService& cluster)
             });
             out.resolve(isOther && !known.empty() ? Result<ReplicationStates>(fail(
                             ErrorKind::Validation, QStringLiteral("not-offered"),
-                            Text::tr("These servers do not replicate; they are one cluster")))
+                            Text::tr("These servers form a cluster and do not use replication")))
                                                   : std::move(known));
         });
     return out.future();
 }
 
-Change changeReplication(const QString& title,
-                         const std::vector<product::ReplicationState>& servers,
+Change changeReplication(const Text& title, const std::vector<product::ReplicationState>& servers,
                          const std::vector<product::ReplicationStep>& steps,
                          const platform::ReplicationSettings& settings)
 {
@@ -53,21 +52,23 @@ Change changeReplication(const QString& title,
     const bool overwrites = std::ranges::any_of(steps, [](const product::ReplicationStep& step) {
         return step.role == product::ReplicationRole::Replica;
     });
+    if (overwrites) {
+        change.risks.append(Text::tr(
+            "The settings on the primary's Security tab will overwrite those of the replicas."));
+    }
     change.consequence =
-        overwrites
-            ? Text::tr("The primary's settings of the Security tab overwrite those of the "
-                             "replicas. Certificates, Security Proxy, Secure Shell and "
-                             "Credential Store are not replicated.")
-            : Text::tr("Nobody is cut off; changes on one server no longer reach the "
-                             "others.");
+        overwrites ? Text::tr(
+            "Certificates, Security Proxy, Secure Shell and Credential Store are not replicated.")
+                   : Text::tr("No users are disconnected. Changes on one server will no longer "
+                              "reach the others.");
     change.destructive = overwrites;
     std::optional<Error> refusal;
     for (const product::ReplicationState& server : servers) {
         if (server.error) {
             refusal = makeError(ErrorKind::Precondition, QStringLiteral("replication-unknown"),
-                                Text::tr("How %1 replicates is not known: %2")
+                                Text::tr("The replication state of %1 is unknown: %2")
                                     .arg(server.name, server.error->message),
-                                Text::tr("Bring the server back first"));
+                                Text::tr("Return the server to service first"));
         }
     }
     for (const product::ReplicationStep& each : steps) {

@@ -11,7 +11,7 @@ namespace quorate::service {
 lookAtReplication(ClusterService& cluster);
 /// Carries out the steps in order and stops at the first failure. Refused while any server's role
 /// is unknown.
-[[nodiscard]] Change changeReplication(const QString& title,
+[[nodiscard]] Change changeReplication(const Text& title,
                                        const std::vector<product::ReplicationState>& servers,
                                        const std::vector<product::ReplicationStep>& steps,
                                        const platform::ReplicationSettings& settings);
