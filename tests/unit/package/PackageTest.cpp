@@ -78,7 +78,7 @@ protected:
 TEST_F(PackageInspection, GoodPackageIsRead)
 {
     const auto read = inspect(m_file, m_signature);
-    ASSERT_TRUE(read) << describe(read.error()).toStdString();
+    ASSERT_TRUE(read) << describe(read.error()).english().toStdString();
     EXPECT_EQ(read->manifest.name, key("mss-appliance"));
     EXPECT_EQ(read->manifest.version, (Version{14, 2, 0}));
     EXPECT_EQ(read->sizeBytes, m_file.size());
@@ -118,7 +118,7 @@ TEST_F(PackageInspection, LongerDigestsCoverTheContentToo)
     for (const char* digest : {"SHA384", "SHA512"}) {
         const QByteArray signature = m_signer.sign(m_file, digest);
         const auto read = inspect(m_file, signature);
-        ASSERT_TRUE(read) << digest << ": " << describe(read.error()).toStdString();
+        ASSERT_TRUE(read) << digest << ": " << describe(read.error()).english().toStdString();
         EXPECT_EQ(read->sha256, QCryptographicHash::hash(m_file, QCryptographicHash::Sha256));
         EXPECT_EQ(codeOf(changed, signature), key("package-signature-broken")) << digest;
     }
@@ -130,7 +130,7 @@ TEST_F(PackageInspection, WithoutSignedAttributesItIsNoSignature)
     const auto read = inspect(m_file, bare);
     ASSERT_FALSE(read);
     EXPECT_EQ(read.error().code, key("package-signature-broken"));
-    EXPECT_TRUE(read.error().message.contains(key("signed digest")));
+    EXPECT_TRUE(read.error().message.english().contains(key("signed digest")));
 }
 
 TEST_F(PackageInspection, OneDetachedSignatureAndNoOther)
@@ -138,11 +138,11 @@ TEST_F(PackageInspection, OneDetachedSignatureAndNoOther)
     const QByteArray file = packageBytes(sampleManifest(4), "data");
     const auto attached = inspect(file, m_signer.signAttached(file));
     ASSERT_FALSE(attached);
-    EXPECT_TRUE(attached.error().message.contains(key("detached")));
+    EXPECT_TRUE(attached.error().message.english().contains(key("detached")));
     const Signer second(valid("Mallory"));
     const auto both = inspect(file, m_signer.signWith(second, file));
     ASSERT_FALSE(both);
-    EXPECT_TRUE(both.error().message.contains(key("2 signatures")));
+    EXPECT_TRUE(both.error().message.english().contains(key("but contains 2")));
 }
 
 /// Puts other bytes of the same length in the place of the only occurrence.
@@ -212,7 +212,7 @@ TEST_F(PackageInspection, StrangerIsNamed)
     const auto read = inspect(m_file, stranger.sign(m_file));
     ASSERT_FALSE(read);
     EXPECT_EQ(read.error().code, key("package-signed-by-stranger"));
-    EXPECT_TRUE(read.error().message.contains(key("Mallory")));
+    EXPECT_TRUE(read.error().message.english().contains(key("Mallory")));
     m_trust.certificates.clear();
     EXPECT_EQ(codeOf(m_file, m_signature), key("package-signed-by-stranger"));
     m_trust.certificates = {"no certificate"};
@@ -256,10 +256,10 @@ TEST_F(PackageInspection, ManifestFaultsNameTheField)
         const QByteArray file = packageBytes(manifest, "data");
         const auto read = inspect(file, m_signer.sign(file));
         const bool named = !read && read.error().code == key("package-manifest")
-                           && read.error().message.contains(key(field));
+                           && read.error().message.english().contains(key(field));
         return read    ? key("good")
                : named ? key("named")
-                       : read.error().code + key(": ") + read.error().message;
+                       : read.error().code + key(": ") + read.error().message.english();
     };
     EXPECT_EQ(faultOf("notes", key("other notes")), key("good"));
     EXPECT_EQ(faultOf("name", key("../etc")), key("named"));
@@ -271,7 +271,7 @@ TEST_F(PackageInspection, ManifestFaultsNameTheField)
     EXPECT_EQ(faultOf("payloadSizeBytes", -1), key("named"));
     EXPECT_EQ(faultOf("payloadSizeBytes", 3), key("named"));
     EXPECT_EQ(faultOf("payloadSizeBytes", 5),
-              key("package-truncated: The package file has %1 of %2 bytes")
+              key("package-truncated: The package file is incomplete: it has %1 of %2 bytes")
                   .arg(packageBytes(sampleManifest(5), "data").size())
                   .arg(packageBytes(sampleManifest(5), "datas").size()));
     // A manifest is believed, and complained of, only after the signature was verified.
@@ -311,7 +311,7 @@ TEST_F(PackageInspection, ReadsTheFileOnce)
     device.seeks = 0;
     const package::detail::Inputs inputs{m_file.size(), m_signature, m_trust, kNow};
     const auto read = package::detail::inspectDevice(device, inputs, {}, {});
-    ASSERT_TRUE(read) << describe(read.error()).toStdString();
+    ASSERT_TRUE(read) << describe(read.error()).english().toStdString();
     EXPECT_EQ(device.bytesRead, m_file.size());
     EXPECT_EQ(device.seeks, 0);
 }

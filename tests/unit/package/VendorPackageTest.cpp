@@ -50,7 +50,7 @@ protected:
         dir.write(text("systems/shop/system.yaml"), yaml);
         service::Systems systems(*context);
         const auto definition = systems.find(text("shop"));
-        ASSERT_TRUE(definition) << describe(definition.error()).toStdString();
+        ASSERT_TRUE(definition) << describe(definition.error()).english().toStdString();
         ASSERT_TRUE(systems.accept(**definition));
     }
     Result<Package> inspect(const PackageRequest& request,

@@ -42,7 +42,7 @@ struct World {
                                     result.outcome == CheckOutcome::Failed ? key("failed")
                                                                            : key("unknown"),
                                     result.node ? QLatin1Char(' ') + result.node->value : QString(),
-                                    result.text));
+                                    result.text.english()));
             }
         }
         return out;
@@ -57,6 +57,10 @@ TEST(Checks, HealthyClusterPassesAllButThePersonsOwn)
     for (const CheckResult& result : world.all()) {
         EXPECT_FALSE(result.blocks()) << result.id.toStdString();
         EXPECT_EQ(result.outcome == CheckOutcome::Unknown, result.id == key("snapshot-taken"));
+        if (result.id == key("snapshot-taken")) {
+            EXPECT_EQ(consentText(result),
+                      key("I have taken a snapshot of every node. (Quorate cannot verify this.)"));
+        }
     }
 }
 
@@ -67,12 +71,12 @@ TEST(Checks, DiskFreeNamesNodeAndBothFigures)
     world.self(3).diskFreeBytes = 11'200'000'000;
     world.context.haveBackup = true;
     const QStringList problems = world.problems();
-    EXPECT_TRUE(
-        problems.contains(key("disk-free failed node-3: node-3 has 11.2 GB free, 12.0 GB needed")))
+    EXPECT_TRUE(problems.contains(
+        key("disk-free failed node-3: node-3 has 11.2 GB free, but needs 12.0 GB")))
         << problems.join(QLatin1Char('\n')).toStdString();
     world.self(3).diskFreeBytes.reset();
     EXPECT_TRUE(world.problems().contains(
-        key("disk-free unknown node-3: node-3 does not say how much space is free")));
+        key("disk-free unknown node-3: node-3 does not report its free disk space")));
     // Not staged yet: the package itself still has to fit beside the 12 GB.
     world.self(3).diskFreeBytes = 12'100'000'000;
     EXPECT_FALSE(world.problems().join(QLatin1Char(' ')).contains(key("disk-free")));
@@ -87,13 +91,14 @@ TEST(Checks, StagedPackageMustBeThereVerifiedAndTheSame)
     world.self(2).stagedPackages[0].sha256 = QByteArray(32, 'x');
     world.self(3).stagedPackages[0].verified = false;
     world.self(3).stagedPackages[0].problem = key("signature-invalid");
-    EXPECT_EQ(world.problems(),
-              (QStringList{
-                  key("package-staged-everywhere failed node-1: node-1 does not have the package"),
-                  key("package-staged-everywhere failed node-2: node-2 has a package with another "
-                      "SHA-256"),
-                  key("package-staged-everywhere failed node-3: node-3 refuses the package: "
-                      "signature-invalid")}));
+    EXPECT_EQ(
+        world.problems(),
+        (QStringList{
+            key("package-staged-everywhere failed node-1: The package is not staged on node-1"),
+            key("package-staged-everywhere failed node-2: The package on node-2 has a different "
+                "SHA-256"),
+            key("package-staged-everywhere failed node-3: node-3 rejected the package: "
+                "signature-invalid")}));
     world.context.doneNodes = {NodeId{key("node-1")}, NodeId{key("node-2")}, NodeId{key("node-3")}};
     EXPECT_FALSE(world.problems().join(QLatin1Char(' ')).contains(key("staged")))
         << "nodes that are done need it no more";
@@ -106,15 +111,16 @@ TEST(Checks, VersionsJudgeDoneNodesByTheTarget)
     world.context.doneNodes = {NodeId{key("node-1")}};
     EXPECT_FALSE(world.problems().join(QLatin1Char(' ')).contains(key("versions")));
     world.self(1).version = kOld;
-    EXPECT_TRUE(world.problems().contains(key(
-        "versions-supported failed node-1: node-1 was upgraded, but runs 14.1.0 and not 14.2.0")));
+    EXPECT_TRUE(world.problems().contains(key("versions-supported failed node-1: node-1 was "
+                                              "upgraded, but runs 14.1.0 instead of 14.2.0")));
     world.context.doneNodes.clear();
     world.self(2).version = Version{14, 3, 0};
     EXPECT_TRUE(world.problems().contains(
-        key("versions-supported failed node-2: node-2 runs 14.3.0, newer than 14.2.0")));
+        key("versions-supported failed node-2: node-2 runs 14.3.0, which is newer than 14.2.0")));
     world.self(2).version = Version{13, 0, 0};
-    EXPECT_TRUE(world.problems().contains(key(
-        "versions-supported failed node-2: node-2 runs 13.0.0; no tested path leads to 14.2.0")));
+    EXPECT_TRUE(
+        world.problems().contains(key("versions-supported failed node-2: node-2 runs 13.0.0, and "
+                                      "there is no tested path from that version to 14.2.0")));
 }
 
 TEST(Checks, NotReadyNodeBlocksAndTakesTheMargin)
@@ -124,9 +130,10 @@ TEST(Checks, NotReadyNodeBlocksAndTakesTheMargin)
     const QString problems = world.problems().join(QLatin1Char('\n'));
     EXPECT_TRUE(problems.contains(key("all-nodes-ready failed node-2"))) << problems.toStdString();
     EXPECT_TRUE(problems.contains(
-        key("quorum-margin failed: 1 of 3 voters remain while a node is out, 2 needed")))
+        key("quorum-margin failed: Voters ready with one node offline: 1 of 3 (2 required)")))
         << problems.toStdString();
-    EXPECT_TRUE(problems.contains(key("no-foreign-work failed node-2: node-2 is updating")))
+    EXPECT_TRUE(problems.contains(
+        key("no-foreign-work failed node-2: node-2 reports the state \"Updating\"")))
         << problems.toStdString();
 }
 
@@ -147,9 +154,10 @@ TEST(Checks, ReserveCountsInTheMargin)
 {
     World world;
     world.context.policy.reserve = 1;
-    EXPECT_EQ(world.problems(),
-              QStringList{
-                  key("quorum-margin failed: 2 of 3 voters remain while a node is out, 3 needed")});
+    EXPECT_EQ(
+        world.problems(),
+        QStringList{
+            key("quorum-margin failed: Voters ready with one node offline: 2 of 3 (3 required)")});
 }
 
 TEST(Checks, ConditionsAndVerification)
@@ -162,8 +170,8 @@ TEST(Checks, ConditionsAndVerification)
     world.self(3).verification = key("failed");
     EXPECT_EQ(world.problems(),
               (QStringList{key("node-conditions failed node-1: node-1 reports: A fan has failed"),
-                           key("verification-passed failed node-3: On node-3 the verification of "
-                               "what was installed failed")}));
+                           key("verification-passed failed node-3: The last installation on node-3 "
+                               "failed verification")}));
 }
 
 TEST(Checks, BackupIsPromisedBeforeTheRunAndNeededBeforeEachNode)
@@ -196,7 +204,7 @@ TEST(Checks, UnknownIdIsUnknownWithAClearText)
     ASSERT_EQ(results.size(), 1U);
     EXPECT_EQ(results[0].outcome, CheckOutcome::Unknown);
     EXPECT_TRUE(results[0].blocks());
-    EXPECT_TRUE(results[0].text.contains(key("moon-phase")));
+    EXPECT_TRUE(results[0].text.english().contains(key("moon-phase")));
 }
 
 TEST(Checks, EvenVotersAndMixedVersionsWarn)
@@ -206,10 +214,11 @@ TEST(Checks, EvenVotersAndMixedVersionsWarn)
     stageEverywhere(world.snapshot, world.package);
     world.self(4).version = Version{14, 0, 0};
     const QString problems = world.problems().join(QLatin1Char('\n'));
-    EXPECT_TRUE(
-        problems.contains(key("odd-voters failed: 4 voters survive no more failures than 3")))
+    EXPECT_TRUE(problems.contains(key(
+        "odd-voters failed: A cluster of 4 voters tolerates no more failures than a cluster of 3")))
         << problems.toStdString();
-    EXPECT_TRUE(problems.contains(key("mixed-versions failed: The nodes run 14.0.0 and 14.1.0")))
+    EXPECT_TRUE(problems.contains(
+        key("mixed-versions failed: The nodes run different versions: 14.0.0 and 14.1.0")))
         << problems.toStdString();
     for (const CheckResult& result : world.all()) {
         EXPECT_FALSE((result.id == key("odd-voters") || result.id == key("mixed-versions"))

@@ -59,7 +59,8 @@ QString plant(const Directive& directive)
     const QString schemaLine = schemaVerdict(text.toUtf8()).isEmpty()
                                    ? key("schema: cannot see it\n")
                                    : key("schema: rejects it\n");
-    return (read ? key("accepted") : read.error().message) + QLatin1Char('\n') + schemaLine;
+    return (read ? key("accepted") : read.error().message.english()) + QLatin1Char('\n')
+           + schemaLine;
 }
 
 TEST(ProcedureLoader, NamesEveryPlantedMistake)
@@ -71,7 +72,7 @@ TEST(ProcedureLoader, SampleItselfIsGoodForBoth)
 {
     const QByteArray text = contentOf(key("tests/golden/procedure/sample.yaml"));
     const auto read = procedure::parseProcedure(text, key("sample.yaml"));
-    ASSERT_TRUE(read) << describe(read.error()).toStdString();
+    ASSERT_TRUE(read) << describe(read.error()).english().toStdString();
     EXPECT_EQ(schemaVerdict(text), QString());
     EXPECT_TRUE(read->needsPackage);
     ASSERT_EQ(read->blocks.size(), 3U);
@@ -86,7 +87,7 @@ TEST(ProcedureLoader, SampleItselfIsGoodForBoth)
 TEST(ProcedureLoader, ShippedProceduresAreGoodForBoth)
 {
     const auto all = procedure::loadProcedures();
-    ASSERT_TRUE(all) << describe(all.error()).toStdString();
+    ASSERT_TRUE(all) << describe(all.error()).english().toStdString();
     QStringList ids;
     for (const procedure::Procedure& one : *all) {
         ids.append(one.id.value);
@@ -209,7 +210,7 @@ TEST(ProcedureLoader, ReadsTheOperatorsFolderAfterItsOwn)
     QByteArray copy = contentOf(key("tests/golden/procedure/sample.yaml"));
     dir.write(key("own.yaml"), copy);
     const auto all = procedure::loadProcedures(dir.path());
-    ASSERT_TRUE(all) << describe(all.error()).toStdString();
+    ASSERT_TRUE(all) << describe(all.error()).english().toStdString();
     EXPECT_EQ(all->back().id.value, key("sample"));
 
     dir.write(key("own.yaml"), copy.replace("id: sample", "id: cm-online"));
@@ -220,15 +221,15 @@ TEST(ProcedureLoader, ReadsTheOperatorsFolderAfterItsOwn)
     dir.write(key("own.yaml"), "format: 2\n");
     const auto bad = procedure::loadProcedures(dir.path());
     ASSERT_FALSE(bad);
-    EXPECT_TRUE(bad.error().message.contains(key("own.yaml:1:9: format")))
-        << bad.error().message.toStdString();
+    EXPECT_TRUE(bad.error().message.english().contains(key("own.yaml:1:9: format")))
+        << bad.error().message.english().toStdString();
 }
 
 TEST(ProcedureLoader, IsBounded)
 {
     const auto codeOf = [](const QByteArray& text) {
         const auto read = procedure::parseProcedure(text, key("f.yaml"));
-        return read ? key("accepted") : read.error().message;
+        return read ? key("accepted") : read.error().message.english();
     };
     EXPECT_EQ(codeOf(QByteArray(300 * 1024, 'a')),
               key("f.yaml:1:1: the file is larger than 262144 bytes"));

@@ -13,10 +13,10 @@ namespace {
 template <typename T>
 std::string refusalText(const Result<T>& result)
 {
-    return result
-               ? "accepted"
-               : (result.error().code + u' ' + result.error().message + u' ' + result.error().cure)
-                     .toStdString();
+    return result ? "accepted"
+                  : (result.error().code + u' ' + result.error().message.english() + u' '
+                     + result.error().cure.english())
+                        .toStdString();
 }
 
 template <typename T>
@@ -49,22 +49,22 @@ bool warnsOf(const procedure::Plan& plan, const char* id)
 TEST(OutageLoader, NamesEachMistake)
 {
     const std::vector<std::pair<TextEdits, const char*>> mistakes{
-        {{{"cut-off: true", "cut-off: false"}}, "needs users: cut-off: true"},
-        {{{"opens: backend, ", ""}}, "must open an obligation"},
+        {{{"cut-off: true", "cut-off: false"}}, "requires users.cut-off to be true"},
+        {{{"opens: backend, ", ""}}, "must open a cleanup task"},
         {{{"closes: backend, ", ""}}, "\"backend\" is still open"},
         {{{"do: wait-all-ready,", "do: checks,"}}, "cannot pass during an outage"},
         {{{"        - {do: wait-all-ready, title: Wait, expected: 1 min, limit: 10 min}\n", ""}},
-         "must end with a wait-all-ready"},
+         "must end with an unconditional wait-all-ready"},
         {{{"        - {do: wait-all-ready",
            "              - {do: wait-back, title: B, limit: 1 h}\n        - {do: wait-all-ready"}},
          "before the others are started"},
-        {{{"action: read", "action: stop"}}, "takes a voter away"},
+        {{{"action: read", "action: stop"}}, "takes a voter offline"},
         {{{"title: Read,", "title: Read, opens: limit,"}}, "opened and closed in on-nodes"},
         {{{"Set {max-jobs} to 0.", "Run {commands}."}}, "before a step has captured it"},
-        {{{"capture: max-jobs", "capture: other"}}, "is not in values"},
-        {{{"limit=(\\S*)", "limit=\\S*"}}, "needs a group"},
-        {{{"'[0-9]+'", "'[0-9'"}}, "not a regular expression"},
-        {{{"id: commands", "id: primary"}}, "is taken"},
+        {{{"capture: max-jobs", "capture: other"}}, "is not defined under \"values\""},
+        {{{"limit=(\\S*)", "limit=\\S*"}}, "requires a group"},
+        {{{"'[0-9]+'", "'[0-9'"}}, "not a valid regular expression"},
+        {{{"id: commands", "id: primary"}}, "already in use"},
         {{{"https://{first", "file://{first"}}, "must start with https://"},
         {{{":9443/", ":9443/{max-jobs}"}}, "must not contain a captured value"},
         {{{"proof: has-limit", "proof: stop"}}, "has only a check"},
@@ -75,7 +75,8 @@ TEST(OutageLoader, NamesEachMistake)
     for (const auto& [edits, expected] : mistakes) {
         EXPECT_TRUE(isRefusedWith(outageProcedure(edits), expected)) << expected;
     }
-    EXPECT_TRUE(isRefusedWith(spreadProcedure({{"do: gate", "do: checks"}}), "no gate stands"));
+    EXPECT_TRUE(
+        isRefusedWith(spreadProcedure({{"do: gate", "do: checks"}}), "needs a quorum check"));
     EXPECT_TRUE(
         isRefusedWith(spreadProcedure({{"installs: true", "installs: false"}}), "must install"));
 }
@@ -136,7 +137,7 @@ TEST(OutagePlan, RefusesToLeaveANodeStopped)
 {
     EXPECT_TRUE(
         isRefusedWith(appPlan(outageProcedure({{"role: back end # again", "nodes: first"}})),
-                      "\"backend/node-3\", and no later step closes it"));
+                      "\"backend/node-3\", but no later step closes it"));
 }
 
 TEST(Routes, TheRefusalNamesEveryHop)
@@ -201,11 +202,73 @@ TEST(FormerTitle, KeepsItsPlansValidButNothingElse)
     plan.procedureTitle = key("MSS appliance, one node at a time");
     EXPECT_TRUE(
         isRefusedWith(judgePlan(plan, &now, snapshot, package, sampleOptions()), "plan-outdated"));
-    plan.procedureSha256 = now.formerSha256;
+    plan.procedureSha256 = now.formerSha256.first();
     EXPECT_TRUE(judgePlan(plan, &now, snapshot, package, sampleOptions()));
     plan.steps.pop_back();
     EXPECT_TRUE(
         isRefusedWith(judgePlan(plan, &now, snapshot, package, sampleOptions()), "plan-outdated"));
+}
+
+Result<QJsonObject> judgedApp(const procedure::Plan& saved, const procedure::Procedure& now,
+                              const ClusterSnapshot& snapshot = appSnapshot())
+{
+    const Package package{.manifest = {key("app"), snapshot.identity.system, kNew},
+                          .sha256 = saved.package->sha256,
+                          .files = saved.package->files};
+    return judgePlan(procedure::planFromYaml(toYaml(saved), key("plan.yaml")).value(), &now,
+                     snapshot, package, {});
+}
+
+TEST(Rewording, KeepsPlansValidUnlessTheyDoSomethingElse)
+{
+    const std::pair<const char*, const char*> address{"Set it to", "On {address}, set it to"};
+    const auto former = outageProcedure({address});
+    procedure::PlanOptions options;
+    options.estimates = {{key("Stop"), Seconds(7)}};
+    const procedure::Plan saved = appPlan(former, options).value();
+    const QByteArray head = "former-sha256: [" + QByteArray(64, 'a') + ", " + former->sha256.toHex()
+                            + "]\nundo: Not possible.";
+    const auto reworded = [&](TextEdits edits) {
+        edits.insert(edits.end(), {{"undo: Never.", head.constData()},
+                                   {"title: Stop", "title: Stop the back end"},
+                                   {"Done?", "Is it done?"},
+                                   {"Nobody can work.", "Users cannot work."},
+                                   {"is stopped", "is not running"},
+                                   {address.first, "Sign in to {address} and enter"}});
+        return outageProcedure(edits).value();
+    };
+    EXPECT_TRUE(isRefusedWith(judgedApp(saved, reworded({})), "accepted"));
+    for (const auto& edit : TextEdits{{"limit: 5 min", "limit: 6 min"},
+                                      {":9443/", ":8443/"},
+                                      {"action: start", "action: read"},
+                                      {", if-connection-lost: \"Use the console of {node}.\"", ""},
+                                      {"Run {commands}", "Run {commands} on {first-address}"}}) {
+        EXPECT_TRUE(isRefusedWith(judgedApp(saved, reworded({edit})), "plan-outdated"))
+            << edit.second;
+    }
+}
+
+TEST(Rewording, OfADefinitionKeepsPlansValid)
+{
+    procedure::Procedure now = outageProcedure().value();
+    procedure::Plan saved = appPlan(now).value();
+    saved.cluster.definitionSha256.fill('o');
+    EXPECT_TRUE(isRefusedWith(judgedApp(saved, now), "plan-outdated"));
+    now.formerDefinitionSha256 = {saved.cluster.definitionSha256};
+    EXPECT_TRUE(isRefusedWith(judgedApp(saved, now), "accepted"));
+}
+
+TEST(TextSources, ComeBackWithoutChangingThePlan)
+{
+    const procedure::Plan made =
+        appPlan(outageProcedure({{"title: Stop", "title: \"Stop {node}\""}})).value();
+    procedure::Plan read = procedure::planFromYaml(toYaml(made), key("plan.yaml")).value();
+    EXPECT_TRUE(textSources(read).isEmpty());
+    applyTextSources(read, textSources(made));
+    EXPECT_EQ(textSources(read), textSources(made));
+    EXPECT_EQ(read.steps[2].title.toJson()[u"text"].toString(), key("Stop {node}"));
+    applyTextSources(read, {{read.undo.english(), Text::fromData(key("Any time.")).toJson()}});
+    EXPECT_EQ(toYaml(read), toYaml(made));
 }
 
 } // namespace

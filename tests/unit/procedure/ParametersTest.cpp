@@ -31,7 +31,8 @@ struct Choices {
     [[nodiscard]] QString refusal() const
     {
         const auto made = plan();
-        return made ? key("planned") : made.error().code + key(": ") + made.error().message;
+        return made ? key("planned")
+                    : made.error().code + key(": ") + made.error().message.english();
     }
 };
 
@@ -62,14 +63,15 @@ TEST(Maintenance, TakesVotersOnlyAndNeedsNoPackage)
     EXPECT_FALSE(plan.package);
     EXPECT_EQ(plan.sourceVersions.count(node("worker-1")), 0U);
     EXPECT_FALSE(warns(plan, "leader-unknown")) << "nobody elects a leader here";
-    EXPECT_FALSE(toYaml(plan).contains("ready, 1.32.3")) << "no version is waited for";
+    EXPECT_FALSE(toYaml(plan).contains("on 1.32.3")) << "no version is waited for";
 }
 
 TEST(Maintenance, AnyVoterThatIsSilentStopsThePlan)
 {
     Choices world;
     world.snapshot.nodes[1].last.reset();
-    EXPECT_TRUE(world.refusal().startsWith(key("nodes-unknown: The version is not known of: cp-2")))
+    EXPECT_TRUE(world.refusal().startsWith(
+        key("nodes-unknown: The version of these nodes is unknown: cp-2")))
         << world.refusal().toStdString();
 }
 
@@ -83,7 +85,7 @@ TEST(Maintenance, TakesOnlyTheNodesThatWereChosen)
     world.options.nodes = {node("cp-9")};
     EXPECT_EQ(world.refusal(), key("node-unknown: The cluster has no node \"cp-9\""));
     world.options.nodes = {node("worker-1")};
-    EXPECT_TRUE(world.refusal().startsWith(key("node-not-voter: worker-1 does not vote")))
+    EXPECT_TRUE(world.refusal().startsWith(key("node-not-voter: worker-1 is not a voter")))
         << world.refusal().toStdString();
 }
 
@@ -199,7 +201,7 @@ TEST(Maintenance, EveryNodesCordonIsADebtOfItsOwn)
     for (std::size_t index = 0; index < plan.order.size(); ++index) {
         const NodeId& id = plan.order[index];
         EXPECT_EQ(plan.obligations[index].id, key("node-cordoned/") + id.value);
-        EXPECT_TRUE(plan.obligations[index].title.endsWith(id.value));
+        EXPECT_TRUE(plan.obligations[index].title.english().endsWith(id.value));
     }
     for (const PlanStep& step : plan.steps) {
         const bool isCordon = step.act && std::holds_alternative<act::Cordon>(*step.act);
@@ -221,7 +223,7 @@ TEST(Maintenance, ChecksPassWithWorkersThatNobodyAsks)
     for (const procedure::CheckResult& result :
          runChecks(world.procedure.checks, world.snapshot, context)) {
         EXPECT_EQ(result.outcome, procedure::CheckOutcome::Passed)
-            << result.id.toStdString() << ": " << result.text.toStdString();
+            << result.id.toStdString() << ": " << result.text.english().toStdString();
     }
 }
 
@@ -234,7 +236,7 @@ TEST(Maintenance, ChecksSeeWhatOthersCordoned)
         QStringList found;
         for (const auto& result : runChecks(world.procedure.checks, world.snapshot, context)) {
             if (result.outcome != procedure::CheckOutcome::Passed) {
-                found.append(result.id + key(": ") + result.text);
+                found.append(result.id + key(": ") + result.text.english());
             }
         }
         return found;
@@ -266,18 +268,18 @@ TEST(Maintenance, TheLoaderMissesAGateOrAWait)
     const QByteArray good = file.readAll();
     const auto complaint = [](const QByteArray& yaml) {
         const auto read = procedure::parseProcedure(yaml, key("k.yaml"));
-        return read ? key("accepted") : read.error().message;
+        return read ? key("accepted") : read.error().message.english();
     };
     ASSERT_EQ(complaint(good), key("accepted"));
-    const QByteArray oneGate = without(good, "        - do: gate\n          title: May");
-    EXPECT_TRUE(complaint(oneGate).contains(key("no gate stands before it")))
+    const QByteArray oneGate = without(good, "        - do: gate\n          title: Quorum check\n");
+    EXPECT_TRUE(complaint(oneGate).contains(key("needs a quorum check")))
         << complaint(oneGate).toStdString();
     const QByteArray noResume = without(good, "        - do: resume");
-    EXPECT_TRUE(complaint(noResume).contains(key("so it has to close it too")))
+    EXPECT_TRUE(complaint(noResume).contains(key("so it must also close it")))
         << complaint(noResume).toStdString();
     QByteArray noWait = without(good, "        - do: wait-back\n          title: Wait");
     noWait.truncate(noWait.indexOf("        - do: wait-back"));
-    EXPECT_TRUE(complaint(noWait).contains(key("does not wait for it")))
+    EXPECT_TRUE(complaint(noWait).contains(key("without waiting for it")))
         << complaint(noWait).toStdString();
 }
 

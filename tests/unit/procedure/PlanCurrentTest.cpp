@@ -19,16 +19,16 @@ protected:
     void SetUp() override
     {
         const auto made = makePlan(procedure, snapshot, package, options);
-        ASSERT_TRUE(made) << describe(made.error()).toStdString();
+        ASSERT_TRUE(made) << describe(made.error()).english().toStdString();
         plan = *made;
     }
     [[nodiscard]] Error errorOf(const Plan& judged) const
     {
         // As whoever changes it writes it again: with a hash that fits.
         const auto read = procedure::planFromYaml(toYaml(judged), key("p.yaml"));
-        EXPECT_TRUE(read) << describe(read.error()).toStdString();
+        EXPECT_TRUE(read) << describe(read.error()).english().toStdString();
         const auto verdict =
-            read ? judgePlan(*read, &procedure, snapshot, package, options) : Result<void>();
+            read ? judgePlan(*read, &procedure, snapshot, package, options) : Result<QJsonObject>();
         return verdict ? Error{} : verdict.error();
     }
     [[nodiscard]] QString codeOf(const Plan& judged) const { return errorOf(judged).code; }
@@ -65,7 +65,7 @@ TEST_F(CurrentPlan, OfAFinishedUpgradeIsRefusedAsPlanningIs)
     }
     const Error refused = errorOf(plan);
     EXPECT_EQ(refused.code, key("package-not-newer"));
-    EXPECT_EQ(refused.message, key("Every node runs 14.2.0 already"));
+    EXPECT_EQ(refused.message, key("Every node already runs 14.2.0"));
 }
 
 TEST_F(CurrentPlan, SaysWhichNodeIsAnotherByNow)
@@ -73,10 +73,11 @@ TEST_F(CurrentPlan, SaysWhichNodeIsAnotherByNow)
     snapshot.nodes[1].last->self.version = kNew;
     const Error refused = errorOf(plan);
     EXPECT_EQ(refused.code, key("plan-outdated"));
-    EXPECT_TRUE(refused.message.contains(key("\"node-2: 14.1.0\"; in a plan made now it is "
-                                             "\"node-2: 14.2.0\"")))
-        << refused.message.toStdString();
-    EXPECT_TRUE(refused.cure.contains(key("new plan with the procedure \"mss-appliance\"")));
+    EXPECT_TRUE(refused.message.english().contains(
+        key("\"node-2: 14.1.0\", but a new plan would have \"node-2: 14.2.0\"")))
+        << refused.message.english().toStdString();
+    EXPECT_TRUE(
+        refused.cure.english().contains(key("new plan with the procedure \"mss-appliance\"")));
     snapshot = sampleSnapshot(SystemKind::Mss, 5, kOld);
     EXPECT_EQ(codeOf(plan), key("plan-outdated"));
 }
@@ -98,7 +99,7 @@ TEST_F(CurrentPlan, OfAProcedureThatIsAnotherOrGoneSaysSo)
     const auto gone = judgePlan(plan, nullptr, snapshot, package, options);
     ASSERT_FALSE(gone);
     EXPECT_EQ(gone.error().code, key("procedure-gone"));
-    EXPECT_TRUE(gone.error().message.contains(key("\"mss-appliance\"")));
+    EXPECT_TRUE(gone.error().message.english().contains(key("\"mss-appliance\"")));
 }
 
 /// Each is a way in which a plan was made to do what its procedure does not allow.
@@ -139,6 +140,25 @@ TEST_F(CurrentPlan, ChangedTextIsRefusedWhateverItsHash)
     }
 }
 
+TEST_F(CurrentPlan, MayWordOnlyQuoratesOwnTextsDifferently)
+{
+    options.capabilities.erase(key("drain"));
+    plan = makePlan(procedure, snapshot, package, options).value();
+    const auto instruct = [](const char* text) {
+        return [text](Plan& p) { std::get<act::Manual>(*p.steps[3].act).instructions = key(text); };
+    };
+    EXPECT_EQ(codeAfter(instruct("Empty node-2.")), QString());
+    EXPECT_EQ(codeAfter([](Plan& p) { p.steps[2].waitsFor = key("a yes"); }), QString());
+    EXPECT_EQ(codeAfter([](Plan& p) { p.warnings.back().text = key("Be there."); }), QString());
+    EXPECT_EQ(codeAfter([](Plan& p) { p.warnings.back().severity = Severity::Info; }),
+              key("plan-outdated"));
+    EXPECT_EQ(codeAfter([](Plan& p) { p.steps[3].title = key("Wait"); }), key("plan-outdated"));
+    EXPECT_EQ(codeAfter([](Plan& p) {
+                  p.steps[3].act = act::Manual{key("Empty node-3."), key("Done?")};
+              }),
+              key("plan-outdated"));
+}
+
 TEST_F(CurrentPlan, NewWarningsAreNewsAndOldOnesAreNot)
 {
     for (NodeRecord& node : snapshot.nodes) { // nobody leads at the moment
@@ -160,14 +180,21 @@ TEST(CurrentMaintenancePlan, KeepsWhatTheOperatorChose)
     options.parameters = {{key("command"), key("apt upgrade")}, {key("local-data"), key("true")}};
     options.nodes = {NodeId{key("cp-2")}};
     const auto made = makePlan(procedure, snapshot, std::nullopt, options);
-    ASSERT_TRUE(made) << describe(made.error()).toStdString();
+    ASSERT_TRUE(made) << describe(made.error()).english().toStdString();
     const auto read = procedure::planFromYaml(toYaml(*made), key("p.yaml"));
     ASSERT_TRUE(read);
     EXPECT_EQ(*read, *made);
     const auto judged = judgePlan(*read, &procedure, snapshot, std::nullopt, sampleOptions());
-    EXPECT_TRUE(judged) << describe(judged.error()).toStdString();
+    EXPECT_TRUE(judged) << describe(judged.error()).english().toStdString();
     Plan changed = *read;
     changed.parameters[key("local-data")] = key("false");
+    EXPECT_FALSE(judgePlan(changed, &procedure, snapshot, std::nullopt, sampleOptions()));
+    changed = *read;
+    for (procedure::PlanStep& step : changed.steps) {
+        if (auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
+            manual->instructions = manual->instructions.english() + key("; reboot");
+        }
+    }
     EXPECT_FALSE(judgePlan(changed, &procedure, snapshot, std::nullopt, sampleOptions()));
 }
 

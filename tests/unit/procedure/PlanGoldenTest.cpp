@@ -21,27 +21,33 @@ void PrintTo(const Shape& shape, std::ostream* out)
     *out << shape.procedure << "-" << shape.nodes;
 }
 
-Plan planOf(const Shape& shape)
+struct Inputs {
+    procedure::Procedure procedure;
+    ClusterSnapshot snapshot;
+    std::optional<Package> package;
+};
+
+Inputs inputsOf(const Shape& shape)
 {
     const QString id = QString::fromLatin1(shape.procedure);
     if (id == QLatin1String("kubernetes-node-maintenance")) {
-        const auto plan = makePlan(shippedProcedure(id), sampleKubernetes(shape.nodes, 2),
-                                   std::nullopt, sampleOptions());
-        EXPECT_TRUE(plan) << describe(plan.error()).toStdString();
-        return plan.value_or(Plan{});
+        return {shippedProcedure(id), sampleKubernetes(shape.nodes, 2), std::nullopt};
     }
     const bool isCm = id == QLatin1String("cm-online");
     const bool isMsr = id == QLatin1String("mss-replicated");
     const SystemKind system = isCm ? SystemKind::Cm : SystemKind::Mss;
     const Version from = isCm ? Version{2, 10, 0} : isMsr ? Version{13, 1, 0} : Version{14, 1, 0};
     const Version to = isCm ? Version{2, 11, 0} : isMsr ? Version{13, 2, 0} : Version{14, 2, 0};
-    const auto plan = makePlan(shippedProcedure(id), sampleSnapshot(system, shape.nodes, from),
-                               samplePackage(system, from, to), sampleOptions());
-    if (!plan) {
-        ADD_FAILURE() << describe(plan.error()).toStdString();
-        return {};
-    }
-    return *plan;
+    return {shippedProcedure(id), sampleSnapshot(system, shape.nodes, from),
+            samplePackage(system, from, to)};
+}
+
+Plan planOf(const Shape& shape)
+{
+    const Inputs in = inputsOf(shape);
+    const auto plan = makePlan(in.procedure, in.snapshot, in.package, sampleOptions());
+    EXPECT_TRUE(plan) << describe(plan.error()).english().toStdString();
+    return plan.value_or(Plan{});
 }
 
 /// The plan as one line a step, and the forecast: what a reviewer of a procedure wants to see
@@ -89,6 +95,25 @@ void expectGolden(const QString& name, const QByteArray& got)
         << "differs from " << name.toStdString();
 }
 
+/// The files in `released` were written by an earlier version. Never rewrite them.
+TEST(ReleasedPlans, AreAcceptedUnlessTheyDoSomethingElse)
+{
+    for (const char* id :
+         {"mss-appliance", "cm-online", "mss-replicated", "kubernetes-node-maintenance"}) {
+        QFile file(sourcePath(key("tests/golden/procedure/released/%1-3.plan.yaml").arg(key(id))));
+        ASSERT_TRUE(file.open(QIODevice::ReadOnly)) << id;
+        auto saved = procedure::planFromYaml(file.readAll(), key(id));
+        ASSERT_TRUE(saved) << describe(saved.error()).english().toStdString();
+        const Inputs in = inputsOf({id, 3});
+        const auto judge = [&] {
+            return judgePlan(*saved, &in.procedure, in.snapshot, in.package, sampleOptions());
+        };
+        EXPECT_TRUE(judge()) << describe(judge().error()).english().toStdString();
+        saved->steps.back().limit += Seconds(1);
+        EXPECT_FALSE(judge()) << id;
+    }
+}
+
 class PlanGolden : public testing::TestWithParam<Shape> {};
 
 TEST_P(PlanGolden, TextIsAsReviewed)
@@ -107,7 +132,7 @@ TEST_P(PlanGolden, ReadsBackToTheSamePlan)
 {
     const Plan plan = planOf(GetParam());
     const auto read = procedure::planFromYaml(toYaml(plan), QStringLiteral("plan.yaml"));
-    ASSERT_TRUE(read) << describe(read.error()).toStdString();
+    ASSERT_TRUE(read) << describe(read.error()).english().toStdString();
     EXPECT_EQ(*read, plan);
     EXPECT_EQ(toYaml(*read), toYaml(plan));
 }

@@ -118,10 +118,10 @@ TEST(Planner, UnsupportedPathNamesNodesAndPaths)
     const auto made = world.plan();
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().code, key("unsupported-path"));
-    EXPECT_TRUE(made.error().message.contains(key("node-3 (13.9.0)")))
-        << made.error().message.toStdString();
-    EXPECT_TRUE(made.error().message.contains(key(">=14.0.0 <15.0.0")))
-        << made.error().message.toStdString();
+    EXPECT_TRUE(made.error().message.english().contains(key("node-3 (13.9.0)")))
+        << made.error().message.english().toStdString();
+    EXPECT_TRUE(made.error().message.english().contains(key(">=14.0.0 <15.0.0")))
+        << made.error().message.english().toStdString();
 }
 
 TEST(Planner, PackageMustAcceptTheVersionToo)
@@ -170,8 +170,8 @@ TEST(Planner, WhatThePlatformCannotDoBecomesManual)
             ++manual;
             const auto* what = std::get_if<act::Manual>(&*step.act);
             ASSERT_NE(what, nullptr);
-            EXPECT_TRUE(what->instructions.contains(step.node->value));
-            EXPECT_TRUE(what->question.contains(key("mss-appliance-14.2.0")));
+            EXPECT_TRUE(what->instructions.english().contains(step.node->value));
+            EXPECT_TRUE(what->question.english().contains(key("mss-appliance-14.2.0")));
             EXPECT_TRUE(step.takesVoterAway) << "by hand it takes the voter away all the same";
         }
     }
@@ -221,8 +221,8 @@ TEST(PlanText, ChangedByHandIsNoticed)
     const auto read = planFromYaml(text, key("p.yaml"));
     ASSERT_FALSE(read);
     EXPECT_EQ(read.error().code, key("plan-hash-mismatch"));
-    EXPECT_TRUE(read.error().message.startsWith(key("p.yaml:3:7: hash")))
-        << read.error().message.toStdString();
+    EXPECT_TRUE(read.error().message.english().startsWith(key("p.yaml:3:7: hash")))
+        << read.error().message.english().toStdString();
 }
 
 TEST(PlanText, LocalPathsAreNotPartOfTheHash)
@@ -249,7 +249,7 @@ TEST(PlanText, SurvivesHostileNames)
         plan.steps[0].title = QString::fromUtf8(name);
         plan.procedureTitle = QString::fromUtf8(name);
         const auto read = planFromYaml(toYaml(plan), key("p.yaml"));
-        ASSERT_TRUE(read) << name << ": " << describe(read.error()).toStdString();
+        ASSERT_TRUE(read) << name << ": " << describe(read.error()).english().toStdString();
         EXPECT_EQ(*read, plan) << name;
     }
 }
@@ -261,12 +261,12 @@ TEST(PlanText, ErrorsNameThePlace)
         QByteArray changed = text;
         changed.replace(changed.indexOf(from), from.size(), to);
         const auto read = planFromYaml(changed, key("p.yaml"));
-        return read ? key("read") : read.error().message;
+        return read ? key("read") : read.error().message.english();
     };
     EXPECT_EQ(messageOf("voters: 3", "voters: x"),
-              key("p.yaml:32:9: voters: \"x\" must be a whole number from 0 to 1000"));
+              key("p.yaml:32:9: voters: expected a whole number from 0 to 1000, but found \"x\""));
     EXPECT_TRUE(
-        messageOf("do: gate", "do: fly").contains(key("steps[2].do: \"fly\" is not known")));
+        messageOf("do: gate", "do: fly").contains(key("steps[2].do: unknown value \"fly\"")));
     EXPECT_TRUE(messageOf("format: 1", "format: 9").startsWith(key("p.yaml:2:9: format")));
 }
 

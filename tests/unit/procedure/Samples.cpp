@@ -151,7 +151,7 @@ procedure::Procedure shippedProcedure(const QString& id)
 {
     const auto all = procedure::loadProcedures();
     if (!all) {
-        ADD_FAILURE() << describe(all.error()).toStdString();
+        ADD_FAILURE() << describe(all.error()).english().toStdString();
         return {};
     }
     for (const procedure::Procedure& one : *all) {

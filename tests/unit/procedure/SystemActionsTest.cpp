@@ -95,25 +95,25 @@ TEST(SystemActions, TheLoaderNamesEachMistake)
         {{{"action: install", "action: instal"}}, "db.yaml:20:29: steps[0].each.steps[2].action"},
         {{{"action: install, ", ""}}, "action"},
         {{{"do: gate,", "do: gate, action: switch,"}}, "steps[0].action"},
-        {{{"do: run, action: install", "do: reboot"}}, "must be run"},
-        {{{"system: db", "system: generic"}}, "needs a system that has a definition"},
-        {{{"do: gate,", "do: checks,"}}, "no gate stands before it"},
-        {{{"do: wait-back,", "do: checks,"}}, "does not wait for it"},
-        {{{"needs-package: true", "needs-package: false"}}, "needs a package, but"},
+        {{{"do: run, action: install", "do: reboot"}}, "must be \"run\""},
+        {{{"system: db", "system: generic"}}, "requires a system with a system definition"},
+        {{{"do: gate,", "do: checks,"}}, "needs a quorum check"},
+        {{{"do: wait-back,", "do: checks,"}}, "without waiting for it"},
+        {{{"needs-package: true", "needs-package: false"}}, "requires a package, but"},
         {{{"needs-package: true", "needs-package: false"}, {"action: install", "action: apt"}},
          "needs a package or a target"},
         {{{"action: switch", "action: dump"}}, "wants-backup must be true"},
         {{{"undo:", "target: $pinned-version\nundo:"}}, "needs-package must be false"},
         {{{"needs-package: true", "needs-package: false\ntarget: 14.2.0"}},
          "must name a parameter"},
-        {{{"needs-package: true", "needs-package: false\ntarget: $calm"}}, "of the type text"},
-        {{{"$calm", "$pinned-version"}}, "of the type duration"},
+        {{{"needs-package: true", "needs-package: false\ntarget: $calm"}}, "of type text"},
+        {{{"$calm", "$pinned-version"}}, "of type duration"},
         {{{"$calm", "$unknown"}}, "db.yaml:9:16: stabilisation"}};
     for (const auto& [edits, expected] : mistakes) {
         const auto read = dbProcedure(edits);
         ASSERT_FALSE(read) << expected;
-        EXPECT_TRUE(read.error().message.contains(key(expected)))
-            << read.error().message.toStdString();
+        EXPECT_TRUE(read.error().message.english().contains(key(expected)))
+            << read.error().message.english().toStdString();
     }
 }
 
@@ -127,9 +127,9 @@ TEST(SystemActions, APlanSurvivesItsTextWhateverTheScript)
         db.actions[key("install")].run.text = key(script);
         db.actions[key("install")].check.text = key(script);
         const auto plan = dbProcedure({}, db).and_then([](const auto& of) { return dbPlan(of); });
-        ASSERT_TRUE(plan) << describe(plan.error()).toStdString();
+        ASSERT_TRUE(plan) << describe(plan.error()).english().toStdString();
         const auto read = procedure::planFromYaml(procedure::toYaml(*plan), key("plan.yaml"));
-        ASSERT_TRUE(read) << script << describe(read.error()).toStdString();
+        ASSERT_TRUE(read) << script << describe(read.error()).english().toStdString();
         EXPECT_TRUE(*read == *plan) << script;
     }
 }
@@ -137,7 +137,7 @@ TEST(SystemActions, APlanSurvivesItsTextWhateverTheScript)
 TEST(SystemActions, TheHashCoversCommandsAndFilesButNoLocalPath)
 {
     const auto plan = dbPlan(dbProcedure({}).value());
-    ASSERT_TRUE(plan) << describe(plan.error()).toStdString();
+    ASSERT_TRUE(plan) << describe(plan.error()).english().toStdString();
     EXPECT_EQ(plan->roles,
               (std::map<NodeId, QStringList>{{NodeId{key("node-2")}, {key("front end")}}}));
     EXPECT_EQ(commandIn(plan->steps[2].act)->variables,
@@ -162,9 +162,9 @@ TEST(SystemActions, AParameterPinsTheTarget)
     const auto apt =
         dbProcedure({{"needs-package: true", "needs-package: false\ntarget: $pinned-version"},
                      {"action: install", "action: apt"}});
-    ASSERT_TRUE(apt) << describe(apt.error()).toStdString();
+    ASSERT_TRUE(apt) << describe(apt.error()).english().toStdString();
     const auto plan = dbPlan(*apt, {{key("pinned-version"), key("14.11.2-4")}});
-    ASSERT_TRUE(plan) << describe(plan.error()).toStdString();
+    ASSERT_TRUE(plan) << describe(plan.error()).english().toStdString();
     EXPECT_TRUE(plan->installs());
     EXPECT_FALSE(plan->package);
     EXPECT_EQ(plan->targetVersion.toString(), key("14.11.2"));

@@ -15,7 +15,7 @@ std::string typedYaml(const QByteArray& bytes)
 {
     const auto root = parse(bytes, text("f"), text("bad"));
     if (!root) {
-        return root.error().message.toStdString();
+        return root.error().message.english().toStdString();
     }
     Report report{text("f"), text("bad"), {}, {}};
     MapReader top(report, *root, {}, {text("id"), text("step")});
@@ -24,7 +24,7 @@ std::string typedYaml(const QByteArray& bytes)
                              text(step.flagOr(text("on"), true) ? "on" : "off"),
                              step.choice(text("for"), {text("test"), text("production")}),
                              QString::number(step.duration(text("wait")).count())};
-    return (report.error ? report.error->message : values.join(u' ')).toStdString();
+    return (report.error ? report.error->message.english() : values.join(u' ')).toStdString();
 }
 
 QByteArray typedSample(const char* before, const char* after)
@@ -49,7 +49,7 @@ TEST(TypedYaml, MeansTheSameHoweverItWasTypedOrSaved)
 TEST(TypedYaml, ATabOrANoBreakSpaceIsNamedWithItsLineAndColumn)
 {
     EXPECT_EQ(typedYaml(typedSample("# A sample", "```yaml")),
-              "f:1:1: a Markdown code fence is not part of the file");
+              "f:1:1: remove the Markdown code fence");
     const std::string advice = " is not allowed here; use ordinary spaces";
     EXPECT_EQ(typedYaml(typedSample("  on", "\ton")), "f:4:1: a tab" + advice);
     EXPECT_EQ(typedYaml(typedSample("  wait", " \twait")), "f:6:2: a tab" + advice);

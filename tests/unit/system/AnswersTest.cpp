@@ -49,7 +49,7 @@ TEST(JobStatus, AFailureQuotesTheLineWithItsCause)
         jobStatusFrom("same-boot gone 1\nUnpacking\nfailed to write (No space left on device)\n"
                       "Errors were encountered while processing:\n a.deb\n",
                       {});
-    EXPECT_THAT(status.value().message.toStdString(),
+    EXPECT_THAT(status.value().message.english().toStdString(),
                 testing::HasSubstr("(No space left on device) … Errors were"));
 }
 

@@ -11,7 +11,7 @@ namespace {
 QString errorIn(const QByteArray& yaml)
 {
     const auto read = systems::parseDefinition(yaml, u"s.yaml"_qs);
-    return read ? QString() : read.error().message;
+    return read ? QString() : read.error().message.english();
 }
 
 TEST(Definition, AnActionIsDisruptiveAndNotRepeatableUnlessItSaysOtherwise)
@@ -39,11 +39,11 @@ TEST(Definition, ErrorsNameLineColumnAndField)
         {"settings: [{id: api-token, title: T}]",
          "s.yaml:9:17: settings[0].id: looks like a secret"},
         {"settings: [{id: package, title: T}]",
-         "s.yaml:9:17: settings[0].id: \"package\" is taken"},
+         "s.yaml:9:17: settings[0].id: \"package\" is reserved"},
         {"package: {file-name: '(x)'}",
          "s.yaml:9:22: package.file-name: must have a group named version"},
-        {"ssh: {shell: none}", "s.yaml:6:22: poll.answers.a.run: needs SSH"},
-        {"actions: {a: {request: {url: /x}}}", "s.yaml:9:24: actions.a.request: a url that starts"},
+        {"ssh: {shell: none}", "s.yaml:6:22: poll.answers.a.run: requires SSH"},
+        {"actions: {a: {request: {url: /x}}}", "s.yaml:9:24: actions.a.request: a URL that starts"},
         {"actions: {a: {request: {url: 'http://x', method: POST, until: .ok}}}",
          "s.yaml:9:63: actions.a.request.until: repeats the request"},
         {"https: {}\nsettings: [{id: pin, title: T, secret: true}]\nactions: {a: {run: 'x $pin'}}",
@@ -52,7 +52,7 @@ TEST(Definition, ErrorsNameLineColumnAndField)
          "'https://x/$pin'}}",
          "s.yaml:11:21: licences.request: the secret"},
         {"https: {sign-in: {request: {url: 'https://x'}, token: .text}}",
-         "s.yaml:9:18: https.sign-in.requests: each needs"},
+         "s.yaml:9:18: https.sign-in.requests: each request must"},
     };
     for (const auto& [more, start] : cases) {
         EXPECT_THAT(errorIn(definitionText(more)).toStdString(), testing::StartsWith(start));
@@ -108,13 +108,13 @@ TEST(Definition, ShippedOnesTheTemplateAndACopyLoadWithTheirProcedures)
     EXPECT_GE(folders.size(), 4U);
     for (const auto& [id, folder] : folders) {
         const auto definition = systems::readDefinition(folder);
-        ASSERT_TRUE(definition.has_value()) << describe(definition.error()).toStdString();
+        ASSERT_TRUE(definition.has_value()) << describe(definition.error()).english().toStdString();
         EXPECT_EQ((*definition)->id, id);
         EXPECT_EQ((*definition)->isShipped, !folder.startsWith(home.path()));
         const auto procedures = systems::readProcedures(**definition);
         EXPECT_FALSE(procedures.empty());
         for (const auto& read : procedures) {
-            ASSERT_TRUE(read.has_value()) << describe(read.error()).toStdString();
+            ASSERT_TRUE(read.has_value()) << describe(read.error()).english().toStdString();
             // Pulse's procedures have the short names that its operators use.
             EXPECT_TRUE(read->id.value.startsWith(id.section(u'-', 0, 0) + u'-'));
         }
@@ -127,10 +127,8 @@ TEST(Definition, TheSchemaHasTheFieldsOfTheLoader)
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QJsonObject schema = QJsonDocument::fromJson(file.readAll()).object();
     const auto expectFields = [](const QJsonValue& part, const QByteArray& yaml) {
-        QStringList fields = errorIn(yaml)
-                                 .section(u"it may be "_qs, 1)
-                                 .replace(u" or "_qs, u", "_qs)
-                                 .split(u", "_qs);
+        QStringList fields =
+            errorIn(yaml).section(u"expected "_qs, 1).replace(u" or "_qs, u", "_qs).split(u", "_qs);
         fields.sort();
         EXPECT_EQ(part[u"properties"].toObject().keys(), fields) << yaml.toStdString();
     };

@@ -75,8 +75,9 @@ TEST_F(NodeJobs, AKilledJobIsUnknownAndIsNotStartedAgain)
 TEST_F(NodeJobs, TheFirstFailingCommandOrTheCheckFailsIt)
 {
     const auto platform = open();
-    EXPECT_THAT(carryOut(*platform, job("(exit 7); echo ran >runs")).message.toStdString(),
-                testing::HasSubstr("status 7"));
+    EXPECT_THAT(
+        carryOut(*platform, job("(exit 7); echo ran >runs")).message.english().toStdString(),
+        testing::HasSubstr("status 7"));
     EXPECT_EQ(read("a/runs"), "");
     EXPECT_EQ(
         carryOut(*platform, job("true", "echo . >>tries; [ $(wc -l <tries) = 3 ]"), u"2"_qs).state,
@@ -107,8 +108,9 @@ TEST_F(NodeJobs, TheLeaseOnOneNodeKeepsAnotherConsoleOut)
     write("b/refusal", "No route to host");
     ASSERT_TRUE(waitFor(first->acquireLease(u"anna"_qs, u"Upgrade"_qs, {})).has_value());
     QFile::remove(path("b/refusal"));
-    EXPECT_THAT(waitFor(second->acquireLease(u"ben"_qs, {}, {})).error().message.toStdString(),
-                testing::StartsWith("anna has held"));
+    EXPECT_THAT(
+        waitFor(second->acquireLease(u"ben"_qs, {}, {})).error().message.english().toStdString(),
+        testing::StartsWith("anna has held"));
     EXPECT_FALSE(QFile::exists(path("b/quorate/lease")));
     EXPECT_EQ(codeOf(carryOut(*second, job("echo ran >runs"))), u"lease-held"_qs);
     EXPECT_EQ(waitFor(second->readLease({})).value().value_or(Lease{}).note, u"Upgrade"_qs);
@@ -139,12 +141,12 @@ TEST_F(NodeJobs, AnUploadResumesAndAWrongPartIsNeverStaged)
     const Package file = package(QByteArray(1'000'000, 'x') + "\ntouch \"$HOST/ran\"\n");
 
     write(stagedPath(file, ".it's 1.deb.part").constData(), "wrong");
-    EXPECT_THAT(waitFor(platform->stage(file, {a}, {}, {})).error().message.toStdString(),
+    EXPECT_THAT(waitFor(platform->stage(file, {a}, {}, {})).error().message.english().toStdString(),
                 testing::HasSubstr("SHA-256"));
     EXPECT_TRUE(waitFor(platform->observe(a, {})).value().self.stagedPackages.empty());
     write(stagedPath(file, ".it's 1.deb.part").constData(), QByteArray(500'000, 'x'));
     const auto staged = waitFor(platform->stage(file, {a, b}, {}, {}));
-    ASSERT_TRUE(staged.has_value()) << describe(staged.error()).toStdString();
+    ASSERT_TRUE(staged.has_value()) << describe(staged.error()).english().toStdString();
     EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.stagedPackages,
               std::vector{staged->front()});
     EXPECT_TRUE(read(stagedPath(file, "it's 1.deb").constData()) == read("it's 1.deb"));
@@ -155,9 +157,11 @@ TEST_F(NodeJobs, APackageIsCheckedWhenStagedAndAgainBeforeItIsUsed)
 {
     const auto platform = open(definitionText(
         R"(package: {verify: 'grep signed "$package" || { echo No signature; exit 1; }'})"));
-    EXPECT_THAT(
-        waitFor(platform->stage(package("other"), {a}, {}, {})).error().message.toStdString(),
-        testing::HasSubstr("No signature"));
+    EXPECT_THAT(waitFor(platform->stage(package("other"), {a}, {}, {}))
+                    .error()
+                    .message.english()
+                    .toStdString(),
+                testing::HasSubstr("No signature"));
     EXPECT_TRUE(waitFor(platform->observe(a, {})).value().self.stagedPackages.empty());
     const Package file = package("signed");
     ASSERT_TRUE(waitFor(platform->stage(file, {a}, {}, {})).has_value());

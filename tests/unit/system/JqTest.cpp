@@ -50,7 +50,7 @@ TEST(Jq, AnythingButOneObjectIsAnError)
 TEST(Jq, AnEndlessLoopIsStopped)
 {
     systems::Jq jq(definitionOf(definitionText({}, "def f: f; f")), nullptr, Millis(300));
-    EXPECT_THAT(waitFor(jq.run({}, {}, {})).error().message.toStdString(),
+    EXPECT_THAT(waitFor(jq.run({}, {}, {})).error().message.english().toStdString(),
                 testing::HasSubstr("did not finish"));
 }
 
@@ -58,7 +58,7 @@ TEST(Jq, ASyntaxErrorHasItsLineInTheFile)
 {
     systems::Jq jq(definitionOf(definitionText({}, "{a: 1,\n     b: nothing}")), nullptr,
                    std::chrono::minutes(1));
-    EXPECT_THAT(waitFor(jq.compile()).error().message.toStdString(),
+    EXPECT_THAT(waitFor(jq.compile()).error().message.english().toStdString(),
                 testing::HasSubstr("system.yaml:9:1: poll.jq: nothing/0 is not defined"));
 }
 

@@ -13,7 +13,7 @@ namespace quorate::platform::described {
 inline systems::DefinitionPtr definitionOf(const QByteArray& yaml)
 {
     const auto read = systems::parseDefinition(yaml, u"system.yaml"_qs);
-    EXPECT_TRUE(read.has_value()) << describe(read.error()).toStdString();
+    EXPECT_TRUE(read.has_value()) << describe(read.error()).english().toStdString();
     return std::make_shared<const systems::Definition>(read.value_or(systems::Definition{}));
 }
 
