@@ -53,7 +53,7 @@ TEST_P(HttpSpoiltHead, IsNotSent)
     ASSERT_FALSE(result.has_value());
     EXPECT_EQ(result.error().kind, ErrorKind::Validation);
     EXPECT_EQ(result.error().code, QString::fromLatin1(GetParam().code));
-    EXPECT_FALSE(describe(result.error()).contains(QStringLiteral("canary")));
+    EXPECT_FALSE(describe(result.error()).english().contains(QStringLiteral("canary")));
     EXPECT_EQ(server.connections(), 0);
 }
 

@@ -41,7 +41,8 @@ TEST_P(HttpMisbehaviour, BecomesItsError)
     }
     const auto result = askJson();
     ASSERT_FALSE(result.has_value());
-    EXPECT_EQ(result.error().kind, GetParam().kind) << describe(result.error()).toStdString();
+    EXPECT_EQ(result.error().kind, GetParam().kind)
+        << describe(result.error()).english().toStdString();
     EXPECT_EQ(result.error().code, QString::fromLatin1(GetParam().code));
     EXPECT_TRUE(result.error().endpoint.endsWith(QStringLiteral("/thing")));
 }
@@ -197,7 +198,7 @@ TEST_F(Http, MemoryIsNotTakenForWhatIsOnlyAnnounced)
     EXPECT_EQ(cut.error().code, QStringLiteral("connection-cut"));
     answerRaw(head("Transfer-Encoding: chunked\r\n") + "2\r\n{}\r\n0\r\n\r\n", true);
     const auto whole = waitFor(client->send(request, {}));
-    ASSERT_TRUE(whole) << describe(whole.error()).toStdString();
+    ASSERT_TRUE(whole) << describe(whole.error()).english().toStdString();
     EXPECT_EQ(whole->body, QByteArray("{}"));
 }
 
@@ -293,7 +294,7 @@ TEST_F(HttpCrowd, MakesAtMostSixConnectionsToAServer)
     answerAll();
     for (auto& answer : answers) {
         const auto given = waitFor(std::move(answer));
-        EXPECT_TRUE(given.has_value()) << describe(given.error()).toStdString();
+        EXPECT_TRUE(given.has_value()) << describe(given.error()).english().toStdString();
     }
     EXPECT_EQ(server.requests().size(), 9U);
     EXPECT_EQ(server.connections(), 6);
@@ -310,7 +311,7 @@ TEST_F(HttpCrowd, WaitingForATurnDoesNotCountAsConnecting)
     answerAll();
     for (auto& answer : answers) {
         const auto given = waitFor(std::move(answer));
-        EXPECT_TRUE(given.has_value()) << describe(given.error()).toStdString();
+        EXPECT_TRUE(given.has_value()) << describe(given.error()).english().toStdString();
     }
 }
 
@@ -325,7 +326,7 @@ TEST_F(HttpCrowd, WhoMeetsALimitWhileWaitingGivesUpItsTurn)
     answerAll();
     for (auto& answer : answers) {
         const auto given = waitFor(std::move(answer));
-        EXPECT_TRUE(given.has_value()) << describe(given.error()).toStdString();
+        EXPECT_TRUE(given.has_value()) << describe(given.error()).english().toStdString();
     }
     EXPECT_EQ(server.requests().size(), 6U);
 }
@@ -394,7 +395,8 @@ TEST_F(Http, AServerThatWantsACertificateOfUsIsTold)
     openssl.kill();
     openssl.waitForFinished();
     ASSERT_FALSE(result.has_value());
-    EXPECT_EQ(result.error().kind, ErrorKind::Tls) << describe(result.error()).toStdString();
+    EXPECT_EQ(result.error().kind, ErrorKind::Tls)
+        << describe(result.error()).english().toStdString();
     EXPECT_EQ(result.error().code, QStringLiteral("client-certificate-refused"));
 }
 

@@ -146,7 +146,7 @@ TEST(Upload, ResumesAfterACutAtAnyByte)
         const auto report = upload.run();
         ASSERT_TRUE(report.has_value()) << cut;
         ASSERT_FALSE(report->outcomes[0].error)
-            << describe(*report->outcomes[0].error).toStdString();
+            << describe(*report->outcomes[0].error).english().toStdString();
         ASSERT_EQ(tus.stored, bytes) << "cut at " << cut;
         EXPECT_EQ(tus.patches, 2);
         EXPECT_EQ(report->outcomes[0].packageId, QByteArray("p-1"));
@@ -287,7 +287,8 @@ TEST(Upload, TakesTheSystemsProxyButNotToThisMachine)
     upload.options.targets[0].createUrl.setHost(named.hosts[0]);
     report = upload.run();
     ASSERT_TRUE(report.has_value());
-    EXPECT_FALSE(report->outcomes[0].error) << describe(*report->outcomes[0].error).toStdString();
+    EXPECT_FALSE(report->outcomes[0].error)
+        << describe(*report->outcomes[0].error).english().toStdString();
     EXPECT_EQ(far.stored, content(100));
     EXPECT_EQ(proxy.requests().value(0),
               "CONNECT node-1.example:" + QByteArray::number(far.server.port()) + " HTTP/1.1");

@@ -101,14 +101,14 @@ TEST(BoardCommand, NamesWhatItCouldNotCheckAndTrustsAnAddedCa)
     EXPECT_EQ(board({}).exitCode, 3);
     const auto typo = board(endpoint + "\rnowhere\r");
     EXPECT_EQ(typo.exitCode, 3);
-    EXPECT_TRUE(typo.output.contains("list, line 2)")) << typo.output.toStdString();
-    EXPECT_TRUE(typo.output.contains("Not trusted: 1."));
+    EXPECT_TRUE(typo.output.contains("list, line 2.")) << typo.output.toStdString();
+    EXPECT_TRUE(typo.output.contains("1 certificate is not trusted."));
 
     EXPECT_EQ(run({text("ca"), shelf.put("middle.pem", {&shelf.middle})}).exitCode, 1) << "no root";
     EXPECT_EQ(run({text("ca"), shelf.put("root.pem", {&shelf.root})}).exitCode, 0);
-    EXPECT_TRUE(board(endpoint).output.contains("None expires soon."));
+    EXPECT_TRUE(board(endpoint).output.contains("No certificate expires soon."));
     EXPECT_EQ(run({text("ca"), text("--remove"), text("Root")}).exitCode, 0);
-    EXPECT_TRUE(board(endpoint).output.contains("Not trusted: 1."));
+    EXPECT_TRUE(board(endpoint).output.contains("1 certificate is not trusted."));
 }
 
 TEST(ShowCommand, CoversTheExpiryOfARootThatWasAdded)
@@ -135,7 +135,8 @@ TEST(ShowCommand, CoversTheExpiryOfARootThatWasAdded)
                                     + QStringList{text("--home"), home});
     };
     const QStringList show{text("show"), endpoint, text("--days"), text("2000")};
-    EXPECT_TRUE(run(show).output.contains("its expiry is unknown: 1."));
+    EXPECT_TRUE(run(show).output.contains(
+        "For 1 certificate, the root is not available, so its expiry date is unknown."));
     EXPECT_FALSE(QFile::exists(home));
     EXPECT_EQ(run({text("ca"), shelf.put("root.pem", {&root})}).exitCode, 0);
     EXPECT_EQ(run(show).exitCode, 1);
@@ -175,7 +176,7 @@ TEST(TrustCommand, NamesTheMissingPairWithItsFileAndItsSteps)
                               shelf.folder().path(text("saved"))});
     EXPECT_EQ(missing.exitCode, 1) << missing.errors.toStdString();
     const QString file = text("127.0.0.1-%1.crt").arg(slave);
-    EXPECT_TRUE(missing.output.contains(text("On %1: copy %2").arg(first, file).toUtf8()))
+    EXPECT_TRUE(missing.output.contains(text("On %1, copy %2").arg(first, file).toUtf8()))
         << missing.output.toStdString();
     EXPECT_EQ(shelf.folder().read(text("saved/") + file), alone.pem());
     // What it has been told to import mends it.

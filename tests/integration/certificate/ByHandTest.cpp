@@ -80,7 +80,7 @@ TEST_F(ByHand, TheFilesAreReadyAndTheEndpointsWatchedUntilTheyServeIt)
     const auto made = test::waitFor(
         requests.make({.wish = {.commonName = text("127.0.0.1"), .names = {text("127.0.0.1")}},
                        .requestFile = file}));
-    ASSERT_TRUE(made) << describe(made.error()).toStdString();
+    ASSERT_TRUE(made) << describe(made.error()).english().toStdString();
     SigningRequests later(context, pool); // the program was started anew in between
     ASSERT_EQ(later.waiting().size(), 1U);
     EXPECT_EQ(later.waiting().front().keyPrint, made->keyPrint);
@@ -89,10 +89,10 @@ TEST_F(ByHand, TheFilesAreReadyAndTheEndpointsWatchedUntilTheyServeIt)
     const QString folder = shelf.folder().path(text("hand"));
     const ExchangeWish wish{cluster, {}, answer, folder};
     const auto preview = test::waitFor(exchanges.rehearse(wish));
-    ASSERT_TRUE(preview) << describe(preview.error()).toStdString();
+    ASSERT_TRUE(preview) << describe(preview.error()).english().toStdString();
     EXPECT_TRUE(preview->isByHand);
     EXPECT_TRUE(preview->rehearsal.isGood())
-        << preview->rehearsal.blocking.join(QLatin1Char('\n')).toStdString();
+        << english(preview->rehearsal.blocking).join(QLatin1Char('\n')).toStdString();
     EXPECT_EQ(preview->rehearsal.places.size(), 1U) << "once, though it was typed in too";
     EXPECT_FALSE(QFileInfo::exists(folder));
 

@@ -130,6 +130,13 @@ TEST_F(CertificateExchange, ARequestTakesTheFileOfNoKeyNorOfWhatItReads)
     EXPECT_EQ(cluster.temporary().read(text("passphrase")), "seven grey cats\n");
 }
 
+TEST_F(CertificateExchange, ANewPracticeClusterIsTrustedThroughItsClusterFile)
+{
+    const auto list = ctl.run({text("cert"), text("board")});
+    EXPECT_EQ(list.last()[text("verdict")][text("standing")], text("clear"))
+        << list.output.toStdString();
+}
+
 TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
 {
     QStringList names{kName};
@@ -139,7 +146,7 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     order("short", names);
     const auto refused = with("apply", "short", {text("--yes")});
     EXPECT_EQ(refused.exitCode, 1);
-    EXPECT_TRUE(refused.last()[text("blocking")][0].toString().startsWith(text("node-3.")))
+    EXPECT_TRUE(refused.last()[text("blocking")][0].toString().contains(text("not cover node-3.")))
         << refused.output.toStdString();
     const QStringList before = servedBefore(refused);
     ASSERT_EQ(before.size(), 4) << "the cluster's name and three nodes";
@@ -147,8 +154,9 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
 
     order("good", {}); // for those that the cluster needs
     watchKey("good.key");
-    runInStore("CREATE TRIGGER is_full BEFORE INSERT ON activity WHEN NEW.text LIKE 'Replace %' "
-               "BEGIN SELECT RAISE(ABORT, 'the disk is full'); END");
+    runInStore(
+        "CREATE TRIGGER is_full BEFORE INSERT ON activity WHEN NEW.text LIKE 'Cluster certificate "
+        "replacement started%' BEGIN SELECT RAISE(ABORT, 'the disk is full'); END");
     const auto unrecorded = with("apply", "good", {text("--yes")});
     EXPECT_NE(unrecorded.exitCode, 0);
     EXPECT_TRUE(unrecorded.output.contains("the disk is full")) << unrecorded.output.toStdString();
@@ -175,9 +183,13 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     EXPECT_TRUE(isLeaseFree());
     EXPECT_EQ(back.last()[text("sha256")], before.first());
     const QByteArray print = QByteArray::fromHex(before.first().toLatin1()).toHex(':').toUpper();
-    EXPECT_TRUE(back.output.contains("(self-signed, expires ")) << back.output.toStdString();
+    EXPECT_TRUE(back.output.contains("Previous certificate restored on 4 of 4 endpoints"))
+        << back.output.toStdString();
+    EXPECT_TRUE(back.output.contains("(issued by Quorate practice CA"))
+        << back.output.toStdString();
     EXPECT_TRUE(
-        runInStore("SELECT 1 FROM activity WHERE text LIKE 'Roll certificate%" + print + "%'"));
+        runInStore("SELECT 1 FROM activity WHERE text LIKE 'Cluster certificate rollback started%"
+                   + print + "%'"));
     const auto twice = ctl.run({text("cert"), text("restore"), text("--yes")});
     EXPECT_EQ(twice.exitCode, 1);
     EXPECT_TRUE(twice.output.contains("already-restored")) << twice.output.toStdString();

@@ -36,7 +36,7 @@ QStringList namesOf(const Result<Served>& served)
             names.append(certificate.name);
         }
     } else {
-        names.append(describe(served.error()));
+        names.append(describe(served.error()).english());
     }
     return names;
 }
@@ -184,7 +184,8 @@ TEST(RealServers, AnEndpointIsReadAsPeopleWriteIt)
     EXPECT_EQ(said("imaps://mail"), text("mail:993"));
     EXPECT_EQ(said("jdbc:postgresql://db/usage"), text("db:5432"));
     EXPECT_EQ(said("[::1]"), text("[::1]:443"));
-    EXPECT_FALSE(parseEndpoint(text("ftp://me:pw@a")).error().message.contains(text("pw")));
+    EXPECT_FALSE(
+        parseEndpoint(text("ftp://me:pw@a")).error().message.english().contains(text("pw")));
     const auto listed = readEndpointList("# ours\ra.example.org\r\n\nnowhere\n::1");
     ASSERT_EQ(listed.size(), 3U);
     EXPECT_EQ(listed[0].endpoint->text(), text("a.example.org:443"));

@@ -63,12 +63,12 @@ TEST_F(Keychain, WritesReadsAndRemoves)
     const auto absent = waitFor(store.read(key), Seconds(20));
     ASSERT_FALSE(absent.has_value());
     EXPECT_EQ(absent.error().code, QStringLiteral("secret-absent"))
-        << describe(absent.error()).toStdString();
+        << describe(absent.error()).english().toStdString();
     const auto written =
         waitFor(store.write(key, Secret(QByteArray("p\xc3\xa4ss \"\\"))), Seconds(20));
-    ASSERT_TRUE(written.has_value()) << describe(written.error()).toStdString();
+    ASSERT_TRUE(written.has_value()) << describe(written.error()).english().toStdString();
     const auto read = waitFor(store.read(key), Seconds(20));
-    ASSERT_TRUE(read.has_value()) << describe(read.error()).toStdString();
+    ASSERT_TRUE(read.has_value()) << describe(read.error()).english().toStdString();
     EXPECT_EQ((*read)->reveal(), QByteArray("p\xc3\xa4ss \"\\"));
     EXPECT_TRUE(waitFor(store.remove(key), Seconds(20)).has_value());
     EXPECT_FALSE(waitFor(store.read(key), Seconds(20)).has_value());

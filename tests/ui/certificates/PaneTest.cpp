@@ -89,12 +89,13 @@ TEST_F(CertificatesPaneTest, TheBoardSaysWhatEndsFirst)
     certificates.show(fixtures::errorBoard());
     auto* table = find<TableView>("boardTable");
     ASSERT_EQ(table->proxy()->rowCount(), 10);
-    EXPECT_EQ(table->proxy()->index(0, 0).data().toString(), text("ended"));
-    EXPECT_EQ(table->proxy()->index(1, 0).data().toString(), text("6 d"));
+    EXPECT_EQ(table->proxy()->index(0, 0).data().toString(), text("Expired"));
+    EXPECT_EQ(table->proxy()->index(1, 0).data().toString(), text("6 days"));
     EXPECT_TRUE(
         find<NoticeBar>("boardNotice")
             ->text()
-            .contains(text("Expired: 1. Expiring soon: 2. Not checked: 1 (10.30.0.7:6443).")));
+            .contains(text("1 certificate has expired. 2 certificates expire soon. 9 certificates "
+                           "were checked. 1 item was not checked: 10.30.0.7:6443.")));
     find<QAbstractButton>("onlyThisClusterCheck")->click();
     EXPECT_EQ(table->proxy()->rowCount(), 5);
 }
@@ -105,13 +106,78 @@ TEST_F(CertificatesPaneTest, TheBoardIsNotGreenWhileOneIsNotTrusted)
     board.rows.front().problems = {{.code = text("unknown-authority"), .isError = true}};
     certificates.show(board);
     EXPECT_EQ(find<NoticeBar>("boardNotice")->text(),
-              text("Certificates checked: 5. Not trusted: 1."));
+              text("1 certificate is not trusted. 5 certificates were checked."));
+}
+TEST_F(CertificatesPaneTest, AnUntrustedRootHasItsOwnStatusAndRemedy)
+{
+    auto board = fixtures::goodBoard();
+    board.rows.resize(1);
+    certificate::BoardRow& row = board.rows.front();
+    row.problems = {{.code = text("unknown-authority"), .isError = true}};
+    row.root = certificate::readBundle(fixtures::rootPem()).certificates.at(0);
+    certificates.show(board);
+    auto* table = find<TableView>("boardTable");
+    EXPECT_EQ(table->proxy()->index(0, 0).data().toString(), text("88 days"));
+    EXPECT_EQ(table->proxy()->index(0, 1).data().toString(), text("Untrusted root"));
+    table->selectId(row.id);
+    dialogs.confirmAnswers = {true};
+    ASSERT_TRUE(find<QPushButton>("trustRootButton")->isVisible());
+    find<QPushButton>("trustRootButton")->click();
+    EXPECT_EQ(certificates.trusted, std::vector{*row.root});
+}
+
+TEST_F(CertificatesPaneTest, ReplacingActsOnTheClusterOfTheSelectedRow)
+{
+    const ClusterId other = clusters.at(1).status()->identity.id;
+    auto board = fixtures::goodBoard();
+    board.rows[0].place.clusterId = other.value;
+    board.rows[1].place.clusterId.clear();
+    certificates.show(board);
+    auto* table = find<TableView>("boardTable");
+    auto* replace = find<QPushButton>("exchangeButton");
+    table->selectId(board.rows[1].id);
+    EXPECT_FALSE(replace->isEnabled()) << "it belongs to no cluster";
+    table->selectId(board.rows[0].id);
+    replace->click();
+    EXPECT_TRUE(table->isVisible()) << "the window did not switch, so no other cluster is offered";
+
+    QObject::connect(pane.get(), &Pane::linkChosen, pane.get(), [&](const QString& target) {
+        EXPECT_EQ(target, text("cluster:") + other.value);
+        pane->setCluster(&clusters.at(1));
+    });
+    replace->click();
+    EXPECT_FALSE(table->isVisible());
+    choose(false);
+    EXPECT_EQ(exchanges.rehearsed.cluster, other);
+}
+
+TEST_F(CertificatesPaneTest, ARollbackStartsFromTheList)
+{
+    exchanges.nextRestore.warnings = {text("It has expired")};
+    dialogs.confirmAnswers = {true};
+    find<QPushButton>("boardRestoreButton")->click();
+    ASSERT_TRUE(test::waitUntil([&] { return exchanges.restored == 1; }));
+    EXPECT_EQ(dialogs.confirmations.at(0).risks, QStringList(text("It has expired.")));
+}
+
+TEST_F(CertificatesPaneTest, TheConfirmationSetsWarningsApart)
+{
+    exchanges.nextPreview = fixtures::gatewayExchange(false);
+    exchanges.nextPreview->rehearsal.warnings = {text("One"), text("Two")};
+    pane->exchange().controller().addText(fixtures::serverPem());
+    test::drainEvents();
+    dialogs.confirmAnswers = {false};
+    find<QPushButton>("applyCertificateButton")->click();
+    const Confirmation& asked = dialogs.confirmations.at(0);
+    EXPECT_EQ(asked.risks, QStringList({text("One."), text("Two.")}));
+    EXPECT_EQ(asked.consequence, text("This certificate will be installed on 4 endpoints:"));
+    EXPECT_EQ(asked.table.rows.at(0).at(1), text("gateway.example.com"));
 }
 
 TEST_F(CertificatesPaneTest, AnEmptyBoardIsNoAllClear)
 {
     certificates.show({.takenAt = clock.now()});
-    EXPECT_EQ(find<NoticeBar>("boardNotice")->text(), text("No certificate was checked."));
+    EXPECT_EQ(find<NoticeBar>("boardNotice")->text(), text("No certificates were checked."));
 }
 
 TEST_F(CertificatesPaneTest, AnOwnCaIsAddedAfterConfirmation)
@@ -119,9 +185,9 @@ TEST_F(CertificatesPaneTest, AnOwnCaIsAddedAfterConfirmation)
     const test::TempDir folder;
     dialogs.fileAnswers = {folder.write(text("ca"), fixtures::serverPem() + fixtures::rootPem())};
     dialogs.confirmAnswers = {true};
-    find<QToolButton>("boardMenuButton")->menu()->actions().at(8)->trigger();
+    find<QPushButton>("addAuthorityButton")->click();
     EXPECT_TRUE(
-        dialogs.confirmations.at(0).consequence.contains(text("Example Root CA (self-signed")));
+        dialogs.confirmations.at(0).table.rows.at(1).at(0).startsWith(text("Example Root CA")));
     EXPECT_EQ(certificates.trusted.size(), 2U) << "the CAs, but not the server";
 }
 
@@ -131,7 +197,11 @@ TEST_F(CertificatesPaneTest, ARollbackNamesItsCertificateAndForgetsTheWithdrawnO
     exchanges.nextProgress = fixtures::gatewayProgress();
     pane->exchange().controller().apply();
     test::drainEvents();
-    exchanges.nextRestore.identity = exchanges.nextProgress.identity = text("old (SHA-256 AB)");
+    exchanges.nextRestore = {.sha256 = "\xab",
+                             .certificate =
+                                 certificate::readBundle(fixtures::rootPem()).certificates.at(0),
+                             .endpoints = 2};
+    exchanges.nextProgress.identity = text("old (SHA-256 AB)");
     exchanges.nextProgress.isRestore = true;
     exchanges.nextProgress.sites.resize(2);
     dialogs.confirmAnswers = {true};
@@ -139,11 +209,13 @@ TEST_F(CertificatesPaneTest, ARollbackNamesItsCertificateAndForgetsTheWithdrawnO
     restore->click();
     ASSERT_TRUE(test::waitUntil([&] { return exchanges.restored == 1 && !restore->isVisible(); }));
     EXPECT_EQ(dialogs.confirmations.at(0).action, text("Restore previous certificate"));
-    EXPECT_TRUE(dialogs.confirmations.at(0).consequence.contains(text("old (SHA-256 AB)")));
+    EXPECT_EQ(dialogs.confirmations.at(0).consequence,
+              text("Restore the previous certificate (self-signed, expires 2035-01-01) on all 2 "
+                   "endpoints?"));
+    EXPECT_EQ(dialogs.confirmations.at(0).table.rows.back().at(1), text("AB"));
     EXPECT_FALSE(pane->exchange().controller().preview());
-    EXPECT_EQ(
-        find<TextLabel>("exchangeHint")->text(),
-        text("Rolled back. 2 of 2 endpoints serve the previous certificate, old (SHA-256 AB)."));
+    EXPECT_EQ(find<TextLabel>("exchangeHint")->text(),
+              text("Previous certificate restored on 2 of 2 endpoints: old (SHA-256 AB)."));
 }
 
 TEST_F(CertificatesPaneTest, NothingIsSentBeforeARehearsalIsGoodAndConfirmed)
@@ -155,7 +227,7 @@ TEST_F(CertificatesPaneTest, NothingIsSentBeforeARehearsalIsGoodAndConfirmed)
 
     choose(false);
     ASSERT_TRUE(apply->isEnabled());
-    EXPECT_EQ(apply->text(), text("Apply to 4 endpoints"));
+    EXPECT_EQ(apply->text(), text("Install certificate…"));
     dialogs.confirmAnswers = {false, true};
     apply->click();
     EXPECT_EQ(exchanges.applied, 0);
@@ -165,8 +237,9 @@ TEST_F(CertificatesPaneTest, NothingIsSentBeforeARehearsalIsGoodAndConfirmed)
     apply->click();
     EXPECT_EQ(exchanges.applied, 1);
     EXPECT_FALSE(apply->isEnabled()) << "while it is under way";
-    EXPECT_TRUE(
-        find<TextLabel>("exchangeHint")->text().startsWith(text("2 of 4 endpoints serve gateway")));
+    EXPECT_TRUE(find<TextLabel>("exchangeHint")
+                    ->text()
+                    .startsWith(text("New certificate active on 2 of 4 endpoints: gateway")));
     find<QPushButton>("stopWatchingButton")->click();
     const auto* back = find<QPushButton>("restoreCertificateButton");
     EXPECT_TRUE(test::waitUntil([&] { return back->isVisible() && back->isEnabled(); }));
@@ -205,12 +278,12 @@ TEST_F(CertificatesPaneTest, ByHandNothingIsAskedAndTheStepsStay)
     certificates.servers = fixtures::replicaServers();
     pane->exchange().controller().addText("gateway.example.com:443");
     test::drainEvents();
-    EXPECT_EQ(apply->text(), text("Write the files"));
+    EXPECT_EQ(apply->text(), text("Save files"));
     apply->click();
     EXPECT_TRUE(dialogs.confirmations.empty()) << "nothing is sent";
     const QString hint = find<TextLabel>("exchangeHint")->text();
-    EXPECT_TRUE(hint.startsWith(text("1. Keep a copy"))) << hint.toStdString();
-    EXPECT_TRUE(hint.contains(text("0 of 4 endpoints serve"))) << hint.toStdString();
+    EXPECT_TRUE(hint.startsWith(text("1. Back up"))) << hint.toStdString();
+    EXPECT_TRUE(hint.contains(text("active on 0 of 4 endpoints"))) << hint.toStdString();
     EXPECT_FALSE(find<QPushButton>("restoreCertificateButton")->isVisible());
 }
 
@@ -225,15 +298,16 @@ TEST_F(CertificatesPaneTest, WhoTrustsWhomIsAMatrixAndWhatIsMissingHasItsSteps)
         return table->model()->index(row, column).data().toString();
     };
     ASSERT_EQ(table->model()->columnCount(), 4);
-    EXPECT_EQ(cell(0, 1), text("itself"));
-    EXPECT_EQ(cell(0, 2), text("until 2026-05-29"));
-    EXPECT_EQ(cell(1, 1), text("missing"));
-    EXPECT_EQ(cell(2, 1), text("not known"));
-    EXPECT_EQ(find<NoticeBar>("trustNotice")->text(), text("1 of 6 pairs are missing."));
+    EXPECT_EQ(cell(0, 1), text("–"));
+    EXPECT_EQ(cell(0, 2), text("Until 2026-05-29"));
+    EXPECT_EQ(cell(1, 1), text("Not trusted"));
+    EXPECT_EQ(cell(2, 1), text("Unknown"));
+    EXPECT_EQ(find<NoticeBar>("trustNotice")->text(),
+              text("Trust is missing for 1 of 6 server pairs."));
     const auto& work = find<AttentionList>("trustWork")->items();
     ASSERT_EQ(work.size(), 2U);
     EXPECT_TRUE(
-        work[0].text.startsWith(text("On slave-1.example.com: copy master.example.com.crt")))
+        work[0].text.startsWith(text("On slave-1.example.com, copy master.example.com.crt")))
         << work[0].text.toStdString();
 
     // A person says whom the last one trusts.
@@ -241,7 +315,8 @@ TEST_F(CertificatesPaneTest, WhoTrustsWhomIsAMatrixAndWhatIsMissingHasItsSteps)
     const QByteArray nobody = certificate::openKeyPem(made->key).reveal();
     dialogs.fileAnswers = {folder.write(text("list.pem"), nobody)};
     Q_EMIT find<AttentionList>("trustWork")->actionChosen(text("slave-2.example.com"));
-    EXPECT_EQ(find<NoticeBar>("trustNotice")->text(), text("3 of 6 pairs are missing."));
+    EXPECT_EQ(find<NoticeBar>("trustNotice")->text(),
+              text("Trust is missing for 3 of 6 server pairs."));
 }
 
 TEST_F(CertificatesPaneTest, AFolderOfCertificatesIsAskedAboutBeforeAnythingIsReplaced)
@@ -270,21 +345,21 @@ TEST_F(CertificatesPaneTest, AnyFileIsJudgedForAHostAnAuthorityAndATime)
     dialogs.fileAnswers = {folder.write(text("some"), fixtures::serverPem()),
                            folder.write(text("other"), fixtures::rootPem())};
     find<QPushButton>("judgeFilesButton")->click();
-    EXPECT_EQ(notice->text(), text("Not trusted as a TLS server"));
+    EXPECT_EQ(notice->text(), text("Not trusted as a TLS server."));
     find<QPushButton>("judgeAuthorityButton")->click();
-    EXPECT_EQ(notice->text(), text("Trusted as a TLS server"));
+    EXPECT_EQ(notice->text(), text("Trusted as a TLS server."));
 
     auto* host = find<QLineEdit>("judgeHostEdit");
     host->setText(text("node-3.example.com"));
     EXPECT_TRUE(notice->text().startsWith(text("Not trusted"))) << "another name";
     host->setText(text("node-2.example.com"));
-    EXPECT_EQ(notice->text(), text("Trusted as a TLS server for node-2.example.com"));
+    EXPECT_EQ(notice->text(), text("Trusted as a TLS server for node-2.example.com."));
     auto* time = find<QLineEdit>("judgeTimeEdit");
     time->setText(text("2027-02-01"));
     EXPECT_TRUE(notice->text().startsWith(text("Not trusted"))) << "expired by then";
     const auto& facts = find<KeyValueList>("judgeFacts")->items();
     ASSERT_FALSE(facts.empty());
-    EXPECT_EQ(facts.front().key, text("Problem"));
+    EXPECT_EQ(facts.front().key, text("Error"));
     time->setText(text("2027-02-3"));
     EXPECT_FALSE(notice->text().contains(text("TLS server"))) << "no time yet";
     time->clear();

@@ -4,6 +4,7 @@
 #include "core/certificate/Read.h"
 #include "core/certificate/Rehearsal.h"
 #include "core/certificate/Request.h"
+#include "core/certificate/Summary.h"
 #include "core/certificate/Trust.h"
 #include "tests/support/TempDir.h"
 #include "tests/unit/certificate/Forge.h"
@@ -148,19 +149,21 @@ TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
     EXPECT_TRUE(out.names[0].isGood());
     EXPECT_TRUE(out.names[1].isCovered) << "by the wildcard";
     EXPECT_FALSE(out.names[2].isCovered);
-    ASSERT_EQ(out.blocking.size(), 1) << out.blocking.join(QLatin1Char('\n')).toStdString();
-    EXPECT_TRUE(out.blocking[0].startsWith(text("10.0.0.1 is missing")));
+    ASSERT_EQ(out.blocking.size(), 1)
+        << english(out.blocking).join(QLatin1Char('\n')).toStdString();
+    EXPECT_TRUE(
+        out.blocking[0].english().startsWith(text("The certificate does not cover 10.0.0.1")));
     EXPECT_EQ(out.places[0].outlook, Outlook::Bad) << "all clients trust only Root";
     EXPECT_FALSE(rehearse(readBundle(next.pem()), input, kForged).isGood()) << "without a key";
 
     const Forged good =
         serverUntil(200, &root, "DNS:a.example.org,DNS:*.b.example.org,IP:10.0.0.1");
     const Rehearsal fine = rehearse(readBundle(good.pem() + good.keyPem()), input, kForged);
-    EXPECT_TRUE(fine.isGood()) << fine.blocking.join(QLatin1Char('\n')).toStdString();
+    EXPECT_TRUE(fine.isGood()) << english(fine.blocking).join(QLatin1Char('\n')).toStdString();
     EXPECT_EQ(fine.places[0].outlook, Outlook::Good);
-    EXPECT_EQ(fine.warnings,
-              QStringList(text("The present certificate is also for old.example.org, this one is "
-                               "not")));
+    EXPECT_EQ(english(fine.warnings),
+              QStringList(text(
+                  "The new certificate does not cover old.example.org; the current one does")));
 
     BoardRow front = place;
     front.place.endpoint = text("front.example.net:443");
@@ -169,6 +172,18 @@ TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
     const Rehearsal shared = rehearse(readBundle(good.pem() + good.keyPem()), input, kForged);
     ASSERT_EQ(shared.places.size(), 2U) << "the cluster's own is not told twice";
     EXPECT_EQ(shared.places[1].outlook, Outlook::Bad) << "the new one lacks its name";
+}
+TEST_F(Boards, WrongNamesAreReportedBeforeAMissingIntermediateOrKey)
+{
+    const Forged middle = forge(test::authorityWish(text("Middle")), &root);
+    const Rehearsal out =
+        rehearse(readBundle(serverUntil(100, &middle).pem()),
+                 {.names = {{text("b.example.org")}, {text("c.example.org")}}}, kForged);
+    EXPECT_EQ(out.blocking.size(), 3);
+    EXPECT_EQ(
+        summarize(out).text.english(),
+        text("This certificate cannot be installed. The certificate was issued for a.example.org "
+             "and covers none of the required names: b.example.org and c.example.org."));
 }
 
 TEST_F(Boards, ARequestHasItsNamesAndItsKeyOpensWithThePassphraseAlone)
@@ -191,7 +206,7 @@ TEST_F(Boards, ARequestHasItsNamesAndItsKeyOpensWithThePassphraseAlone)
          {"010.1.1.1", "10.1.1.256", "10.1.1", "1.2.3.4.5", "+1.1.1.1", "7"}) {
         const auto refused = makeRequest({.commonName = text("a"), .names = {text(neither)}});
         ASSERT_FALSE(refused) << neither;
-        EXPECT_TRUE(refused.error().message.contains(text(neither))) << neither;
+        EXPECT_TRUE(refused.error().message.english().contains(text(neither))) << neither;
     }
     EXPECT_TRUE(makeRequest({.commonName = text("fd00::1"), .names = {text("0.0.0.0")}}));
 }

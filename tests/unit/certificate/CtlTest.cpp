@@ -81,7 +81,7 @@ TEST_F(CertificateCommand, JudgesAndSaysSoByItsExitCode)
     EXPECT_EQ(run("cert judge nowhere.pem").exitCode, 1);
     const auto plain = run("cert judge server.pem --ca root.pem --host b --at 2026-12-01");
     EXPECT_EQ(plain.exitCode, 1);
-    EXPECT_TRUE(plain.output.startsWith("Not trusted as a TLS server for b\n"));
+    EXPECT_TRUE(plain.output.startsWith("Not trusted as a TLS server for b.\n"));
 }
 
 TEST_F(CertificateCommand, ShowsAndTellsWhatEndsSoon)
@@ -134,7 +134,8 @@ TEST_F(CertificateCommand, BothCertificatesOfAServerAndItsStapleCount)
             run(qPrintable(text("cert show https://127.0.0.1:%1/admin --days 0 --json").arg(port)));
         EXPECT_EQ(shown.exitCode, 1) << protocol;
         EXPECT_EQ(json(shown)[text("verdict")][text("text")],
-                  text("Certificates checked: 2. Expired: 1. Revoked: 1."));
+                  text("1 certificate has expired. 1 certificate has been revoked. 2 certificates "
+                       "were checked."));
     }
 }
 

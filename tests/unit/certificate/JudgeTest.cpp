@@ -39,8 +39,8 @@ protected:
         const Problem& problem = verdict.problems.front();
         EXPECT_EQ(problem.code, text(code));
         EXPECT_EQ(problem.isError, !isTrusted) << code;
-        EXPECT_TRUE((problem.text + problem.cure).contains(text(part)))
-            << (problem.text + QLatin1Char('\n') + problem.cure).toStdString();
+        EXPECT_TRUE((problem.text.english() + problem.cure.english()).contains(text(part)))
+            << (problem.text.english() + QLatin1Char('\n') + problem.cure.english()).toStdString();
     }
 
     Forged root = forge(authorityWish(text("Root")));
@@ -59,7 +59,7 @@ TEST_F(CertificateJudge, AGoodChainIsOrderedAndHasNoRoot)
     EXPECT_EQ(verdict.chain[1].name, text("Issuer"));
 
     const Verdict shuffled = judged(root.pem() + issuer.pem() + server.pem());
-    expectProblem(shuffled, true, "wrong-order", "server's first");
+    expectProblem(shuffled, true, "wrong-order", "server certificate first");
     EXPECT_EQ(shuffled.chain, verdict.chain);
 }
 
@@ -68,11 +68,11 @@ TEST_F(CertificateJudge, WhyItIsNotTrustedIsSaid)
     CertificateWish wish = serverWish();
     wish.extensions.push_back({NID_info_access, "caIssuers;URI:http://ca.example.org/i.crt"});
     expectProblem(judged(forge(wish, &issuer).pem()), false, "missing-intermediate",
-                  "Issuer, whose certificate is missing");
+                  "The certificate of Issuer, which issued a.example.org, is missing");
     expectProblem(judged(forge(wish, &issuer).pem()), false, "missing-intermediate",
                   "http://ca.example.org/i.crt");
     expectProblem(judged(server.pem() + issuer.pem(), "b.example.org"), false, "wrong-host",
-                  "It is for a.example.org, not for b.example.org");
+                  "is valid for a.example.org, not for b.example.org");
     wish = serverWish();
     wish.toDays = -1;
     expectProblem(judged(forge(wish, &issuer).pem() + issuer.pem()), false, "expired",
@@ -85,7 +85,7 @@ TEST_F(CertificateJudge, WhyItIsNotTrustedIsSaid)
     wish.extensions[2].value = "clientAuth";
     expectProblem(judged(forge(wish, &issuer).pem() + issuer.pem()), false, "no-server-purpose",
                   "serverAuth");
-    expectProblem(judged(forge(serverWish()).pem()), false, "self-signed", "vouches for itself");
+    expectProblem(judged(forge(serverWish()).pem()), false, "self-signed", "is self-signed");
     const Forged stranger = forge(authorityWish(text("Stranger")));
     expectProblem(judged(forge(serverWish(), &stranger).pem() + stranger.pem()), false,
                   "unknown-authority", "Stranger");

@@ -163,7 +163,8 @@ TEST_F(UntidyFiles, AFolderIsReadInFullAndTheRestIsNamed)
     EXPECT_EQ(summary.standing(), Standing::Unknown);
     EXPECT_EQ(summary.unchecked.size(), 4);
     for (const char* name : {"empty", "error.crt", "live/cut.pem", "link"}) {
-        EXPECT_TRUE(summary.text.contains(text(name))) << summary.text.toStdString();
+        EXPECT_TRUE(summary.text.english().contains(text(name)))
+            << summary.text.english().toStdString();
     }
 }
 
@@ -200,7 +201,7 @@ TEST_F(UntidyFiles, AnEmptyPasswordIsTriedAndALockedTrustStoreSaysSo)
         EXPECT_EQ(readFiles({out}, Secret(QByteArray("for another file")))->keys.size(), 1U);
     }
     write("pkcs12 -export", "pass:secret");
-    EXPECT_TRUE(readAuthorities({out}).error().message.endsWith(text("is encrypted")));
+    EXPECT_TRUE(readAuthorities({out}).error().message.english().endsWith(text("is encrypted")));
     EXPECT_EQ(readAuthorities({out}, Secret(QByteArray("secret")))->certificates.size(), 1U);
     EXPECT_FALSE(summaryOf(*readFiles({key, out})).isComplete());
 }

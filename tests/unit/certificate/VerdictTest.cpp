@@ -48,9 +48,9 @@ protected:
                          .shown = {.certificates = read(pem), .revocations = staple}},
                         read(trusted), kForged);
     }
-    static bool mentions(const QStringList& lines, const char* part)
+    static bool mentions(const TextList& lines, const char* part)
     {
-        return lines.join(u'\n').contains(text(part));
+        return english(lines).join(u'\n').contains(text(part));
     }
     /// Replaces `today` by `next`, on a computer that trusts `trusted`.
     static Rehearsal replacing(const QByteArray& today, const Forged& next, const QByteArray& rest,
@@ -72,11 +72,11 @@ TEST_F(Verdicts, OnlyACompleteCheckIsClearAndEveryExportSaysSo)
     const BoardRow good = served(chain, root.pem());
     const BoardRow silent = uncheckedRow({.endpoint = text("b:443")}, text("No answer"));
     EXPECT_EQ(summarize({good, good}, kForged).text,
-              text("Certificates checked: 1. None expires soon."));
+              text("1 certificate was checked. No certificate expires soon."));
     EXPECT_FALSE(toCsv({good}, kForged).contains("not-checked"));
     EXPECT_FALSE(toCalendar({good}, kForged).contains("not-checked"));
     EXPECT_EQ(summarize({good, silent}, kForged).text,
-              text("Certificates checked: 1. Not checked: 1 (b:443)."));
+              text("1 certificate was checked. 1 item was not checked: b:443."));
     const std::pair<std::vector<BoardRow>, int> gaps[] = {
         {{}, 0}, {{good}, 2}, {{good, silent}, 0}};
     for (const auto& [rows, waiting] : gaps) {
@@ -95,7 +95,7 @@ TEST_F(Verdicts, TheRootCountsWhetherServedOrTrusted)
     for (const BoardRow& row : {served(own, ending.pem()), served(own + ending.pem(), {})}) {
         EXPECT_EQ(row.endsFirst, text("Ending"));
         EXPECT_EQ(summarize({row}, kForged, {.days = 30}).expiring, 1);
-        EXPECT_TRUE(toCalendar({row}, kForged).contains("SUMMARY:Certificate of Ending expires"));
+        EXPECT_TRUE(toCalendar({row}, kForged).contains("SUMMARY:Certificate Ending expires"));
     }
 }
 
@@ -221,7 +221,7 @@ TEST_F(Verdicts, ARehearsalComparesKeysNotNames)
 
     const Rehearsal renewed = replacing(chain, leaf(&issuing), issuing.pem());
     EXPECT_EQ(outlook(renewed), Outlook::Good);
-    EXPECT_EQ(renewed.warnings,
+    EXPECT_EQ(english(renewed.warnings),
               QStringList(text("Clients that do not trust Root will get a certificate error")));
 }
 
@@ -234,11 +234,11 @@ TEST_F(Verdicts, ACrossCertificateIsServedWhateverThisComputerTrusts)
                   read(chain + cross));
     }
     EXPECT_TRUE(mentions(replacing(chain + cross, server, issuing.pem(), root.pem()).warnings,
-                         "clients that trust only Old need it"));
+                         "Clients that trust only Old need it"));
     const QByteArray expired = authority("Root", &old, -1, root.key).pem();
     const Rehearsal without = replacing(chain, server, issuing.pem() + expired, root.pem());
     EXPECT_EQ(without.chain, read(chain));
-    EXPECT_TRUE(mentions(without.warnings, "Root from Old will not be served"));
+    EXPECT_TRUE(mentions(without.warnings, "Root (issued by Old) will not be served"));
 }
 
 } // namespace

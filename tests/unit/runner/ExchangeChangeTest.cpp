@@ -43,10 +43,10 @@ public:
     {
         return refuse<std::shared_ptr<const Secret>>();
     }
-    Async<QStringList> rehearseExchange(platform::CertificateExchange /*exchange*/,
-                                        std::stop_token /*stop*/) override
+    Async<TextList> rehearseExchange(platform::CertificateExchange /*exchange*/,
+                                     std::stop_token /*stop*/) override
     {
-        return refuse<QStringList>();
+        return refuse<TextList>();
     }
 };
 
@@ -56,8 +56,8 @@ protected:
     {
         ChangeEnvironment environment{
             .platform = cluster, .clock = clock, .renewInterval = Millis(1)};
-        environment.note = [this](const QString& line) {
-            notes.append(line);
+        environment.note = [this](const Text& line) {
+            notes.append(line.english());
             return noted;
         };
         run = std::make_unique<ChangeRun>(

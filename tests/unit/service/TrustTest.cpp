@@ -81,7 +81,7 @@ public:
     {
         sent.clear();
         const auto outcome = test::waitFor(m_registry->connectCluster(std::move(request)));
-        EXPECT_TRUE(outcome) << (outcome ? "" : describe(outcome.error()).toStdString());
+        EXPECT_TRUE(outcome) << (outcome ? "" : describe(outcome.error()).english().toStdString());
         return outcome.value_or(ConnectOutcome{});
     }
     QStringList trustActivity()
@@ -90,7 +90,7 @@ public:
         const auto entries = store->log().activity(100).value();
         for (const store::ActivityEntry& entry : entries) {
             if (entry.kind == text("trust")) {
-                out.append(entry.text);
+                out.append(entry.text.english());
             }
         }
         return out;
@@ -163,7 +163,7 @@ TEST_F(Trust, AnotherAuthorityOfAKnownClusterIsAskedAboutAndTold)
         EXPECT_EQ(asked.need, Need::Trust);
         ASSERT_EQ(asked.certificates.size(), 1U);
         EXPECT_EQ(asked.certificates[0].subject, text("CN=Strangers"));
-        EXPECT_EQ(asked.hostPorts[0], text("authority of lab"));
+        EXPECT_EQ(asked.hostPorts[0], text("CA of lab"));
         EXPECT_EQ(asked.reason->code, text("trust-widened"));
         EXPECT_EQ(home.connect(accepting(request(ca), strangers)).need, Need::Password)
             << "neither the running cluster's password nor the kept one was given for it";
@@ -174,8 +174,8 @@ TEST_F(Trust, AnotherAuthorityOfAKnownClusterIsAskedAboutAndTold)
               Need::Nothing);
     const QStringList told = home.trustActivity();
     ASSERT_EQ(told.size(), 2);
-    EXPECT_TRUE(told[1].startsWith(text("Accepted the authority of lab: CN=Strangers")));
-    EXPECT_TRUE(told[0].startsWith(text("No longer the authority of lab: CN=Ours")));
+    EXPECT_TRUE(told[1].startsWith(text("Trusted certificate added (CA of lab): CN=Strangers")));
+    EXPECT_TRUE(told[0].startsWith(text("Trusted certificate removed (CA of lab): CN=Ours")));
 }
 
 TEST_F(Trust, AnotherPublisherIsAskedAboutToo)
@@ -188,7 +188,7 @@ TEST_F(Trust, AnotherPublisherIsAskedAboutToo)
     const ConnectOutcome asked = home.connect(changed);
     EXPECT_EQ(asked.need, Need::Trust);
     ASSERT_EQ(asked.hostPorts.size(), 1U);
-    EXPECT_EQ(asked.hostPorts[0], text("publisher of packages for lab"));
+    EXPECT_EQ(asked.hostPorts[0], text("package publisher for lab"));
     EXPECT_EQ(home.store->clusters().profiles()->front().file.publisherCertificate, pem(ours));
 }
 
@@ -316,7 +316,7 @@ TEST(Kubeconfig, ReadsFilesOfThisComputerOnlyBesideItselfAndWhenAllowed)
     EXPECT_EQ(asked->localFiles, QStringList{beside});
     EXPECT_FALSE(asked->sealed);
     const auto allowed = readKubeconfig({file}, {}, {beside.toUtf8()});
-    ASSERT_TRUE(allowed) << describe(allowed.error()).toStdString();
+    ASSERT_TRUE(allowed) << describe(allowed.error()).english().toStdString();
     EXPECT_TRUE(allowed->sealed);
     ASSERT_TRUE(qputenv("KUBECONFIG", file.toUtf8()));
     EXPECT_TRUE(readKubeconfig({file}, {}, {})->sealed) << "the user's own";
