@@ -44,7 +44,7 @@ auto valueIn(const Table& table, JsonReader& in, const char* field)
             return key;
         }
     }
-    in.reject(field, Text::tr("a known word"));
+    in.reject(field, Text::tr("a known value"));
     return table.front().first;
 }
 
@@ -59,10 +59,10 @@ QJsonObject statusJson(const OperationStatus& status)
 {
     QJsonObject object{{QStringLiteral("operation"), status.id.value},
                        {QStringLiteral("state"), nameIn(kOperationStates, status.state)},
-                       {QStringLiteral("progress"), status.progress},
-                       {QStringLiteral("message"), status.message}};
+                       {QStringLiteral("progress"), status.progress}};
+    putText(object, "message", status.message);
     if (!status.heldUpBy.isEmpty()) {
-        object[QStringLiteral("heldUpBy")] = status.heldUpBy;
+        putText(object, "heldUpBy", status.heldUpBy);
     }
     if (!status.output.isEmpty()) {
         object[QStringLiteral("output")] = status.output;
@@ -102,7 +102,7 @@ QJsonObject memoryJson(const Memory& memory)
     putTime(object, "greenSince", memory.back.greenSince);
     putTime(object, "lastGreen", memory.back.lastGreen);
     object[QStringLiteral("greenCount")] = memory.back.greenCount;
-    object[QStringLiteral("missing")] = memory.missing;
+    putText(object, "missing", memory.missing);
     putTime(object, "leaseExpiresAt", memory.leaseExpiresAt);
     putTime(object, "leaseRenewAt", memory.leaseRenewAt);
     return object;
@@ -114,7 +114,7 @@ Memory memoryFrom(JsonReader& in)
     memory.back.greenSince = in.optionalTime("greenSince");
     memory.back.lastGreen = in.optionalTime("lastGreen");
     memory.back.greenCount = static_cast<int>(in.integer("greenCount"));
-    memory.missing = in.string("missing");
+    memory.missing = textIn(in, "missing");
     memory.leaseExpiresAt = in.optionalTime("leaseExpiresAt");
     memory.leaseRenewAt = in.optionalTime("leaseRenewAt");
     return memory;
@@ -200,8 +200,8 @@ event::Followed followedFrom(JsonReader& in)
             status.id.value = in.string("operation");
             status.state = valueIn(kOperationStates, in, "state");
             status.progress = in.number("progress");
-            status.message = in.string("message");
-            status.heldUpBy = in.stringOr("heldUpBy", {});
+            status.message = textIn(in, "message");
+            status.heldUpBy = textIn(in, "heldUpBy");
             status.output = in.stringOr("output", {});
             if (const auto failure = in.optionalObject("failure")) {
                 status.error = errorFromJson(*failure);
@@ -223,7 +223,7 @@ event::Commanded commandedFrom(JsonReader& in)
         }
     }
     if (!known) {
-        in.reject("command", Text::tr("the name of a command"));
+        in.reject("command", Text::tr("a command name"));
     }
     commanded.by = in.string("by");
     commanded.value = in.optionalString("value");
@@ -282,7 +282,7 @@ EventBody bodyFrom(const QString& name, JsonReader& in)
         return event::JournalFailed{
             errorFromJson(in.optionalObject("error").value_or(QJsonObject()))};
     }
-    in.reject("event", Text::tr("the name of an event"));
+    in.reject("event", Text::tr("an event name"));
     return event::Woke{};
 }
 

@@ -92,7 +92,7 @@ using EventBody =
 /// journalled event, so that a replay makes the same decisions.
 struct Memory {
     quorum::BackProgress back;
-    QString missing; ///< what was still unmet at the last reading
+    Text missing; ///< what was still unmet at the last reading
     std::optional<TimePoint> leaseExpiresAt;
     std::optional<TimePoint> leaseRenewAt;
     bool operator==(const Memory&) const = default;

@@ -14,13 +14,11 @@ namespace {
 constexpr qsizetype kHashBytes = 32; // SHA-256
 constexpr qsizetype kHashShown = 12; ///< hash digits in messages; enough to tell plans apart
 
-Error broken(qint64 sequence, const QString& what)
+Error broken(qint64 sequence, const Text& what)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("journal-broken"),
-                     Text::tr("The journal is not as it was written: record %1 %2")
-                         .arg(sequence)
-                         .arg(what),
-                     Text::tr("Do not resume this run; look at the nodes and plan anew"));
+                     Text::tr("The journal is damaged or was modified: %1").arg(what.arg(sequence)),
+                     Text::tr("Do not resume this run. Inspect the nodes and create a new plan"));
 }
 
 /// Old journals do not name their plan.
@@ -34,11 +32,10 @@ Result<void> checkPlan(const procedure::Plan& plan, const RunEvent& happened)
     if (started->planHash == here) {
         return {};
     }
-    return fail(
-        ErrorKind::Storage, QStringLiteral("journal-of-another-plan"),
-        Text::tr("The run was started with the plan %1, but the plan kept for it is %2")
-            .arg(started->planHash.left(kHashShown), here.left(kHashShown)),
-        Text::tr("Do not resume this run; look at the nodes and plan anew"));
+    return fail(ErrorKind::Storage, QStringLiteral("journal-of-another-plan"),
+                Text::tr("The run was started with plan %1, but its saved plan is %2")
+                    .arg(started->planHash.left(kHashShown), here.left(kHashShown)),
+                Text::tr("Do not resume this run. Inspect the nodes and create a new plan"));
 }
 
 /// The state after applying the recorded events.
@@ -61,7 +58,8 @@ Result<RunState> fold(const procedure::Plan& plan, const RunId& id,
         Transition transition = step(plan, std::move(state), *happened);
         state = std::move(transition.state);
         if (!transition.accepted) {
-            return fail(broken(record.sequence, Text::tr("does not belong to this plan")));
+            return fail(
+                broken(record.sequence, Text::tr("record %1 does not belong to this plan")));
         }
     }
     return state;
@@ -95,13 +93,14 @@ Result<void> verifyChain(const std::vector<JournalRecord>& records)
     qint64 expected = 1;
     for (const JournalRecord& record : records) {
         if (record.sequence != expected) {
-            return fail(broken(expected, Text::tr("is missing")));
+            return fail(broken(expected, Text::tr("record %1 is missing")));
         }
         if (record.previousHash != previous) {
-            return fail(broken(expected, Text::tr("does not follow the one before it")));
+            return fail(
+                broken(expected, Text::tr("record %1 does not follow the previous record")));
         }
         if (record.hash != hashOf(record)) {
-            return fail(broken(expected, Text::tr("was changed")));
+            return fail(broken(expected, Text::tr("record %1 was changed")));
         }
         previous = record.hash;
         ++expected;

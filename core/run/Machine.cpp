@@ -79,7 +79,7 @@ Millis observeInterval(const procedure::Plan& plan) { return detail::pollPause(p
 
 QString leaseOwner(const RunState& state)
 {
-    return Text::tr("%1, run %2").arg(state.startedBy, state.id.value);
+    return QStringLiteral("%1, run %2").arg(state.startedBy, state.id.value);
 }
 
 bool sameProgress(const RunState& left, const RunState& right)

@@ -85,7 +85,7 @@ struct StepProgress {
     StepState state = StepState::Planned;
     std::optional<TimePoint> startedAt;
     std::optional<TimePoint> endedAt;
-    QString result;
+    Text result;
     int attempts = 0;
     bool onTarget = false; ///< skipped because the node is already on the target version
     bool leftOut = false;  ///< skipped by a person
@@ -133,7 +133,7 @@ struct RunState {
     std::optional<Attention> attention;
     bool pauseWished = false;
     bool problem = false; ///< a person ended the run because of a problem
-    QString cause;        ///< that problem, for display
+    Text cause;           ///< that problem, for display
     LeaseState lease = LeaseState::None;
     std::vector<VotersPoint> votersSeen;
     std::vector<NodeId> nodesDown;    ///< stopped by the outage that is under way
@@ -145,7 +145,7 @@ struct RunState {
         Memory memory;
         SnapshotPtr snapshot;
         std::optional<double> progress;
-        QString progressText;
+        Text progressText;
         QString output;
         /// Set if the run has no coordinator (the pause reason, or "interrupted") or the journal
         /// cannot be written. Commands are accepted only after Resumed.

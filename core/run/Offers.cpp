@@ -41,23 +41,31 @@ bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
     return !(detail::isReboot(step) && state.nodeOut == step.node) && !plan.steps.empty();
 }
 
-QString skipConsequence(const Plan& plan, const PlanStep& step)
+Text skipConsequence(const Plan& plan, const PlanStep& step)
 {
-    const QString node = step.node ? step.node->value : Text::tr("the cluster");
+    const QString node = detail::placeOf(plan, step);
     if (detail::isInstall(step) && step.span != procedure::Span::Spread) {
-        return Text::tr(
-                   "%1 stays on its present version; versions are mixed until it is upgraded")
+        return Text::tr("%1 will stay on its current version. The cluster will be on mixed "
+                        "versions until it is upgraded")
             .arg(node);
     }
     if (detail::takesBackup(step)) {
-        return Text::tr("There is no backup to go back to. %1").arg(plan.undo).trimmed();
+        return Text::join({Text::tr("There will be no backup to restore"), plan.undo}, ". ");
     }
     if (step.kind == StepKind::WaitAllReady) {
         return Text::tr(
-            "The run goes on although not every node is ready; every gate is still asked");
+            "The run will continue although some nodes are not ready. Quorum checks still apply");
     }
-    return Text::tr("\"%1\" is left out on %2").arg(step.title, node);
+    return Text::tr("\"%1\" will be skipped on %2").arg(step.title, node);
 }
+
+CommandOffer skipOffer(const Plan& plan, const PlanStep& step)
+{
+    return {RunCommand::SkipStep, Text::tr("Skip \"%1\"").arg(step.title),
+            skipConsequence(plan, step)};
+}
+
+Text rechecks() { return Text::tr("Quorate checks the cluster again before it continues"); }
 
 /// Counts the upgraded nodes. Excludes a node that came back on its old version after the install,
 /// which pauses the run.
@@ -89,15 +97,18 @@ bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId
     return false;
 }
 
-QString cancelConsequence(const Plan& plan, const RunState& state)
+Text cancelConsequence(const Plan& plan, const RunState& state)
 {
-    QStringList parts;
+    TextList parts;
     if (!state.nodesDown.empty()) {
-        parts.append(Text::tr("The outage is ended first"));
+        parts.append(Text::tr("Quorate will end the outage first"));
     }
     if (state.nodeOut) {
-        parts.append(
-            Text::tr("%1 is brought back and waited for first").arg(state.nodeOut->value));
+        const bool isBack = detail::stepAt(plan, state.current).kind == StepKind::WaitBack
+                            && detail::isInService(state, *state.nodeOut);
+        parts.append((isBack ? Text::tr("Quorate will verify that %1 is in service, then stop")
+                             : Text::tr("Quorate will return %1 to service, then stop"))
+                         .arg(state.nodeOut->value));
     }
     std::vector<NodeId> installed =
         state.nodesDown.empty() ? std::vector<NodeId>() : detail::doneNodes(plan, state);
@@ -106,30 +117,32 @@ QString cancelConsequence(const Plan& plan, const RunState& state)
     }
     for (const NodeId& node : installed) {
         if (restartsWhenCancelled(plan, state, node)) {
-            parts.append(Text::tr("%1 is restarted, even if its installation has failed")
-                             .arg(node.value));
+            parts.append(
+                Text::tr("%1 will be restarted, even if its installation failed").arg(node.value));
         }
     }
     for (const ObligationView& obligation : state.obligations) {
         if (obligation.isOpen()) {
-            parts.append(Text::tr("\"%1\" is undone").arg(obligation.text()));
+            parts.append(Text::tr("Quorate will clean up: %1").arg(obligation.text()));
         }
     }
     const int done = countUpgraded(plan, state);
     const auto all = static_cast<int>(plan.order.size());
     if (done > 0 && done < all) {
         parts.append(
-            Text::tr("%1 of %2 nodes stay upgraded: versions are mixed").arg(done).arg(all));
+            Text::tr("The cluster will be left on mixed versions (%1 of %2 nodes upgraded)")
+                .arg(done)
+                .arg(all));
     }
     if (parts.isEmpty()) {
-        return Text::tr("Nothing more is sent; the cluster stays as it is");
+        return Text::tr("Quorate will stop without making further changes to the cluster");
     }
-    return parts.join(QStringLiteral("; "));
+    return Text::join(parts, ". ");
 }
 
 CommandOffer cancelOffer(const Plan& plan, const RunState& state)
 {
-    return {RunCommand::Cancel, Text::tr("Cancel the run"), cancelConsequence(plan, state),
+    return {RunCommand::Cancel, Text::tr("Cancel run"), cancelConsequence(plan, state),
             state.nodeOut};
 }
 
@@ -137,10 +150,10 @@ CommandOffer confirmOffer(const Plan& plan, const RunState& state)
 {
     const auto* manual = std::get_if<act::Manual>(&*detail::stepAt(plan, state.current).act);
     return {.command = RunCommand::ConfirmDone,
-            .title = Text::tr("It is done"),
+            .title = Text::tr("Mark as done"),
             .consequence = manual != nullptr
                                ? detail::withValues(plan, state, state.current, manual->question)
-                               : QString(),
+                               : Text(),
             .asks = detail::valueAsked(plan, state)};
 }
 
@@ -151,29 +164,25 @@ std::vector<CommandOffer> decisionOffers(const Plan& plan, const RunState& state
     if (code == QLatin1String("value-missing")) {
         return {
             {.command = RunCommand::ConfirmDone,
-             .title = Text::tr("Use this value"),
-             .consequence = Text::tr("The run continues with it, and your name is recorded"),
+             .title = Text::tr("Enter value"),
+             .consequence = Text::tr("The run continues with this value. Your name is recorded"),
              .asks = detail::valueAsked(plan, state)}};
     }
     if (code != QLatin1String("window-closed") && code != QLatin1String("fact-missing")) {
         return {};
     }
     const PlanStep& step = detail::stepAt(plan, state.current);
-    std::vector<CommandOffer> offers{
-        {RunCommand::Resume, Text::tr("Check again"),
-         Text::tr("Everything is looked at again before anything is sent")}};
+    std::vector<CommandOffer> offers{{RunCommand::Resume, Text::tr("Check again"), rechecks()}};
     if (code == QLatin1String("window-closed")) {
         offers.push_back(
             {RunCommand::SkipStep, Text::tr("Continue outside the window"),
-             Text::tr(
-                 "This applies to the next node or outage only, and your name is recorded")});
+             Text::tr("This applies only to the next node or outage. Your name is recorded")});
         return offers;
     }
-    offers.push_back({RunCommand::RetryStep, Text::tr("Carry it out"),
+    offers.push_back({RunCommand::RetryStep, Text::tr("Run step"),
                       Text::tr("The step runs as if its condition were met")});
     if (!step.closesObligation) {
-        offers.push_back({RunCommand::SkipStep, Text::tr("Skip \"%1\"").arg(step.title),
-                          skipConsequence(plan, step)});
+        offers.push_back(skipOffer(plan, step));
     }
     return offers;
 }
@@ -189,67 +198,79 @@ bool mayLeaveToOperator(const RunState& state, const PlanStep& step, const QStri
            && (step.closesObligation || state.returnTo == RunPhase::Cancelling);
 }
 
-std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state)
+Text retriesAfterCheck()
 {
+    return Text::tr(
+        "Quorate checks whether the step was completed, and repeats it only if it was not");
+}
+
+std::vector<CommandOffer> failureOffers(const Plan& plan, const RunState& state)
+{
+    const PlanStep& step = detail::stepAt(plan, state.current);
+    const bool isJob = commandIn(step.act) != nullptr;
     std::vector<CommandOffer> offers;
-    const QString code = state.attention ? state.attention->code : QString();
-    const bool ending = state.returnTo == RunPhase::Cancelling;
+    if (step.act) {
+        offers.push_back(
+            {RunCommand::RetryStep,
+             step.node ? Text::tr("Retry on %1").arg(step.node->value) : Text::tr("Retry step"),
+             isJob ? Text::tr("The action runs again from the start") : retriesAfterCheck()});
+    }
+    if (isJob && detail::isInstall(step)) {
+        offers.push_back(
+            {RunCommand::ConfirmDone, Text::tr("Mark as done"),
+             Text::tr("Choose this only if you have completed the installation manually. The run "
+                      "continues with the next step, which may reboot the node. The running "
+                      "version is still verified, and your name is recorded")});
+    }
+    if (state.returnTo != RunPhase::Cancelling && isSkippable(plan, state, step)) {
+        offers.push_back(skipOffer(plan, step));
+    }
+    return offers;
+}
+
+std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
+                                        const QString& code)
+{
+    if (code == QLatin1String("operation-failed")) {
+        return failureOffers(plan, state);
+    }
+    std::vector<CommandOffer> offers;
     const PlanStep* step = state.current >= 0 ? &detail::stepAt(plan, state.current) : nullptr;
-    const auto add = [&offers](RunCommand command, const QString& title,
-                               const QString& consequence) {
+    const auto add = [&offers](RunCommand command, const Text& title, const Text& consequence) {
         offers.push_back(CommandOffer{command, title, consequence});
     };
-    if (code == QLatin1String("operation-failed")) {
-        if (step->act) {
-            add(RunCommand::RetryStep, Text::tr("Retry \"%1\"").arg(step->title),
-                commandIn(step->act) != nullptr
-                    ? Text::tr("The action runs again from the start")
-                    : Text::tr(
-                        "It is asked whether it was done after all; only if not it is sent again"));
-        }
-        if (commandIn(step->act) != nullptr && detail::isInstall(*step)) {
-            add(RunCommand::ConfirmDone, Text::tr("It was done"),
-                Text::tr("Choose this only if you have completed the installation by hand. "
-                               "The run goes on with the next step, which may reboot the node. The "
-                               "running version is still verified, and your name is recorded"));
-        }
-        if (!ending && isSkippable(plan, state, *step)) {
-            add(RunCommand::SkipStep, Text::tr("Skip \"%1\"").arg(step->title),
-                skipConsequence(plan, *step));
-        }
-    } else if (code == QLatin1String("job-lost")) {
-        add(RunCommand::RetryStep, Text::tr("Run it again"),
+    const Text overrules =
+        Text::tr("The run continues as if the node had confirmed the step. Your name is recorded");
+    if (code == QLatin1String("job-lost")) {
+        add(RunCommand::RetryStep, Text::tr("Run step again"),
             detail::takesAway(*step)
                 ? Text::tr("The action runs again from the start, after a new quorum check")
                 : Text::tr("The action runs again from the start"));
         if (!detail::takesBackup(*step)) { // the backup of a lost job has not been downloaded
-            add(RunCommand::ConfirmDone, Text::tr("It was done"),
-                Text::tr(
-                    "The run goes on as if the node had said so; your name is recorded"));
+            add(RunCommand::ConfirmDone, Text::tr("Mark as done"), overrules);
         }
     } else if (code == QLatin1String("warnings-not-accepted")) {
-        add(RunCommand::Resume, Text::tr("Check again"),
-            Text::tr("The checks run again"));
-        add(RunCommand::SkipStep, Text::tr("Accept the warnings"),
-            Text::tr("The run goes on anyway; your name is recorded"));
+        add(RunCommand::Resume, Text::tr("Check again"), Text::tr("The checks run again"));
+        add(RunCommand::SkipStep, Text::tr("Accept warnings"),
+            Text::tr("The run continues despite the warnings. Your name is recorded"));
     } else if (code == QLatin1String("limit-passed")) {
-        add(RunCommand::Resume, Text::tr("Wait again"),
-            Text::tr("The limit starts anew; nothing is sent"));
-        if (!ending && step->kind == StepKind::WaitAllReady) {
-            add(RunCommand::SkipStep, Text::tr("Do not wait"), skipConsequence(plan, *step));
+        add(RunCommand::Resume, Text::tr("Keep waiting"),
+            Text::tr("The timeout restarts. No command is sent"));
+        if (state.returnTo != RunPhase::Cancelling && step->kind == StepKind::WaitAllReady) {
+            add(RunCommand::SkipStep, Text::tr("Stop waiting"), skipConsequence(plan, *step));
         }
     } else if (code == QLatin1String("outcome-unknown")) {
-        add(RunCommand::Resume, Text::tr("Ask again"),
-            Text::tr("Only asks; nothing is sent"));
-        add(RunCommand::RetryStep, Text::tr("Retry \"%1\"").arg(step->title),
-            Text::tr("It is asked whether it was done; only if not it is sent again"));
-        add(RunCommand::ConfirmDone, Text::tr("It was done"),
-            Text::tr("The run goes on as if the node had said so; your name is recorded"));
+        add(RunCommand::Resume, Text::tr("Check again"),
+            Text::tr("Quorate checks again whether the step was completed"));
+        add(RunCommand::RetryStep, Text::tr("Retry step"), retriesAfterCheck());
+        add(RunCommand::ConfirmDone, Text::tr("Mark as done"), overrules);
+    } else if (code == QLatin1String("wrong-version")) {
+        add(RunCommand::Resume, Text::tr("Check again"),
+            Text::tr("Quorate checks the version again. The installation is not repeated"));
     } else {
-        add(RunCommand::Resume, QStringLiteral("Resume"),
-            code == QLatin1String("paused")
-                ? Text::tr("Goes on with the next step")
-                : Text::tr("Everything is looked at again before anything is sent"));
+        add(RunCommand::Resume, Text::tr("Resume"),
+            code == QLatin1String("paused") ? Text::tr("The run continues with the next step")
+                                            : rechecks());
     }
     return offers;
 }
@@ -259,21 +280,20 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
     const QString code = state.attention ? state.attention->code : QString();
     std::vector<CommandOffer> offers = decisionOffers(plan, state, code);
     if (offers.empty()) {
-        offers = problemOffers(plan, state);
+        offers = problemOffers(plan, state, code);
     }
     if (state.current >= 0
         && mayLeaveToOperator(state, detail::stepAt(plan, state.current), code)) {
         offers.push_back(
-            {RunCommand::SkipStep, Text::tr("Go on without this step"),
-             Text::tr(
-                 "The remaining steps are carried out. You have to complete this one by hand")});
+            {RunCommand::SkipStep, Text::tr("Continue without this step"),
+             Text::tr("The remaining steps will run. You must complete this one manually")});
     }
     if (state.returnTo == RunPhase::Cancelling) {
         offers.push_back(
-            {RunCommand::Cancel, Text::tr("End now"),
-             state.nodeOut
-                 ? Text::tr("The run ends; %1 is left as it is").arg(state.nodeOut->value)
-                 : Text::tr("The run ends and leaves everything as it is")});
+            {RunCommand::Cancel, Text::tr("End run now"),
+             state.nodeOut ? Text::tr("The run ends immediately. %1 is left as it is")
+                                 .arg(state.nodeOut->value)
+                           : Text::tr("The run ends immediately. The cluster is left as it is")});
     } else {
         offers.push_back(cancelOffer(plan, state));
     }
@@ -294,7 +314,7 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
         return whilePaused(plan, state); // no coordinator, but the pause reason still holds
     }
     if (state.live.overlay) {
-        offers.push_back({RunCommand::Resume, QStringLiteral("Resume"), state.live.overlay->next});
+        offers.push_back({RunCommand::Resume, Text::tr("Resume"), state.live.overlay->next});
         if (state.live.overlay->code == QLatin1String("interrupted")) {
             if (state.stage == Stage::Ask) {
                 offers.push_back(confirmOffer(plan, state));
@@ -306,25 +326,26 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     if (state.stage == Stage::Ask && state.phase != RunPhase::Paused
         && state.phase != RunPhase::Resuming) {
         offers.push_back(confirmOffer(plan, state));
-        offers.push_back({RunCommand::ConfirmNotDone, Text::tr("It is not done"),
-                          Text::tr("The run pauses")});
+        offers.push_back(
+            {RunCommand::ConfirmNotDone, Text::tr("Mark as not done"), Text::tr("The run pauses")});
     }
     switch (state.phase) {
     case RunPhase::Paused: return whilePaused(plan, state);
     case RunPhase::Running: {
         const std::optional<NodeId> before = detail::nextToLeave(plan, state);
-        offers.push_back({RunCommand::Pause,
-                          before ? Text::tr("Pause before %1").arg(before->value)
-                                 : Text::tr("Pause before the next step"),
-                          state.nodeOut
-                              ? Text::tr("%1 is brought back first").arg(state.nodeOut->value)
-                              : Text::tr("The step at work is finished first")});
+        const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state);
+        offers.push_back(
+            {RunCommand::Pause,
+             before ? Text::tr("Pause before %1").arg(before->value)
+                    : Text::tr("Pause before the next step"),
+             atWork ? Text::tr("The run pauses once %1 is back in service").arg(atWork->value)
+                    : Text::tr("The run pauses once the current step has finished")});
         offers.push_back(cancelOffer(plan, state));
         break;
     }
     case RunPhase::Pausing:
-        offers.push_back({RunCommand::Resume, Text::tr("Do not pause"),
-                          Text::tr("The run goes on")});
+        offers.push_back({RunCommand::Resume, Text::tr("Keep running"),
+                          Text::tr("The run continues without pausing")});
         offers.push_back(cancelOffer(plan, state));
         break;
     case RunPhase::Resuming: offers.push_back(cancelOffer(plan, state)); break;

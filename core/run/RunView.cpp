@@ -21,6 +21,22 @@ QString toString(RunPhase phase)
     return {};
 }
 
+Text displayName(RunPhase phase)
+{
+    switch (phase) {
+    case RunPhase::Ready: return Text::tr("Not started");
+    case RunPhase::Resuming: return Text::tr("Resuming");
+    case RunPhase::Running: return Text::tr("Running");
+    case RunPhase::Pausing: return Text::tr("Pausing");
+    case RunPhase::Paused: return Text::tr("Paused");
+    case RunPhase::Cancelling: return Text::tr("Cancelling");
+    case RunPhase::Succeeded: return Text::tr("Succeeded");
+    case RunPhase::Failed: return Text::tr("Failed");
+    case RunPhase::Cancelled: return Text::tr("Cancelled");
+    }
+    return {};
+}
+
 bool isEnded(RunPhase phase)
 {
     return phase == RunPhase::Succeeded || phase == RunPhase::Failed
@@ -37,6 +53,20 @@ QString toString(StepState state)
     case StepState::Done: return QStringLiteral("done");
     case StepState::Skipped: return QStringLiteral("skipped");
     case StepState::Failed: return QStringLiteral("failed");
+    }
+    return {};
+}
+
+Text displayName(StepState state)
+{
+    switch (state) {
+    case StepState::Planned: return Text::tr("Planned");
+    case StepState::Next: return Text::tr("Up next");
+    case StepState::Running: return Text::tr("Running");
+    case StepState::Waiting: return Text::tr("Waiting");
+    case StepState::Done: return Text::tr("Done");
+    case StepState::Skipped: return Text::tr("Skipped");
+    case StepState::Failed: return Text::tr("Failed");
     }
     return {};
 }
@@ -79,10 +109,11 @@ bool Attention::isFailure() const
     return problems.contains(code);
 }
 
-QString ObligationView::text() const
+Text ObligationView::text() const
 {
-    return !node || title.contains(node->value) ? title
-                                                : QStringLiteral("%1 (%2)").arg(title, node->value);
+    return !node || title.english().contains(node->value)
+               ? title
+               : Text::layout("%1 (%2)").arg(title, node->value);
 }
 
 void closeObligations(RunSummary& view, TimePoint at)

@@ -17,20 +17,22 @@ enum class RunPhase {
     Cancelled,
 };
 QString toString(RunPhase phase);
+Text displayName(RunPhase phase); ///< "Running"
 bool isEnded(RunPhase phase);
 
 enum class StepState { Planned, Next, Running, Waiting, Done, Skipped, Failed };
 QString toString(StepState state);
+Text displayName(StepState state); ///< "Done"
 
 struct StepView {
     StepId id;
-    QString title;
+    Text title;
     std::optional<NodeId> node;
     procedure::StepKind kind = procedure::StepKind::Act;
     StepState state = StepState::Planned;
-    QString waitingFor; ///< "node-2 to answer; peers saw it 48 s ago"
-    QString heldUpBy;   ///< what blocks progress, if known
-    QString result;     ///< "verified on the node", "no restart is needed"
+    Text waitingFor; ///< "Waiting for node-2 to finish; node-2 last responded 48 s ago"
+    Text heldUpBy;   ///< what blocks progress, if known
+    Text result;     ///< "No restart is needed"
     std::optional<TimePoint> startedAt;
     std::optional<TimePoint> endedAt;
     std::optional<TimePoint> limitAt; ///< deadline after which a person is asked
@@ -40,9 +42,9 @@ struct StepView {
     QString command{}; ///< what an action of a system definition runs
     QString output{};  ///< the end of what it has printed; untrusted
     // Of a manual step, with captured values filled in; untrusted.
-    QString instructions{};
-    QString question{};
-    QString lookFor{};
+    Text instructions{};
+    Text question{};
+    Text lookFor{};
     QString link{}; ///< http or https
     procedure::Span span = procedure::Span::None;
     StepPhase phase = StepPhase::Own;
@@ -51,14 +53,14 @@ struct StepView {
 
 struct ObligationView {
     QString id{};
-    QString title;
+    Text title;
     std::optional<TimePoint> openedAt{};
     std::optional<TimePoint> closedAt{};
     std::optional<StepId> closesAtStep{};
     std::optional<NodeId> node{}; ///< the opening step's node; nullopt: the whole cluster
     [[nodiscard]] bool isOpen() const { return openedAt && !closedAt; }
     /// The title, plus the node unless the title names it: "SSH is running (node-2)".
-    [[nodiscard]] QString text() const;
+    [[nodiscard]] Text text() const;
     bool operator==(const ObligationView&) const = default;
 };
 
@@ -68,8 +70,8 @@ QString toString(RunCommand command);
 bool answersStep(RunCommand command); ///< true if only valid for the step it was meant for
 struct CommandOffer {
     RunCommand command = RunCommand::Resume;
-    QString title;                              ///< "Pause before node-1"
-    QString consequence;                        ///< one sentence
+    Text title;                                 ///< "Pause before node-1"
+    Text consequence;                           ///< one sentence
     std::optional<NodeId> bringsBack{};         ///< the node that this command returns to service
     std::optional<procedure::ValueSpec> asks{}; ///< the command must come with this value
     bool operator==(const CommandOffer&) const = default;
@@ -78,9 +80,9 @@ struct CommandOffer {
 /// Why a run waits for a person.
 struct Attention {
     QString code;  ///< "gate-refused", "wrong-version", "limit-passed", "verification-failed", …
-    QString title; ///< one sentence: what happened, to which node
-    QString unharmed; ///< what is unharmed
-    QString next;     ///< the safe next step
+    Text title;    ///< one sentence: what happened, to which node
+    Text unharmed; ///< what is unharmed
+    Text next;     ///< the safe next step
     std::optional<Error> error;
     /// Whether the work itself went wrong. A run that is ended during such a pause has failed.
     [[nodiscard]] bool isFailure() const;
@@ -97,7 +99,7 @@ struct VotersPoint {
 
 struct CapturedValue {
     QString id{};
-    QString title{};
+    Text title{};
     std::optional<NodeId> node{};
     QString value{}; ///< untrusted
     bool operator==(const CapturedValue&) const = default;
@@ -107,7 +109,7 @@ struct CapturedValue {
 struct RunSummary {
     RunId id;
     ClusterIdentity cluster;
-    QString title; ///< "Upgrade to 14.2.0 · MSS appliance, one node at a time"
+    Text title; ///< "Upgrade to 14.2.0 · MSS appliance, one node at a time"
     QString planHash;
     QString startedBy;
     RunPhase phase = RunPhase::Ready;
@@ -119,7 +121,7 @@ struct RunSummary {
     std::optional<NodeId> nodeOut; ///< the node that the run has taken out of service
     std::vector<ObligationView> obligations;
     std::optional<Attention> attention;
-    QString sentence;       ///< what is going on, one sentence
+    Text sentence;          ///< what is going on, one sentence
     bool isDamaged = false; ///< ended, with an unreadable journal; `sentence` says why
     bool operator==(const RunSummary&) const = default;
 };
@@ -140,10 +142,10 @@ struct RunView : RunSummary {
     std::vector<NodeId> nodesDown{}; ///< stopped by the outage that is under way
     procedure::Window window{};
     std::optional<TimePoint> waitsUntil{}; ///< set while the run waits for its window to open
-    QString advice{}; ///< what to do now, because a connection that cannot be reopened is silent
+    Text advice{}; ///< what to do now, because a connection that cannot be reopened is silent
     bool isEnding = false;     ///< paused while it was being cancelled
     bool isUnverified = false; ///< the nodes report no version
-    QString cause{};           ///< the failure after which a person ended the run
+    Text cause{};              ///< the failure after which a person ended the run
     // With `window` and `packagePath`, the choices from which the plan was made.
     ProcedureId method{};
     std::map<QString, QString> parameters{};

@@ -1,23 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/SnapshotJson.h"
 
-#include "core/base/Json.h"
-
-#include <array>
-
 namespace quorate::run {
 namespace {
-
-constexpr std::array kErrorKinds{
-    ErrorKind::Transport,    ErrorKind::Tls,       ErrorKind::Timeout,    ErrorKind::Cancelled,
-    ErrorKind::Unauthorized, ErrorKind::Forbidden, ErrorKind::NotFound,   ErrorKind::Conflict,
-    ErrorKind::Server,       ErrorKind::Protocol,  ErrorKind::Validation, ErrorKind::Precondition,
-    ErrorKind::Storage,      ErrorKind::Internal};
 
 /// Writes only the fields that are set, so that an empty `optional` survives a round trip.
 class Writer {
 public:
     void put(const char* key, const QString& text) { m_object[QLatin1String(key)] = text; }
+    void put(const char* key, const Text& text) { putText(m_object, key, text); }
     void put(const char* key, bool value) { m_object[QLatin1String(key)] = value; }
     void put(const char* key, qint64 value) { m_object[QLatin1String(key)] = value; }
     void put(const char* key, double value) { m_object[QLatin1String(key)] = value; }
@@ -128,7 +119,7 @@ StagedPackage stagedFrom(JsonReader& in)
     staged.sizeBytes = in.integer("size");
     staged.sha256 = QByteArray::fromHex(in.string("sha256").toLatin1());
     staged.verified = in.boolean("verified");
-    staged.problem = in.string("problem");
+    staged.problem = textIn(in, "problem");
     return staged;
 }
 
@@ -147,7 +138,7 @@ std::vector<Condition> conditionsIn(JsonReader& in)
     for (JsonReader& one : in.objects("conditions")) {
         conditions.push_back(Condition{
             one.string("id"), severityFrom(one.string("severity")).value_or(Severity::Error),
-            one.string("text")});
+            textIn(one, "text")});
         in.absorb(one);
     }
     return conditions;
@@ -208,7 +199,7 @@ NodeSelf selfFrom(JsonReader in, JsonReader& parent)
     NodeSelf self;
     self.name = in.string("name");
     self.state = nodeStateFrom(in.string("state"));
-    self.stateText = in.string("stateText");
+    self.stateText = textIn(in, "stateText");
     self.version = versionIn(in, "version");
     self.voter = in.boolean("voter");
     self.learner = in.boolean("learner");
@@ -280,7 +271,7 @@ PeerView peerFrom(JsonReader& in)
     peer.voter = in.boolean("voter");
     peer.learner = in.boolean("learner");
     peer.state = peerStateFrom(in.string("state"));
-    peer.stateText = in.string("stateText");
+    peer.stateText = textIn(in, "stateText");
     if (in.has("version")) {
         peer.version = versionIn(in, "version");
     }
@@ -301,7 +292,7 @@ ClusterView viewFrom(JsonReader in, JsonReader& parent)
     view.term = in.integer("term");
     view.appliedIndex = in.integer("appliedIndex");
     view.majority = optionalBool(in, in, "majority");
-    view.proofMissing = in.stringOr("proofMissing", {});
+    view.proofMissing = textIn(in, "proofMissing");
     view.clusterKey = in.stringOr("clusterKey", {});
     view.voters = in.optionalInteger("voters");
     for (JsonReader& member : in.objects("members")) {
@@ -324,41 +315,6 @@ Observation observationIn(JsonReader& in)
 
 } // namespace
 
-QJsonObject toJson(const Error& error)
-{
-    Writer out;
-    out.put("kind", toString(error.kind));
-    out.put("httpStatus", qint64(error.httpStatus));
-    out.put("code", error.code);
-    out.put("message", error.message);
-    out.put("cure", error.cure);
-    out.put("endpoint", error.endpoint);
-    out.put("requestId", error.requestId);
-    out.put("retryable", error.retryable);
-    QJsonObject object = out.object();
-    object[QStringLiteral("context")] = QJsonArray::fromStringList(error.context);
-    return object;
-}
-
-Error errorFromJson(const QJsonObject& object)
-{
-    JsonReader in(object);
-    Error error;
-    const QString kind = in.stringOr("kind", {});
-    for (const ErrorKind candidate : kErrorKinds) {
-        error.kind = toString(candidate) == kind ? candidate : error.kind;
-    }
-    error.httpStatus = static_cast<int>(in.optionalInteger("httpStatus").value_or(0));
-    error.code = in.stringOr("code", {});
-    error.message = in.stringOr("message", {});
-    error.cure = in.stringOr("cure", {});
-    error.endpoint = in.stringOr("endpoint", {});
-    error.requestId = in.stringOr("requestId", {});
-    error.retryable = in.booleanOr("retryable", false);
-    error.context = in.strings("context");
-    return error;
-}
-
 QJsonObject toJson(const Observation& observation)
 {
     const ClusterView& cluster = observation.cluster;
@@ -367,7 +323,8 @@ QJsonObject toJson(const Observation& observation)
     view.put("term", cluster.term);
     view.put("appliedIndex", cluster.appliedIndex);
     view.put("majority", cluster.majority);
-    view.unlessEmpty("proofMissing", cluster.proofMissing);
+    view.put("proofMissing",
+             cluster.proofMissing.isEmpty() ? std::nullopt : std::optional(cluster.proofMissing));
     view.unlessEmpty("clusterKey", cluster.clusterKey);
     view.put("voters", cluster.voters);
     view.list("members", cluster.members, fromPeer);
@@ -460,10 +417,10 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     RunSummary summary;
     summary.cluster = identityIn(in);
     summary.id.value = in.string("id");
-    summary.title = in.string("title");
+    summary.title = textIn(in, "title");
     summary.planHash = in.string("planHash");
     summary.startedBy = in.string("startedBy");
-    summary.sentence = in.string("sentence");
+    summary.sentence = textIn(in, "sentence");
     summary.startedAt = in.optionalTime("startedAt");
     summary.endedAt = in.optionalTime("endedAt");
     summary.nodeOut = optionalId<NodeId>(in, "nodeOut");
@@ -479,7 +436,7 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     }
     for (JsonReader& one : in.objects("obligations")) {
         summary.obligations.push_back({.id = one.string("id"),
-                                       .title = one.string("title"),
+                                       .title = textIn(one, "title"),
                                        .openedAt = one.optionalTime("openedAt"),
                                        .closedAt = one.optionalTime("closedAt"),
                                        .closesAtStep = optionalId<StepId>(one, "closesAtStep"),

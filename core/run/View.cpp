@@ -12,52 +12,47 @@ using procedure::PlanStep;
 
 namespace {
 
-QString nodeOf(const PlanStep& step)
-{
-    return step.node ? step.node->value : Text::tr("the cluster");
-}
-
-QString lastSeen(const RunState& state, const PlanStep& step, TimePoint now)
+Text lastSeen(const RunState& state, const PlanStep& step, TimePoint now)
 {
     const NodeRecord* record =
         step.node && state.live.snapshot ? state.live.snapshot->node(*step.node) : nullptr;
     if (record == nullptr || record->isReachable() || !record->last) {
         return {};
     }
-    return Text::tr("; %1 answered last %2 ago")
+    return Text::tr("%1 last responded %2 ago")
         .arg(step.node->value, toDurationText(now - record->last->observedAt));
 }
 
-QString waitingFor(const RunState& state, const PlanStep& step, TimePoint now)
+Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, TimePoint now)
 {
-    const QString& missing = state.live.memory.missing;
+    const Text& missing = state.live.memory.missing;
+    const auto withLastSeen = [&](const Text& known, const Text& otherwise) {
+        return Text::join({known.isEmpty() ? otherwise : known, lastSeen(state, step, now)}, "; ");
+    };
     switch (state.stage) {
-    case Stage::Lease: return Text::tr("the right to coordinate the cluster");
-    case Stage::LookAll: return Text::tr("an answer of every node after the interruption");
+    case Stage::Lease: return Text::tr("Acquiring the maintenance lease");
+    case Stage::LookAll: return Text::tr("Checking every node after the interruption");
     case Stage::Look:
-        return missing.isEmpty() ? Text::tr("a fresh look at the cluster") : missing;
-    case Stage::Sent: return Text::tr("%1 to accept it").arg(nodeOf(step));
+        return missing.isEmpty() ? Text::tr("Refreshing the cluster status") : missing;
+    case Stage::Sent:
+        return Text::tr("Waiting for %1 to accept the request").arg(detail::placeOf(plan, step));
     case Stage::Follow:
-        return (!missing.isEmpty() ? missing
-                : state.live.progressText.isEmpty()
-                    ? Text::tr("%1 to finish it").arg(nodeOf(step))
-                    : state.live.progressText)
-               + lastSeen(state, step, now);
+        return withLastSeen(missing.isEmpty() ? state.live.progressText : missing,
+                            Text::tr("Waiting for %1 to finish").arg(detail::placeOf(plan, step)));
     case Stage::Probe:
-        return Text::tr("word of whether it was done") + lastSeen(state, step, now);
+        return withLastSeen({}, Text::tr("Checking whether the action was completed"));
     case Stage::RetryPause:
-        return state.retryAt
-                   ? Text::tr("the next try in %1").arg(toDurationText(*state.retryAt - now))
-                   : QString();
+        return state.retryAt ? Text::tr("Retrying in %1").arg(toDurationText(*state.retryAt - now))
+                             : Text();
     case Stage::WaitBack:
     case Stage::WaitReady:
     case Stage::Verify:
-        return (missing.isEmpty() ? step.waitsFor
-                                  : Text::tr("still missing: %1").arg(missing))
-               + lastSeen(state, step, now);
-    case Stage::Ask: return Text::tr("a person to say that it is done");
-    case Stage::Value: return Text::tr("a person to enter the value");
-    case Stage::Window: return Text::tr("the maintenance window to open");
+        return withLastSeen(missing, step.waitsFor.isEmpty()
+                                         ? Text()
+                                         : Text::tr("Waiting for: %1").arg(step.waitsFor));
+    case Stage::Ask: return Text::tr("Waiting for an operator to mark the step as done");
+    case Stage::Value: return Text::tr("Waiting for an operator to enter the value");
+    case Stage::Window: return Text::tr("Waiting for the maintenance window to open");
     case Stage::Idle:
     case Stage::Between: return {};
     }
@@ -102,13 +97,13 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     if (index == state.current && !isEnded(state.phase) && state.stage != Stage::Between) {
         if (view.state == StepState::Failed && state.phase == RunPhase::Running) {
             view.state = StepState::Waiting; // for the checks before its retry
-            view.result.clear();
+            view.result = {};
             view.output.clear();
         }
         if (view.state != StepState::Failed) {
-            view.waitingFor = waitingFor(state, step, now);
+            view.waitingFor = waitingFor(plan, state, step, now);
             // The Look stage is brief, and is retried until its limit.
-            view.heldUpBy = state.stage == Stage::Look ? QString() : state.live.memory.missing;
+            view.heldUpBy = state.stage == Stage::Look ? Text() : state.live.memory.missing;
         }
         view.limitAt = state.phase == RunPhase::Paused || state.stage == Stage::Window
                            ? std::nullopt
@@ -116,8 +111,8 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         view.progress = state.live.progress;
         if (step.warnAfter > Millis(0) && state.stage != Stage::Window
             && now - state.limitFrom > step.warnAfter && !view.waitingFor.isEmpty()) {
-            view.waitingFor +=
-                Text::tr(" (longer than the usual %1)").arg(toDurationText(step.warnAfter));
+            view.waitingFor = Text::tr("%1 (longer than the usual %2)")
+                                  .arg(view.waitingFor, toDurationText(step.warnAfter));
         }
     }
     return view;
@@ -183,15 +178,12 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
 /// The node that is out. After the run has ended, it may have come back on its own.
 std::optional<NodeId> stillOut(const RunState& state)
 {
-    const bool looks = isEnded(state.phase) && state.nodeOut && state.live.snapshot;
-    const NodeRecord* record = looks ? state.live.snapshot->node(*state.nodeOut) : nullptr;
-    const bool isBack = record != nullptr && record->isReachable() && record->last
-                        && record->last->self.state == NodeState::Ready
-                        && !record->last->self.cordoned;
+    const bool isBack =
+        isEnded(state.phase) && state.nodeOut && detail::isInService(state, *state.nodeOut);
     return isBack ? std::nullopt : state.nodeOut;
 }
 
-QString leftBehind(const Plan& plan, const RunState& state)
+Text leftBehind(const Plan& plan, const RunState& state)
 {
     std::map<QString, QStringList> byVersion;
     if (state.live.snapshot) {
@@ -201,38 +193,37 @@ QString leftBehind(const Plan& plan, const RunState& state)
             }
         }
     }
-    QStringList parts;
+    TextList parts;
     if (byVersion.size() > 1) {
-        QStringList versions;
+        TextList versions;
         for (const auto& [version, nodes] : byVersion) {
-            versions.append(
-                Text::tr("%1 on %2").arg(version, nodes.join(QStringLiteral(", "))));
+            //: A version, and the nodes that run it.
+            versions.append(Text::tr("%1 on %2").arg(version, Text::list(nodes)));
         }
-        parts.append(Text::tr("mixed versions: %1").arg(versions.join(QStringLiteral("; "))));
+        parts.append(Text::tr("The cluster was left on mixed versions (%1)")
+                         .arg(Text::join(versions, "; ")));
     }
     for (const ObligationView& obligation : state.obligations) {
         if (obligation.isOpen()) {
-            parts.append(Text::tr("not undone: %1").arg(obligation.text()));
+            parts.append(Text::tr("Pending cleanup: %1").arg(obligation.text()));
         }
     }
     for (std::size_t at = 0; at < state.steps.size(); ++at) {
         const PlanStep& step = plan.steps[at];
         if (state.steps[at].state == StepState::Failed && commandIn(step.act) != nullptr
             && detail::isInstall(step)) {
-            parts.append(
-                Text::tr("an installation on %1 that may be incomplete").arg(nodeOf(step)));
+            parts.append(Text::tr("The installation on %1 may be incomplete")
+                             .arg(detail::placeOf(plan, step)));
         }
     }
+    const Text notBack = Text::tr("%1 was not confirmed to be back in service");
     if (stillOut(state)) {
-        parts.append(
-            Text::tr("%1, which was not seen to come back").arg(state.nodeOut->value));
+        parts.append(notBack.arg(state.nodeOut->value));
     }
     for (const NodeId& node : state.nodesDown) {
-        parts.append(Text::tr("%1, which was not seen to come back").arg(node.value));
+        parts.append(notBack.arg(node.value));
     }
-    return parts.isEmpty()
-               ? Text::tr("It leaves nothing behind")
-               : Text::tr("It leaves behind %1").arg(parts.join(QStringLiteral("; ")));
+    return parts.isEmpty() ? Text::tr("No cleanup is needed") : Text::join(parts, ". ");
 }
 
 /// True if every node in the plan was upgraded or was already on the target version. False for a
@@ -246,62 +237,61 @@ bool isUpgraded(const Plan& plan, const RunState& state)
 }
 
 /// Says why a run failed: a person either ended it after a problem or skipped part of it.
-QString endOf(const Plan& plan, const RunState& state)
+Text endOf(const Plan& plan, const RunState& state)
 {
-    const QStringList missing = detail::leftOut(plan, state);
+    const TextList missing = detail::leftOut(plan, state);
     return state.problem || missing.isEmpty()
-               ? Text::tr("Ended after a problem. ")
-               : Text::tr("Ended with %1. ").arg(missing.join(QStringLiteral(" and ")));
+               ? Text::tr("The run was ended after a failure")
+               : Text::tr("The run is incomplete: %1").arg(Text::join(missing, "; "));
 }
 
-QString sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
+Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
 {
     const PlanStep* step = state.current >= 0 ? &detail::stepAt(plan, state.current) : nullptr;
-    const QString at = step == nullptr ? QString()
-                                       : Text::tr("Step %1 of %2, \"%3\" on %4")
-                                             .arg(state.current + 1)
-                                             .arg(plan.steps.size())
-                                             .arg(step->title, nodeOf(*step));
+    const Text at = step == nullptr ? Text()
+                                    : Text::tr("Step %1 of %2: \"%3\" on %4")
+                                          .arg(state.current + 1, plan.steps.size(), step->title,
+                                               detail::placeOf(plan, *step));
+    const Text phase = displayName(view.phase);
     switch (view.phase) {
-    case RunPhase::Ready: return Text::tr("Planned, not started");
+    case RunPhase::Ready: return phase;
     case RunPhase::Resuming:
-        return Text::tr("Resuming: every node is asked before anything is sent");
-    case RunPhase::Running: return at.isEmpty() ? QStringLiteral("Starting") : at;
+        return Text::tr("Resuming: Quorate is checking every node before it continues");
+    case RunPhase::Running: return at.isEmpty() ? Text::tr("The run is starting") : at;
     case RunPhase::Pausing:
-        return at
-               + (view.pauseBefore
-                      ? Text::tr(". It pauses before %1").arg(view.pauseBefore->value)
-                      : Text::tr(". It pauses before the next step"));
-    case RunPhase::Paused: return view.attention ? view.attention->title : QStringLiteral("Paused");
-    case RunPhase::Cancelling: return Text::tr("Cancelling. %1").arg(at).trimmed();
+        return Text::join(
+            {at, view.pauseBefore
+                     ? Text::tr("The run will pause before %1").arg(view.pauseBefore->value)
+                     : Text::tr("The run will pause before the next step")},
+            ". ");
+    case RunPhase::Paused: return view.attention ? view.attention->title : phase;
+    case RunPhase::Cancelling: return Text::join({phase, at}, ". ");
     case RunPhase::Succeeded:
         if (detail::isVersionUnverified(plan)) {
-            return Text::tr("Finished. The nodes report no version, so Quorate has not "
-                                  "verified that they run %1")
+            return Text::tr("Finished. The nodes do not report a version, so Quorate has not "
+                            "verified that they are running %1")
                 .arg(plan.targetVersion.toString());
         }
-        return isUpgraded(plan, state)
-                   ? (plan.order.size() == 1 ? Text::tr("Finished: %1 node on %2")
-                                             : Text::tr("Finished: %1 nodes on %2"))
-                         .arg(plan.order.size())
-                         .arg(plan.targetVersion.toString())
-                   : QStringLiteral("Finished");
-    case RunPhase::Failed: return endOf(plan, state) + leftBehind(plan, state);
-    case RunPhase::Cancelled: return Text::tr("Cancelled. %1").arg(leftBehind(plan, state));
+        return isUpgraded(plan, state) ? Text::tr("Finished: %n nodes on %1",
+                                                  "Finished: %n node on %1", plan.order.size())
+                                             .arg(plan.targetVersion.toString())
+                                       : Text::tr("Finished");
+    case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
+    case RunPhase::Cancelled: return Text::join({phase, leftBehind(plan, state)}, ". ");
     }
     return {};
 }
 
 /// A guided step may wait for days after its gate has passed, and a held connection may be lost at
 /// any time.
-QString adviceOf(const Plan& plan, const RunState& state)
+Text adviceOf(const Plan& plan, const RunState& state)
 {
     if (isEnded(state.phase) || !state.live.snapshot) {
         return {};
     }
     if (const detail::LostConnection lost = detail::lostConnection(plan, state);
         lost.node != nullptr) {
-        return Text::tr("%1 does not answer. %2").arg(lost.node->id.value, lost.advice);
+        return Text::tr("%1 is not responding. %2").arg(lost.node->id.value, lost.advice);
     }
     if (state.stage != Stage::Ask || !detail::takesAway(detail::stepAt(plan, state.current))) {
         return {};
@@ -319,7 +309,7 @@ QString adviceOf(const Plan& plan, const RunState& state)
             && detail::stepAt(plan, state.current).span == procedure::Span::Spread
             && record.last->self.version != plan.targetVersion) {
             return Text::tr("%1 has the leading role now. If you have not started this step "
-                                  "yet, move the role to another node first.")
+                            "yet, move the role to another node first.")
                 .arg(record.id.value);
         }
     }
@@ -363,9 +353,10 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.cluster = plan.cluster;
     view.title = plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
                      ? plan.procedureTitle
-                     : (plan.isDowngrade() ? Text::tr("Downgrade to %1 · %2")
-                                           : Text::tr("Upgrade to %1 · %2"))
-                           .arg(plan.targetVersion.toString(), plan.procedureTitle);
+                     : Text::layout("%1 · %2").arg((plan.isDowngrade() ? Text::tr("Downgrade to %1")
+                                                                       : Text::tr("Upgrade to %1"))
+                                                       .arg(plan.targetVersion.toString()),
+                                                   plan.procedureTitle);
     view.startedBy = state.startedBy;
     view.phase = state.live.overlay ? RunPhase::Paused : state.phase;
     view.startedAt = state.startedAt;
@@ -392,11 +383,11 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         if (view.attention && !state.live.overlay && state.returnTo == RunPhase::Cancelling) {
             view.isEnding = true;
             view.attention->next =
-                Text::tr("This keeps the run from being cancelled cleanly. Solve it and "
-                               "continue, or end the run now and leave the node as it is.");
+                Text::tr("This prevents the run from being cancelled cleanly. Fix the problem and "
+                         "continue, or end the run now and leave the node as it is.");
         }
     } else if (state.stage == Stage::Ask) {
-        view.attention = detail::attentionFor(plan, state, QStringLiteral("manual"), QString());
+        view.attention = detail::attentionFor(plan, state, QStringLiteral("manual"), {});
         view.attention->title = view.steps[static_cast<std::size_t>(state.current)].title;
         view.attention->next = view.steps[static_cast<std::size_t>(state.current)].instructions;
     }
@@ -405,7 +396,9 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         view.pauseBefore = detail::nextToLeave(plan, state);
     }
     view.offers = offersOf(plan, state);
-    if (!isEnded(state.phase)) {
+    const bool isCancelling =
+        state.phase == RunPhase::Cancelling || state.returnTo == RunPhase::Cancelling;
+    if (!isEnded(state.phase) && !isCancelling) {
         forecastFrom(plan, state, now, view);
     }
     view.sentence = sentenceOf(plan, state, view);

@@ -156,12 +156,11 @@ Result<OperationStatus> ModelAnswers::follow(const ActTarget& target, const Oper
     OperationStatus status{id, known->state, 0.5, {}, {}};
     status.output = known->output;
     if (known->state == OperationStatus::State::Failed) {
-        status.error =
-            known->isLost
-                ? makeError(ErrorKind::Server, QStringLiteral("job-lost"),
-                            Text::tr("The job was killed before it had recorded a result"))
-                : makeError(ErrorKind::Server, QStringLiteral("model-failure"),
-                            Text::tr("The node reports a failure"));
+        status.error = known->isLost
+                           ? makeError(ErrorKind::Server, QStringLiteral("job-lost"),
+                                       Text::tr("The job was killed before it recorded a result"))
+                           : makeError(ErrorKind::Server, QStringLiteral("model-failure"),
+                                       Text::tr("The node reported a failure"));
     }
     return status;
 }

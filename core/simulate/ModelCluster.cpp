@@ -20,9 +20,9 @@ constexpr Millis kStarting = Seconds(20);
 
 Error silent(const ActTarget& target)
 {
-    const QString who = target.node ? target.node->value : Text::tr("the cluster");
+    const QString who = target.node ? target.node->value : QStringLiteral("the cluster");
     return makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                     who + QStringLiteral(" does not answer"));
+                     QStringLiteral("%1 is not responding").arg(who));
 }
 
 ModelCluster::ModelCluster(const procedure::Plan& plan, TimePoint start, quint64 seed)

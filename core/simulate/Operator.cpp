@@ -26,7 +26,7 @@ void Operator::workByHand()
     if (m_driver.m_workedOn != m_state.current) {
         m_driver.trace((asked.takesVoterAway ? QStringLiteral("a person works on %1")
                                              : QStringLiteral("a person attends to %1"))
-                           .arg(asked.node ? asked.node->value : Text::tr("the cluster")));
+                           .arg(asked.node ? asked.node->value : QStringLiteral("the cluster")));
         ModelSteps(m_driver.m_cluster).doByHand(asked, m_driver.m_now);
     }
     if (asked.node && asked.closesObligation) {

@@ -75,21 +75,25 @@ public:
         if (!m_durations.empty()) {
             m_summary.durationP90 = m_durations[(m_durations.size() - 1) * 9 / 10];
         }
-        QString margin = Text::tr("Lowest margin %1").arg(m_summary.marginLowest);
+        Text margin = Text::tr("Lowest fault tolerance: %1");
         if (m_plan.hasOutage()) {
-            margin += Text::tr(" outside the planned outage");
+            margin = Text::tr("Lowest fault tolerance outside the planned outage: %1");
         } else if (std::ranges::count(m_plan.steps, procedure::Span::Spread,
                                       &procedure::PlanStep::span)
                    > 0) {
-            margin = Text::tr(
-                "The margin is not simulated while the product upgrades its nodes by itself");
+            margin = Text::tr("Fault tolerance is not simulated while the product upgrades its "
+                              "nodes automatically");
         } else if (!m_plan.order.empty() && m_summary.marginLowest == 0) {
-            margin += Text::tr(" while a node is out");
+            margin = Text::tr("Lowest fault tolerance: %1, while a node is out of service");
         }
-        m_summary.sentence = Text::tr("%1 runs with faults: %2 violations. %3.")
-                                 .arg(m_summary.runs)
-                                 .arg(m_summary.violations.size())
-                                 .arg(margin);
+        const auto found = m_summary.violations.size();
+        m_summary.sentence =
+            Text::sentences({Text::tr("Simulated %n runs with injected faults",
+                                      "Simulated %n run with injected faults", m_summary.runs),
+                             found == 0 ? Text::tr("No safety violations were found")
+                                        : Text::tr("%n safety violations were found",
+                                                   "%n safety violation was found", found),
+                             margin.arg(m_summary.marginLowest)});
         return m_summary;
     }
 

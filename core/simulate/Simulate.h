@@ -50,8 +50,7 @@ struct Summary {
     Millis durationExpected{0}; ///< of the run without faults
     Millis durationP90{0};
     std::vector<Violation> violations; ///< empty = safe
-    QString
-        sentence; ///< "200 runs with faults: 0 violations. Lowest margin 0 while node-2 is out."
+    Text sentence;                     ///< the result, for people
     bool operator==(const Summary&) const = default;
 };
 

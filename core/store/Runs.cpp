@@ -12,7 +12,7 @@ const QString& runColumns()
 {
     static const QString columns = QStringLiteral(
         "id, cluster, title, plan, plan_hash, started_by, created_at, ended, outcome, "
-        "restored_at, restored_by, summary");
+        "restored_at, restored_by, summary, plan_sources");
     return columns;
 }
 
@@ -46,14 +46,15 @@ RunRow rowOf(const QSqlQuery& query)
             .restoredAt =
                 query.isNull(9) ? std::nullopt : std::optional(detail::toTime(query.value(9))),
             .restoredBy = query.value(10).toString(),
-            .summary = query.value(11).toByteArray()};
+            .summary = query.value(11).toByteArray(),
+            .planSources = query.value(12).toByteArray()};
 }
 
 Error noSuchRun(const RunId& id)
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
-                     Text::tr("There is no run \"%1\" in this store").arg(id.value),
-                     Text::tr("List the runs to see their names"));
+                     Text::tr("Run \"%1\" was not found").arg(id.value),
+                     Text::tr("Check the run ID in the list of runs"));
 }
 
 /// The batch must continue the stored journal. A second writer or a missing record fails the whole
@@ -79,14 +80,12 @@ Result<void> checkContinues(detail::Statements& statements, QSqlDatabase& databa
     if (first.sequence == last + 1 && first.previousHash == hash) {
         return {};
     }
-    return fail(
-        ErrorKind::Conflict, QStringLiteral("journal-conflict"),
-        Text::tr(
-            "The journal of run %1 ends at record %2 and cannot be continued with record %3")
-            .arg(run.value)
-            .arg(last)
-            .arg(first.sequence),
-        Text::tr("Another program has carried this run on; open it again"));
+    return fail(ErrorKind::Conflict, QStringLiteral("journal-conflict"),
+                Text::tr("Cannot add record %3 to the journal of run %1, which ends at record %2")
+                    .arg(run.value)
+                    .arg(last)
+                    .arg(first.sequence),
+                Text::tr("Another Quorate process has continued this run. Open it again"));
 }
 
 } // namespace
@@ -102,19 +101,20 @@ Result<void> Runs::createRun(const RunRow& row)
         connection,
         QStringLiteral(
             "INSERT INTO runs (id, number, cluster, title, plan, plan_hash, started_by, "
-            "created_at, ended, outcome) "
+            "created_at, ended, outcome, plan_sources) "
             "SELECT ?, (SELECT ifnull(max(number), 0) + 1 FROM runs), "
-            "?, ?, ?, ?, ?, ?, ?, ? "
+            "?, ?, ?, ?, ?, ?, ?, ?, ? "
             "WHERE ? OR NOT EXISTS (SELECT 1 FROM runs WHERE cluster = ? AND ended = 0)"),
         {row.id.value, row.cluster.value, row.title, row.planYaml, row.planHash, row.startedBy,
-         detail::toNumber(row.createdAt), row.ended, row.outcome, row.ended, row.cluster.value});
+         detail::toNumber(row.createdAt), row.ended, row.outcome, row.planSources, row.ended,
+         row.cluster.value});
     if (!query) {
         return fail(std::move(query).error());
     }
     if (query->numRowsAffected() == 0) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    Text::tr("Another run of this cluster has not ended"),
-                    Text::tr("Resume it, or cancel it first"));
+                    Text::tr("Another run is still active on this cluster"),
+                    Text::tr("Resume or cancel that run first"));
     }
     return {};
 }
@@ -225,7 +225,7 @@ Result<std::vector<run::JournalRecord>> Runs::read(const RunId& run)
         const auto payload = QJsonDocument::fromJson(query->value(3).toByteArray(), &problem);
         if (problem.error != QJsonParseError::NoError || !payload.isObject()) {
             return fail(ErrorKind::Storage, QStringLiteral("journal-damaged"),
-                        Text::tr("Record %1 of the journal of run %2 cannot be read")
+                        Text::tr("Cannot read record %1 in the journal of run %2")
                             .arg(query->value(0).toLongLong())
                             .arg(run.value),
                         Text::tr("Restore the store from a backup"));

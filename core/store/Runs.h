@@ -19,7 +19,8 @@ struct RunRow {
     /// When an operator confirmed that the run's open obligations were restored by hand, and who.
     std::optional<TimePoint> restoredAt{};
     QString restoredBy{};
-    QByteArray summary{}; ///< as given to setSummary; empty: none
+    QByteArray summary{};     ///< as given to setSummary; empty: none
+    QByteArray planSources{}; ///< procedure::textSources, as JSON; empty in older runs
     bool operator==(const RunRow&) const = default;
 };
 

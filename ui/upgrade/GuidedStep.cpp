@@ -41,16 +41,16 @@ void GuidedStep::showRun(const run::RunView& view)
     const bool isWebPage =
         m_link.scheme() == QLatin1String("https") || m_link.scheme() == QLatin1String("http");
     std::vector<KeyValueItem> items{
-        {tr("Instructions"), step->instructions.trimmed()},
+        {tr("Instructions"), step->instructions.translated().trimmed()},
         {tr("Address"), step->link, TextStyle::Fixed},
-        {tr("What to look for"), step->lookFor.trimmed()},
-        {tr("To confirm"), step->question.trimmed(), TextStyle::Strong}};
+        {tr("What to look for"), step->lookFor.translated().trimmed()},
+        {tr("Confirm"), step->question.translated().trimmed(), TextStyle::Strong}};
     std::erase_if(items, [](const KeyValueItem& item) { return item.value.isEmpty(); });
     if (items != m_text->items()) { // otherwise each poll would clear the operator's selection
         m_text->setItems(items);
     }
-    m_card->setTitle(step->node ? tr("Guided step on %1").arg(step->node->value)
-                                : tr("Guided step"));
+    m_card->setTitle(step->node ? tr("Manual step on %1").arg(step->node->value)
+                                : tr("Manual step"));
     m_open->setVisible(isWebPage);
     show();
 }

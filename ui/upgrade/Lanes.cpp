@@ -49,7 +49,7 @@ struct LanesBuilder {
         for (const NodeId& node : order) {
             data.lanes.push_back({node.value, node.value, leader == node, {}});
         }
-        data.lanes.push_back({QStringLiteral("cluster"), QObject::tr("cluster"), false, {}});
+        data.lanes.push_back({QStringLiteral("cluster"), QObject::tr("Cluster"), false, {}});
     }
 };
 
@@ -68,18 +68,6 @@ SegmentState segmentOf(run::StepState state)
     return SegmentState::Planned;
 }
 
-QString detailOf(const run::StepView& step)
-{
-    QStringList parts{step.endedAt ? step.result : step.waitingFor};
-    if (step.startedAt) {
-        parts.append(QObject::tr("since %1").arg(clockSecondsText(*step.startedAt)));
-    }
-    if (step.limitAt && !step.endedAt) {
-        parts.append(QObject::tr("limit %1").arg(clockSecondsText(*step.limitAt)));
-    }
-    return dotted(parts);
-}
-
 } // namespace
 
 LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& leader, TimePoint now)
@@ -94,12 +82,15 @@ LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& lea
         planned = *view.endedAt;
     }
     for (const auto& step : view.steps) {
-        if (step.state == run::StepState::Skipped || (view.endedAt && !step.startedAt)) {
+        const bool isDropped =
+            view.endedAt || view.isEnding || view.phase == run::RunPhase::Cancelling;
+        if (step.state == run::StepState::Skipped || (isDropped && !step.startedAt)) {
             continue;
         }
         const SegmentState state =
             waitsForPerson(view, step) ? SegmentState::Waiting : segmentOf(step.state);
-        LaneSegment segment{step.id.value, step.title, {}, {}, state, detailOf(step)};
+        LaneSegment segment{step.id.value, step.title.translated(), {}, {},
+                            state,         detailOf(step, now)};
         if (step.startedAt) {
             segment.start = *step.startedAt;
             segment.end = step.endedAt.value_or(state == SegmentState::Running
@@ -154,7 +145,12 @@ LaneChartData lanesOf(const procedure::Plan& plan, const std::optional<NodeId>& 
             continue;
         }
         builder.add(std::size_t(&step - plan.steps.data()), step.node,
-                    {step.id.value, step.title, at, at + step.expected, SegmentState::Planned, {}});
+                    {step.id.value,
+                     step.title.translated(),
+                     at,
+                     at + step.expected,
+                     SegmentState::Planned,
+                     {}});
         at += step.expected;
     }
     data.end = std::max(at, start + Seconds(10));

@@ -1,12 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/MethodChoice.h"
 
+#include "core/domain/FindStaged.h"
 #include "core/procedure/Paths.h"
 #include "ui/cluster/StateWords.h"
 
 #include <algorithm>
 
 namespace quorate::ui {
+namespace {
+
+/// Presses Next until the plan is shown, a page needs input, or the user changes the page.
+void advanceToPlan(UpgradeController& wizard)
+{
+    using Page = UpgradeController::Page;
+    auto* scope = new QObject(&wizard);
+    auto advance = [&wizard, scope, reached = wizard.page()]() mutable {
+        if (wizard.isBusy()) {
+            return;
+        }
+        if (wizard.page() == reached && reached < Page::Plan && wizard.canGoOn()) {
+            wizard.goOn();
+            reached = wizard.page();
+        } else {
+            scope->deleteLater();
+        }
+    };
+    QObject::connect(&wizard, &UpgradeController::changed, scope, advance, Qt::QueuedConnection);
+    Q_EMIT wizard.changed();
+}
+
+} // namespace
 
 std::vector<procedure::Procedure> methodsFor(const service::UpgradeService& upgrades,
                                              const ClusterIdentity& cluster)
@@ -63,24 +87,59 @@ void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimeP
     if (!earlier.packagePath.isEmpty()) {
         wizard.beginWith(earlier.packagePath, earlier.morePackagePaths);
     }
+    if (wizard.method() != nullptr && wizard.method()->id == earlier.method) {
+        advanceToPlan(wizard);
+    }
+}
+
+bool holdsPackage(UpgradeController& wizard, const NodeId& node)
+{
+    const std::optional<Package>& package = wizard.package();
+    const NodeRecord* record = wizard.cluster().status()->snapshot->node(node);
+    if (!package || record == nullptr || !record->isReachable()) {
+        return false;
+    }
+    const StagedPackage* found =
+        findStaged(record->last->self.stagedPackages, package->id(), package->sha256);
+    return found != nullptr && found->verified && found->sha256 == package->sha256;
+}
+
+void addCheckWarnings(const std::vector<procedure::CheckResult>& checks,
+                      std::vector<procedure::PlanWarning>& list)
+{
+    const auto planned = std::ssize(list);
+    for (const procedure::CheckResult& result : checks) {
+        if (result.severity != Severity::Warning
+            || result.outcome == procedure::CheckOutcome::Passed) {
+            continue;
+        }
+        const Text text = procedure::consentText(result);
+        const auto known = std::ranges::find(list, result.id, &procedure::PlanWarning::id);
+        if (known == list.end()) {
+            list.push_back({result.id, Severity::Warning, text});
+        } else if (known - list.begin() >= planned
+                   && !known->text.english().contains(text.english())) {
+            known->text = Text::join({known->text, text}, "\n"); // the same check on another node
+        }
+    }
 }
 
 QString whatMethodLacks(const UpgradeController& wizard, TimePoint now)
 {
     const procedure::Procedure* chosen = wizard.method();
     if (chosen == nullptr) {
-        return UpgradeController::tr("Choose a method first.");
+        return UpgradeController::tr("Select a method to continue.");
     }
     const auto target =
         std::ranges::find(chosen->parameters, chosen->targetFrom, &procedure::ParameterSpec::id);
     if (target != chosen->parameters.end() && wizard.parameter(*target).trimmed().isEmpty()) {
-        return UpgradeController::tr("Enter the version to install first.");
+        return UpgradeController::tr("Enter the version to install.");
     }
     if (wizard.window().latestEnd
         && *wizard.window().latestEnd
                <= std::max(wizard.window().earliestStart.value_or(TimePoint()), now)) {
         return UpgradeController::tr(
-            "The maintenance window must end after it starts, and in the future.");
+            "The maintenance window must end in the future, and after it starts.");
     }
     return {};
 }

@@ -16,7 +16,13 @@ onlyFitting(const std::vector<procedure::Procedure>& methods, const ClusterSnaps
 onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);
 /// What is still missing on the Method page, as one sentence; empty if nothing is.
 [[nodiscard]] QString whatMethodLacks(const UpgradeController& wizard, TimePoint now);
-/// Makes the choices of an earlier run again. The checks, the plan and the consent are not kept.
+/// Makes the choices of an earlier run again, and continues up to the plan or to a page that needs
+/// input. The checks, the plan and the consent are not kept.
 void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimePoint now);
+/// Whether the node has reported a verified copy of the wizard's package.
+[[nodiscard]] bool holdsPackage(UpgradeController& wizard, const NodeId& node);
+/// Adds one warning for each check that has not passed, unless the list has it already.
+void addCheckWarnings(const std::vector<procedure::CheckResult>& checks,
+                      std::vector<procedure::PlanWarning>& list);
 
 } // namespace quorate::ui

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/VisibleText.h"
+#include "core/procedure/Paths.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
@@ -19,15 +20,6 @@
 namespace quorate::ui {
 namespace {
 
-QString pathsText(const procedure::Procedure& method)
-{
-    QStringList paths;
-    for (const auto& path : method.paths) {
-        paths.append(rangeText(path.from) + QStringLiteral("  →  ") + rangeText(path.to));
-    }
-    return paths.join(u'\n');
-}
-
 bool isRuledOut(const procedure::Method& method) { return !method.fits() && !method.needsInput; }
 
 /// The traits of a method, always in the same order, or the reason why it does not fit.
@@ -35,10 +27,10 @@ QString comparisonText(const procedure::Method& method)
 {
     if (isRuledOut(method)) {
         const ErrorText text = errorText(*method.refusal);
-        return MethodPage::tr("Does not fit: %1 %2").arg(text.happened, text.next).trimmed();
+        return MethodPage::tr("Not applicable: %1 %2").arg(text.happened, text.next).trimmed();
     }
-    QStringList traits{method.servesUsers ? MethodPage::tr("Users are served")
-                                          : MethodPage::tr("Users are cut off")};
+    QStringList traits{method.servesUsers ? MethodPage::tr("Users stay connected")
+                                          : MethodPage::tr("Users are disconnected")};
     if (method.keepsCluster) {
         traits.append(*method.keepsCluster ? MethodPage::tr("Keeps the cluster")
                                            : MethodPage::tr("Rebuilds the cluster"));
@@ -64,7 +56,7 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
     m_group = new QButtonGroup(this);
     auto* card = new Card(theme(), tr("Methods for this system"), this);
     for (const auto& method : controller.methods()) {
-        auto* button = new QRadioButton(captionOf(method.title), card);
+        auto* button = new QRadioButton(captionOf(method.title.translated()), card);
         button->setObjectName(QStringLiteral("method-%1").arg(method.id.value));
         m_group->addButton(button);
         card->add(button);
@@ -79,9 +71,9 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
     }
     if (controller.methods().empty()) {
         auto* empty = new EmptyState(theme(), card);
-        empty->setText(tr("There is no procedure for this system."),
-                       tr("Put a procedure into the procedures folder of Quorate's home, and start "
-                          "Quorate again."));
+        empty->setText(tr("No procedure is available for this system."),
+                       tr("Add a procedure to the procedures folder in Quorate's home folder, then "
+                          "restart Quorate."));
         card->add(empty);
     }
     m_column->addWidget(card);
@@ -91,20 +83,20 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
         leftOut->setObjectName(QStringLiteral("procedureLeftOut"));
         leftOut->setNotice(
             Glyph::Triangle, Tone::Warn,
-            tr("One of your own procedures can't be used. %1 %2").arg(text.happened, text.next));
+            tr("A custom procedure cannot be used. %1 %2").arg(text.happened, text.next));
         m_column->addWidget(leftOut);
     }
-    auto* factsCard = new Card(theme(), tr("What it means"), this);
+    auto* factsCard = new Card(theme(), tr("Method details"), this);
     m_facts = new KeyValueList(theme(), factsCard);
     factsCard->add(m_facts);
     m_column->addWidget(factsCard);
-    m_parametersCard = new Card(theme(), tr("Choices"), this);
+    m_parametersCard = new Card(theme(), tr("Options"), this);
     m_parametersCard->hide();
     m_column->addWidget(m_parametersCard);
     auto* windowCard = new Card(theme(), tr("Maintenance window"), this);
     auto* note = new TextLabel(theme(), TextStyle::Body,
-                               tr("Optional, in this computer's local time. The run pauses instead "
-                                  "of starting a node that would not finish in time."),
+                               tr("Optional. Times are in this computer's time zone. The run "
+                                  "pauses rather than start a node that would not finish in time."),
                                windowCard, Tone::Muted);
     note->setWordWrap(true);
     windowCard->add(note);
@@ -186,7 +178,7 @@ void MethodPage::showParameters(const procedure::Procedure* method)
     for (const auto& spec : method->parameters) {
         const QString value = m_controller.parameter(spec);
         if (spec.type == procedure::ParameterType::Flag) {
-            auto* check = new QCheckBox(captionOf(spec.title), m_parameters);
+            auto* check = new QCheckBox(captionOf(spec.title.translated()), m_parameters);
             check->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
             check->setChecked(value == QLatin1String("true"));
             connect(check, &QCheckBox::toggled, this, [this, id = spec.id](bool on) {
@@ -198,12 +190,12 @@ void MethodPage::showParameters(const procedure::Procedure* method)
         }
         auto* edit = new QLineEdit(value, m_parameters);
         edit->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
-        edit->setAccessibleName(visibleText(spec.title));
+        edit->setAccessibleName(visibleText(spec.title.translated()));
         connect(edit, &QLineEdit::textEdited, this,
                 [this, id = spec.id](const QString& text) { m_controller.setParameter(id, text); });
         connect(edit, &QLineEdit::editingFinished, &m_controller,
                 &UpgradeController::compareMethods);
-        form->addRow(captionOf(spec.title), edit);
+        form->addRow(captionOf(spec.title.translated()), edit);
     }
     m_parametersCard->add(m_parameters);
 }
@@ -222,20 +214,20 @@ void MethodPage::refresh()
         row.button->setAccessibleDescription(row.traits->text());
     }
     if (method == nullptr) {
-        m_facts->setItems(
-            {{tr("Choose"), tr("one of the methods above"), TextStyle::Body, Tone::Muted}});
+        m_facts->setItems({{tr("Method"), tr("None selected"), TextStyle::Body, Tone::Muted}});
         return;
     }
     m_rows.at(method->id).button->setChecked(true);
     std::vector<KeyValueItem> facts{
-        {tr("Users"), method->userImpact, TextStyle::Body,
+        {tr("User impact"), method->userImpact.translated(), TextStyle::Body,
          method->cutsUsersOff ? Tone::Warn : Tone::Plain,
          method->cutsUsersOff ? Glyph::Triangle : Glyph::None},
-        {tr("For versions"), pathsText(*method)},
-        {tr("Steady for"), method->stabilisationFrom.isEmpty()
-                               ? tr("%1 after each node").arg(durationText(method->stabilisation))
-                               : QString()},
-        {tr("Rollback"), method->undo},
+        {tr("Supported versions"), procedure::describePaths(method->paths).translated()},
+        {tr("Stabilisation time"),
+         method->stabilisationFrom.isEmpty()
+             ? tr("%1 after each node").arg(durationText(method->stabilisation))
+             : QString()},
+        {tr("Rollback"), method->undo.translated()},
         {tr("Source"), dotted({method->sourceDocument, method->sourceSection})},
     };
     std::erase_if(facts, [](const KeyValueItem& fact) { return fact.value.isEmpty(); });

@@ -30,7 +30,7 @@ QString phaseTitle(const run::StepView& step)
     case run::StepPhase::Verify: return PhaseBoard::tr("Verify");
     case run::StepPhase::Finish: return PhaseBoard::tr("Final steps");
     }
-    return visibleText(step.title);
+    return visibleText(step.title.translated());
 }
 
 const char* styleOf(Tone tone)
@@ -75,13 +75,13 @@ StateMark markOf(const PhaseGroup& group, const run::RunView& view)
     }
     if (ahead + count(Skipped) == std::ssize(steps)) {
         return {Glyph::Ring, Tone::Muted,
-                run::isEnded(view.phase) ? PhaseBoard::tr("not started") : markOf(Planned).word};
+                run::isEnded(view.phase) ? PhaseBoard::tr("Not started") : markOf(Planned).word};
     }
     if (run::isEnded(view.phase)) {
-        return {Glyph::Stop, Tone::Warn, PhaseBoard::tr("incomplete")};
+        return {Glyph::Stop, Tone::Warn, PhaseBoard::tr("Incomplete")};
     }
     if (view.attention && view.attention->isFailure()) {
-        return {Glyph::Cross, Tone::Bad, PhaseBoard::tr("stopped")};
+        return {Glyph::Cross, Tone::Bad, PhaseBoard::tr("Stopped")};
     }
     return view.attention ? markOf(run::RunPhase::Paused) : markOf(Running);
 }

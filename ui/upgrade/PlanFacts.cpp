@@ -17,14 +17,14 @@ using Row = StepRow;
 
 Column<Row> numberColumn()
 {
-    return {.info = {.id = QStringLiteral("number"), .title = QObject::tr("#"), .numeric = true},
+    return {.info = {.id = QStringLiteral("number"), .title = QStringLiteral("#"), .numeric = true},
             .text = [](const Row& row) { return QString::number(row.number); },
             .sortValue = [](const Row& row) { return QVariant(row.number); }};
 }
 
 Column<Row> titleColumn()
 {
-    return {.info = {.id = QStringLiteral("step"), .title = QObject::tr("Step")},
+    return {.info = {.id = QStringLiteral("step"), .title = QObject::tr("Step"), .stretch = true},
             .text = [](const Row& row) { return row.title; },
             .toolTip = [](const Row& row) { return row.title; }};
 }
@@ -50,9 +50,10 @@ QVariant sortTime(const Get& at)
 
 QString scriptOf(const act::Command& command, const QStringList& steps)
 {
-    QStringList lines{QLatin1String("# ")
-                      + (steps.size() == 1 ? QObject::tr("Step %1: %2") : QObject::tr("Steps %1: %2"))
-                            .arg(steps.join(QStringLiteral(", ")), command.action)};
+    QStringList lines{
+        QLatin1String("# ")
+        + (steps.size() == 1 ? QObject::tr("Step %1: %2") : QObject::tr("Steps %1: %2"))
+              .arg(steps.join(QStringLiteral(", ")), command.action)};
     for (const auto& [name, value] : command.variables) {
         lines.append(name + u'=' + QString::fromUtf8(shellQuote(value)));
     }
@@ -68,8 +69,25 @@ QString scriptOf(const act::Command& command, const QStringList& steps)
     return lines.join(u'\n');
 }
 
+QString outcomeOf(const run::StepView& step, TimePoint now)
+{
+    const bool isOver = step.state == run::StepState::Done || step.state == run::StepState::Skipped
+                        || step.state == run::StepState::Failed;
+    return localTimes((isOver ? step.result : step.waitingFor).translated(), now);
+}
 } // namespace
 
+QString detailOf(const run::StepView& step, TimePoint now)
+{
+    QStringList parts{outcomeOf(step, now)};
+    if (step.startedAt) {
+        parts.append(QObject::tr("Started at %1").arg(clockSecondsText(*step.startedAt)));
+    }
+    if (step.limitAt && !step.endedAt) {
+        parts.append(QObject::tr("Times out at %1").arg(clockSecondsText(*step.limitAt)));
+    }
+    return dotted(parts);
+}
 QString commandsOf(const procedure::Plan& plan, const StepId& step)
 {
     using Use = std::pair<act::Command, QStringList>;
@@ -80,7 +98,8 @@ QString commandsOf(const procedure::Plan& plan, const StepId& step)
         const act::Command* command = commandIn(each.act);
         if (const auto* manual = each.act ? std::get_if<act::Manual>(&*each.act) : nullptr;
             manual != nullptr && each.id == step) {
-            return QStringList{manual->instructions, each.guide.link, each.guide.lookFor}
+            return QStringList{manual->instructions.translated(), each.guide.link,
+                               each.guide.lookFor.translated()}
                 .join(u'\n')
                 .trimmed();
         }
@@ -112,32 +131,34 @@ bool waitsForPerson(const run::RunView& view, const run::StepView& step)
 
 StateMark markOf(run::StepState state)
 {
-    using run::StepState;
+    using enum run::StepState;
+    const QString word = run::displayName(state).translated();
     switch (state) {
-    case StepState::Planned: return {Glyph::None, Tone::Muted, QObject::tr("planned")};
-    case StepState::Next: return {Glyph::None, Tone::Muted, QObject::tr("next")};
-    case StepState::Running: return {Glyph::Turning, Tone::Accent, QObject::tr("running")};
-    case StepState::Waiting: return {Glyph::Turning, Tone::Accent, QObject::tr("waiting")};
-    case StepState::Done: return {Glyph::Check, Tone::Ok, QObject::tr("done")};
-    case StepState::Skipped: return {Glyph::ArrowRight, Tone::Muted, QObject::tr("skipped")};
-    case StepState::Failed: return {Glyph::Cross, Tone::Bad, QObject::tr("failed")};
+    case Planned:
+    case Next: return {Glyph::None, Tone::Muted, word};
+    case Running:
+    case Waiting: return {Glyph::Turning, Tone::Accent, word};
+    case Done: return {Glyph::Check, Tone::Ok, word};
+    case Skipped: return {Glyph::ArrowRight, Tone::Muted, word};
+    case Failed: return {Glyph::Cross, Tone::Bad, word};
     }
     return {};
 }
 
 StateMark markOf(run::RunPhase phase)
 {
-    using run::RunPhase;
+    using enum run::RunPhase;
+    const QString word = run::displayName(phase).translated();
     switch (phase) {
-    case RunPhase::Ready: return {Glyph::Ring, Tone::Muted, QObject::tr("not started")};
-    case RunPhase::Resuming: return {Glyph::Turning, Tone::Accent, QObject::tr("resuming")};
-    case RunPhase::Running: return {Glyph::Turning, Tone::Accent, QObject::tr("running")};
-    case RunPhase::Pausing: return {Glyph::Pause, Tone::Accent, QObject::tr("pausing")};
-    case RunPhase::Paused: return {Glyph::Pause, Tone::Warn, QObject::tr("waits for you")};
-    case RunPhase::Cancelling: return {Glyph::Stop, Tone::Warn, QObject::tr("cancelling")};
-    case RunPhase::Succeeded: return {Glyph::Check, Tone::Ok, QObject::tr("succeeded")};
-    case RunPhase::Failed: return {Glyph::Cross, Tone::Bad, QObject::tr("failed")};
-    case RunPhase::Cancelled: return {Glyph::Stop, Tone::Muted, QObject::tr("cancelled")};
+    case Ready: return {Glyph::Ring, Tone::Muted, word};
+    case Resuming:
+    case Running: return {Glyph::Turning, Tone::Accent, word};
+    case Pausing: return {Glyph::Pause, Tone::Accent, word};
+    case Paused: return {Glyph::Pause, Tone::Warn, QObject::tr("Needs attention")};
+    case Cancelling: return {Glyph::Stop, Tone::Warn, word};
+    case Succeeded: return {Glyph::Check, Tone::Ok, word};
+    case Failed: return {Glyph::Cross, Tone::Bad, word};
+    case Cancelled: return {Glyph::Stop, Tone::Muted, word};
     }
     return {};
 }
@@ -149,20 +170,18 @@ std::vector<StepRow> stepRows(const procedure::Plan& plan)
         StepRow row;
         row.id = step.id.value;
         row.number = static_cast<int>(rows.size()) + 1;
-        row.title = step.title;
-        row.node = step.node ? step.node->value : QObject::tr("cluster");
-        row.state =
-            step.takesVoterAway
-                ? StateMark{Glyph::Triangle, Tone::Warn,
-                            countsVoters(plan.cluster.rules) ? QObject::tr("voter out") : QObject::tr("node out")}
-                : StateMark{Glyph::None, Tone::Muted, {}};
+        row.title = step.title.translated();
+        row.node = step.node ? step.node->value : QObject::tr("Cluster");
+        row.state = step.takesVoterAway
+                        ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Out of service")}
+                        : StateMark{Glyph::None, Tone::Muted, {}};
         if (step.span == procedure::Span::Outage) {
-            row.state = {Glyph::Triangle, Tone::Warn, QObject::tr("outage")};
+            row.state = {Glyph::Triangle, Tone::Warn, QObject::tr("Outage")};
         }
         if (step.when == procedure::When::Leader) {
-            row.state.word = QObject::tr("only on the leader");
+            row.state.word = QObject::tr("Leader only");
         }
-        row.waitingFor = step.waitsFor;
+        row.waitingFor = step.waitsFor.translated();
         row.expected = step.expected;
         rows.push_back(std::move(row));
     }
@@ -176,13 +195,10 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
         StepRow row;
         row.id = step.id.value;
         row.number = static_cast<int>(rows.size()) + 1;
-        row.title = step.title;
-        row.node = step.node ? step.node->value : QObject::tr("cluster");
+        row.title = step.title.translated();
+        row.node = step.node ? step.node->value : QObject::tr("Cluster");
         row.state = waitsForPerson(view, step) ? markOf(run::RunPhase::Paused) : markOf(step.state);
-        const bool over = step.state == run::StepState::Done
-                          || step.state == run::StepState::Skipped
-                          || step.state == run::StepState::Failed;
-        row.waitingFor = localTimes(over ? step.result : step.waitingFor, now);
+        row.waitingFor = outcomeOf(step, now);
         row.since = step.startedAt;
         row.limitAt = step.limitAt;
         row.expected = step.expected;
@@ -194,13 +210,15 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
 SnapshotTableModel<StepRow>* makePlanTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns{numberColumn(), titleColumn(), nodeColumn()};
-    columns.push_back({.info = {.id = QStringLiteral("effect"), .title = QObject::tr("Effect")},
+    columns.push_back({.info = {.id = QStringLiteral("effect"), .title = QObject::tr("Impact")},
                        .text = [](const Row& row) { return row.state.word; },
                        .tone = [](const Row& row) { return row.state.tone; },
                        .glyph = [](const Row& row) { return row.state.glyph; }});
-    columns.push_back(waitingColumn(QObject::tr("Ends when")));
+    columns.push_back(waitingColumn(QObject::tr("Waits for")));
     columns.push_back(
-        {.info = {.id = QStringLiteral("expected"), .title = QObject::tr("About"), .numeric = true},
+        {.info = {.id = QStringLiteral("expected"),
+                  .title = QObject::tr("Duration"),
+                  .numeric = true},
          .text =
              [](const Row& row) {
                  return row.expected.count() > 0 ? durationText(row.expected) : QString();
@@ -213,23 +231,28 @@ SnapshotTableModel<StepRow>* makePlanTableModel(QObject* parent)
 SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns{numberColumn(), titleColumn(), nodeColumn()};
-    columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("Status")},
                        .text = [](const Row& row) { return row.state.word; },
                        .tone = [](const Row& row) { return row.state.tone; },
                        .glyph = [](const Row& row) { return row.state.glyph; }});
     columns.push_back(waitingColumn(QObject::tr("Details")));
     columns.push_back(
-        {.info = {.id = QStringLiteral("since"), .title = QObject::tr("Started"), .numeric = true},
+        {.info = {.id = QStringLiteral("since"),
+                  .title = QObject::tr("Started"),
+                  .numeric = true,
+                  .shownAtFirst = false},
          .text =
              [](const Row& row) { return row.since ? clockSecondsText(*row.since) : QString(); },
          .sortValue = [](const Row& row) { return sortTime(row.since); }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("limit"), .title = QObject::tr("Timeout"), .numeric = true},
-         .text =
-             [](const Row& row) {
-                 return row.limitAt ? clockSecondsText(*row.limitAt) : QString();
-             },
-         .sortValue = [](const Row& row) { return sortTime(row.limitAt); }});
+    columns.push_back({.info = {.id = QStringLiteral("limit"),
+                                .title = QObject::tr("Timeout"),
+                                .numeric = true,
+                                .shownAtFirst = false},
+                       .text =
+                           [](const Row& row) {
+                               return row.limitAt ? clockSecondsText(*row.limitAt) : QString();
+                           },
+                       .sortValue = [](const Row& row) { return sortTime(row.limitAt); }});
     return new SnapshotTableModel<Row>(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
 }
@@ -242,28 +265,30 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
         CheckRow row;
         row.id =
             QStringLiteral("%1/%2").arg(result.id, result.node ? result.node->value : QString());
-        row.title = result.title;
+        row.title = result.title.translated();
         row.node = result.node ? result.node->value : QString();
-        row.found = result.text;
-        row.cure = result.outcome == CheckOutcome::Passed ? QString() : result.cure;
+        row.found = result.text.translated();
+        const bool isUnknown = result.outcome == CheckOutcome::Unknown;
         if (result.outcome == CheckOutcome::Passed) {
-            row.state = {Glyph::Check, Tone::Ok, QObject::tr("passed")};
+            row.state = {Glyph::Check, Tone::Ok, QObject::tr("Passed")};
         } else if (UpgradeController::isSettledByStaging(result)) {
-            row.state = {Glyph::Ring, Tone::Muted, QObject::tr("at staging")};
-        } else if (result.outcome == CheckOutcome::Unknown) {
-            row.state = {Glyph::Ring, Tone::Unknown, QObject::tr("not known")};
+            row.state = {Glyph::Ring, Tone::Muted, QObject::tr("Pending")};
         } else if (result.severity == Severity::Error) {
-            row.state = {Glyph::Cross, Tone::Bad, QObject::tr("failed")};
+            row.state = isUnknown ? StateMark{Glyph::Ring, Tone::Unknown, QObject::tr("Unknown")}
+                                  : StateMark{Glyph::Cross, Tone::Bad, QObject::tr("Failed")};
+            row.cure = result.cure.translated();
         } else {
-            row.state = {Glyph::Triangle, Tone::Warn, QObject::tr("warning")};
+            row.state = {Glyph::Triangle, Tone::Warn,
+                         isUnknown ? QObject::tr("Not verified") : QObject::tr("Warning")};
+            row.cure = result.cure.translated();
         }
         rows.push_back(std::move(row));
     }
     // Sort problems first, so they are visible without scrolling.
     std::ranges::stable_sort(rows, {}, [](const CheckRow& row) {
         return row.state.tone == Tone::Bad       ? 0
-               : row.state.tone == Tone::Warn    ? 1
-               : row.state.tone == Tone::Unknown ? 2
+               : row.state.tone == Tone::Unknown ? 1
+               : row.state.tone == Tone::Warn    ? 2
                                                  : 3;
     });
     return rows;
@@ -279,18 +304,19 @@ SnapshotTableModel<CheckRow>* makeCheckTableModel(QObject* parent)
              [](const CheckRow& row) { return QVariant(-static_cast<int>(row.state.tone)); },
          .tone = [](const CheckRow& row) { return row.state.tone; },
          .glyph = [](const CheckRow& row) { return row.state.glyph; }});
-    columns.push_back({.info = {.id = QStringLiteral("check"), .title = QObject::tr("Check")},
-                       .text = [](const CheckRow& row) { return row.title; }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("check"), .title = QObject::tr("Check"), .stretch = true},
+         .text = [](const CheckRow& row) { return row.title; },
+         .toolTip = [](const CheckRow& row) { return row.title; }});
     columns.push_back({.info = {.id = QStringLiteral("node"), .title = QObject::tr("Node")},
                        .text = [](const CheckRow& row) { return row.node; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("found"), .title = QObject::tr("Found"), .stretch = true},
+        {.info = {.id = QStringLiteral("found"), .title = QObject::tr("Details"), .stretch = true},
          .text = [](const CheckRow& row) { return row.found; },
-         .toolTip = [](const CheckRow& row) { return row.found; }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("cure"), .title = QObject::tr("What to do"), .stretch = true},
-         .text = [](const CheckRow& row) { return row.cure; },
-         .toolTip = [](const CheckRow& row) { return row.cure; }});
+         .toolTip =
+             [](const CheckRow& row) {
+                 return sentences({row.found, row.cure});
+             }});
     return new SnapshotTableModel<CheckRow>(
         std::move(columns), [](const CheckRow& row) { return row.id; }, parent);
 }

@@ -55,10 +55,11 @@ QString planSummary(const procedure::Plan& plan, TimePoint now)
                                          : PlanPage::tr("This plan upgrades to %1."))
                          .arg(plan.targetVersion.toString()));
     }
-    parts.append((plan.estimates.empty()
-                      ? PlanPage::tr("It takes about %1.")
-                      : PlanPage::tr("Based on earlier runs on this cluster, it takes about %1."))
-                     .arg(duration));
+    parts.append(
+        (plan.estimates.empty()
+             ? PlanPage::tr("The estimated duration is %1.")
+             : PlanPage::tr("The estimated duration is %1, based on earlier runs on this cluster."))
+            .arg(duration));
     if (plan.hasOutage()) {
         parts.append(PlanPage::tr("It includes a planned outage."));
     }
@@ -92,12 +93,12 @@ PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWid
     m_model = makePlanTableModel(this);
     m_table = new TableView(theme(), tableCard);
     m_table->setObjectName(QStringLiteral("planTable"));
-    m_table->setAccessibleName(tr("Steps of the plan"));
+    m_table->setAccessibleName(tr("Plan steps"));
     m_table->setTable(m_model);
     m_table->setSortingEnabled(false);
     m_table->setRowsLeast(kRowsShown);
-    m_table->setEmptyText(tr("There is no plan yet."),
-                          tr("It is made from what the nodes say now."));
+    m_table->setEmptyText(tr("No plan has been created."),
+                          tr("The plan is based on the current status of the nodes."));
     tableCard->add(m_table, 1);
     m_column->addWidget(tableCard, 5);
     m_commandsCard = new Card(theme(), tr("Commands"), this);
@@ -145,14 +146,14 @@ QWidget* PlanPage::toDo()
 
 QWidget* PlanPage::makeFacts()
 {
-    auto* card = new Card(theme(), tr("The plan"), this);
+    auto* card = new Card(theme(), tr("Summary"), this);
     m_facts = new KeyValueList(theme(), card);
     card->add(m_facts);
     m_simulation = new TextLabel(theme(), TextStyle::Body, {}, card);
     m_simulation->setObjectName(QStringLiteral("simulationLabel"));
     m_simulation->setWordWrap(true);
     card->add(m_simulation);
-    auto* save = new QPushButton(tr("Save the plan…"), card);
+    auto* save = new QPushButton(tr("Save plan…"), card);
     save->setObjectName(QStringLiteral("savePlanButton"));
     card->content()->addWidget(save, 0, Qt::AlignLeft);
     connect(save, &QPushButton::clicked, this, &PlanPage::exportPlan);
@@ -164,7 +165,7 @@ void PlanPage::exportPlan()
     if (!m_controller.plan()) {
         return;
     }
-    m_context.dialogs.askSaveFile({.title = tr("Save the plan"),
+    m_context.dialogs.askSaveFile({.title = tr("Save plan"),
                                    .fileName = QStringLiteral("plan.yaml"),
                                    .filters = {tr("Plans (*.yaml)")}},
                                   [this](const QString& path) {
@@ -195,7 +196,7 @@ void PlanPage::refresh()
     if (!plan) {
         m_model->setRows({});
         m_lanes->setData({});
-        m_simulation->setText(tr("Waits for the plan."));
+        m_simulation->setText({});
         forgetAnswers();
         refreshConsent();
         return;
@@ -208,26 +209,28 @@ void PlanPage::refresh()
     m_model->setRows(stepRows(*plan));
     QStringList order;
     for (const NodeId& node : plan->order) {
-        order.append(node == leader ? tr("%1 (%2)").arg(node.value, leaderWord(plan->cluster.rules))
+        order.append(node == leader ? QStringLiteral("%1 (%2)").arg(node.value,
+                                                                    leaderWord(plan->cluster.rules))
                                     : node.value);
     }
     std::vector<KeyValueItem> facts{
         {tr("Order"), order.join(QStringLiteral(" → "))},
-        {tr("Users"), plan->userImpact, TextStyle::Body,
+        {tr("User impact"), plan->userImpact.translated(), TextStyle::Body,
          plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
-        {tr("Plan"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
+        {tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
     if (const QByteArray& sha256 = plan->cluster.definitionSha256; !sha256.isEmpty()) {
-        facts.push_back(
-            {tr("Definition"), QString::fromLatin1(sha256.toHex().left(16)), TextStyle::Fixed});
+        facts.push_back({tr("Definition hash"), QString::fromLatin1(sha256.toHex().left(16)),
+                         TextStyle::Fixed});
     }
     for (const procedure::PlanWarning& note : plan->warnings) {
         if (note.severity == Severity::Info) {
-            facts.push_back({tr("Note"), note.text});
+            facts.push_back({tr("Note"), note.text.translated()});
         }
     }
     m_facts->setItems(facts);
     const auto& summary = m_controller.simulation();
-    m_simulation->setText(summary ? summary->sentence : tr("Simulating the plan with faults…"));
+    m_simulation->setText(summary ? summary->sentence.translated()
+                                  : tr("Simulating the plan with injected faults…"));
     refreshWarnings();
     refreshConsent();
 }
@@ -237,9 +240,10 @@ void PlanPage::refreshConsent()
     m_decisions->setVisible(!m_shownWarnings.empty() || !m_controller.consentWord().isEmpty());
     m_consentLabel->setVisible(!m_controller.consentWord().isEmpty());
     m_consent->setVisible(!m_controller.consentWord().isEmpty());
-    m_consentLabel->setText(tr("Users are cut off while this runs. Type <b>%1</b> to agree.")
-                                .arg(m_controller.consentWord().toHtmlEscaped()));
-    m_consent->setAccessibleName(tr("Type %1 to agree").arg(m_controller.consentWord()));
+    m_consentLabel->setText(
+        tr("Users will be disconnected during this run. Type <b>%1</b> to confirm.")
+            .arg(m_controller.consentWord().toHtmlEscaped()));
+    m_consent->setAccessibleName(tr("Type %1 to confirm").arg(m_controller.consentWord()));
 }
 
 /// Clears the user's answers, which applied to the previous plan.
@@ -273,9 +277,9 @@ void PlanPage::refreshWarnings()
         row->setContentsMargins(0, 0, 0, 0);
         auto* check = new QCheckBox(line);
         check->setObjectName(QStringLiteral("accept-%1").arg(warning.id));
-        check->setAccessibleName(visibleText(warning.text));
+        check->setAccessibleName(visibleText(warning.text.translated()));
         check->setChecked(m_controller.isAccepted(warning.id));
-        auto* text = new TickLabel(theme(), tr("I accept: %1").arg(warning.text), check, line);
+        auto* text = new TickLabel(theme(), warning.text.translated(), check, line);
         row->addWidget(check, 0, Qt::AlignTop);
         row->addWidget(text, 1);
         m_warnings->addWidget(line);

@@ -36,50 +36,51 @@ bool isPlainRetry(const run::RunView& view, const run::CommandOffer& offer)
     return offer.command == run::RunCommand::RetryStep && stoppedBecause(view, "operation-failed");
 }
 
-QString offerTitle(const run::RunView& view, const run::CommandOffer& offer)
-{
-    const run::StepView* step = run::currentStep(view);
-    if (isPlainRetry(view, offer) && step != nullptr && step->node) {
-        return RunPage::tr("Retry on %1").arg(step->node->value);
-    }
-    const bool onlyChecks =
-        offer.command == run::RunCommand::Resume && stoppedBecause(view, "wrong-version");
-    return onlyChecks ? RunPage::tr("Check again") : offer.title;
-}
-
 /// Once a run has ended, its steps can no longer close obligations.
 QString stateText(const run::ObligationView& obligation, bool ended)
 {
     if (obligation.closedAt) {
-        return RunPage::tr("closed %1").arg(clockText(*obligation.closedAt));
+        return RunPage::tr("Completed at %1").arg(clockText(*obligation.closedAt));
     }
     return obligation.closesAtStep && !ended
-               ? RunPage::tr("closes at step %1").arg(obligation.closesAtStep->value.toInt())
-               : RunPage::tr("open since %1").arg(clockText(*obligation.openedAt));
+               ? RunPage::tr("Planned for step %1").arg(obligation.closesAtStep->value.toInt())
+               : RunPage::tr("Pending since %1").arg(clockText(*obligation.openedAt));
 }
 
+/// Empty while the run needs nothing from the operator.
 QString choicesText(const run::RunView& view)
 {
-    QStringList lines;
-    for (const auto& each : view.offers) {
-        lines.append(
-            sentences({QStringLiteral("%1: %2").arg(offerTitle(view, each), each.consequence)}));
-    }
-    if (!lines.isEmpty()) {
-        return lines.join(QLatin1Char('\n'));
-    }
     if (!run::isEnded(view.phase)) {
-        return RunPage::tr("Nothing can be chosen now.");
+        TextList lines;
+        for (const auto& each : view.offers) {
+            lines.append(Text::sentences({Text::join({each.title, each.consequence}, ": ")}));
+        }
+        return view.attention ? Text::join(lines, "\n").translated() : QString();
     }
-    const bool isUndone = std::ranges::none_of(view.obligations, &run::ObligationView::isOpen);
-    if (isUndone && view.nodeOut) {
-        return RunPage::tr("See to it that %1 comes back. The report can be saved.")
-            .arg(view.nodeOut->value);
+    if (std::ranges::any_of(view.obligations, &run::ObligationView::isOpen)) {
+        return RunPage::tr(
+            "Complete the pending cleanup tasks manually, then mark them as completed.");
     }
-    return !isUndone ? RunPage::tr(
-               "The run did not undo everything. Undo by hand what is named above, then "
-               "mark it as restored. The report can be saved.")
-                     : RunPage::tr("Nothing is left to undo. The report can be saved.");
+    if (view.nodeOut) {
+        return RunPage::tr("Make sure that %1 returns to service.").arg(view.nodeOut->value);
+    }
+    return view.phase == run::RunPhase::Succeeded
+               ? RunPage::tr("No cleanup is needed. Save the report for your records.")
+               : RunPage::tr("No cleanup is needed. Plan again to complete the remaining work.");
+}
+
+/// Does not repeat the banner.
+QString positionText(const run::RunView& view)
+{
+    const run::StepView* step = run::currentStep(view);
+    if (run::isEnded(view.phase) || (view.attention && step == nullptr)) {
+        return {};
+    }
+    return view.attention ? RunPage::tr("Step %1 of %2: %3")
+                                .arg(view.stepNumber)
+                                .arg(view.steps.size())
+                                .arg(step->title.translated())
+                          : view.sentence.translated();
 }
 
 } // namespace
@@ -139,7 +140,7 @@ QWidget* RunPage::makeHead()
     m_planAgain->setObjectName(QStringLiteral("planAgainButton"));
     connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planAgain);
     row->addWidget(m_planAgain, 0, Qt::AlignBottom);
-    m_report = new QPushButton(tr("Save the report…"), head);
+    m_report = new QPushButton(tr("Save report…"), head);
     m_report->setObjectName(QStringLiteral("saveReportButton"));
     connect(m_report, &QPushButton::clicked, this, [this] { saveReport(m_context, *m_run, this); });
     row->addWidget(m_report, 0, Qt::AlignBottom);
@@ -154,7 +155,7 @@ QWidget* RunPage::makeHead()
 QWidget* RunPage::makeSide()
 {
     const Theme& theme = m_context.theme;
-    m_nowCard = new Card(theme, tr("Now"), this, Card::Padding::Bare);
+    m_nowCard = new Card(theme, {}, this);
     m_now = new TextLabel(theme, TextStyle::Body, {}, m_nowCard);
     m_now->setObjectName(QStringLiteral("runNow"));
     m_now->setWordWrap(true);
@@ -162,26 +163,28 @@ QWidget* RunPage::makeSide()
     m_values = new KeyValueList(theme, m_nowCard);
     m_values->setObjectName(QStringLiteral("runValues"));
     m_nowCard->add(m_values);
-    m_nowCard->add(
-        new TextLabel(theme, TextStyle::CardTitle, tr("To be undone"), m_nowCard, Tone::Muted));
+    m_cleanupTitle =
+        new TextLabel(theme, TextStyle::CardTitle, tr("Cleanup tasks"), m_nowCard, Tone::Muted);
+    m_nowCard->add(m_cleanupTitle);
     m_obligations = new KeyValueList(theme, m_nowCard);
     m_obligations->setObjectName(QStringLiteral("runObligations"));
     m_nowCard->add(m_obligations);
-    m_restored = new QPushButton(tr("Mark as restored…"), m_nowCard);
+    m_restored = new QPushButton(tr("Mark cleanup as completed…"), m_nowCard);
     m_restored->setObjectName(QStringLiteral("restoredButton"));
     m_restored->setAccessibleDescription(
-        tr("Confirm that what the run left open was restored by hand"));
+        tr("Confirm that you have completed the pending cleanup tasks manually"));
     connect(m_restored, &QPushButton::clicked, this, &RunPage::confirmRestored);
     m_restored->hide();
     m_nowCard->content()->addWidget(m_restored, 0, Qt::AlignLeft);
-    m_nowCard->add(
-        new TextLabel(theme, TextStyle::CardTitle, tr("What you can do"), m_nowCard, Tone::Muted));
+    m_choicesTitle =
+        new TextLabel(theme, TextStyle::CardTitle, tr("Next steps"), m_nowCard, Tone::Muted);
+    m_nowCard->add(m_choicesTitle);
     m_undo = new TextLabel(theme, TextStyle::Body, {}, m_nowCard, Tone::Muted);
     m_undo->setObjectName(QStringLiteral("runChoices"));
     m_undo->setWordWrap(true);
     m_nowCard->add(m_undo);
     m_nowCard->content()->addStretch(1);
-    return makeScrollingCard(theme, m_nowCard, this);
+    return m_nowCard;
 }
 
 void RunPage::showRun(const std::optional<RunId>& id)
@@ -213,23 +216,23 @@ void RunPage::refresh()
         return;
     }
     const StateMark mark = markOf(view->phase);
-    m_title->setText(view->title);
+    m_title->setText(view->title.translated());
     const TimePoint now = m_context.clock.now();
     QStringList meta{mark.word};
     if (view->startedAt) {
         meta.append(
-            tr("started %1 by %2").arg(sensibleTimeText(*view->startedAt, now), view->startedBy));
+            tr("Started %1 by %2").arg(sensibleTimeText(*view->startedAt, now), view->startedBy));
     }
     if (view->endedAt) {
-        meta.append(tr("ended %1").arg(clockText(*view->endedAt)));
+        meta.append(tr("Ended %1").arg(clockText(*view->endedAt)));
     } else if (view->expectedEnd) {
-        meta.append(tr("ends about %1").arg(sensibleTimeText(*view->expectedEnd, now)));
+        meta.append(tr("Estimated end %1").arg(sensibleTimeText(*view->expectedEnd, now)));
     }
     if (view->window.latestEnd && !view->endedAt) {
         meta.append(
-            tr("maintenance window until %1").arg(sensibleTimeText(*view->window.latestEnd, now)));
+            tr("Maintenance window until %1").arg(sensibleTimeText(*view->window.latestEnd, now)));
     }
-    meta.append(tr("run %1").arg(view->id.value.left(8)));
+    meta.append(tr("Run %1").arg(view->id.value.left(8)));
     m_meta->setText(dotted(meta));
     const bool hasStopped = view->attention && view->attention->isFailure() && !view->isEnding;
     m_planAgain->setText(hasStopped ? tr("End and plan again…") : tr("Plan again…"));
@@ -249,6 +252,7 @@ void RunPage::refresh()
     m_guided->showRun(*view);
     m_progress->showRun(view);
     refreshSide(*view);
+    refreshCleanup(*view);
     continueToPlan(*view);
 }
 
@@ -264,10 +268,10 @@ void RunPage::planAgain()
     m_context.dialogs.confirm(
         {.title = tr("End this run and plan again?"),
          .action = tr("End and plan again"),
-         .decline = tr("Keep the run"),
+         .decline = tr("Keep run"),
          .consequence = sentences(
-             {cancel->consequence, tr("A new plan then opens with the same choices. Nothing is "
-                                      "installed until you start it.")})},
+             {cancel->consequence.translated(), tr("A new plan then opens with the same options. "
+                                                   "Nothing is installed until you start it.")})},
         [this, id = *m_run](bool yes) {
             if (yes && id == m_run) {
                 m_replanning = Replanning::Cancelling;
@@ -308,10 +312,9 @@ void RunPage::refreshOffers(const run::RunView& view)
         delete item;
     }
     for (const auto& each : m_offers) {
-        auto* button =
-            new QPushButton(captionOf(shownWord(offerTitle(view, each))), m_title->parentWidget());
+        auto* button = new QPushButton(captionOf(each.title.translated()), m_title->parentWidget());
         button->setObjectName(QStringLiteral("offer-%1").arg(run::toString(each.command)));
-        button->setToolTip(visibleText(each.consequence));
+        button->setToolTip(visibleText(each.consequence.translated()));
         button->setAccessibleDescription(button->toolTip());
         const bool isMain =
             isPlainRetry(view, each)
@@ -333,9 +336,9 @@ void RunPage::refreshAttention(const run::RunView& view)
                                 || (view.phase == run::RunPhase::Succeeded && view.isUnverified);
         const StateMark mark =
             isDoubtful ? StateMark{Glyph::Triangle, Tone::Warn, {}} : markOf(view.phase);
-        m_attention->setNotice(
-            mark.glyph, mark.tone,
-            localTimes(sentences({view.cause, view.sentence}), m_context.clock.now()));
+        m_attention->setNotice(mark.glyph, mark.tone,
+                               localTimes(Text::sentences({view.cause, view.sentence}).translated(),
+                                          m_context.clock.now()));
         return;
     }
     if (!view.attention) {
@@ -344,58 +347,61 @@ void RunPage::refreshAttention(const run::RunView& view)
                                  "Quorate running until then.")
                                   .arg(sensibleTimeText(*view.waitsUntil, m_context.clock.now()))
                             : QString();
-        view.advice.isEmpty()
-            ? m_attention->setNotice(Glyph::Info, Tone::Accent, wait)
-            : m_attention->setNotice(Glyph::Triangle, Tone::Warn, sentences({view.advice}));
+        view.advice.isEmpty() ? m_attention->setNotice(Glyph::Info, Tone::Accent, wait)
+                              : m_attention->setNotice(Glyph::Triangle, Tone::Warn,
+                                                       sentences({view.advice.translated()}));
         return;
     }
     const auto& attention = *view.attention;
     // GuidedStep shows the instructions.
-    const QString next = attention.code == QLatin1String("manual") ? view.advice : attention.next;
+    const Text next = attention.code == QLatin1String("manual") ? view.advice : attention.next;
     m_attention->setNotice(
         attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
         attention.isFailure() ? Tone::Bad : Tone::Warn,
-        localTimes(sentences({attention.title, attention.unharmed, next}), m_context.clock.now()));
+        localTimes(Text::sentences({attention.title, attention.unharmed, next}).translated(),
+                   m_context.clock.now()));
 }
 
 void RunPage::refreshSide(const run::RunView& view)
 {
-    m_nowCard->setTitle(run::isEnded(view.phase)  ? tr("When it ended")
+    m_nowCard->setTitle(run::isEnded(view.phase)  ? QString()
                         : !view.nodesDown.empty() ? tr("Planned outage")
                         : view.nodeOut            ? tr("Working on %1").arg(view.nodeOut->value)
-                                                  : tr("Now"));
-    QString now = sentences({view.sentence});
-    auto* cluster = m_context.clusters.service(view.cluster.id);
-    if (cluster != nullptr && !run::isEnded(view.phase)) {
-        now = cluster->status()->assessment.sentence.text() + QLatin1Char('\n') + now;
-    }
-    m_now->setText(localTimes(now, m_context.clock.now()));
+                                                  : tr("Current step"));
+    m_now->setText(localTimes(positionText(view), m_context.clock.now()));
+    m_now->setVisible(!m_now->text().isEmpty());
     std::vector<KeyValueItem> items;
     for (const run::CapturedValue& each : view.values) {
-        items.push_back({dotted({each.title, each.node.value_or(NodeId{}).value}), each.value});
+        items.push_back(
+            {dotted({each.title.translated(), each.node.value_or(NodeId{}).value}), each.value});
     }
     if (items != m_values->items()) {
         m_values->setItems(items);
     }
     m_values->setVisible(!items.empty());
-    items.clear();
+    m_undo->setText(choicesText(view));
+    m_undo->setVisible(!m_undo->text().isEmpty());
+    m_choicesTitle->setVisible(!m_undo->text().isEmpty());
+}
+
+void RunPage::refreshCleanup(const run::RunView& view)
+{
+    std::vector<KeyValueItem> items;
     for (const auto& obligation : view.obligations) {
         if (!obligation.openedAt) {
             continue;
         }
         const bool open = obligation.isOpen();
-        items.push_back({obligation.text(), stateText(obligation, run::isEnded(view.phase)),
-                         TextStyle::Body, open ? Tone::Warn : Tone::Muted,
-                         open ? Glyph::Flag : Glyph::None});
+        items.push_back({obligation.text().translated(),
+                         stateText(obligation, run::isEnded(view.phase)), TextStyle::Body,
+                         open ? Tone::Warn : Tone::Muted, open ? Glyph::Flag : Glyph::None});
     }
-    if (items.empty()) {
-        items.push_back({tr("None"), QString(), TextStyle::Body, Tone::Muted});
-    }
+    m_cleanupTitle->setVisible(!items.empty());
+    m_obligations->setVisible(!items.empty());
     if (items != m_obligations->items()) {
         m_obligations->setItems(items);
     }
     m_restored->setVisible(run::isEnded(view.phase) && !service::openTitles(view).isEmpty());
-    m_undo->setText(choicesText(view));
 }
 
 void RunPage::offer(const run::CommandOffer& chosen)
@@ -419,11 +425,10 @@ void RunPage::offer(const run::CommandOffer& chosen)
         return;
     }
     m_context.dialogs.confirm(
-        {.title = chosen.title,
-         .action = QString(chosen.title).remove(QStringLiteral("…")),
-         .decline = chosen.command == run::RunCommand::Cancel ? tr("Keep the run") : QString(),
-         .quorumSentence = {},
-         .consequence = sentences({chosen.consequence})},
+        {.title = chosen.title.translated(),
+         .action = chosen.title.translated(),
+         .decline = chosen.command == run::RunCommand::Cancel ? tr("Keep run") : QString(),
+         .consequence = sentences({chosen.consequence.translated()})},
         [this, command = chosen.command, id = *m_run](bool yes) {
             if (yes) {
                 send(id, command);
@@ -435,12 +440,12 @@ void RunPage::askValue(const run::CommandOffer& offer)
 {
     const StepId step = run::currentStepId(*m_context.runs.view(*m_run));
     m_context.dialogs.askText(
-        {.title = offer.title,
-         .label = offer.asks->title,
+        {.title = offer.title.translated(),
+         .label = offer.asks->title.translated(),
          .action = tr("Save and continue"),
          .problem =
              [spec = *offer.asks](const QString& text) {
-                 return procedure::valueProblem(spec, text.trimmed());
+                 return procedure::valueProblem(spec, text.trimmed()).translated();
              }},
         [this, id = *m_run, step](const QString& text) {
             const auto view = m_context.runs.view(id);
@@ -468,12 +473,11 @@ void RunPage::confirmRestored()
         return;
     }
     m_context.dialogs.confirm(
-        {.title = tr("Mark as restored"),
-         .action = tr("Mark as restored"),
-         .quorumSentence = {},
-         .consequence = tr("You confirm that this was undone by hand: %1. Nothing is sent to the "
-                           "cluster; your name is recorded.")
-                            .arg(service::openTitles(*view).join(QStringLiteral(", ")))},
+        {.title = tr("Mark cleanup as completed?"),
+         .action = tr("Mark as completed"),
+         .consequence = tr("Confirm that you have completed these cleanup tasks manually: %1. No "
+                           "changes are made to the cluster. Your name is recorded.")
+                            .arg(Text::join(service::openTitles(*view), "; ").translated())},
         [this, id = *m_run](bool yes) {
             if (!yes) {
                 return;

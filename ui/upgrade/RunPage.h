@@ -43,6 +43,7 @@ private:
     void refreshOffers(const run::RunView& view);
     void refreshAttention(const run::RunView& view);
     void refreshSide(const run::RunView& view);
+    void refreshCleanup(const run::RunView& view);
     void planAgain();
     void continueToPlan(const run::RunView& view);
     void offer(const run::CommandOffer& offer);
@@ -64,6 +65,8 @@ private:
     KeyValueList* m_obligations = nullptr;
     KeyValueList* m_values = nullptr;
     QPushButton* m_restored = nullptr;
+    TextLabel* m_cleanupTitle = nullptr;
+    TextLabel* m_choicesTitle = nullptr;
     TextLabel* m_undo = nullptr;
     QPushButton* m_report = nullptr;
     QPushButton* m_planAgain = nullptr;

@@ -3,6 +3,7 @@
 
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/PhaseBoard.h"
 #include "ui/upgrade/StepOutput.h"
@@ -30,10 +31,10 @@ RunProgress::RunProgress(const UiContext& context, QWidget* side, QWidget* paren
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(context.theme.px(12));
     auto* row = new AdaptiveRow(context.theme, kBesidePhases, this);
-    row->add(makeOverview(), 7);
-    row->add(side, 3);
-    column->addWidget(row, 3);
-    column->addWidget(makeSteps(), 2);
+    row->add(makeOverview(), 3);
+    row->add(side, 2);
+    column->addWidget(row);
+    column->addWidget(makeSteps(), 1);
     connect(m_allSteps, &QCheckBox::toggled, this, &RunProgress::refresh);
     connect(m_lanes, &LaneChart::segmentChosen, this, &RunProgress::choose);
     connect(m_table, &TableView::selectedIdsChanged, this, [this] {
@@ -58,7 +59,7 @@ QWidget* RunProgress::makeOverview()
     tabs->setExpanding(false);
     tabs->addTab(tr("Phases"));
     tabs->addTab(tr("Timeline"));
-    m_allSteps = new QCheckBox(tr("List all steps"), card);
+    m_allSteps = new QCheckBox(tr("Show all steps"), card);
     m_allSteps->setObjectName(QStringLiteral("allStepsCheck"));
     auto* head = new QHBoxLayout;
     head->addWidget(tabs, 1);
@@ -87,10 +88,15 @@ QWidget* RunProgress::makeSteps()
     m_table->setSortingEnabled(false);
     m_table->rememberLayout(m_context.settings, QStringLiteral("runSteps"));
     card->add(m_table, 1);
+    m_detail = new TextLabel(theme, TextStyle::Body, {}, card, Tone::Muted);
+    m_detail->setObjectName(QStringLiteral("stepDetail"));
+    m_detail->setWordWrap(true);
+    m_detail->setContentsMargins(theme.px(12), 0, theme.px(12), theme.px(4));
+    card->add(m_detail);
     auto* row = new AdaptiveRow(theme, kBesideSteps, this);
-    row->add(card, 4);
+    row->add(card, 3);
     m_output = new StepOutput(theme, this);
-    row->add(m_output, 3);
+    row->add(m_output, 2);
     return row;
 }
 
@@ -107,11 +113,11 @@ void RunProgress::showRun(service::RunViewPtr view)
         revealChosen();
     }
     const auto* cluster = m_context.clusters.service(m_view->cluster.id);
-    // After a run, the current leader says nothing about the order in which the nodes went.
-    const bool marksLeader = cluster != nullptr && !run::isEnded(m_view->phase);
-    m_lanes->setData(lanesOf(*m_view,
-                             marksLeader ? cluster->status()->assessment.leader : std::nullopt,
-                             m_context.clock.now()));
+    // Once leadership has moved, marking the leader would suggest that it did not go last.
+    const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;
+    const bool marksLeader =
+        !run::isEnded(m_view->phase) && !m_view->order.empty() && leader == m_view->order.back();
+    m_lanes->setData(lanesOf(*m_view, marksLeader ? leader : std::nullopt, m_context.clock.now()));
     refresh();
 }
 
@@ -153,6 +159,9 @@ void RunProgress::refresh()
         revealChosen();
     }
     m_board->showRun(*m_view, chosen);
+    m_detail->setText(chosen < m_view->steps.size()
+                          ? detailOf(m_view->steps[chosen], m_context.clock.now())
+                          : QString());
     m_output->showStep(*m_view, StepId{m_chosen});
 }
 

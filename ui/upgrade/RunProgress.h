@@ -14,6 +14,7 @@ namespace quorate::ui {
 class PhaseBoard;
 class StepOutput;
 class TableView;
+class TextLabel;
 
 /// How far a run has come: its phases or its timeline, the steps of one phase, and their output.
 /// It follows the current step until the user selects another, and returns when the run stops.
@@ -44,6 +45,7 @@ private:
     TableView* m_table = nullptr;
     SnapshotTableModel<StepRow>* m_model = nullptr;
     StepOutput* m_output = nullptr;
+    TextLabel* m_detail = nullptr; ///< in full what the table may cut off
 };
 
 } // namespace quorate::ui

@@ -2,7 +2,10 @@
 #include "ui/upgrade/SaveReport.h"
 
 #include "ui/cluster/EvidenceText.h"
+#include "ui/cluster/NodeDoorActions.h"
 #include "ui/upgrade/RunPage.h"
+
+#include <QUrl>
 
 namespace quorate::ui {
 namespace {
@@ -12,12 +15,17 @@ void showSavedReport(const UiContext& context, const QStringList& files, QObject
     deliver(context.evidence(), owner,
             [&context, files](const Result<service::EvidenceIdentity>& identity) {
                 const QString evidence =
-                    identity ? evidenceText(*identity) : describe(identity.error());
-                context.dialogs.showMessage(
-                    {.tone = Tone::Ok,
-                     .title = RunPage::tr("The report is saved"),
-                     .text = files.join(u'\n') + QStringLiteral("\n\n") + evidence},
-                    [] {});
+                    identity ? evidenceText(*identity) : describe(identity.error()).translated();
+                context.dialogs.confirm(
+                    {.title = RunPage::tr("Report saved"),
+                     .action = RunPage::tr("Open report"),
+                     .decline = RunPage::tr("Close"),
+                     .consequence = files.join(u'\n') + QStringLiteral("\n\n") + evidence},
+                    [&context, files](bool opens) {
+                        if (opens) {
+                            openInBrowser(context.dialogs, QUrl::fromLocalFile(files.value(0)));
+                        }
+                    });
             });
 }
 
@@ -25,7 +33,7 @@ void showSavedReport(const UiContext& context, const QStringList& files, QObject
 
 void saveReport(const UiContext& context, const RunId& id, QObject* owner)
 {
-    context.dialogs.askDirectory({.title = RunPage::tr("Folder for the report")},
+    context.dialogs.askDirectory({.title = RunPage::tr("Select a folder for the report")},
                                  [&context, id, owner](const QString& folder) {
                                      if (folder.isEmpty()) {
                                          return;

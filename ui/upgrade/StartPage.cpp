@@ -52,7 +52,7 @@ SnapshotTableModel<RunRowView>* makeModel(QObject* parent)
                            }});
     columns.push_back({.info = {.id = QStringLiteral("run"), .title = StartPage::tr("Run")},
                        .text = [](const Row& row) { return row.title; }});
-    columns.push_back({.info = {.id = QStringLiteral("state"), .title = StartPage::tr("State")},
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = StartPage::tr("Status")},
                        .text = [](const Row& row) { return row.state.word; },
                        .tone = [](const Row& row) { return row.state.tone; },
                        .glyph = [](const Row& row) { return row.state.glyph; }});
@@ -61,13 +61,15 @@ SnapshotTableModel<RunRowView>* makeModel(QObject* parent)
                                 .stretch = true},
                        .text = [](const Row& row) { return row.sentence; },
                        .toolTip = [](const Row& row) { return row.sentence; }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("took"), .title = StartPage::tr("Took"), .numeric = true},
-         .text = [](const Row& row) {
-             return row.startedAt && row.endedAt ? durationText(*row.endedAt - *row.startedAt)
-                                                 : QString();
-         }});
-    columns.push_back({.info = {.id = QStringLiteral("by"), .title = StartPage::tr("By")},
+    columns.push_back({.info = {.id = QStringLiteral("took"),
+                                .title = StartPage::tr("Duration"),
+                                .numeric = true},
+                       .text = [](const Row& row) {
+                           return row.startedAt && row.endedAt
+                                      ? durationText(*row.endedAt - *row.startedAt)
+                                      : QString();
+                       }});
+    columns.push_back({.info = {.id = QStringLiteral("by"), .title = StartPage::tr("Started by")},
                        .text = [](const Row& row) { return row.by; }});
     return new SnapshotTableModel<Row>(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
@@ -104,7 +106,6 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     m_table->setObjectName(QStringLiteral("runTable"));
     m_table->setAccessibleName(tr("Runs"));
     m_table->setTable(m_model);
-    m_table->setEmptyText(tr("No run yet."), tr("Choose Upgrade… to begin."));
     m_runsCard->add(m_table, 1);
     column->addWidget(m_runsCard, 1);
     connect(m_upgrade, &QPushButton::clicked, this, &StartPage::wizardRequested);
@@ -164,15 +165,15 @@ void StartPage::refreshDamaged()
     for (const auto& [id, bar] : m_damaged) {
         // Avoid errorText: it usually says that nothing was changed, which we do not know here.
         const Error problem = m_context.runs.problemOf(id).value_or(Error{});
-        QStringList parts{
-            tr("Run %1 can't be read. No other run can start before it is given up").arg(id.value),
-            problem.message, problem.cure};
-        parts.removeAll(QString());
-        bar->setNotice(Glyph::Cross, Tone::Bad, parts.join(QStringLiteral(". ")) + QLatin1Char('.'),
-                       tr("Give up the run…"));
+        bar->setNotice(
+            Glyph::Cross, Tone::Bad,
+            sentences(
+                {tr("Run %1 cannot be read. You must abandon it before you can start another run")
+                     .arg(id.value),
+                 problem.message.translated(), problem.cure.translated()}),
+            tr("Abandon run…"));
     }
-    const QString reason =
-        damaged.empty() ? QString() : tr("A run that cannot be read has to be given up first.");
+    const QString reason = damaged.empty() ? QString() : tr("Abandon the unreadable run first.");
     m_upgrade->setToolTip(visibleText(reason));
     m_upgrade->setAccessibleDescription(visibleText(reason));
 }
@@ -186,11 +187,10 @@ bool StartPage::isDamaged(const RunId& id) const
 void StartPage::giveUp(const RunId& id)
 {
     m_context.dialogs.confirm(
-        {.title = tr("Give up run %1").arg(id.value),
-         .action = tr("Give it up"),
-         .consequence =
-             tr("What the run did on the nodes stays as it is, and it cannot be resumed. "
-                "Look at each node before anything else is started."),
+        {.title = tr("Abandon run %1?").arg(id.value),
+         .action = tr("Abandon run"),
+         .consequence = tr("The run cannot be resumed afterwards, and its changes remain on the "
+                           "nodes. Inspect each node before you start anything else."),
          .destructive = true},
         [this, id](bool yes) {
             // The run may have become readable since; do not cancel it in that case.
@@ -220,22 +220,23 @@ void StartPage::refresh()
             : tr("Runs"));
     const bool packages = hasPackages();
     m_card->setTitle(packages ? tr("Versions and packages") : tr("Versions"));
-    m_upgrade->setText(packages ? tr("Upgrade…") : tr("Maintain the nodes…"));
-    m_table->setEmptyText(tr("No run yet."), packages ? tr("Choose Upgrade… to begin.")
-                                                      : tr("Choose Maintain the nodes… to begin."));
+    m_upgrade->setText(packages ? tr("Upgrade…") : tr("Maintain nodes…"));
+    m_table->setEmptyText(tr("No runs yet."), packages ? tr("Click Upgrade… to plan one.")
+                                                       : tr("Click Maintain nodes… to plan one."));
     std::vector<KeyValueItem> items;
     for (const NodeRecord& record : status->snapshot->nodes) {
         if (!record.last) {
-            items.push_back({record.name, tr("not known"), TextStyle::Body, Tone::Unknown});
+            items.push_back({record.name, tr("Unknown"), TextStyle::Body, Tone::Unknown});
             continue;
         }
         QStringList staged;
         for (const StagedPackage& package : record.last->self.stagedPackages) {
-            staged.append(package.verified ? tr("holds %1").arg(package.id.value)
-                                           : tr("holds %1, not verified").arg(package.id.value));
+            staged.append(package.verified
+                              ? tr("%1 is staged").arg(package.id.value)
+                              : tr("%1 is staged but not verified").arg(package.id.value));
         }
         const Version& version = record.last->self.version;
-        staged.prepend(version.isNull() ? tr("not known") : version.toString());
+        staged.prepend(version.isNull() ? tr("Unknown") : version.toString());
         items.push_back({record.name, dotted(staged)});
     }
     if (items != m_packages->items()) {
@@ -245,11 +246,12 @@ void StartPage::refresh()
     for (const auto& view : m_context.runs.runs()) {
         if (view->cluster.id == status->identity.id) {
             // The run page shows the procedure's full title.
-            rows.push_back({view->id.value, service::shortTitle(view->title),
-                            view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("damaged")}
-                                            : markOf(view->phase),
-                            view->startedAt, view->endedAt, view->startedBy,
-                            localTimes(sentences({view->sentence}), m_context.clock.now())});
+            rows.push_back(
+                {view->id.value, service::shortTitle(view->title).translated(),
+                 view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("Damaged")}
+                                 : markOf(view->phase),
+                 view->startedAt, view->endedAt, view->startedBy,
+                 localTimes(sentences({view->sentence.translated()}), m_context.clock.now())});
         }
     }
     m_model->setRows(std::move(rows));

@@ -45,8 +45,8 @@ void StepOutput::showStep(const run::RunView& view, const StepId& step)
         }
     }
     const auto number = shown - view.steps.begin() + 1;
-    m_card->setCaption(shown->node ? tr("step %1 on %2").arg(number).arg(shown->node->value)
-                                   : tr("step %1").arg(number));
+    m_card->setCaption(shown->node ? tr("Step %1 on %2").arg(number).arg(shown->node->value)
+                                   : tr("Step %1").arg(number));
     m_command->showText(shown->command.trimmed());
     m_output->showText(shown->output.endsWith(u'\n') ? shown->output.chopped(1) : shown->output);
 }

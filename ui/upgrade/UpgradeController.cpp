@@ -19,6 +19,8 @@ constexpr int kSimulatedRuns = 2000;
 constexpr int kSimulatedRuns = 8;
 #endif
 
+constexpr QLatin1String kUsersCutOff("users-cut-off");
+
 } // namespace
 
 using procedure::CheckOutcome;
@@ -198,37 +200,40 @@ bool UpgradeController::checksBlock() const
 QString UpgradeController::whyNot() const
 {
     if (m_busy) {
-        return tr("Still working on this page.");
+        return tr("Please wait…");
     }
     switch (m_page) {
-    case Page::Package: return m_package ? QString() : tr("Choose a package first.");
+    case Page::Package: return m_package ? QString() : tr("Select a package to continue.");
     case Page::Method: return whatMethodLacks(*this, m_context.clock.now());
     case Page::Checks:
         if (!m_checked) {
-            return tr("Run the checks first.");
+            return tr("Run the checks to continue.");
         }
-        return checksBlock() ? tr("Solve the failed checks first.") : QString();
+        return checksBlock() ? tr("Fix the failed checks to continue.") : QString();
     case Page::Plan:
         if (!m_plan) {
-            return tr("There is no plan.");
+            return tr("No plan has been created.");
         }
         if (!m_simulation) {
             return tr("The simulation is still running.");
         }
         if (!m_simulation->violations.empty()) {
             return countsVoters(m_plan->cluster.rules)
-                       ? tr("The simulation found a way to lose the majority. Don't use this plan.")
-                       : tr("The simulation found a way to violate an availability rule. Do not "
-                            "use this plan.");
+                       ? tr("The simulation found a case in which quorum is lost. Do not use this "
+                            "plan.")
+                       : tr("The simulation found a case that violates an availability rule. Do "
+                            "not use this plan.");
         }
         for (const auto& warning : warnings()) {
             if (!isAccepted(warning.id)) {
-                return tr("Accept each warning first.");
+                return tr("Accept each warning to continue.");
             }
         }
-        return hasConsent() ? QString()
-                            : tr("Users will be cut off. Type %1 to agree.").arg(consentWord());
-    case Page::Staging: return m_staged ? QString() : tr("Put the package on every node first.");
+        return hasConsent()
+                   ? QString()
+                   : tr("Type %1 to confirm that users will be disconnected.").arg(consentWord());
+    case Page::Staging:
+        return m_staged ? QString() : tr("Stage the package on every node to continue.");
     }
     return {};
 }
@@ -249,6 +254,8 @@ void UpgradeController::goOn()
         runChecks();
     } else if (m_page == Page::Plan) {
         makePlan();
+    } else if (m_page == Page::Staging) {
+        enterStaging();
     }
     Q_EMIT changed();
 }
@@ -391,21 +398,11 @@ std::vector<procedure::PlanWarning> UpgradeController::warnings() const
     if (m_plan) {
         list = m_plan->warnings;
     }
-    const auto planned = std::ssize(list);
-    for (const CheckResult& result : m_checks) {
-        if (result.severity != Severity::Warning || result.outcome == CheckOutcome::Passed) {
-            continue;
-        }
-        const auto known = std::ranges::find(list, result.id, &procedure::PlanWarning::id);
-        if (known == list.end()) {
-            list.push_back(
-                {result.id, Severity::Warning,
-                 tr("The check \"%1\" did not pass: %2").arg(result.title, result.text)});
-        } else if (known - list.begin() >= planned && !known->text.contains(result.text)) {
-            known->text += u'\n' + result.text; // the same check on another node
-        }
-    }
-    std::erase_if(list, [](const auto& each) { return each.severity == Severity::Info; });
+    addCheckWarnings(m_checks, list);
+    std::erase_if(list, [this](const auto& each) {
+        return each.severity == Severity::Info
+               || (each.id == kUsersCutOff && !consentWord().isEmpty());
+    });
     return list;
 }
 
@@ -435,6 +432,15 @@ bool UpgradeController::hasConsent() const
     return consentWord().isEmpty() || m_consent == consentWord();
 }
 
+void UpgradeController::enterStaging()
+{
+    m_staged = m_staged || std::ranges::all_of(m_plan->order, [this](const NodeId& node) {
+                   return holdsPackage(*this, node);
+               });
+    if (m_cluster.status()->practice) {
+        startStaging();
+    }
+}
 void UpgradeController::startStaging()
 {
     if (m_staging || m_staged || !m_plan || !m_package) {
@@ -476,6 +482,9 @@ void UpgradeController::startRun()
     start.plan = *m_plan;
     start.acceptedWarnings.assign(m_accepted.begin(), m_accepted.end());
     start.consented = hasConsent();
+    if (!consentWord().isEmpty() && start.consented) {
+        start.acceptedWarnings.emplace_back(kUsersCutOff);
+    }
     start.startedBy = m_context.userName;
     setBusy(true);
     deliver(m_context.runs.start(std::move(start)), this, [this](Result<RunId> id) {

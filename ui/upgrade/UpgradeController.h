@@ -80,7 +80,8 @@ public:
     {
         return m_accepted.contains(warningId);
     }
-    /// Plan warnings and failed warning-level checks that the user must accept, by id.
+    /// Plan warnings and failed warning-level checks that the user must tick, by id. The typed
+    /// consent covers the warning that users are disconnected.
     [[nodiscard]] std::vector<procedure::PlanWarning> warnings() const;
     void typeConsent(const QString& text);
     [[nodiscard]] QString consentWord() const; ///< the word to type; empty if no consent is needed
@@ -106,6 +107,7 @@ private:
     void dropFrom(Page page);
     void makePlan();
     void simulate();
+    void enterStaging();
     void onStaged(Result<std::vector<StagedPackage>> outcome);
     void startRun();
     [[nodiscard]] service::PlanRequest request() const;

@@ -69,12 +69,6 @@ bool UpgradePane::isStaging() const
     });
 }
 
-bool UpgradePane::isInUse() const
-{
-    return std::ranges::any_of(m_kept,
-                               [](const auto& kept) { return kept.second.wizard != nullptr; });
-}
-
 void UpgradePane::forgetGone()
 {
     std::erase_if(m_kept, [this](const auto& kept) {
@@ -175,8 +169,8 @@ void UpgradePane::offerPackage(const QString& path)
     if (!open->controller().needsPackage() && !open->controller().takesVendorFiles()) {
         m_context.dialogs.showMessage(
             {.tone = Tone::Plain,
-             .title = tr("This cluster takes no packages"),
-             .text = tr("Its nodes are maintained without one: choose a method below.")},
+             .title = tr("This cluster does not use packages"),
+             .text = tr("Its nodes are maintained without a package. Select a method instead.")},
             [] {});
         return;
     }

@@ -32,7 +32,6 @@ public:
     [[nodiscard]] RunPage& runPage() { return *m_run; }
     [[nodiscard]] bool isRunShown() const; ///< whether the run page is the current page
     [[nodiscard]] bool isStaging() const;  ///< on any cluster
-    [[nodiscard]] bool isInUse() const override;
 
 protected:
     void refresh() override;

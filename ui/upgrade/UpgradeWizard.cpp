@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradeWizard.h"
 
-#include "ui/common/Format.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
@@ -81,7 +80,7 @@ QWidget* UpgradeWizard::makeFooter()
     row->setSpacing(m_context.theme.px(8));
     auto* leave = new QPushButton(tr("Discard"), footer);
     leave->setObjectName(QStringLiteral("wizardCloseButton"));
-    leave->setAccessibleDescription(tr("Ends the preparation; what was chosen here is forgotten"));
+    leave->setAccessibleDescription(tr("Closes the wizard and discards your choices"));
     m_reason = new TextLabel(m_context.theme, TextStyle::Body, {}, footer, Tone::Muted);
     m_reason->setObjectName(QStringLiteral("wizardReason"));
     m_reason->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -91,7 +90,7 @@ QWidget* UpgradeWizard::makeFooter()
     m_next = new QPushButton(footer);
     m_next->setObjectName(QStringLiteral("wizardNextButton"));
     m_next->setProperty("kind", QStringLiteral("primary"));
-    m_lead = new QPushButton(tr("Show it"), footer);
+    m_lead = new QPushButton(tr("Show me"), footer);
     m_lead->setObjectName(QStringLiteral("wizardLeadButton"));
     m_lead->setProperty("kind", QStringLiteral("link"));
     auto* why = new QHBoxLayout;
@@ -115,21 +114,19 @@ QWidget* UpgradeWizard::makeFooter()
 
 QString UpgradeWizard::nextText() const
 {
-    switch (m_controller->page()) {
-    case Page::Package:
-    case Page::Method:
-        return m_controller->nextPage() == Page::Method    ? tr("Choose the method")
-               : m_controller->nextPage() == Page::Package ? tr("Choose the package")
-                                                           : tr("Run the checks");
-    case Page::Checks: return tr("Make the plan");
-    case Page::Plan:
-        return m_controller->needsPackage() ? tr("Go to staging") : tr("Start the run");
-    case Page::Staging:
-        return m_controller->plan() && m_controller->plan()->order.size() > 1
-                   ? tr("Start the upgrade of %1 nodes").arg(m_controller->plan()->order.size())
-                   : tr("Start the upgrade");
+    if (const std::optional<Page> next = m_controller->nextPage()) {
+        //: The name of the wizard's next page.
+        return tr("Next: %1").arg(stepTitles().at(static_cast<qsizetype>(*next)));
     }
-    return {};
+    const auto& plan = m_controller->plan();
+    if (!plan || !m_controller->needsPackage()) {
+        return tr("Start run");
+    }
+    return (plan->isDowngrade() ? Text::tr("Start downgrade of %n nodes",
+                                           "Start downgrade of %n node", plan->order.size())
+                                : Text::tr("Start upgrade of %n nodes", "Start upgrade of %n node",
+                                           plan->order.size()))
+        .translated();
 }
 
 /// Asks for confirmation only during staging; no other page sends anything.
@@ -139,18 +136,17 @@ void UpgradeWizard::close()
         Q_EMIT closed();
         return;
     }
-    m_context.dialogs.confirm(
-        {.title = tr("The package is being put on the nodes"),
-         .action = tr("Stop and discard"),
-         .decline = tr("Continue staging"),
-         .quorumSentence = {},
-         .consequence =
-             tr("What was sent stays on the nodes; staging can resume from there later.")},
-        [this](bool yes) {
-            if (yes) {
-                Q_EMIT closed();
-            }
-        });
+    m_context.dialogs.confirm({.title = tr("Stop staging the package?"),
+                               .action = tr("Stop and discard"),
+                               .decline = tr("Continue staging"),
+                               .quorumSentence = {},
+                               .consequence = tr("Data that has already been transferred stays on "
+                                                 "the nodes, so you can resume staging later.")},
+                              [this](bool yes) {
+                                  if (yes) {
+                                      Q_EMIT closed();
+                                  }
+                              });
 }
 
 void UpgradeWizard::refreshSteps()
@@ -179,9 +175,10 @@ void UpgradeWizard::refreshNotice()
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
     } else if (problem->code == QLatin1String("package-unverified")) { // a normal step, not a fault
         m_notice->setNotice(Glyph::Info, Tone::Accent,
-                            sentences({problem->message, problem->cure}));
+                            Text::sentences({problem->message, problem->cure}).translated());
     } else if (m_controller->takesVendorFiles() && needsReconnect(*problem)) {
-        m_notice->setNotice(Glyph::Cross, Tone::Bad, sentences({problem->message, problem->cure}),
+        m_notice->setNotice(Glyph::Cross, Tone::Bad,
+                            Text::sentences({problem->message, problem->cure}).translated(),
                             tr("Reconnect…"));
     } else {
         m_notice->setError(*problem);

@@ -44,12 +44,12 @@ VendorFilesPage::VendorFilesPage(const UiContext& context, UpgradeController& co
     setObjectName(QStringLiteral("vendorFilesPage"));
     setAcceptDrops(true);
     m_column->addWidget(makeForm());
-    m_verify = new QPushButton(tr("Read and verify"), this);
+    m_verify = new QPushButton(tr("Verify package"), this);
     m_verify->setObjectName(QStringLiteral("packageReadButton"));
     m_column->addWidget(m_verify, 0, Qt::AlignLeft);
     m_bar = new QProgressBar(this);
     m_bar->setTextVisible(false);
-    m_bar->setAccessibleName(tr("Reading the package"));
+    m_bar->setAccessibleName(tr("Verifying the package"));
     m_column->addWidget(m_bar);
     m_card = new Card(theme(), tr("Package"), this);
     m_facts = new KeyValueList(theme(), m_card);
@@ -77,29 +77,28 @@ QWidget* VendorFilesPage::makeForm()
     form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     m_files = new CodeView(theme(), CodeView::Mode::Input, 2, part);
     m_files->setObjectName(QStringLiteral("packageFilesEdit"));
-    m_files->setPlaceholderText(
-        tr("The vendor's files, one per line. You can also drop them here."));
+    m_files->setPlaceholderText(tr("Enter the vendor's files, one per line, or drop them here."));
     m_files->setAcceptDrops(false); // the page takes them as paths, not as URLs
-    QPushButton* files = addRow(form, tr("Files"), m_files, tr("Choose files…"));
+    QPushButton* files = addRow(form, tr("Files"), m_files, tr("Select files…"));
     files->setObjectName(QStringLiteral("packageBrowseButton"));
     m_sums = new CodeView(theme(), CodeView::Mode::Input, 2, part);
     m_sums->setObjectName(QStringLiteral("packageSumsEdit"));
     m_sums->setPlaceholderText(
-        tr("The checksum of each file, as the vendor publishes it. Signed files need none."));
+        tr("The vendor's published checksum for each file. Not needed for signed files."));
     addRow(form, tr("SHA-256"), m_sums);
     m_keyring = new QLineEdit(part);
     m_keyring->setObjectName(QStringLiteral("packageKeyringEdit"));
     m_keyring->setPlaceholderText(
-        tr("Optional: the vendor's PGP keys or certificate, to check a signature"));
-    QPushButton* keyring = addRow(form, tr("Keyring"), m_keyring, tr("Choose a keyring…"));
+        tr("Optional: the vendor's PGP keys or certificate, to verify a signature"));
+    QPushButton* keyring = addRow(form, tr("Keyring"), m_keyring, tr("Select keyring…"));
     keyring->setObjectName(QStringLiteral("keyringBrowseButton"));
     m_version = new QLineEdit(part);
     m_version->setObjectName(QStringLiteral("packageVersionEdit"));
     m_version->setPlaceholderText(
-        tr("Optional: only if the name of the first file does not contain it"));
+        tr("Optional: needed only if the first file's name does not contain the version"));
     addRow(form, tr("Version"), m_version);
     connect(files, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.askOpenFiles({.title = tr("Choose the vendor's files")},
+        m_context.dialogs.askOpenFiles({.title = tr("Select the vendor's files")},
                                        [self = QPointer(this)](const QStringList& paths) {
                                            if (self && !paths.isEmpty()) {
                                                self->useFiles(paths);
@@ -107,7 +106,7 @@ QWidget* VendorFilesPage::makeForm()
                                        });
     });
     connect(keyring, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.askOpenFile({.title = tr("Choose a keyring")},
+        m_context.dialogs.askOpenFile({.title = tr("Select a keyring")},
                                       [field = QPointer(m_keyring)](const QString& path) {
                                           if (field && !path.isEmpty()) {
                                               field->setText(path);
@@ -181,7 +180,8 @@ void VendorFilesPage::refresh()
     }
     std::vector<KeyValueItem> items{
         {tr("Target version"), package->manifest.version.toString(), TextStyle::Strong},
-        {tr("Verification"), package->signedBy, TextStyle::Body, Tone::Ok, Glyph::Check}};
+        {tr("Verification"), Text::fromData(package->signedBy).translated(), TextStyle::Body,
+         Tone::Ok, Glyph::Check}};
     for (const VendorFile& file : package->files) {
         items.push_back({tr("File"), dotted({file.name, bytesText(file.sizeBytes)})});
         items.push_back(

@@ -8,6 +8,7 @@
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/upgrade/MethodChoice.h"
 
 #include <QDragEnterEvent>
 #include <QHBoxLayout>
@@ -18,10 +19,6 @@
 #include <QVBoxLayout>
 
 namespace quorate::ui {
-QString rangeText(const VersionRange& range)
-{
-    return QStringLiteral("≥ %1 < %2").arg(range.from.toString(), range.below.toString());
-}
 
 WizardPage::WizardPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
     : QWidget(parent)
@@ -43,10 +40,10 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
     m_path->setMinimumWidth(context.theme.px(280));
     m_path->setObjectName(QStringLiteral("packageEdit"));
     m_path->setAccessibleName(tr("Package file"));
-    m_path->setPlaceholderText(tr("Package file; it can also be dropped here"));
-    auto* browse = new QPushButton(tr("Choose a file…"), this);
+    m_path->setPlaceholderText(tr("Enter the path of the package file, or drop the file here"));
+    auto* browse = new QPushButton(tr("Select file…"), this);
     browse->setObjectName(QStringLiteral("packageBrowseButton"));
-    auto* read = new QPushButton(tr("Read and verify"), this);
+    auto* read = new QPushButton(tr("Verify package"), this);
     read->setObjectName(QStringLiteral("packageReadButton"));
     m_column->addWidget(m_path);
     row->addWidget(read);
@@ -57,9 +54,9 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
     m_column->addLayout(row);
     m_bar = new QProgressBar(this);
     m_bar->setTextVisible(false);
-    m_bar->setAccessibleName(tr("Reading the package"));
+    m_bar->setAccessibleName(tr("Verifying the package"));
     m_column->addWidget(m_bar);
-    m_card = new Card(theme(), tr("What is in the package (signature checked)"), this);
+    m_card = new Card(theme(), tr("Package details (signature verified)"), this);
     m_facts = new KeyValueList(theme(), m_card);
     m_facts->setObjectName(QStringLiteral("packageFacts"));
     m_card->add(m_facts);
@@ -73,7 +70,7 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
     connect(read, &QPushButton::clicked, this, start);
     connect(m_path, &QLineEdit::returnPressed, this, start);
     connect(browse, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.askOpenFile({.title = tr("Choose a package"),
+        m_context.dialogs.askOpenFile({.title = tr("Select a package"),
                                        .fileName = {},
                                        .filters = {tr("Packages (*.qpkg)"), tr("All files (*)")}},
                                       [this](const QString& path) {
@@ -127,11 +124,11 @@ void PackagePage::refresh()
     }
     QStringList from;
     for (const VersionRange& range : package->manifest.from) {
-        from.append(rangeText(range));
+        from.append(QStringLiteral("≥ %1 < %2").arg(range.from.toString(), range.below.toString()));
     }
     m_facts->setItems({
         {tr("Package"), package->id().value, TextStyle::Strong},
-        {tr("For"), displayName(package->manifest.system)},
+        {tr("System"), displayName(package->manifest.system).translated()},
         {tr("Version"), package->manifest.version.toString()},
         {tr("Upgrades from"), from.join(QStringLiteral(" · "))},
         {tr("Size"), bytesText(package->sizeBytes)},
@@ -165,7 +162,7 @@ ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, 
     m_summary = new TextLabel(theme(), TextStyle::Sentence, {}, this);
     m_summary->setWordWrap(true);
     m_summary->setObjectName(QStringLiteral("checksSummary"));
-    m_again = new QPushButton(tr("Run the checks again"), this);
+    m_again = new QPushButton(tr("Run checks again"), this);
     m_again->setObjectName(QStringLiteral("checksAgainButton"));
     row->addWidget(m_summary, 1);
     row->addWidget(m_again);
@@ -180,7 +177,8 @@ ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, 
     m_table->setObjectName(QStringLiteral("checkTable"));
     m_table->setAccessibleName(tr("Checks"));
     m_table->setTable(m_model);
-    m_table->setEmptyText(tr("The checks are being run."), tr("Asking every node again."));
+    m_table->setEmptyText(tr("No results yet."),
+                          tr("The checks use the current status of every node."));
     card->add(m_table, 1);
     m_column->addWidget(card, 1);
     m_chosen = new TextLabel(theme(), TextStyle::Body, {}, this);
@@ -208,8 +206,9 @@ void ChecksPage::showChosen()
     const CheckRow* row = m_model->find(m_table->chosenId());
     m_chosen->setVisible(row != nullptr);
     if (row != nullptr) {
-        m_chosen->setText(sentences(
-            {tr("Check \"%1\"").arg(dotted({row->title, row->node})), row->found, row->cure}));
+        m_chosen->setText(
+            sentences({QStringLiteral("%1: %2").arg(dotted({row->title, row->node}), row->found),
+                       row->cure}));
     }
 }
 
@@ -234,26 +233,24 @@ void ChecksPage::refresh()
     }
     const int open = failed + warnings;
     m_first->setVisible(open > 0);
-    m_first->setText(open == 1 ? tr("Show it") : tr("Show the first"));
+    m_first->setText(failed > 0 ? tr("Show first problem") : tr("Show first warning"));
     if (open > 0 && m_table->selectedIds().isEmpty()) {
         showFirst(false);
     }
     showChosen();
     if (m_controller.isBusy()) {
-        m_summary->setText(tr("Asking every node…"));
+        m_summary->setText(tr("Checking every node…"));
         return;
     }
-    QStringList parts{failed == 0   ? tr("Nothing stands in the way")
-                      : failed == 1 ? tr("One problem has to be solved first")
-                                    : tr("%1 problems have to be solved first").arg(failed)};
-    if (warnings > 0) {
-        parts.append(warnings == 1 ? tr("There is one warning")
-                                   : tr("There are %1 warnings").arg(warnings));
-    }
-    if (later > 0) {
-        parts.append(tr("The package is put on the nodes later, before the start"));
-    }
-    m_summary->setText(sentences(parts));
+    m_summary->setText(
+        Text::sentences(
+            {failed == 0 ? Text::tr("No blocking problems were found")
+                         : Text::tr("%n problems must be fixed first",
+                                    "%n problem must be fixed first", failed),
+             warnings > 0 ? Text::tr("There are %n warnings", "There is %n warning", warnings)
+                          : Text(),
+             later > 0 ? Text::tr("The package will be staged on the last page") : Text()})
+            .translated());
 }
 
 StagingPage::StagingPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
@@ -287,16 +284,16 @@ QWidget* StagingPage::toDo()
 void StagingPage::refresh()
 {
     m_button->setText(m_controller.isStaging()          ? tr("Stop staging")
-                      : m_controller.progress().empty() ? tr("Stage now")
-                                                        : tr("Continue staging"));
+                      : m_controller.progress().empty() ? tr("Stage package")
+                                                        : tr("Resume staging"));
     m_button->setEnabled(!m_controller.isStaged());
     m_summary->setFocusPolicy(m_controller.isStaged() ? Qt::StrongFocus : Qt::NoFocus);
-    m_summary->setText(
-        m_controller.isStaged() ? tr("Every node holds the package and has verified it.")
-        : m_controller.isStaging()
-            ? tr("The package is being copied to every node. Nothing is installed yet.")
-            : tr("This copies the package to every node and installs nothing. You can stop at any "
-                 "time and resume later."));
+    m_summary->setText(m_controller.isStaged()
+                           ? tr("The package is staged and verified on every node.")
+                       : m_controller.isStaging()
+                           ? tr("Copying the package to every node. Nothing is installed yet.")
+                           : tr("Staging copies the package to every node without installing it. "
+                                "You can stop at any time and resume later."));
     refreshRows();
 }
 
@@ -318,9 +315,11 @@ void StagingPage::refreshRows()
         const auto found = m_controller.progress().find(node);
         ProgressRow::Progress shown;
         if (found == m_controller.progress().end()) {
-            shown.state = m_controller.isStaging()  ? tr("waiting")
-                          : m_controller.isStaged() ? tr("on the node, verified")
-                                                    : tr("not started");
+            const bool isThere = m_controller.isStaged() || holdsPackage(m_controller, node);
+            shown.state = isThere                    ? tr("Staged and verified")
+                          : m_controller.isStaging() ? tr("Waiting")
+                                                     : tr("Not staged");
+            shown.tone = isThere ? Tone::Ok : shown.tone;
             row->setProgress(shown);
             continue;
         }
@@ -329,15 +328,15 @@ void StagingPage::refreshRows()
         shown.total = progress.bytesTotal;
         shown.perSecond = progress.bytesPerSecond;
         switch (progress.phase) {
-        case Phase::Waiting: shown.state = tr("waiting"); break;
+        case Phase::Waiting: shown.state = tr("Waiting"); break;
         case Phase::Sending: break;
-        case Phase::Verifying: shown.state = tr("the node is verifying it"); break;
+        case Phase::Verifying: shown.state = tr("Verifying"); break;
         case Phase::Done:
-            shown.state = tr("on the node, verified");
+            shown.state = tr("Staged and verified");
             shown.tone = Tone::Ok;
             break;
         case Phase::Failed:
-            shown.state = progress.error ? progress.error->message : tr("failed");
+            shown.state = progress.error ? progress.error->message.translated() : tr("Failed");
             shown.tone = Tone::Bad;
             break;
         }

@@ -94,18 +94,22 @@ std::optional<QString> valueIn(const Plan& plan, const PlanStep& step, QString o
     return isValid ? value : std::nullopt;
 }
 
-QString withValues(const Plan& plan, const RunState& state, int index, const QString& text)
+Text withValues(const Plan& plan, const RunState& state, int index, const Text& text)
 {
     if (plan.values.empty() || state.steps.size() != plan.steps.size()) {
         return text;
     }
     procedure::ParameterValues known;
-    for (const QString& id : procedure::detail::placeholdersIn(text)) {
+    for (const QString& id : procedure::detail::placeholdersIn(text.english())) {
         if (const std::optional<QString> value = sourceOf(plan, state, index, id).value) {
             known[id] = *value;
         }
     }
-    return procedure::detail::filledIn(text, known, QStringLiteral("{node}"));
+    const QString node = QStringLiteral("{node}");
+    const Text filled = procedure::detail::filledIn(text, known, node);
+    // A placeholder inside an argument of `text` can only be filled in its English.
+    const Text whole = procedure::detail::filledIn(Text(text.english()), known, node);
+    return filled == whole ? filled : whole;
 }
 
 Act actWithValues(const Plan& plan, const RunState& state)

@@ -23,15 +23,15 @@ Result<void> checkValue(const CommandOffer& offer, const std::optional<QString>&
 {
     if (offer.asks && !value) {
         return fail(ErrorKind::Validation, QStringLiteral("value-needed"),
-                    Text::tr("This step needs a value: %1").arg(offer.asks->title),
-                    Text::tr("Confirm it again, with the value"));
+                    Text::tr("This step requires a value: %1").arg(offer.asks->title),
+                    Text::tr("Enter the value when you confirm the step"));
     }
-    const QString problem = !value       ? QString()
-                            : offer.asks ? procedure::valueProblem(*offer.asks, *value)
-                                         : Text::tr("This step takes no value");
+    const Text problem = !value       ? Text()
+                         : offer.asks ? procedure::valueProblem(*offer.asks, *value)
+                                      : Text::tr("This step does not take a value");
     if (!problem.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-value"), problem,
-                    Text::tr("Correct it and confirm again"));
+                    Text::tr("Correct the value and confirm the step again"));
     }
     return {};
 }
@@ -85,8 +85,7 @@ bool Commands::obey(const event::Commanded& commanded)
     case RunCommand::SkipStep: skipCommanded(commanded.by); break;
     case RunCommand::ConfirmDone: confirmCommanded(commanded); break;
     case RunCommand::ConfirmNotDone:
-        m_flow.pause(QStringLiteral("not-done"),
-                     Text::tr("%1 says that it is not done").arg(commanded.by));
+        m_flow.pause(QStringLiteral("not-done"), Text::tr("reported by %1").arg(commanded.by));
         break;
     }
     return true;
@@ -105,7 +104,7 @@ void Commands::confirmCommanded(const event::Commanded& commanded)
     if (commanded.value) {
         m_state.values.try_emplace(m_flow.step().id, *commanded.value);
     }
-    m_flow.operationSucceeded(Text::tr("confirmed by %1").arg(commanded.by));
+    m_flow.operationSucceeded(Text::tr("Confirmed by %1").arg(commanded.by));
 }
 
 void Commands::resumeCommanded()
@@ -143,8 +142,7 @@ void Commands::cancelCommanded()
     }
     if (paused && m_state.returnTo == RunPhase::Cancelling) {
         if (m_state.stage != Stage::Between) {
-            m_flow.finishStep(StepState::Failed,
-                              Text::tr("given up: the run was ended by a person"));
+            m_flow.finishStep(StepState::Failed, Text::tr("Abandoned because the run was ended"));
         }
         m_flow.finish(m_state.problem
                           ? RunPhase::Failed
@@ -159,7 +157,7 @@ void Commands::cancelCommanded()
     }
     if (paused
         && (code == QLatin1String("operation-failed") || code == QLatin1String("job-lost"))) {
-        m_flow.finishStep(StepState::Failed, Text::tr("failed; the run was cancelled"));
+        m_flow.finishStep(StepState::Failed, Text::tr("Failed, and the run was cancelled"));
         m_flow.nextStep();
         return;
     }
@@ -170,7 +168,7 @@ void Commands::cancelCommanded()
 void Commands::cancelAtWork()
 {
     const auto drop = [this] {
-        m_flow.finishStep(StepState::Skipped, Text::tr("the run was cancelled"));
+        m_flow.finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
         m_flow.nextStep();
     };
     switch (m_state.stage) {
@@ -225,8 +223,8 @@ void Commands::skipCommanded(const QString& by)
     m_flow.progress().leftOut = !accepted;
 
     m_flow.finishStep(accepted ? StepState::Done : StepState::Skipped,
-                      accepted ? Text::tr("warnings accepted by %1").arg(by)
-                               : Text::tr("skipped by %1").arg(by));
+                      accepted ? Text::tr("Warnings accepted by %1").arg(by)
+                               : Text::tr("Skipped by %1").arg(by));
     m_flow.nextStep();
 }
 

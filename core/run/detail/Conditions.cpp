@@ -10,7 +10,7 @@ namespace quorate::run::detail {
 
 using procedure::When;
 
-bool Conditions::skip(const QString& why)
+bool Conditions::skip(const Text& why)
 {
     m_flow.finishStep(StepState::Skipped, why);
     m_flow.nextStep();
@@ -18,18 +18,18 @@ bool Conditions::skip(const QString& why)
 }
 
 /// `whyItWasSkipped` is for older journals, in which a missing fact skipped the step.
-bool Conditions::lacks(const QString& fact, const QString& whyItWasSkipped)
+bool Conditions::lacks(const Text& what, const Text& whyItWasSkipped)
 {
     if (!m_state.needsFacts) {
         return skip(whyItWasSkipped);
     }
-    const QString what = Text::tr("%1 does not report %2").arg(m_own->node.value, fact);
+    const Text missing = what.arg(m_own->node.value);
     // A node that is still starting may report it in a moment.
     if (m_own->self.state == NodeState::Ready
         || m_flow.now() - m_state.stageSince >= lookLimit(m_plan) / 2) {
-        m_flow.pause(QStringLiteral("fact-missing"), what);
+        m_flow.pause(QStringLiteral("fact-missing"), missing);
     } else {
-        m_state.live.memory.missing = what;
+        m_state.live.memory.missing = missing;
     }
     return false;
 }
@@ -41,7 +41,7 @@ bool Conditions::isNotOnTarget()
         // A service that this run has stopped reports no version, and some systems never do.
         const bool isExpected = isHeld(m_state, m_own->node) || isVersionUnverified(m_plan);
         if (!isExpected || !m_plan.sourceVersions.contains(m_own->node)) {
-            return lacks(Text::tr("its version"), {});
+            return lacks(Text::tr("%1 does not report its version"), {});
         }
         version = m_plan.sourceVersions.at(m_own->node);
     }
@@ -49,7 +49,8 @@ bool Conditions::isNotOnTarget()
     if (version == m_plan.targetVersion
         && (commandIn(m_step.act) == nullptr || m_flow.progress().attempts == 0)) {
         m_flow.progress().onTarget = true;
-        return skip(Text::tr("it is on %1 already").arg(m_plan.targetVersion.toString()));
+        return skip(
+            Text::tr("The node is already running %1").arg(m_plan.targetVersion.toString()));
     }
     return true;
 }
@@ -60,29 +61,32 @@ bool Conditions::meetsWhen()
     switch (m_step.when) {
     case When::Always: return true;
     case When::UpdatesAvailable: {
-        const QString none = Text::tr("no updates are offered");
+        const Text none = Text::tr("No updates are available");
         if (!self.updatesAvailable.value_or(false)
             && !areUpdatesLookedFor(m_plan, m_state, *m_step.node)) {
-            return skip(Text::tr("nobody has looked for updates")); // the run ends as failed
+            return skip(Text::tr("The check for updates was skipped")); // the run ends as failed
         }
-        return self.updatesAvailable ? *self.updatesAvailable || skip(none)
-                                     : lacks(Text::tr("whether updates are available"), none);
+        return self.updatesAvailable
+                   ? *self.updatesAvailable || skip(none)
+                   : lacks(Text::tr("%1 does not report whether updates are available"), none);
     }
     case When::RebootNeeded: {
-        const QString none = Text::tr("no restart is needed");
-        return self.rebootNeeded ? *self.rebootNeeded || skip(none)
-                                 : lacks(Text::tr("whether it needs a reboot"), none);
+        const Text none = Text::tr("No restart is needed");
+        return self.rebootNeeded
+                   ? *self.rebootNeeded || skip(none)
+                   : lacks(Text::tr("%1 does not report whether it needs a reboot"), none);
     }
     case When::NotOnTarget: return isNotOnTarget();
-    case When::Leader: return self.leader || skip(Text::tr("it is not the leader"));
+    case When::Leader: return self.leader || skip(Text::tr("The node is not the leader"));
     case When::RestartedSinceGate: {
-        const QString none = Text::tr("it has not restarted");
+        const Text none = Text::tr("The node has not restarted");
         const auto atGate = m_state.bootIdAtGate.find(*m_step.node);
         if (atGate == m_state.bootIdAtGate.end()) {
             return skip(none);
         }
         return atGate->second != self.bootId
-               || (self.bootId.isEmpty() ? lacks(Text::tr("a boot ID"), none) : skip(none));
+               || (self.bootId.isEmpty() ? lacks(Text::tr("%1 does not report a boot ID"), none)
+                                         : skip(none));
     }
     }
     return true;
@@ -95,7 +99,7 @@ bool Conditions::meetsFact(const QString& name, bool wanted)
     }
     const auto found = m_own->self.facts.find(name);
     if (found == m_own->self.facts.end()) {
-        return lacks(Text::tr("the fact \"%1\"").arg(name), {});
+        return lacks(Text::tr("%2 does not report the fact \"%1\"").arg(name), {});
     }
     return procedure::isAffirmative(found->second) == wanted
            || skip((wanted ? Text::tr("\"%1\" is false on this node")
@@ -108,7 +112,7 @@ bool Conditions::hasValues()
     if (const QString& id = m_step.data.onlyIf; !id.isEmpty()) {
         const ValueSource source = sourceOf(m_plan, m_state, m_state.current, id);
         if (source.value ? !procedure::isAffirmative(*source.value) : source.wasSkipped) {
-            return skip(Text::tr("it is not needed"));
+            return skip(Text::tr("Not needed"));
         }
     }
     if (const auto missing = valueAsked(m_plan, m_state); missing && m_flow.guards().values) {
@@ -124,12 +128,12 @@ bool Conditions::areMet()
         const auto found =
             std::ranges::find(m_state.obligations, *m_step.closesObligation, &ObligationView::id);
         if (found != m_state.obligations.end() && !found->openedAt) {
-            return skip(Text::tr("nothing to undo"));
+            return skip(Text::tr("No cleanup is needed"));
         }
     }
     if (m_step.isProof
         && m_state.steps[static_cast<std::size_t>(m_state.current) - 1].state != StepState::Done) {
-        return skip(Text::tr("there is nothing to verify"));
+        return skip(Text::tr("There is nothing to verify"));
     }
     if (m_step.kind == procedure::StepKind::WaitBack && m_step.node
         && m_state.nodeOut == m_step.node) {
@@ -141,7 +145,7 @@ bool Conditions::areMet()
         return hasValues();
     }
     if (m_own == nullptr) {
-        m_state.live.memory.missing = Text::tr("%1 has not answered").arg(m_step.node->value);
+        m_state.live.memory.missing = Text::tr("%1 has not responded").arg(m_step.node->value);
         return false;
     }
     return meetsFact(m_step.data.ifFact, true) && meetsFact(m_step.data.unlessFact, false)

@@ -20,8 +20,9 @@ public:
 
 private:
     // Each returns like areMet.
-    bool skip(const QString& why);
-    bool lacks(const QString& fact, const QString& whyItWasSkipped);
+    bool skip(const Text& why);
+    bool lacks(const Text& what,
+               const Text& whyItWasSkipped); ///< the last argument of `what` is the node
     bool meetsWhen();
     bool isNotOnTarget();
     bool meetsFact(const QString& name, bool wanted);

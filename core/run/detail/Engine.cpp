@@ -52,9 +52,9 @@ Reaction Engine::run(const RunEvent& occurred)
     const bool accepted =
         std::visit([this](const auto& body) { return handle(body); }, occurred.body);
     // Journal a new wait reason, because other processes see this run only through its journal.
-    const QString& missing = m_state.live.memory.missing;
+    const Text& missing = m_state.live.memory.missing;
     if (accepted && missing != decidedOn.missing
-        && withoutNumbers(missing) != withoutNumbers(decidedOn.missing)) {
+        && withoutNumbers(missing.english()) != withoutNumbers(decidedOn.missing.english())) {
         m_flow.touch();
     }
     Reaction reaction{m_flow.takeEffects(), {}, accepted};
@@ -181,10 +181,9 @@ bool Engine::handle(const event::Followed& followed)
         m_flow.operationSucceeded(status.message);
         break;
     case OperationStatus::State::Failed:
-        m_flow.failOperation(status.error.value_or(
-            makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
-                      status.message.isEmpty() ? Text::tr("The node reports a failure")
-                                               : status.message)));
+        m_flow.failOperation(status.error.value_or(makeError(
+            ErrorKind::Server, QStringLiteral("operation-failed"),
+            status.message.isEmpty() ? Text::tr("The node reported a failure") : status.message)));
         break;
     }
     m_flow.checkDeadline();
@@ -212,7 +211,7 @@ bool Engine::handle(const event::Probed& probed)
     }
     switch (*probed.answer) {
     case ProbeOutcome::Done:
-        m_flow.operationSucceeded(Text::tr("found done when asked"));
+        m_flow.operationSucceeded(Text::tr("Completed (confirmed by a later check)"));
         break;
     case ProbeOutcome::Running:
         if (m_state.operation) {
@@ -220,18 +219,18 @@ bool Engine::handle(const event::Probed& probed)
             m_flow.request(effect::Follow{m_flow.target(), *m_state.operation, m_state.serial,
                                           pollPause(m_plan)});
         } else {
-            m_state.live.memory.missing = Text::tr("it is still at work");
+            m_state.live.memory.missing = Text::tr("The action is still running");
             again();
         }
         break;
     case ProbeOutcome::Failed:
     case ProbeOutcome::Undone:
         if (!m_state.newKey && m_state.tries > 0) {
-            m_flow.failOperation(
-                makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
-                          *probed.answer == ProbeOutcome::Undone
-                              ? Text::tr("It was done, but has been undone since")
-                              : Text::tr("The node began it, and says that it failed")));
+            m_flow.failOperation(makeError(
+                ErrorKind::Server, QStringLiteral("operation-failed"),
+                *probed.answer == ProbeOutcome::Undone
+                    ? Text::tr("The action was completed but has since been reverted")
+                    : Text::tr("The node started the action and reported that it failed")));
             break;
         }
         m_state.newKey = true;
@@ -241,7 +240,7 @@ bool Engine::handle(const event::Probed& probed)
     case ProbeOutcome::NotDone: m_flow.foundNotDone(); break;
     case ProbeOutcome::Unknown:
         m_state.live.memory.missing =
-            Text::tr("the cluster cannot tell yet whether it was done");
+            Text::tr("The cluster cannot yet confirm whether the action was completed");
         again();
         break;
     }
@@ -289,8 +288,8 @@ bool Engine::handle(const event::LeaseAnswered& answered)
     if (error.kind == ErrorKind::Conflict) {
         m_flow.pause(QStringLiteral("lease-held"), error.message, error);
     } else {
-        m_flow.request(
-            effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle, pollPause(m_plan)});
+        m_flow.request(effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle.english(),
+                                            pollPause(m_plan)});
         m_flow.checkDeadline();
     }
     return true;
@@ -319,8 +318,7 @@ bool Engine::handle(const event::Interrupted&)
     }
     const bool waits = m_state.phase == RunPhase::Paused && m_state.attention;
     m_state.live.overlay = waits ? *m_state.attention
-                                 : attentionFor(m_plan, m_state, QStringLiteral("interrupted"),
-                                                Text::tr("Nobody carries out this run now"));
+                                 : attentionFor(m_plan, m_state, QStringLiteral("interrupted"), {});
     return true;
 }
 
@@ -329,7 +327,8 @@ bool Engine::handle(const event::JournalFailed& failed)
     m_state.live.overlay = attentionFor(m_plan, m_state, QStringLiteral("journal-failed"),
                                         failed.error.message, failed.error);
     if (!failed.error.cure.isEmpty()) { // the cause may not be a full disk
-        m_state.live.overlay->next = failed.error.cure + Text::tr(". Then resume.");
+        m_state.live.overlay->next =
+            Text::sentences({failed.error.cure, Text::tr("Then resume the run")});
     }
     return true;
 }
@@ -363,7 +362,7 @@ bool Engine::pausesForConnection()
         || m_flow.now() - lost->failingSince.value_or(m_flow.now()) < kHeldSilenceMax) {
         return false;
     }
-    m_flow.pause(QStringLiteral("connection-lost"), QString(), lost->error);
+    m_flow.pause(QStringLiteral("connection-lost"), {}, lost->error);
     return true;
 }
 

@@ -33,7 +33,7 @@ void Flow::enterStage(Stage stage)
     m_state.stageSince = m_at;
     ++m_state.serial;
     m_state.retryAt.reset();
-    m_state.live.memory.missing.clear();
+    m_state.live.memory.missing = {};
     touch();
 }
 
@@ -49,7 +49,7 @@ void Flow::enterStep(int index)
     m_state.operation.reset();
     m_state.before.reset();
     m_state.live.progress.reset();
-    m_state.live.progressText.clear();
+    m_state.live.progressText = {};
     m_state.live.output.clear();
     m_state.live.memory.back = {};
     StepProgress& entered = progress();
@@ -78,7 +78,7 @@ void Flow::reenter(Stage stage)
                       || stage == Stage::RetryPause || stage == Stage::Value;
     if (m_state.phase == RunPhase::Cancelling && m_state.current >= 0 && stage != Stage::Between
         && !sent && !isWantedWhenCancelling(m_state.current)) {
-        finishStep(StepState::Skipped, Text::tr("the run was cancelled"));
+        finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
         nextStep();
         return;
     }
@@ -107,7 +107,7 @@ void Flow::takeLease(Stage after, bool lookAll)
     m_state.lookAllAfterLease = lookAll;
     m_state.lease = LeaseState::None;
     enterStage(Stage::Lease);
-    request(effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle, Millis(0)});
+    request(effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle.english(), Millis(0)});
 }
 
 void Flow::leaseTaken()
@@ -121,7 +121,7 @@ void Flow::leaseTaken()
     }
 }
 
-void Flow::finishStep(StepState outcome, const QString& result)
+void Flow::finishStep(StepState outcome, const Text& result)
 {
     StepProgress& done = progress();
     done.state = outcome;
@@ -186,13 +186,13 @@ void Flow::nextStep()
     for (int index = m_state.current + 1; index < count; ++index) {
         if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(index)) {
             m_state.current = index;
-            finishStep(StepState::Skipped, Text::tr("the run was cancelled"));
+            finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
             continue;
         }
         if (m_state.pauseWished && !m_state.nodeOut && m_state.phase != RunPhase::Cancelling) {
             m_state.stage = Stage::Between;
             pause(QStringLiteral("paused"),
-                  Text::tr("Paused before \"%1\"").arg(stepAt(m_plan, index).title));
+                  Text::tr("the next step is \"%1\"").arg(stepAt(m_plan, index).title));
             return;
         }
         enterStep(index);
@@ -204,8 +204,7 @@ void Flow::nextStep()
     }
     for (const ObligationView& obligation : m_state.obligations) {
         if (obligation.isOpen()) {
-            pause(QStringLiteral("obligation-open"),
-                  Text::tr("\"%1\" is still to be undone").arg(obligation.title));
+            pause(QStringLiteral("obligation-open"), obligation.text());
             return;
         }
     }
@@ -227,7 +226,7 @@ void Flow::finish(RunPhase phase)
     }
 }
 
-void Flow::pause(const QString& code, const QString& what, std::optional<Error> error)
+void Flow::pause(const QString& code, const Text& what, std::optional<Error> error)
 {
     Attention attention = attentionFor(m_plan, m_state, code, what, std::move(error));
     const bool resumes = m_state.phase == RunPhase::Resuming;
@@ -245,7 +244,7 @@ void Flow::pause(const QString& code, const QString& what, std::optional<Error> 
 
 void Flow::limitPassed()
 {
-    const QString missing = m_state.live.memory.missing;
+    const Text missing = m_state.live.memory.missing;
     const auto stop = [&](const char* code) { pause(QString::fromLatin1(code), missing); };
     switch (m_state.stage) {
     case Stage::Lease: stop("lease-unreachable"); return;
@@ -302,12 +301,13 @@ void Flow::foundNotDone()
         // The act failed, and nobody has asked for a retry.
         failOperation(makeError(ErrorKind::Server, {}, progress().result));
     } else if (m_state.tries >= std::max(step().retry.attemptsMax, 1)) {
-        failOperation(
-            makeError(ErrorKind::Server, QStringLiteral("not-begun"),
-                      Text::tr("It was sent %1 times, and the node never started it")
-                          .arg(m_state.tries)));
+        failOperation(makeError(
+            ErrorKind::Server, QStringLiteral("not-begun"),
+            Text::tr("The request was sent %n times, but the node did not start the action",
+                     "The request was sent %n time, but the node did not start the action",
+                     m_state.tries)));
     } else if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(m_state.current)) {
-        finishStep(StepState::Skipped, Text::tr("not started; the run was cancelled"));
+        finishStep(StepState::Skipped, Text::tr("Not started because the run was cancelled"));
         nextStep();
     } else {
         lookIn(Stage::Look);
@@ -317,9 +317,9 @@ void Flow::foundNotDone()
 bool Flow::foundJob(ProbeOutcome outcome)
 {
     if (outcome == ProbeOutcome::NotDone && m_state.operation && !m_state.newKey) {
-        failOperation(makeError(
-            ErrorKind::Server, QStringLiteral("job-lost"),
-            Text::tr("The node accepted the job, but no longer has a record of it")));
+        failOperation(
+            makeError(ErrorKind::Server, QStringLiteral("job-lost"),
+                      Text::tr("The node accepted the job, but no longer has a record of it")));
         return true;
     }
     if (outcome != ProbeOutcome::Done && outcome != ProbeOutcome::Running
@@ -354,7 +354,7 @@ void Flow::failOperation(const Error& error)
         m_state.retryAt = m_at + failed.retry.pause;
         return;
     }
-    const QString what = describe(error);
+    const Text what = describe(error);
     if (m_state.phase == RunPhase::Cancelling && !failed.closesObligation) {
         finishStep(StepState::Failed, what);
         nextStep();
@@ -379,7 +379,7 @@ void Flow::capture(const QString& output)
     }
 }
 
-void Flow::operationSucceeded(const QString& text)
+void Flow::operationSucceeded(const Text& text)
 {
     progress().result = text;
     if (!step().data.capture.isEmpty() && !m_state.values.contains(step().id)
@@ -426,7 +426,7 @@ void Flow::closeObligation()
         }
     }
     finishStep(StepState::Done,
-               progress().result.isEmpty() ? QStringLiteral("done") : progress().result);
+               progress().result.isEmpty() ? Text::tr("Completed") : progress().result);
     nextStep();
 }
 

@@ -18,11 +18,11 @@ public:
     void enterStage(Stage stage);
     void lookIn(Stage stage); ///< enters the stage and polls every node
     void reenter(Stage stage);
-    void finishStep(StepState outcome, const QString& result);
+    void finishStep(StepState outcome, const Text& result);
     void nextStep();
     void finish(RunPhase phase);
     /// Waits for a person. The codes are those of attentionFor.
-    void pause(const QString& code, const QString& what, std::optional<Error> error = {});
+    void pause(const QString& code, const Text& what, std::optional<Error> error = {});
     void checkDeadline();
 
     void takeLease(Stage after, bool lookAll);
@@ -36,7 +36,7 @@ public:
     void failOperation(const Error& error);
     /// Keeps the value that the current step captures, if the output has it.
     void capture(const QString& output);
-    void operationSucceeded(const QString& text);
+    void operationSucceeded(const Text& text);
     void openObligation();
     void closeObligation();
 

@@ -90,7 +90,8 @@ void letOthersGoFirst(Flow& flow)
         };
         std::fill(state.steps.begin() + first, state.steps.begin() + middle, StepProgress{});
         state.steps[static_cast<std::size_t>(first)].result =
-            Text::tr("postponed: %1 leads now, so the others go first").arg(node.value);
+            Text::tr("Postponed: %1 is now the leader, so the other nodes go first")
+                .arg(node.value);
         auto plan = std::make_shared<Plan>(flow.plan());
         rotate(plan->steps);
         rotate(state.steps);

@@ -228,7 +228,7 @@ bool isMadeGood(const Plan& plan, const RunState& state, int skipped)
 }
 
 /// Describes a skipped step that leaves the run incomplete; empty for any other step.
-QString leftOutText(const Plan& plan, const RunState& state, int index)
+Text leftOutText(const Plan& plan, const RunState& state, int index)
 {
     const PlanStep& planned = stepAt(plan, index);
     if (!progressAt(state, index).leftOut || isMadeGood(plan, state, index)) {
@@ -239,12 +239,12 @@ QString leftOutText(const Plan& plan, const RunState& state, int index)
     const bool isWork =
         command != nullptr && command->takesNodeAway && !command->installs && !command->handsOver;
     if ((isWork || planned.isProof || isOfUpdates(planned)) && planned.node) {
-        return Text::tr("\"%1\" left out on %2").arg(planned.title, planned.node->value);
+        return Text::tr("\"%1\" was skipped on %2").arg(planned.title, planned.node->value);
     }
     const bool scales = planned.act && std::holds_alternative<act::ScaleCluster>(*planned.act);
     return scales || isOfUpdates(planned) || planned.kind == StepKind::WaitAllReady
-               ? Text::tr("\"%1\" left out").arg(planned.title)
-               : QString();
+               ? Text::tr("\"%1\" was skipped").arg(planned.title)
+               : Text();
 }
 
 } // namespace
@@ -260,11 +260,11 @@ bool areUpdatesLookedFor(const Plan& plan, const RunState& state, const NodeId& 
     return known;
 }
 
-QStringList leftOut(const Plan& plan, const RunState& state)
+TextList leftOut(const Plan& plan, const RunState& state)
 {
     const std::vector<NodeId> done = doneNodes(plan, state);
     QStringList old;
-    QStringList parts;
+    TextList parts;
     for (int index = 0; index < sizeOf(plan); ++index) {
         const PlanStep& planned = stepAt(plan, index);
         for (const NodeId& node : isInstall(planned) && plan.installs() ? installedBy(plan, planned)
@@ -273,12 +273,13 @@ QStringList leftOut(const Plan& plan, const RunState& state)
                 old.append(node.value);
             }
         }
-        if (const QString text = leftOutText(plan, state, index); !text.isEmpty()) {
+        if (const Text text = leftOutText(plan, state, index); !text.isEmpty()) {
             parts.append(text);
         }
     }
     if (!old.isEmpty()) {
-        parts.prepend(Text::tr("%1 not upgraded").arg(old.join(QStringLiteral(", "))));
+        parts.prepend(Text::tr("%1 were not upgraded", "%1 was not upgraded", old.size())
+                          .arg(Text::list(old)));
     }
     return parts;
 }
@@ -292,17 +293,32 @@ std::optional<Version> expectedVersion(const Plan& plan, const RunState& state, 
     return plan.targetVersion;
 }
 
+std::optional<NodeId> nodeAtWork(const Plan& plan, const RunState& state)
+{
+    const bool isLeaving = !state.nodeOut && state.current >= 0 && state.stage != Stage::Between
+                           && takesAway(stepAt(plan, state.current));
+    return isLeaving ? stepAt(plan, state.current).node : state.nodeOut;
+}
+
+bool isInService(const RunState& state, const NodeId& node)
+{
+    const NodeRecord* record = state.live.snapshot ? state.live.snapshot->node(node) : nullptr;
+    return record != nullptr && record->isReachable() && record->last
+           && record->last->self.state == NodeState::Ready && !record->last->self.cordoned;
+}
+
 std::optional<NodeId> nextToLeave(const Plan& plan, const RunState& state)
 {
+    const std::optional<NodeId> atWork = nodeAtWork(plan, state);
     for (int index = std::max(state.current, 0); index < sizeOf(plan); ++index) {
         const PlanStep& later = stepAt(plan, index);
         if (later.span == procedure::Span::Outage) {
             break;
         }
-        const bool begun =
-            index == state.current && state.stage != Stage::Look && state.stage != Stage::Between;
-        if (takesAway(later) && later.node != state.nodeOut && !begun) {
-            return later.node;
+        if (takesAway(later) && later.node != atWork) {
+            const bool hasBegun =
+                state.current >= 0 && stepAt(plan, state.current).node == later.node;
+            return hasBegun ? std::nullopt : later.node;
         }
     }
     return std::nullopt;
@@ -318,12 +334,9 @@ QString keyOf(const RunState& state, const PlanStep& step)
         .arg(state.id.value, step.id.value, QString::number(state.generation));
 }
 
-QString verbOf(const PlanStep& step)
+QString placeOf(const Plan& plan, const PlanStep& step)
 {
-    if (restarts(step)) {
-        return QStringLiteral("restarts");
-    }
-    return step.act ? QString::fromLatin1(infoOf(*step.act).verb) : QStringLiteral("restarts");
+    return step.node ? step.node->value : plan.cluster.name;
 }
 
 } // namespace quorate::run::detail

@@ -30,21 +30,26 @@ std::optional<TimePoint> deadlineOf(const procedure::Plan& plan, const RunState&
 std::vector<NodeId> stillToLeave(const procedure::Plan& plan, const RunState& state,
                                  const NodeId& leaving);
 std::vector<NodeId> doneNodes(const procedure::Plan& plan, const RunState& state);
-/// What a run has left undone at its end because a person skipped steps: "node-3 not upgraded".
-QStringList leftOut(const procedure::Plan& plan, const RunState& state);
+/// What a run has left undone at its end because a person skipped steps, as clauses.
+TextList leftOut(const procedure::Plan& plan, const RunState& state);
 /// False if a person skipped this node's last update check before the current step.
 bool areUpdatesLookedFor(const procedure::Plan& plan, const RunState& state, const NodeId& node);
 /// The version that a node must be on when it comes back at this step; nullopt: any (not upgraded
 /// yet).
 std::optional<Version> expectedVersion(const procedure::Plan& plan, const RunState& state,
                                        const NodeId& node);
-/// The node before which a requested pause takes effect.
+/// The node that has to return to service before a requested pause takes effect.
+std::optional<NodeId> nodeAtWork(const procedure::Plan& plan, const RunState& state);
+/// Whether the node was ready and took work when it was last observed.
+bool isInService(const RunState& state, const NodeId& node);
+/// The node before which a requested pause takes effect; nullopt: before the next step.
 std::optional<NodeId> nextToLeave(const procedure::Plan& plan, const RunState& state);
 QString keyOf(const RunState& state, const procedure::PlanStep& step);
-QString verbOf(const procedure::PlanStep& step);
+/// The name of the step's node, or else of the cluster.
+QString placeOf(const procedure::Plan& plan, const procedure::PlanStep& step);
 
 /// Builds the texts that explain why a run waits for a person (Attention.cpp).
 Attention attentionFor(const procedure::Plan& plan, const RunState& state, const QString& code,
-                       const QString& what, std::optional<Error> error = {});
+                       const Text& what, std::optional<Error> error = {});
 
 } // namespace quorate::run::detail

@@ -65,7 +65,7 @@ LostConnection lostConnection(const Plan& plan, const RunState& state)
     LostConnection lost;
     for (std::size_t at = 0; state.live.snapshot && at < state.obligations.size(); ++at) {
         const ObligationView& obligation = state.obligations[at];
-        const QString& advice = plan.obligations[at].ifConnectionLost;
+        const Text& advice = plan.obligations[at].ifConnectionLost;
         if (advice.isEmpty() || !obligation.isOpen()) {
             continue;
         }

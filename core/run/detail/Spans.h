@@ -19,7 +19,7 @@ Millis timeToEndOfWork(const procedure::Plan& plan, int index);
 /// A node that does not answer while an obligation says that it accepts no new connections.
 struct LostConnection {
     const NodeRecord* node = nullptr; ///< null: no such connection is lost
-    QString advice{};
+    Text advice{};
 };
 /// Prefers the node of the current step.
 LostConnection lostConnection(const procedure::Plan& plan, const RunState& state);

@@ -104,12 +104,11 @@ bool StepStart::fitsWindow()
     if (m_flow.now() + needed <= *end) {
         return true;
     }
-    m_flow.pause(
-        QStringLiteral("window-closed"),
-        m_flow.now() >= *end
-            ? Text::tr("the window ended %1 ago").arg(toDurationText(m_flow.now() - *end))
-            : Text::tr("it is expected to take %1, and %2 remain")
-                  .arg(toDurationText(needed), toDurationText(*end - m_flow.now())));
+    m_flow.pause(QStringLiteral("window-closed"),
+                 m_flow.now() >= *end
+                     ? Text::tr("the window closed %1 ago").arg(toDurationText(m_flow.now() - *end))
+                     : Text::tr("it needs about %1, but the time remaining is %2")
+                           .arg(toDurationText(needed), toDurationText(*end - m_flow.now())));
     return false;
 }
 
@@ -119,21 +118,21 @@ bool StepStart::mayBeginOutage()
     if (m_state.phase == RunPhase::Cancelling || !beginsOutage(m_plan, m_state, m_state.current)) {
         return true;
     }
-    QStringList silent;
+    TextList silent;
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         if (!record.address.isEmpty()
             && (!record.isReachable() || record.attemptedAt < m_state.stageSince)) {
-            silent.append(Text::tr("%1 has not answered").arg(record.id.value));
+            silent.append(Text::tr("%1 has not responded").arg(record.id.value));
         }
     }
-    m_state.live.memory.missing = silent.join(QStringLiteral(", "));
+    m_state.live.memory.missing = Text::join(silent, "; ");
     return silent.isEmpty() && fitsWindow();
 }
 
 void StepStart::judgeChecks()
 {
     if (!m_flow.isRoundComplete()) {
-        m_state.live.memory.missing = Text::tr("not every node was asked yet");
+        m_state.live.memory.missing = Text::tr("Not all nodes have been polled yet");
         return;
     }
     procedure::CheckContext context;
@@ -153,37 +152,35 @@ void StepStart::judgeChecks()
         context.packageSha256 = m_plan.package->sha256;
         context.packageBytes = m_plan.package->sizeBytes;
     }
-    QStringList blocking;
-    QStringList unknown;
-    QStringList warnings;
+    TextList blocking;
+    TextList unknown;
+    TextList warnings;
     QStringList accepted;
     for (const procedure::CheckResult& result :
          procedure::runChecks(m_plan.checks, *m_state.live.snapshot, context)) {
         if (result.outcome == procedure::CheckOutcome::Passed) {
             continue;
         }
-        const QString line =
-            result.cure.isEmpty() ? result.text : result.text + QStringLiteral(". ") + result.cure;
+        const Text line = Text::join({result.text, result.cure}, ". ");
         if (result.blocks()) {
             (result.outcome == procedure::CheckOutcome::Unknown ? unknown : blocking).append(line);
         } else if (result.severity == Severity::Warning) {
             const bool known = std::ranges::find(m_state.acceptedWarnings, result.id)
                                != m_state.acceptedWarnings.end();
-            (known ? accepted : warnings).append(known ? result.id : line);
+            known ? accepted.append(result.id) : warnings.append(line);
         }
     }
     if (!blocking.isEmpty()) {
-        m_flow.pause(QStringLiteral("checks-failed"), blocking.join(QStringLiteral("; ")));
+        m_flow.pause(QStringLiteral("checks-failed"), Text::join(blocking, "; "));
     } else if (!unknown.isEmpty()) {
-        m_state.live.memory.missing = unknown.join(QStringLiteral("; "));
+        m_state.live.memory.missing = Text::join(unknown, "; ");
     } else if (!warnings.isEmpty()) {
-        m_flow.pause(QStringLiteral("warnings-not-accepted"), warnings.join(QStringLiteral("; ")));
+        m_flow.pause(QStringLiteral("warnings-not-accepted"), Text::join(warnings, "; "));
     } else {
-        m_flow.finishStep(
-            StepState::Done,
-            accepted.isEmpty()
-                ? Text::tr("all checks passed")
-                : Text::tr("passed; accepted: %1").arg(accepted.join(QStringLiteral(", "))));
+        m_flow.finishStep(StepState::Done, accepted.isEmpty()
+                                               ? Text::tr("All checks passed")
+                                               : Text::tr("Passed with accepted warnings: %1")
+                                                     .arg(accepted.join(QStringLiteral(", "))));
         m_flow.nextStep();
     }
 }
@@ -210,7 +207,7 @@ bool StepStart::isOutdated()
         return false;
     }
     m_flow.pause(QStringLiteral("plan-outdated"),
-                 Text::tr("it runs %1, and not %2 any more")
+                 Text::tr("it is now running %1 instead of %2")
                      .arg(own->self.version.toString(), planned->second.toString()));
     return true;
 }
@@ -220,7 +217,7 @@ void StepStart::judgeGate()
     if (isOutdated() || !fitsWindow()) {
         return;
     }
-    QString sentence;
+    Text sentence;
     if (!mayLeave(&sentence)) {
         return;
     }
@@ -234,7 +231,7 @@ void StepStart::judgeGate()
 
 /// Returns true on Yes, and fills in `sentence` if given. No pauses the run; Unknown is retried
 /// until the limit.
-bool StepStart::mayLeave(QString* sentence)
+bool StepStart::mayLeave(Text* sentence)
 {
     const NodeId leaving = *m_flow.step().node;
     if (!m_flow.guards().gate) {
@@ -242,17 +239,17 @@ bool StepStart::mayLeave(QString* sentence)
     }
     if (m_flow.guards().oneAtATime && m_state.nodeOut && *m_state.nodeOut != leaving) {
         m_flow.pause(QStringLiteral("gate-refused"),
-                     Text::tr("%1 is still out").arg(m_state.nodeOut->value));
+                     Text::tr("Cannot take %1 out of service while %2 is out of service")
+                         .arg(leaving.value, m_state.nodeOut->value));
         return false;
     }
     if (m_flow.guards().gateFresh && !m_flow.isRoundComplete()) {
-        m_state.live.memory.missing = Text::tr("not every node was asked yet");
+        m_state.live.memory.missing = Text::tr("Not all nodes have been polled yet");
         return false;
     }
     quorum::GateRequest request;
     request.leaving = leaving;
     request.drainOnly = drainsOnly(m_plan, m_state.current);
-    request.verb = request.drainOnly ? Text::tr("is drained") : verbOf(m_flow.step());
     request.permanent =
         m_flow.step().act && std::holds_alternative<act::Shutdown>(*m_flow.step().act);
     request.expected = m_flow.step().expected;
@@ -294,17 +291,14 @@ bool StepStart::isStagedAsPlanned(const Observation& own)
     const auto& staged = own.self.stagedPackages;
     const auto& wanted = *m_plan.package;
     const StagedPackage* found = findStaged(staged, wanted.id, wanted.sha256);
-    QString what;
+    Text what;
     if (found == nullptr) {
-        what =
-            Text::tr("%1 does not have the package %2").arg(own.node.value, wanted.id.value);
+        what = Text::tr("the node does not have package %1").arg(wanted.id.value);
     } else if (!found->verified) {
-        what = Text::tr("%1 has not verified the package: %2")
-                   .arg(own.node.value, found->problem);
+        what = Text::tr("the node has not verified it (%1)").arg(found->problem);
     } else if (found->sha256 != wanted.sha256) {
-        what = Text::tr(
-                   "The package on %1 is not the planned one: its SHA-256 is %2, planned is %3")
-                   .arg(own.node.value, QString::fromLatin1(found->sha256.toHex().left(16)),
+        what = Text::tr("its SHA-256 is %1 instead of %2")
+                   .arg(QString::fromLatin1(found->sha256.toHex().left(16)),
                         QString::fromLatin1(wanted.sha256.toHex().left(16)));
     }
     if (!what.isEmpty()) {
@@ -344,13 +338,13 @@ void StepStart::prepareAct()
     if (!m_flow.step().act) {
         m_flow.failOperation(
             makeError(ErrorKind::Validation, QStringLiteral("no-act"),
-                      Text::tr("The plan does not say what this step does")));
+                      Text::tr("The plan does not define an action for this step")));
         return;
     }
     const Observation* own = freshOwn();
     if (m_flow.step().node && own == nullptr && m_flow.step().kind == StepKind::Act) {
         m_state.live.memory.missing =
-            Text::tr("%1 has not answered").arg(m_flow.step().node->value);
+            Text::tr("%1 has not responded").arg(m_flow.step().node->value);
         return;
     }
     if (takesAway(m_flow.step())
@@ -358,7 +352,7 @@ void StepStart::prepareAct()
         return;
     }
     if (takesAway(m_flow.step()) && own != nullptr && isDrainUndone(*own)) {
-        m_flow.pause(QStringLiteral("drain-undone"), QString());
+        m_flow.pause(QStringLiteral("drain-undone"), {});
         return;
     }
     // A spread has to begin on a standby node.
@@ -367,7 +361,7 @@ void StepStart::prepareAct()
     if (takesAway(m_flow.step()) && own != nullptr && own->self.leader && m_plan.voters > 1
         && m_flow.guards().handover
         && (followsHandover(m_plan, m_state.current) || startsOnOwner)) {
-        m_flow.pause(QStringLiteral("still-leader"), QString());
+        m_flow.pause(QStringLiteral("still-leader"), {});
         return;
     }
     if (isInstall(m_flow.step()) && m_flow.step().kind == StepKind::Act && m_plan.package
@@ -376,7 +370,7 @@ void StepStart::prepareAct()
     }
     const std::optional<TimePoint>& expires = m_state.live.memory.leaseExpiresAt;
     if (m_state.lease == LeaseState::Lost) {
-        m_flow.pause(QStringLiteral("lease-lost"), QString());
+        m_flow.pause(QStringLiteral("lease-lost"), {});
         return;
     }
     if (m_state.lease != LeaseState::Held || (expires && m_flow.now() >= *expires)) {

@@ -24,7 +24,7 @@ private:
     [[nodiscard]] bool isOutdated();
     [[nodiscard]] bool isDrainUndone(const Observation& own) const;
     void judgeGate();
-    bool mayLeave(QString* sentence);
+    bool mayLeave(Text* sentence);
     bool isStagedAsPlanned(const Observation& own);
     void prepareAct();
     void send();

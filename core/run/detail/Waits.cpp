@@ -24,8 +24,7 @@ void addErrors(const NodeRecord& record, quorum::BackReading& reading)
 {
     for (const Condition& condition : record.last->self.conditions) {
         if (condition.severity == Severity::Error) {
-            reading.missing.append(
-                Text::tr("%1 reports: %2").arg(record.id.value, condition.text));
+            reading.missing.append(Text::tr("%1 reports: %2").arg(record.id.value, condition.text));
         }
     }
 }
@@ -42,22 +41,22 @@ quorum::BackReading readAlone(const NodeRecord* record, const quorum::BackCriter
     if (const Version& version = record->last->self.version;
         criteria.version && version != *criteria.version) {
         reading.wrongVersion = true;
-        reading.missing.append(Text::tr("version is %1, expected %2")
-                                   .arg(version.toString(), criteria.version->toString()));
+        reading.missing.append(
+            Text::tr("%1 is running %2 instead of %3")
+                .arg(record->id.value, version.toString(), criteria.version->toString()));
     }
     addErrors(*record, reading);
     reading.green = reading.missing.isEmpty();
     return reading;
 }
 
-QString readyText(const NodeRecord* record)
+Text readyText(const NodeRecord* record)
 {
     if (record == nullptr || !record->last) {
         return {};
     }
     const Version& version = record->last->self.version;
-    return version.isNull() ? QStringLiteral("ready")
-                            : Text::tr("ready on %1").arg(version.toString());
+    return version.isNull() ? Text::tr("Ready") : Text::tr("Ready on %1").arg(version.toString());
 }
 
 } // namespace
@@ -68,6 +67,23 @@ void Waits::releaseNode()
     m_state.nodeOut.reset();
     m_state.installedInHold = false;
     m_state.bootIdBeforeReboot.clear();
+}
+
+void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
+{
+    const Version& found = record.last->self.version;
+    const Text what = (hasRestarted ? Text::tr("it restarted on %1 instead of %2")
+                                    : Text::tr("it is running %1 instead of %2"))
+                          .arg(found.toString(), m_plan.targetVersion.toString());
+    m_flow.pause(QStringLiteral("wrong-version"),
+                 found.isNull() ? m_state.live.memory.missing : what);
+    const quorum::VoterCount now = quorum::countVoters(m_flow.reading());
+    if (m_flow.step().span == procedure::Span::None && m_plan.cluster.rules.empty()
+        && isInService(m_state, record.id) && now.ready >= now.majority
+        && now.state != quorum::ClusterState::Unknown) {
+        m_state.attention->unharmed =
+            Text::tr("When the run stopped, the node was online and the cluster had quorum");
+    }
 }
 
 void Waits::judgeWaitBack()
@@ -93,8 +109,8 @@ void Waits::judgeWaitBack()
     const quorum::BackReading back = m_flow.step().span == procedure::Span::Outage
                                          ? readAlone(record, criteria)
                                          : quorum::readBack(m_flow.reading(), criteria);
-    m_state.live.memory.missing = fresh ? back.missing.join(QStringLiteral(", "))
-                                        : Text::tr("an answer of %1").arg(node.value);
+    m_state.live.memory.missing =
+        fresh ? Text::join(back.missing, "; ") : Text::tr("%1 has not responded").arg(node.value);
     if (!m_flow.guards().waitBack) {
         m_state.live.memory.back.greenCount = 1;
     } else {
@@ -107,7 +123,7 @@ void Waits::judgeWaitBack()
                                    || record->last->self.bootId != criteria.bootIdBefore);
         if (back.wrongVersion && restarted
             && (!criteria.bootIdBefore.isEmpty() || !mayStillInstall(m_plan, m_flow.step()))) {
-            m_flow.pause(QStringLiteral("wrong-version"), m_state.live.memory.missing);
+            pauseForVersion(*record, !criteria.bootIdBefore.isEmpty());
             return;
         }
         if (back.failed && restarted) {
@@ -120,7 +136,8 @@ void Waits::judgeWaitBack()
         if (!quorum::isBack(m_state.live.memory.back, criteria)) {
             if (back.green) {
                 m_state.live.memory.missing =
-                    Text::tr("stable for %1").arg(toDurationText(criteria.stabilisation));
+                    Text::tr("%1 must remain stable for %2")
+                        .arg(node.value, toDurationText(criteria.stabilisation));
             }
             return;
         }
@@ -143,11 +160,12 @@ void Waits::readSpanEnd(const quorum::Assessment& now, quorum::BackReading& read
         addErrors(record, reading);
         if (record.last->self.state == NodeState::Ready && record.last->self.version.isNull()
             && std::ranges::count(done, record.id) > 0 && !isVersionUnverified(m_plan)) {
-            reading.missing.append(Text::tr("the version of %1").arg(record.id.value));
+            reading.missing.append(
+                Text::tr("%1 has not reported its version").arg(record.id.value));
         }
     }
     if (now.ready == now.voters && now.state == quorum::ClusterState::Unknown) {
-        reading.missing.append(Text::tr("agreement among the nodes"));
+        reading.missing.append(Text::tr("The nodes do not agree on the cluster's state"));
     }
     reading.wrongVersion =
         reading.wrongVersion && now.ready == now.voters && !mayStillInstall(m_plan, m_flow.step());
@@ -159,7 +177,7 @@ void Waits::judgeWaitReady()
     quorum::BackReading reading;
     TimePoint observedAt = m_flow.now();
     if (!m_flow.isRoundComplete()) {
-        reading.missing.append(Text::tr("an answer of every node"));
+        reading.missing.append(Text::tr("Not all nodes have been polled yet"));
     }
     for (const quorum::VoterVerdict& verdict : now.verdicts) {
         if (verdict.state != quorum::VoterState::Ready) {
@@ -168,12 +186,13 @@ void Waits::judgeWaitReady()
     }
     for (const quorum::RuleCount& count : now.rules) {
         if (count.margin < 0) {
-            reading.missing.append(Text::tr("the rule \"%1\"").arg(count.rule.toString()));
+            reading.missing.append(
+                Text::tr("The rule \"%1\" is not met").arg(count.rule.toString()));
         }
     }
     if (now.voters < m_plan.voters) {
         reading.missing.append(
-            Text::tr("%1 of %2 voters").arg(now.voters).arg(m_plan.voters));
+            Text::tr("The cluster has only %1 of %2 voters").arg(now.voters, m_plan.voters));
     }
     for (const NodeId& node : doneNodes(m_plan, m_state)) {
         const NodeRecord* record = m_state.live.snapshot->node(node);
@@ -181,7 +200,7 @@ void Waits::judgeWaitReady()
             && !record->last->self.version.isNull()
             && record->last->self.version != m_plan.targetVersion) {
             reading.wrongVersion = true;
-            reading.missing.append(Text::tr("%1 is on %2, expected %3")
+            reading.missing.append(Text::tr("%1 is running %2 instead of %3")
                                        .arg(node.value, record->last->self.version.toString(),
                                             m_plan.targetVersion.toString()));
         }
@@ -196,7 +215,7 @@ void Waits::judgeWaitReady()
         readSpanEnd(now, reading);
     }
     reading.green = reading.missing.isEmpty();
-    m_state.live.memory.missing = reading.missing.join(QStringLiteral(", "));
+    m_state.live.memory.missing = Text::join(reading.missing, "; ");
     if (reading.wrongVersion && m_flow.isRoundComplete()) {
         m_flow.pause(QStringLiteral("wrong-version"), m_state.live.memory.missing);
         return;
@@ -212,11 +231,10 @@ void Waits::judgeWaitReady()
             releaseNode();
             m_state.nodesDown.clear();
         }
-        m_flow.finishStep(StepState::Done,
-                          (now.rules.empty() ? Text::tr("%1 of %2 voters ready")
-                                             : Text::tr("%1 of %2 nodes ready"))
-                              .arg(now.ready)
-                              .arg(now.voters));
+        m_flow.finishStep(StepState::Done, (now.rules.empty() ? Text::tr("%1 of %2 voters ready")
+                                                              : Text::tr("%1 of %2 nodes ready"))
+                                               .arg(now.ready)
+                                               .arg(now.voters));
         m_flow.nextStep();
     }
 }
@@ -230,7 +248,7 @@ void Waits::judgeVerify()
         m_flow.closeObligation();
         return;
     }
-    QStringList running;
+    TextList running;
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         if (m_flow.step().node && record.id != *m_flow.step().node) {
             continue;
@@ -238,17 +256,17 @@ void Waits::judgeVerify()
         const bool fresh =
             record.isReachable() && record.attemptedAt && *record.attemptedAt >= m_state.stageSince;
         if (!fresh) {
-            running.append(Text::tr("%1 has not answered").arg(record.id.value));
+            running.append(Text::tr("%1 has not responded").arg(record.id.value));
             continue;
         }
         const auto& services = record.last->self.services;
         const auto found = std::ranges::find(services, stopped->service, &ServiceState::id);
         if (found != services.end() && found->running) {
             running.append(
-                Text::tr("%1 still runs on %2").arg(stopped->service, record.id.value));
+                Text::tr("%1 is still running on %2").arg(stopped->service, record.id.value));
         }
     }
-    m_state.live.memory.missing = running.join(QStringLiteral(", "));
+    m_state.live.memory.missing = Text::join(running, "; ");
     if (running.isEmpty()) {
         m_flow.closeObligation();
     }

@@ -20,6 +20,7 @@ private:
     /// Adds what the end of an outage or a spread needs beyond ready nodes.
     void readSpanEnd(const quorum::Assessment& now, quorum::BackReading& reading) const;
     void releaseNode();
+    void pauseForVersion(const NodeRecord& record, bool hasRestarted);
 
     Flow& m_flow;
     const procedure::Plan& m_plan = m_flow.plan();

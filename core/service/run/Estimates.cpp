@@ -39,7 +39,7 @@ procedure::Estimates estimatesFor(store::Runs& runs, const ClusterId& cluster,
     int used = 0;
     for (const store::RunRow& row : runs.runs().value_or(std::vector<store::RunRow>())) {
         if (used == kEstimatedRunsMax || row.cluster != cluster
-            || !row.title.endsWith(procedure.title)
+            || !row.planYaml.contains(procedure.id.value.toUtf8())
             || row.outcome != run::toString(run::RunPhase::Succeeded)) {
             continue;
         }

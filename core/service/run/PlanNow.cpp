@@ -72,8 +72,8 @@ Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& 
     const procedure::Procedure* found = library.find(request.procedure);
     if (!found) {
         return fail(ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
-                    Text::tr("There is no procedure \"%1\"").arg(request.procedure.value),
-                    Text::tr("List the procedures to see their names"));
+                    Text::tr("Procedure \"%1\" was not found").arg(request.procedure.value),
+                    Text::tr("Check the ID in the list of procedures"));
     }
     if (const auto shared = library.shared.find(request.procedure);
         shared != library.shared.end()) {
@@ -105,8 +105,8 @@ std::vector<procedure::Method> compareNow(const Context& context, const Procedur
     return methods;
 }
 
-Result<void> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
-                          const procedure::Plan& plan, const std::optional<Package>& package)
+Result<QJsonObject> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
+                                 const procedure::Plan& plan, const std::optional<Package>& package)
 {
     return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
                                 package, optionsOf(service));

@@ -17,10 +17,10 @@ namespace quorate::service {
                                                         ClusterService& service,
                                                         const PlanRequest& request);
 
-/// Checks that a plan from any source still matches what would be planned now. Fails like
-/// procedure::judgePlan.
-[[nodiscard]] Result<void> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
-                                        const procedure::Plan& plan,
-                                        const std::optional<Package>& package);
+/// Checks that a plan from any source still matches what would be planned now. Returns and fails
+/// like procedure::judgePlan.
+[[nodiscard]] Result<QJsonObject> judgePlanNow(const ProcedureLibrary& library,
+                                               ClusterService& service, const procedure::Plan& plan,
+                                               const std::optional<Package>& package);
 
 } // namespace quorate::service

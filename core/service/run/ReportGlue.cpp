@@ -21,16 +21,16 @@ EvidenceKey withoutSigner(const Error& error)
 Error noKeychainError()
 {
     return makeError(ErrorKind::Storage, QStringLiteral("keychain-absent"),
-                     Text::tr("No keychain is in use, so there is no key that would last"),
-                     Text::tr("Start where a keychain is, and save the report again"));
+                     Text::tr("No keychain is available to store a signing key"),
+                     Text::tr("Run Quorate with a keychain, then save the report again"));
 }
 
 EvidenceIdentity identityFrom(const Result<secret::SecretPtr>& found)
 {
     if (!found) {
-        return {.reason = found.error().kind == ErrorKind::NotFound
-                              ? Text::tr("The key is made when the first report is saved")
-                              : found.error().message};
+        return {.reason = found.error().kind == ErrorKind::NotFound ? Text::tr(
+                              "The signing key is created when the first report is saved")
+                                                                    : found.error().message};
     }
     const auto signer = report::makeSigner(**found);
     const auto identity = signer ? report::identityOf((*signer)->certificatePem())
@@ -67,8 +67,8 @@ std::vector<report::ActivityLine> activityOf(const ReportInput& input)
     std::vector<report::ActivityLine> out;
     for (const store::ActivityEntry& entry : input.activity) {
         if (entry.cluster == input.row.cluster) {
-            out.push_back(
-                {entry.sequence, entry.at, entry.actor, entry.kind, entry.text, entry.hash});
+            out.push_back({entry.sequence, entry.at, entry.actor, entry.kind, entry.text.english(),
+                           entry.hash});
         }
     }
     return out;
@@ -92,7 +92,7 @@ public:
         }
         if (!QDir().mkpath(folder)) {
             return fail(ErrorKind::Storage, QStringLiteral("report-not-written"),
-                        Text::tr("Cannot make the folder %1").arg(folder),
+                        Text::tr("Cannot create the folder %1").arg(folder),
                         Text::tr("Choose another folder"));
         }
         const QDir into(folder);
@@ -133,7 +133,7 @@ private:
                 .madeBy = m_madeBy,
                 .program = m_program,
                 .signer = input.signer,
-                .unsignedBecause = input.unsignedBecause};
+                .unsignedBecause = input.unsignedBecause.english()};
     }
 
     std::shared_ptr<const Clock> m_clock;
@@ -204,7 +204,7 @@ void rememberSigner(store::Store& store, const report::EvidenceSigner& signer)
         store.setSetting(QString::fromLatin1(kSignersSetting),
                          QString::fromUtf8(QJsonDocument(known).toJson(QJsonDocument::Compact)));
     if (!kept) {
-        qWarning("%s", qUtf8Printable(describe(kept.error())));
+        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
     }
 }
 

@@ -13,7 +13,7 @@ namespace quorate::service {
 /// This console's evidence signer, or the reason why there is none.
 struct EvidenceKey {
     report::EvidenceSignerPtr signer{};
-    QString unsignedBecause{};
+    Text unsignedBecause{};
 };
 /// Reads the installation's key from the keychain, creating it on first use. A missing, locked or
 /// slow keychain is not an error: the result has a reason instead of a signer. The same applies if
@@ -25,7 +25,7 @@ struct EvidenceKey {
 struct EvidenceIdentity {
     QString subject{};
     QByteArray sha256{}; ///< certificate fingerprint; empty: nothing is signed
-    QString reason{};    ///< why nothing is signed
+    Text reason{};       ///< why nothing is signed
 };
 /// Never creates a key; that happens when the first evidence is written.
 [[nodiscard]] Async<EvidenceIdentity> evidenceIdentity(secret::SecretStore& secrets);

@@ -19,7 +19,7 @@ struct ReportInput {
     std::vector<run::JournalRecord> journal{};
     std::vector<store::ActivityEntry> activity{}; ///< of all clusters
     report::EvidenceSignerPtr signer{};           ///< null: evidence is not signed
-    QString unsignedBecause{};
+    Text unsignedBecause{};
 };
 
 /// The run service's only interface to core/report. Services::open puts it in the Context.

@@ -4,6 +4,7 @@
 #include "core/os/Os.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/Checks.h"
+#include "core/procedure/Planner.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/UpgradeServiceImpl.h"
@@ -24,8 +25,8 @@ Result<void> makePrivateFolder(const QString& path)
     }
     if (!QDir().mkpath(path) || !os::makePrivate(path)) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-make-folder"),
-                    Text::tr("Cannot make the folder %1").arg(path),
-                    Text::tr("Choose another one, or check your rights"));
+                    Text::tr("Cannot create the folder %1").arg(path),
+                    Text::tr("Choose another folder, or check its permissions"));
     }
     return {};
 }
@@ -36,8 +37,8 @@ Result<void> RunAdmission::checkNoneActive(const ClusterId& cluster) const
 {
     if (const auto active = m_book.activeInStore(cluster)) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    Text::tr("Run %1 of this cluster has not ended").arg(active->value),
-                    Text::tr("Resume it, or cancel it first"));
+                    Text::tr("Run %1 is still active on this cluster").arg(active->value),
+                    Text::tr("Resume or cancel that run first"));
     }
     return {};
 }
@@ -61,14 +62,14 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
             && std::ranges::find(accepted, warning.id) == accepted.end()) {
             return fail(
                 ErrorKind::Precondition, QStringLiteral("warnings-not-accepted"),
-                Text::tr("Warning %1 is not accepted: %2").arg(warning.id, warning.text),
-                Text::tr("Accept it by its name, or solve what it warns of"));
+                Text::tr("Warning %1 has not been accepted: %2").arg(warning.id, warning.text),
+                Text::tr("Accept the warning, or fix its cause"));
         }
     }
     if (plan.cutsUsersOff && !request.consented) {
         return fail(ErrorKind::Precondition, QStringLiteral("no-consent"),
-                    Text::tr("This plan cuts users off: %1").arg(plan.userImpact),
-                    Text::tr("Say that you agree to it"));
+                    Text::tr("This plan disconnects users: %1").arg(plan.userImpact),
+                    Text::tr("Confirm that users may be disconnected"));
     }
     return makePrivateFolder(plan.backupFolder);
 }
@@ -97,8 +98,8 @@ void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<Run
                 } else if (package->sha256 != planned.sha256) {
                     out.resolve(fail(
                         ErrorKind::Precondition, QStringLiteral("package-changed"),
-                        Text::tr("%1 is not the file that was planned").arg(planned.path),
-                        Text::tr("Bring the planned file back, or make a new plan")));
+                        Text::tr("%1 has changed since the plan was created").arg(planned.path),
+                        Text::tr("Restore the original file, or create a new plan")));
                 } else {
                     runChecks(request, *std::move(package), out);
                 }
@@ -138,29 +139,31 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     context.packageSha256 = package->sha256;
                     context.packageBytes = package->sizeBytes;
                 }
-                QStringList blocking;
+                TextList blocking;
                 for (const auto& result :
                      procedure::runChecks(request.plan.checks, *(*status)->snapshot, context)) {
                     if (result.blocks()) {
-                        blocking.append(QStringLiteral("%1: %2").arg(result.title, result.text));
+                        blocking.append(Text::layout("%1: %2").arg(result.title, result.text));
                     }
                 }
                 if (!blocking.isEmpty()) {
-                    out.resolve(
-                        fail(ErrorKind::Precondition, QStringLiteral("checks-failed"),
-                             blocking.join(QStringLiteral("; ")),
-                             Text::tr("Solve that, then start again; nothing was sent")));
+                    out.resolve(fail(
+                        ErrorKind::Precondition, QStringLiteral("checks-failed"),
+                        Text::join(blocking, "; "),
+                        Text::tr("Fix these problems, then start again. No changes were made")));
                     return;
                 }
                 // After the checks, which explain a silent node better.
-                if (auto judged =
-                        judgePlanNow(readProcedures(m_context), *service, request.plan, package);
-                    !judged) {
-                    out.resolve(fail(std::move(judged).error()));
+                const auto sources =
+                    judgePlanNow(readProcedures(m_context), *service, request.plan, package);
+                if (!sources) {
+                    out.resolve(fail(sources.error()));
                     return;
                 }
+                StartRequest admitted = request;
+                procedure::applyTextSources(admitted.plan, *sources);
                 const auto none = checkNoneActive(request.plan.cluster.id); // the checks took time
-                out.resolve(none ? m_begin(request, package) : fail(none.error()));
+                out.resolve(none ? m_begin(admitted, package) : fail(none.error()));
             });
 }
 

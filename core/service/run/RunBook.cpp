@@ -43,8 +43,10 @@ std::shared_ptr<const View> withRestored(const store::RunRow& row,
     }
     auto shown = std::make_shared<View>(*view);
     run::closeObligations(*shown, *row.restoredAt);
-    shown->sentence +=
-        Text::tr(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
+    shown->sentence = Text::join(
+        {shown->sentence,
+         Text::tr("%1 confirmed that the cleanup was completed manually").arg(row.restoredBy)},
+        ". ");
     return shown;
 }
 
@@ -85,8 +87,17 @@ run::RunPhase outcomeOf(run::RunPhase last)
 Error unknownRun(const RunId& id)
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
-                     Text::tr("There is no run \"%1\"").arg(id.value),
-                     Text::tr("List the runs to see their names"));
+                     Text::tr("Run \"%1\" was not found").arg(id.value),
+                     Text::tr("Check the run ID in the list of runs"));
+}
+
+Result<procedure::Plan> storedPlan(const store::RunRow& row)
+{
+    auto plan = procedure::planFromYaml(row.planYaml, row.id.value);
+    if (plan) {
+        procedure::applyTextSources(*plan, QJsonDocument::fromJson(row.planSources).object());
+    }
+    return plan;
 }
 
 RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
@@ -98,7 +109,7 @@ void RunBook::reload()
 {
     auto rows = m_context.store.journal().runs();
     if (!rows) {
-        qWarning("%s", qUtf8Printable(describe(rows.error())));
+        qWarning("%s", qUtf8Printable(describe(rows.error()).english()));
         return;
     }
     std::vector<Entry> entries;
@@ -116,7 +127,7 @@ void RunBook::reload()
         entry.view = withRestored(entry.row, entry.view);
         entry.stored = withRestored(entry.row, entry.stored);
         if (entry.problem && !entry.row.ended && (!isKnown || known->problem != entry.problem)) {
-            qWarning("%s", qUtf8Printable(describe(*entry.problem)));
+            qWarning("%s", qUtf8Printable(describe(*entry.problem).english()));
         }
         endIfAbandoned(entry);
         entries.push_back(std::move(entry));
@@ -158,8 +169,8 @@ void RunBook::endIfAbandoned(Entry& entry)
 
 Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drivenElsewhere) const
 {
-    const QString name = Text::tr("run %1").arg(row.id.value);
-    const auto plan = procedure::planFromYaml(row.planYaml, name);
+    const Text name = Text::tr("run %1").arg(row.id.value);
+    const auto plan = storedPlan(row);
     const auto records = m_journal.read(row.id);
     if (!plan || !records) {
         return fail((plan ? records.error() : plan.error()).withContext(name));
@@ -169,10 +180,10 @@ Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drive
         return fail(std::move(state).error().withContext(name));
     }
     if (row.ended && run::toString(outcomeOf(state->phase)) != row.outcome) {
-        return fail(ErrorKind::Storage, QStringLiteral("journal-broken"),
-                    Text::tr("The journal of run %1 does not show how the run ended")
-                        .arg(row.id.value),
-                    Text::tr("Restore the store from a backup"));
+        return fail(
+            ErrorKind::Storage, QStringLiteral("journal-broken"),
+            Text::tr("The journal of run %1 does not record how the run ended").arg(row.id.value),
+            Text::tr("Restore the store from a backup"));
     }
     const TimePoint now = m_context.clock->now();
     if (!run::isEnded(state->phase) && !drivenElsewhere) {
@@ -282,8 +293,7 @@ Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
         entry.stored = damagedSummary(m_context.store, entry.row, *entry.problem);
         done = m_context.store.log().addActivity(
             m_context.actor(), entry.row.cluster, QStringLiteral("run"),
-            Text::tr("Run %1 was given up: %2")
-                .arg(entry.row.id.value, entry.problem->message));
+            Text::tr("Run %1 was abandoned: %2").arg(entry.row.id.value, entry.problem->message));
         Q_EMIT m_service.runsChanged();
     }
     return done;
@@ -314,18 +324,18 @@ Result<void> RunBook::confirmRestored(const RunId& id)
     }
     if (!entry->row.ended && !run::isEnded(entry->view->phase)) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-ended"),
-                    Text::tr("Run %1 has not ended").arg(id.value),
-                    Text::tr("Resume or cancel it: it undoes whatever it left open"));
+                    Text::tr("Run %1 is still active").arg(id.value),
+                    Text::tr("Resume or cancel the run. It performs its own cleanup"));
     }
     const ClusterId cluster = entry->row.cluster;    // a copy: slots may trigger a reload
     if (auto known = readRestored(*entry); !known) { // another process may have confirmed it
         return known;
     }
     entry = entryOf(id);
-    const QStringList titles = entry && entry->view ? openTitles(*entry->view) : QStringList();
+    const TextList titles = entry && entry->view ? openTitles(*entry->view) : TextList();
     if (titles.isEmpty()) {
         return fail(ErrorKind::Precondition, QStringLiteral("nothing-open"),
-                    Text::tr("Run %1 has left nothing open").arg(id.value));
+                    Text::tr("Run %1 has no pending cleanup tasks").arg(id.value));
     }
     const QString actor = m_context.actor();
     if (auto kept = m_context.store.journal().setRestored(id, actor); !kept) {
@@ -333,8 +343,8 @@ Result<void> RunBook::confirmRestored(const RunId& id)
     }
     const auto noted = m_context.store.log().addActivity(
         actor, cluster, QStringLiteral("run"),
-        Text::tr("%1 says that what run %2 left open was restored by hand: %3")
-            .arg(actor, id.value, titles.join(QStringLiteral("; "))));
+        Text::tr("%1 confirmed that the cleanup of run %2 was completed manually: %3")
+            .arg(actor, id.value, Text::join(titles, "; ")));
     const auto known = readRestored(*entry);
     return noted ? known : noted;
 }
@@ -398,10 +408,9 @@ Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
     }
     if (!m_context.reports) {
         return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
-                                       Text::tr("This build writes no reports")));
+                                       Text::tr("This build does not support reports")));
     }
-    auto plan =
-        procedure::planFromYaml(entry->row.planYaml, Text::tr("run %1").arg(id.value));
+    auto plan = storedPlan(entry->row);
     auto records = m_journal.read(id);
     if (!plan || !records) {
         return ready<QStringList>(fail(plan ? records.error() : plan.error()));
@@ -438,8 +447,7 @@ QString RunBook::reportHtml(const RunId& id) const
     if (found == nullptr || !found->view || !m_context.reports) {
         return {};
     }
-    auto plan =
-        procedure::planFromYaml(found->row.planYaml, Text::tr("run %1").arg(id.value));
+    auto plan = storedPlan(found->row);
     auto records = m_journal.read(id);
     if (!plan || !records) {
         return {};

@@ -11,6 +11,8 @@
 namespace quorate::service {
 
 [[nodiscard]] Error unknownRun(const RunId& id);
+/// The run's plan, with the sources of its texts.
+[[nodiscard]] Result<procedure::Plan> storedPlan(const store::RunRow& row);
 /// The view with obligations that were restored by hand shown as closed. The journal does not
 /// record those.
 [[nodiscard]] RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view);

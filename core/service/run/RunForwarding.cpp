@@ -11,14 +11,13 @@ namespace {
 
 /// Why a queued command is stale; empty if it is not. Uses the absolute age, in case the clock was
 /// set back.
-QString staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
+Text staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
 {
     if (wish.number <= wishesBefore) {
-        return Text::tr("it was sent to the run's previous coordinator");
+        return Text::tr("it was sent to the process that previously controlled the run");
     }
     if (std::chrono::abs(wish.age) >= kTakenUpLimit) {
-        return Text::tr("it was requested %1 ago")
-            .arg(toDurationText(std::chrono::abs(wish.age)));
+        return Text::tr("it was sent %1 ago").arg(toDurationText(std::chrono::abs(wish.age)));
     }
     return {};
 }
@@ -38,9 +37,9 @@ Result<QString> forwardedText(const run::RunView* view, run::RunCommand command,
     return value ? QString(run::toString(command) + u'=' + *value) : run::toString(command);
 }
 
-QString obeyForwarded(Runner& runner, const store::RunCommandRow& wish, qint64 wishesBefore)
+Text obeyForwarded(Runner& runner, const store::RunCommandRow& wish, qint64 wishesBefore)
 {
-    if (QString stale = staleness(wish, wishesBefore); !stale.isEmpty()) {
+    if (Text stale = staleness(wish, wishesBefore); !stale.isEmpty()) {
         return stale;
     }
     const QString name = wish.command.section(u'=', 0, 0);
@@ -49,15 +48,15 @@ QString obeyForwarded(Runner& runner, const store::RunCommandRow& wish, qint64 w
         return run::toString(each.command);
     });
     if (offer == view.offers.end()) {
-        return Text::tr("it was not possible then");
+        return Text::tr("it was not available at that point");
     }
     if (run::answersStep(offer->command) && run::currentStepId(view) != wish.step) {
-        return Text::tr("the run was at another step by then");
+        return Text::tr("the run had moved on to another step");
     }
     const auto value =
         name == wish.command ? std::nullopt : std::optional(wish.command.mid(name.size() + 1));
     const auto done = runner.command(offer->command, wish.actor, value);
-    return done ? QString() : describe(done.error());
+    return done ? Text() : describe(done.error());
 }
 
 } // namespace quorate::service

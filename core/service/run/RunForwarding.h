@@ -10,7 +10,7 @@ namespace quorate::service {
 [[nodiscard]] Result<QString> forwardedText(const run::RunView* view, run::RunCommand command,
                                             const std::optional<QString>& value);
 /// Carries out a queued command. Returns why it was refused, or an empty text.
-[[nodiscard]] QString obeyForwarded(Runner& runner, const store::RunCommandRow& wish,
-                                    qint64 wishesBefore);
+[[nodiscard]] Text obeyForwarded(Runner& runner, const store::RunCommandRow& wish,
+                                 qint64 wishesBefore);
 
 } // namespace quorate::service

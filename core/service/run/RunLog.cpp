@@ -9,16 +9,16 @@ namespace {
 
 QString stepLabel(const procedure::PlanStep& step)
 {
-    const QString label = QStringLiteral("step %1 \"%2\"").arg(step.id.value, step.title);
+    const QString label = QStringLiteral("step %1 \"%2\"").arg(step.id.value, step.title.english());
     return step.node ? QStringLiteral("%1 on %2").arg(label, step.node->value) : label;
 }
 
 void logVerdict(const run::RunState& state, const procedure::PlanStep& step,
-                quorum::Verdict verdict, const QString& reason)
+                quorum::Verdict verdict, const Text& reason)
 {
     qCInfo(log::gate).noquote() << QStringLiteral("%1 %2: %3. %4")
                                        .arg(state.id.value, stepLabel(step), toString(verdict),
-                                            reason);
+                                            reason.english());
 }
 
 void logSteps(const procedure::Plan& plan, const run::RunState& before, const run::RunState& after)
@@ -35,7 +35,7 @@ void logSteps(const procedure::Plan& plan, const run::RunState& before, const ru
         }
         qCInfo(log::run).noquote()
             << QStringLiteral("%1 %2: %3. %4")
-                   .arg(after.id.value, stepLabel(step), toString(now.state), now.result)
+                   .arg(after.id.value, stepLabel(step), toString(now.state), now.result.english())
                    .trimmed();
     }
 }
@@ -49,7 +49,7 @@ void logGate(const procedure::Plan& plan, const run::RunState& before, const run
     const auto current = static_cast<std::size_t>(after.current);
     const procedure::PlanStep& step = plan.steps[current];
     const bool takesAway = run::detail::takesAway(step);
-    const QString& missing = after.live.memory.missing;
+    const Text& missing = after.live.memory.missing;
     if (after.postponed.size() > before.postponed.size()) {
         qCInfo(log::gate).noquote() << QStringLiteral("%1: no. %2 is the leader and goes last.")
                                            .arg(after.id.value, after.postponed.back().value);
@@ -92,7 +92,7 @@ void logTransition(const procedure::Plan& plan, const run::RunState& before,
     if (after.attention && after.attention != before.attention) {
         qCWarning(log::run).noquote()
             << QStringLiteral("%1 needs attention (%2): %3")
-                   .arg(id, after.attention->code, after.attention->title);
+                   .arg(id, after.attention->code, after.attention->title.english());
         if (after.attention->error) {
             log::failure(*after.attention->error);
         }

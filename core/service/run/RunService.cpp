@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunService.h"
 
+#include <QJsonValue>
 #include <algorithm>
 
 namespace quorate::service {
@@ -14,7 +15,12 @@ bool isSame(const run::ObligationView& left, const run::ObligationView& right)
 
 } // namespace
 
-QString shortTitle(const QString& title) { return title.section(QStringLiteral(" · "), 0, 0); }
+Text shortTitle(const Text& title)
+{
+    const QString whole = title.english();
+    const QString head = whole.section(QStringLiteral(" · "), 0, 0);
+    return head == whole ? title : Text::fromJson(title.toJson()[u"arguments"][0], head);
+}
 
 std::optional<NodeId> backByCancel(const RunViewPtr& view)
 {
@@ -26,9 +32,9 @@ std::optional<NodeId> backByCancel(const RunViewPtr& view)
     return cancel == view->offers.end() ? std::nullopt : cancel->bringsBack;
 }
 
-QStringList openTitles(const run::RunSummary& view)
+TextList openTitles(const run::RunSummary& view)
 {
-    QStringList titles;
+    TextList titles;
     for (const run::ObligationView& obligation : view.obligations) {
         if (obligation.isOpen()) {
             titles.append(obligation.text());
@@ -37,9 +43,9 @@ QStringList openTitles(const run::RunSummary& view)
     return titles;
 }
 
-QStringList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const ClusterId& cluster)
+TextList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const ClusterId& cluster)
 {
-    QStringList titles;
+    TextList titles;
     std::vector<const run::ObligationView*> closedSince; // closed by newer runs
     for (const auto& view : newestFirst) {
         if (view->cluster.id != cluster) {
@@ -49,7 +55,8 @@ QStringList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const
             const auto settles = [&obligation](const run::ObligationView* closed) {
                 return isSame(*closed, obligation);
             };
-            if (obligation.isOpen() && std::ranges::none_of(closedSince, settles)) {
+            if (obligation.isOpen() && std::ranges::none_of(closedSince, settles)
+                && !titles.contains(obligation.text())) {
                 titles.append(obligation.text());
             }
         }
@@ -59,7 +66,6 @@ QStringList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const
             }
         }
     }
-    titles.removeDuplicates();
     return titles;
 }
 

@@ -92,15 +92,15 @@ Q_SIGNALS:
 };
 
 /// A run's title without the procedure's title: "Upgrade to 14.2.0".
-[[nodiscard]] QString shortTitle(const QString& title);
+[[nodiscard]] Text shortTitle(const Text& title);
 /// The node that is out, if cancelling the run brings it back. Returns nullopt for a null view.
 [[nodiscard]] std::optional<NodeId> backByCancel(const RunViewPtr& view);
 /// Titles of the run's open obligations, in order.
-[[nodiscard]] QStringList openTitles(const run::RunSummary& view);
+[[nodiscard]] TextList openTitles(const run::RunSummary& view);
 /// Titles of the open obligations of all the cluster's runs, including ended ones, without
 /// duplicates. An older run's obligation is settled only if a newer run opened and closed one with
 /// the same id, title and node.
-[[nodiscard]] QStringList openObligations(const std::vector<RunSummaryPtr>& newestFirst,
-                                          const ClusterId& cluster);
+[[nodiscard]] TextList openObligations(const std::vector<RunSummaryPtr>& newestFirst,
+                                       const ClusterId& cluster);
 
 } // namespace quorate::service

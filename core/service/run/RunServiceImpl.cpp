@@ -8,6 +8,7 @@
 #include "core/service/run/UpgradeServiceImpl.h"
 
 #include <QFile>
+#include <QJsonDocument>
 #include <QUuid>
 
 #include <algorithm>
@@ -21,10 +22,11 @@ constexpr Millis kElsewhereInterval = Seconds(2); ///< same as the node poll int
 
 Error unreadableElsewhere(const RunId& id)
 {
-    return makeError(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
-                     Text::tr("Run %1 cannot be read here, and another program is running it")
-                         .arg(id.value),
-                     Text::tr("Use that one, or end it first"));
+    return makeError(
+        ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
+        Text::tr("Run %1 is controlled by another Quorate process and cannot be read by this one")
+            .arg(id.value),
+        Text::tr("Use that process, or close it first"));
 }
 
 constexpr int kRunIdDigits =
@@ -38,39 +40,43 @@ bool stagesPackage(const procedure::Plan& plan)
 }
 
 /// Describes a command for the activity log.
-QString doneText(run::RunCommand command, const std::optional<run::Attention>& answered)
+Text doneText(run::RunCommand command, const std::optional<run::Attention>& answered)
 {
     if (command == run::RunCommand::SkipStep && answered
         && answered->code == QLatin1String("window-closed")) {
         return Text::tr("continued outside the maintenance window");
     }
     switch (command) {
-    case run::RunCommand::Resume: return QStringLiteral("resumed");
-    case run::RunCommand::Pause: return Text::tr("asked to pause");
-    case run::RunCommand::Cancel: return QStringLiteral("cancelled");
-    case run::RunCommand::RetryStep: return Text::tr("the step is tried again");
-    case run::RunCommand::SkipStep: return Text::tr("the step was skipped");
-    case run::RunCommand::ConfirmDone: return Text::tr("the step was confirmed as done");
-    case run::RunCommand::ConfirmNotDone:
-        return Text::tr("the step was reported as not done");
+    case run::RunCommand::Resume: return Text::tr("resumed");
+    case run::RunCommand::Pause: return Text::tr("pause requested");
+    case run::RunCommand::Cancel: return Text::tr("cancelled");
+    case run::RunCommand::RetryStep: return Text::tr("retried");
+    case run::RunCommand::SkipStep: return Text::tr("skipped");
+    case run::RunCommand::ConfirmDone: return Text::tr("marked as done");
+    case run::RunCommand::ConfirmNotDone: return Text::tr("marked as not done");
     }
     return {};
 }
 
-/// Call it before the command is given. An answer names its step.
-QString commandText(const Runner& runner, run::RunCommand command)
+Text activityLine(const run::RunView& view, const Text& what)
 {
-    const QString done = doneText(command, runner.state().attention);
-    const run::RunView view = runner.view();
-    const run::StepView* step = run::answersStep(command) ? run::currentStep(view) : nullptr;
-    return step != nullptr ? QStringLiteral("\"%1\": %2").arg(step->title, done) : done;
+    return Text::tr("%1 (run %2): %3").arg(shortTitle(view.title), view.id.value, what);
 }
 
-Result<void> noteCommand(Context& context, const store::RunRow& row, const QString& done)
+/// Call it before the command is given. An answer names its step.
+Text commandText(const Runner& runner, run::RunCommand command)
 {
-    return context.store.log().addActivity(
-        context.actor(), row.cluster, QStringLiteral("run"),
-        Text::tr("%1 (run %2): %3").arg(shortTitle(row.title), row.id.value, done));
+    const run::RunView view = runner.view();
+    const Text done = doneText(command, runner.state().attention);
+    const run::StepView* step = run::answersStep(command) ? run::currentStep(view) : nullptr;
+    return activityLine(view,
+                        step != nullptr ? Text::tr("\"%1\": %2").arg(step->title, done) : done);
+}
+
+Result<void> noteCommand(Context& context, const store::RunRow& row, const Text& done)
+{
+    return context.store.log().addActivity(context.actor(), row.cluster, QStringLiteral("run"),
+                                           done);
 }
 
 } // namespace
@@ -123,18 +129,18 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
         if (driven->second.leaving) {
             return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
                         Text::tr("Run %1 is being released").arg(id.value),
-                        Text::tr("Ask again in a moment"));
+                        Text::tr("Try again in a moment"));
         }
         const store::RunRow row = entry->row; // the command may end the run
         Runner& runner = *driven->second.runner;
-        const QString done = commandText(runner, command);
+        const Text done = commandText(runner, command);
         return runner.command(command, m_context.actor(), value).and_then([&] {
             return noteCommand(m_context, row, done);
         });
     }
     if (entry->row.ended) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                    Text::tr("Run %1 has ended: %2").arg(id.value, entry->row.outcome));
+                    Text::tr("Run %1 has already ended").arg(id.value));
     }
     if (m_book.isDrivenElsewhere(id)) {
         return entry->problem ? fail(unreadableElsewhere(id)) : askElsewhere(id, command, value);
@@ -163,8 +169,7 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
         // The cause must be easy to find after the run has ended; the journal has it anyway.
         static_cast<void>(m_context.store.log().addActivity(
             m_context.actor(), entry->row.cluster, QStringLiteral("run"),
-            Text::tr("%1 (run %2): %3")
-                .arg(shortTitle(entry->view->title), id.value, why->title)));
+            activityLine(*entry->view, why->title)));
     }
     if (run::isEnded(entry->view->phase) && !endedBefore) {
         const QString outcome = run::toString(entry->view->phase);
@@ -174,11 +179,10 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
         if (kept) {
             kept = m_context.store.log().addActivity(
                 m_context.actor(), entry->row.cluster, QStringLiteral("run"),
-                Text::tr("%1 has ended (run %2). %3")
-                    .arg(shortTitle(entry->view->title), id.value, entry->view->sentence));
+                activityLine(*entry->view, entry->view->sentence));
         }
         if (!kept) {
-            qWarning("%s", qUtf8Printable(describe(kept.error())));
+            qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
         }
     }
     Q_EMIT runChanged(id);
@@ -210,8 +214,11 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
                       .startedBy =
                           request.startedBy.isEmpty() ? m_context.actor() : request.startedBy,
                       .createdAt = m_context.clock->now()};
-    row.title =
-        run::viewOf(request.plan, run::initialState(request.plan, row.id), row.createdAt).title;
+    const run::RunView view =
+        run::viewOf(request.plan, run::initialState(request.plan, row.id), row.createdAt);
+    row.title = view.title.english();
+    row.planSources =
+        QJsonDocument(procedure::textSources(request.plan)).toJson(QJsonDocument::Compact);
     // Lock before storing the run, so other processes never see it without a driver.
     auto driven = drive(row, request.plan, std::move(package));
     if (!driven) {
@@ -230,10 +237,9 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
         return fail(std::move(started).error());
     }
     auto noted = m_context.store.log().addActivity(
-        row.startedBy, row.cluster, QStringLiteral("run"),
-        Text::tr("%1 was started (run %2)").arg(shortTitle(row.title), row.id.value));
+        row.startedBy, row.cluster, QStringLiteral("run"), activityLine(view, Text::tr("started")));
     if (!noted) {
-        qWarning("%s", qUtf8Printable(describe(noted.error())));
+        qWarning("%s", qUtf8Printable(describe(noted.error()).english()));
     }
     onRunnerChanged(row.id);
     Q_EMIT runsChanged();
@@ -256,14 +262,13 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
     auto lock = m_book.lockOf(row.id);
     if (!lock->tryLock(0) && lock->error() != QLockFile::LockFailedError) {
         return fail(ErrorKind::Storage, QStringLiteral("run-not-locked"),
-                    Text::tr("Cannot write %1, which keeps other programs off the run")
-                        .arg(m_book.lockPath(row.id)),
-                    Text::tr("Make room on the disk, and check the rights of the folder"));
+                    Text::tr("Cannot write the run's lock file %1").arg(m_book.lockPath(row.id)),
+                    Text::tr("Free up disk space and check the folder's permissions"));
     }
     if (!lock->isLocked()) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
-                    Text::tr("Another program drives run %1").arg(row.id.value),
-                    Text::tr("Use that one, or end it first"));
+                    Text::tr("Run %1 is controlled by another Quorate process").arg(row.id.value),
+                    Text::tr("Use that process, or close it first"));
     }
     std::vector<NodeRecord> nodes;
     for (const NodeRecord& known : service->status()->snapshot->nodes) {
@@ -294,7 +299,7 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
 Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand command,
                                       const std::optional<QString>& value)
 {
-    auto plan = procedure::planFromYaml(row.planYaml, Text::tr("run %1").arg(row.id.value));
+    auto plan = storedPlan(row);
     if (!plan) {
         return fail(std::move(plan).error());
     }
@@ -328,12 +333,12 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     }
     Runner& runner = *(*driven)->runner;
     Result<void> taken = runner.load(&m_book.replays());
-    const QString done = taken ? commandText(runner, command) : QString();
+    const Text done = taken ? commandText(runner, command) : Text();
     if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
         taken = fail(ErrorKind::Precondition,
                      QStringLiteral("other-step"), // another process has advanced the run
-                     Text::tr("Run %1 is at another step by now").arg(row.id.value),
-                     Text::tr("Look at the run again"));
+                     Text::tr("Run %1 has moved on to another step").arg(row.id.value),
+                     Text::tr("Check the run's current status"));
     }
     if (taken) {
         taken = runner.command(command, m_context.actor(), value);
@@ -374,7 +379,7 @@ Async<bool> RunServiceImpl::leave(RunId id)
         || !driven->second.runner->view().attention) {
         return ready<bool>(
             fail(ErrorKind::Precondition, QStringLiteral("not-waiting"),
-                 Text::tr("Run %1 is not waiting for a person here").arg(id.value)));
+                 Text::tr("Run %1 is not waiting for an operator in this process").arg(id.value)));
     }
     driven->second.leaving = true;
     const Resolver<bool> out;
@@ -430,7 +435,7 @@ void RunServiceImpl::takeCommands()
     for (const RunId& id : ids) {
         const auto wishes = m_context.store.journal().takeRunCommands(id);
         if (!wishes) {
-            qWarning("%s", qUtf8Printable(describe(wishes.error())));
+            qWarning("%s", qUtf8Printable(describe(wishes.error()).english()));
             return;
         }
         for (const store::RunCommandRow& wish : *wishes) {
@@ -460,10 +465,10 @@ void RunServiceImpl::pauseIfReadOnly(const RunId& id)
     if (done) {
         done = m_context.store.log().addActivity(
             m_context.actor(), where, QStringLiteral("run"),
-            Text::tr("Run %1 pauses: its cluster is read-only now").arg(id.value));
+            Text::tr("Run %1 is pausing because its cluster is now read-only").arg(id.value));
     }
     if (!done) {
-        qWarning("%s", qUtf8Printable(describe(done.error())));
+        qWarning("%s", qUtf8Printable(describe(done.error()).english()));
     }
 }
 
@@ -471,7 +476,7 @@ void RunServiceImpl::pauseIfReadOnly(const RunId& id)
 void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
 {
     const auto driven = m_driven.find(id);
-    const QString refusal =
+    const Text refusal =
         driven != m_driven.end() && !driven->second.leaving
             ? obeyForwarded(*driven->second.runner, wish, driven->second.wishesBefore)
             : Text::tr("the run was being released");
@@ -481,10 +486,10 @@ void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
     }
     const auto noted = m_context.store.log().addActivity(
         wish.actor, entry->row.cluster, QStringLiteral("run"),
-        Text::tr("Run %1: \"%2\", asked by %3, was not carried out: %4")
+        Text::tr("Run %1: the command \"%2\" from %3 was ignored: %4")
             .arg(id.value, wish.command.section(u'=', 0, 0), wish.actor, refusal));
     if (!noted) {
-        qWarning("%s", qUtf8Printable(describe(noted.error())));
+        qWarning("%s", qUtf8Printable(describe(noted.error()).english()));
     }
 }
 

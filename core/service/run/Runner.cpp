@@ -21,8 +21,8 @@ Error notOffered(run::RunCommand command)
 {
     return makeError(
         ErrorKind::Precondition, QStringLiteral("not-offered"),
-        Text::tr("\"%1\" is not possible now").arg(run::toString(command)),
-        Text::tr("Look at the run again: what is possible depends on where it stands"));
+        Text::tr("The command \"%1\" is not available now").arg(run::toString(command)),
+        Text::tr("Check the run's status to see the available commands"));
 }
 
 } // namespace
@@ -30,7 +30,7 @@ Error notOffered(run::RunCommand command)
 QString leaseOwnerOf(const run::RunState& state, const QString& home)
 {
     const QString owner = run::leaseOwner(state);
-    return home.isEmpty() ? owner : Text::tr("%1, home %2").arg(owner, home);
+    return home.isEmpty() ? owner : QStringLiteral("%1, home %2").arg(owner, home);
 }
 
 Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
@@ -62,7 +62,7 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
 {
     if (m_loaded || m_state.phase != run::RunPhase::Ready) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-started"),
-                    Text::tr("This run was started already"));
+                    Text::tr("This run has already been started"));
     }
     m_loaded = true;
     m_driver = startedBy;
@@ -106,15 +106,15 @@ Result<void> Runner::resume(const QString& by)
     }
     if (run::isEnded(m_state.phase)) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-ended"),
-                    Text::tr("This run has ended: %1").arg(run::toString(m_state.phase)));
+                    Text::tr("This run has already ended"));
     }
     m_wish.reset();
     m_old = false;
     m_driver = by;
     if (!feed(run::event::Resumed{by})) {
-        return fail(m_journalError.value_or(
-            makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                      Text::tr("This run cannot be resumed"))));
+        return fail(m_journalError.value_or(makeError(ErrorKind::Precondition,
+                                                      QStringLiteral("not-offered"),
+                                                      Text::tr("This run cannot be resumed"))));
     }
     return {};
 }
@@ -236,7 +236,7 @@ bool Runner::record(const run::Transition& transition)
         run::recordsFor(last, *transition.record, transition.effects);
     if (Result<void> written = m_journal.append(m_state.id, records); !written) {
         m_journalError = std::move(written).error().withContext(
-            Text::tr("the journal of run %1").arg(m_state.id.value));
+            Text::tr("writing the journal of run %1").arg(m_state.id.value));
         return false;
     }
     m_journalError.reset();

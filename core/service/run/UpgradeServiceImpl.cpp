@@ -64,8 +64,8 @@ Async<Package> inspectOnPool(Pool& pool, const Context& context,
 Error unknownCluster(const ClusterId& id)
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
-                     Text::tr("There is no cluster \"%1\" here").arg(id.value),
-                     Text::tr("Connect it first"));
+                     Text::tr("Cluster \"%1\" was not found").arg(id.value),
+                     Text::tr("Connect to the cluster first"));
 }
 
 Async<Package> inspectPlanned(Pool& pool, Context& context, const ClusterRegistryImpl& registry,
@@ -92,10 +92,10 @@ void addProcedure(Result<procedure::Procedure> parsed, const QString& file,
     if (!parsed) {
         library.errors.push_back(std::move(parsed).error());
     } else if (library.find(parsed->id)) {
-        const Error& taken = library.errors.emplace_back(makeError(
-            ErrorKind::Validation, QStringLiteral("procedure-id-taken"),
-            Text::tr("%1: the id \"%2\" is taken already").arg(file, parsed->id.value),
-            Text::tr("Give the copy an id of its own")));
+        const Error& taken = library.errors.emplace_back(
+            makeError(ErrorKind::Validation, QStringLiteral("procedure-id-taken"),
+                      Text::tr("%1: the ID \"%2\" is already in use").arg(file, parsed->id.value),
+                      Text::tr("Give each procedure a unique ID")));
         library.shared.emplace(parsed->id, taken);
     } else {
         library.procedures.push_back(*std::move(parsed));
@@ -224,11 +224,11 @@ Async<Package> UpgradeServiceImpl::inspectFiles(const PackageRequest& request,
     }
     if (request.paths.size() > 1 || !request.sha256.isEmpty() || !request.keyring.isEmpty()
         || !request.version.isEmpty()) {
-        return ready<Package>(fail(
-            ErrorKind::Validation, QStringLiteral("package-needs-system"),
-            Text::tr("Several files, a checksum, a keyring and a package version apply only "
-                           "to hosts over SSH"),
-            Text::tr("Choose a cluster of that kind, or give only the signed package file")));
+        return ready<Package>(
+            fail(ErrorKind::Validation, QStringLiteral("package-needs-system"),
+                 Text::tr("Multiple files, checksums, keyrings and package versions apply only to "
+                          "hosts managed over SSH"),
+                 Text::tr("Select such a cluster, or specify only the signed package file")));
     }
     return inspectOnPool(m_pool, m_context, m_registry, request.paths.value(0), cluster,
                          std::move(progress), std::move(stop));
@@ -240,11 +240,11 @@ Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest
     auto service = serviceOf(request.cluster);
     const procedure::Procedure* found = library().find(request.procedure);
     if (!service || !found) {
-        return ready<Results>(
-            fail(service ? makeError(
-                     ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
-                     Text::tr("There is no procedure \"%1\"").arg(request.procedure.value))
-                         : service.error()));
+        return ready<Results>(fail(
+            service
+                ? makeError(ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
+                            Text::tr("Procedure \"%1\" was not found").arg(request.procedure.value))
+                : service.error()));
     }
     return andThen((*service)->refresh(),
                    [request, specs = found->checks, pinned = pinnedVersion(*found, request),
@@ -340,12 +340,12 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
         !judged) {
         return ready<Staged>(fail(std::move(judged).error()));
     }
-    const QString title =
-        Text::tr("Put %1 on %2 nodes").arg(package.id().value).arg(nodes.size());
+    const Text title = Text::tr("Stage %1 on %n nodes", "Stage %1 on %n node", nodes.size())
+                           .arg(package.id().value);
     const QString sha = QString::fromLatin1(package.sha256.toHex());
     auto noted =
         m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
-                                          Text::tr("%1: begun (SHA-256 %2)").arg(title, sha));
+                                          Text::tr("%1: started (SHA-256 %2)").arg(title, sha));
     if (!noted) {
         return ready<Staged>(fail(std::move(noted).error()));
     }
@@ -355,7 +355,7 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
             this, [this, out, cluster, title](Result<Staged> staged) {
                 auto ended = m_context.store.log().addActivity(
                     m_context.actor(), cluster, QStringLiteral("act"),
-                    staged ? title + Text::tr(": done")
+                    staged ? Text::tr("%1: completed").arg(title)
                            : Text::tr("%1: failed: %2").arg(title, staged.error().message));
                 if (staged && !ended) {
                     staged = fail(std::move(ended).error());

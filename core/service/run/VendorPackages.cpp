@@ -71,7 +71,7 @@ private:
         };
         save(files.front().file, "version", m_givenVersion);
         for (const package::CheckedFile& each : files) {
-            save(each.file, "verified", each.verifiedBy);
+            save(each.file, "verified", each.verifiedBy.english());
         }
         return saved;
     }
@@ -101,8 +101,8 @@ private:
             return fail(
                 ErrorKind::Validation, QStringLiteral("package-version"),
                 pattern.isEmpty()
-                    ? Text::tr("The file name %1 contains no version").arg(file.name)
-                    : Text::tr("%1 is not named like a package of %2")
+                    ? Text::tr("The file name %1 does not contain a version").arg(file.name)
+                    : Text::tr("The file name %1 does not match the package names of %2")
                           .arg(file.name, m_definition->title),
                 Text::tr(
                     "Check that this is the right file. If it is, specify the package version"));
@@ -114,19 +114,19 @@ private:
 
     [[nodiscard]] Result<QString> methodOf(const package::CheckedFile& checked) const
     {
-        QString method =
-            checked.verifiedBy.isEmpty() ? recall(checked.file, "verified") : checked.verifiedBy;
+        QString method = checked.verifiedBy.isEmpty() ? recall(checked.file, "verified")
+                                                      : checked.verifiedBy.english();
         if (!method.isEmpty()) {
             return method;
         }
         if (!m_definition->package.verify.isEmpty()) {
-            return Text::tr("the vendor's check on each node");
+            return Text::tr("the vendor's check on each node").english(); // part of plan hashes
         }
-        return fail(ErrorKind::Validation, QStringLiteral("package-unverified"),
-                    Text::tr("%1 has not been verified").arg(checked.file.name),
-                    Text::tr(
-                        "Specify the SHA-256 that the vendor publishes, or put the signature "
-                        "(.asc, .sig or .p7s) next to the file and specify the vendor's keyring"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("package-unverified"),
+            Text::tr("%1 has not been verified").arg(checked.file.name),
+            Text::tr("Specify the SHA-256 that the vendor publishes, or put the signature "
+                     "(.asc, .sig or .p7s) next to the file and specify the vendor's keyring"));
     }
 
     Context& m_context;
@@ -141,8 +141,8 @@ Result<void> judgeAsPlanned(const CheckedFiles& files, const std::vector<VendorF
         return {};
     }
     return fail(ErrorKind::Precondition, QStringLiteral("package-changed"),
-                Text::tr("%1 is not the file that was planned").arg(changed->file.path),
-                Text::tr("Bring the planned file back, or make a new plan"));
+                Text::tr("%1 has changed since the plan was created").arg(changed->file.path),
+                Text::tr("Restore the original file, or create a new plan"));
 }
 
 } // namespace
