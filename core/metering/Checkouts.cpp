@@ -99,15 +99,14 @@ void Checkouts::finish(Collector& into, const std::function<qint64(qint64)>& toU
         into.reading().caveats.push_back(caveat);
     }
     if (strays > 0) {
-        into.addNote(
-            Text::tr("%1 licences were returned that were checked out before the log starts")
-                .arg(strays));
+        into.addNote(Text::tr(
+            "%n licences were returned that had been checked out before the start of the log",
+            "%n licence was returned that had been checked out before the start of the log",
+            strays));
     }
     if (m_cut > 0) {
-        into.addNote(
-            Text::tr(
-                "%1 sessions were cut off when the licence server restarted; they end there")
-                .arg(m_cut));
+        into.addNote(Text::tr("%n sessions were ended by a restart of the licence server",
+                              "%n session was ended by a restart of the licence server", m_cut));
     }
 }
 
@@ -117,9 +116,9 @@ std::optional<quint32> parseCount(QStringView text)
     return count >= 1 && count <= kCountMax ? std::optional(count) : std::nullopt;
 }
 
-QString countTrouble(const QString& text)
+Text countTrouble(const QString& text)
 {
-    return Text::tr("%1 is not a number of licences from 1 to %2")
+    return Text::tr("%1 is not a valid number of licences (1 to %2)")
         .arg(excerpt(text), QString::number(kCountMax));
 }
 
@@ -133,10 +132,10 @@ Error ambiguousDates(const Trouble& first)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("ambiguous-dates"),
-        Text::tr("The date %1 in line %2 can be read in more than one way, and no other "
-                       "date of the file shows which")
+        Text::tr(
+            "The date %1 in line %2 is ambiguous, and no other date in the file shows the format")
             .arg(first.text, QString::number(first.line)),
-        Text::tr("Use --dates dmy (day first), mdy (month first) or ymd (year first)"));
+        Text::tr("Specify whether the day, month or year comes first"));
 }
 
 } // namespace quorate::metering::detail

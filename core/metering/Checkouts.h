@@ -34,7 +34,7 @@ private:
 
 /// Parses a number of licences, from 1 to kCountMax.
 [[nodiscard]] std::optional<quint32> parseCount(QStringView text);
-[[nodiscard]] QString countTrouble(const QString& text); ///< why `parseCount` failed
+[[nodiscard]] Text countTrouble(const QString& text); ///< why `parseCount` failed
 /// The start of a line or cell, in quotes, for a message.
 [[nodiscard]] QString excerpt(const QString& text);
 [[nodiscard]] Error ambiguousDates(const Trouble& first);

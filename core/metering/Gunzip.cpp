@@ -39,7 +39,7 @@ Result<QByteArray> Gunzip::next(qint64 size)
         } else if (outcome != Z_OK) {
             return fail(ErrorKind::Validation, QStringLiteral("damaged-file"),
                         Text::tr("The gzip file is damaged or incomplete"),
-                        Text::tr("Copy it again from its source"));
+                        Text::tr("Copy the file again from its source"));
         }
     }
     piece.chop(stream.avail_out);
@@ -47,7 +47,7 @@ Result<QByteArray> Gunzip::next(qint64 size)
     if (m_total > kBytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("file-too-large"),
                     Text::tr("The gzip file expands to more than 4 GiB"),
-                    Text::tr("Decompress it, then import the result"));
+                    Text::tr("Decompress the file, then import it"));
     }
     return piece;
 }

@@ -103,7 +103,7 @@ public:
             return;
         }
         if (!parts.hasMatch() || !readTime(parts.captured(1))) {
-            refuse(Text::tr("%1 is not a line of a FlexNet log").arg(excerpt(text)));
+            refuse(Text::tr("%1 is not a FlexNet log entry").arg(excerpt(text)));
             return;
         }
         m_isOfManager = parts.capturedView(2).startsWith(QLatin1String("lmgrd"))
@@ -114,8 +114,8 @@ public:
             return;
         }
         if (usage.match(message).hasMatch()) {
-            refuse(Text::tr("%1 does not name a feature and a user@machine")
-                       .arg(excerpt(message)));
+            refuse(
+                Text::tr("%1 does not contain a feature and a user@machine").arg(excerpt(message)));
         } else if (!readStatus(message) && m_others++ == 0) {
             m_firstOther = {line, excerpt(message)};
         }
@@ -126,24 +126,21 @@ public:
         markAlive();
         const bool isDated = m_firstDay || std::ranges::all_of(m_times, &LogTime::isUtc);
         if (!isDated && m_into.reading().rows > m_into.reading().unreadable) {
-            return fail(ErrorKind::Validation, QStringLiteral("no-date"),
-                        Text::tr("The log names no date, only times of day"),
-                        Text::tr("Give the date of its first line: --date 2024-03-15"));
+            return fail(undatedLog());
         }
         if (isDated) {
             addAll();
         }
         if (m_queued > 0) {
-            m_into.addNote(Text::tr("Requests that waited in the queue, which count as "
-                                          "neither use nor denials: %1")
-                               .arg(m_queued));
+            m_into.addNote(Text::tr("%n queued requests were not counted as usage or denials",
+                                    "%n queued request was not counted as usage or a denial",
+                                    m_queued));
         }
         if (m_others > 0) {
             m_into.addNote(
-                Text::tr("Unknown server messages that were ignored: %1. The first is in "
-                               "line %2: %3")
-                    .arg(QString::number(m_others), QString::number(m_firstOther.line),
-                         m_firstOther.text));
+                Text::tr("%n unknown server messages were ignored. The first is in line %1: %2",
+                         "%n unknown server message was ignored. It is in line %1: %2", m_others)
+                    .arg(m_firstOther.line, m_firstOther.text));
         }
         m_into.noteTimes(m_stamps, m_options.zone);
         if (m_clock >= 0) {
@@ -182,7 +179,7 @@ private:
         }
     }
 
-    void refuse(const QString& why)
+    void refuse(const Text& why)
     {
         ++m_into.reading().rows;
         m_into.addTrouble(m_line, why);
@@ -248,7 +245,7 @@ private:
             }
         } else if (skipped > 0 && m_hasUndatedEvents && !isStart) {
             m_into.addNote(Text::tr("The date jumps ahead in line %1, so events just before "
-                                          "it may be dated too early")
+                                    "it may be dated too early")
                                .arg(m_line));
         }
         m_day += skipped;
@@ -369,8 +366,7 @@ private:
         put(field::User, by.captured(1));
         put(field::Machine, by.captured(2));
         put(field::Product, match.captured(2) + match.captured(3));
-        if (const QString wrong = readUse(kind, by.captured(4).trimmed(), event);
-            !wrong.isEmpty()) {
+        if (const Text wrong = readUse(kind, by.captured(4).trimmed(), event); !wrong.isEmpty()) {
             refuse(wrong);
         } else {
             ++m_into.reading().rows;
@@ -379,7 +375,7 @@ private:
     }
 
     /// Returns what is wrong, if anything.
-    [[nodiscard]] QString readUse(const QString& kind, const QString& rest, Session event)
+    [[nodiscard]] Text readUse(const QString& kind, const QString& rest, Session event)
     {
         static const QRegularExpression details(QStringLiteral(
             R"(^(?:\((?:(\d+) ?-> ?)?(\d+) licen[sc]es?\))?\s*(?:\[[^\]]*\]\s*)*(?:\((.*)\))?$)"));
@@ -390,8 +386,7 @@ private:
         const bool isKnown =
             isChange || kind == QLatin1String("OUT") || kind == QLatin1String("IN");
         if (!isDenial && (!isKnown || !match.hasMatch() || match.captured(3).contains(counted))) {
-            return Text::tr("%1 is not a known kind of event")
-                .arg(excerpt(kind + u':' + u' ' + rest));
+            return Text::tr("%1 is not a known event type").arg(excerpt(kind + u':' + u' ' + rest));
         }
         const auto count = match.capturedView(2).isEmpty() ? 1U : parseCount(match.capturedView(2));
         const auto former = isChange ? parseCount(match.capturedView(1)) : 0U;

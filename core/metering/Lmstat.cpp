@@ -69,7 +69,7 @@ public:
         }
         refuse(text.contains(failure)
                    ? Text::tr("lmstat reported an error: %1").arg(excerpt(text))
-                   : Text::tr("%1 is not a readable lmstat line").arg(excerpt(text)));
+                   : Text::tr("%1 is not valid lmstat output").arg(excerpt(text)));
     }
 
     [[nodiscard]] Result<void> finish()
@@ -78,8 +78,8 @@ public:
         if (!m_hasDate && (m_hasFeature || m_into.reading().unreadable == 0)) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("no-date"),
-                Text::tr("The output of lmstat has no line \"status on\" with its date"),
-                Text::tr("Keep all that lmstat -a prints, from its first line on"));
+                Text::tr("The lmstat output has no \"status on\" line, so its date is unknown"),
+                Text::tr("Import the complete output of lmstat, including its first lines"));
         }
         for (const auto& [key, lastSeen] : m_seen) {
             m_into.addMark({key.first.first,
@@ -90,8 +90,8 @@ public:
         }
         for (const auto& [pool, most] : m_waiting) {
             m_into.addNote(
-                Text::tr("%1: lmstat also lists %2 reserved licences and %3 queued "
-                               "requests, which do not count as use")
+                Text::tr(
+                    "%1: reserved licences (%2) and queued requests (%3) were not counted as usage")
                     .arg(pool, QString::number(most.first), QString::number(most.second)));
         }
         for (const auto& [pool, caveat] : m_crowded) {
@@ -99,8 +99,8 @@ public:
         }
         addSilences(m_into.reading(), m_moments);
         if (m_firstGuess != 0) {
-            m_into.addNote(Text::tr("Some lines do not show where the user name ends, so the "
-                                          "machine was guessed; the first is line %1")
+            m_into.addNote(Text::tr("In some lines it is unclear where the user name ends, so the "
+                                    "machine name was guessed. The first is line %1")
                                .arg(m_firstGuess));
         }
         m_into.noteZone(m_zone);
@@ -110,7 +110,7 @@ public:
 private:
     using Checkout = std::pair<qint64, std::array<quint32, kFieldsMax>>; ///< start and names
 
-    void refuse(const QString& why)
+    void refuse(const Text& why)
     {
         ++m_into.reading().rows;
         m_into.addTrouble(m_line, why);
@@ -170,8 +170,8 @@ private:
             R"(Total of (\d+) licen[sc]es? issued;\s+Total of (\d+) (?:[\w-]+ )*licen[sc]es? in use)"));
         m_hasFeature = true;
         if (totals.contains(QLatin1String("unsupported"))) {
-            m_into.addNote(Text::tr("The server does not serve some features of its licence "
-                                          "file; they were ignored"));
+            m_into.addNote(
+                Text::tr("Features that the server reports as unsupported were ignored"));
             return true;
         }
         const auto match = counted.match(totals);
@@ -223,9 +223,8 @@ private:
         const auto start = utc(day, number(6), number(7));
         const auto count = match.capturedView(8).isEmpty() ? 1U : parseCount(match.capturedView(8));
         if (!start || !count) {
-            refuse(count
-                       ? Text::tr("%1 has no valid start time").arg(excerpt(match.captured()))
-                       : countTrouble(match.captured(8)));
+            refuse(count ? Text::tr("%1 has no valid start time").arg(excerpt(match.captured()))
+                         : countTrouble(match.captured(8)));
             return;
         }
         const QStringList words = match.captured(1).split(u' ');
@@ -263,8 +262,12 @@ private:
             ++m_into.reading().rows;
             m_into.addTrouble(
                 block.line,
-                Text::tr("lmstat counts %1 licences of %2 in use, but lists users for %3")
-                    .arg(QString::number(stated), block.name, QString::number(block.listed)));
+                Text::tr(
+                    "lmstat reports %n licences of %1 in use, but its list of users accounts for "
+                    "%2",
+                    "lmstat reports %n licence of %1 in use, but its list of users accounts for %2",
+                    stated)
+                    .arg(block.name, block.listed));
         }
         if (block.reserved > 0 || block.queued > 0) {
             auto& [reserved, queued] = m_waiting[block.name];

@@ -55,6 +55,16 @@ QString Names::nameOf(int field) const
     return field < field::Own ? QString::fromLatin1(kFieldNames[std::size_t(field)])
                               : attributes.value(field - field::Own);
 }
+Text Names::titleOf(int field) const
+{
+    constexpr std::array kTitles{
+        QT_TRANSLATE_NOOP("Text", "User"),    QT_TRANSLATE_NOOP("Text", "Machine"),
+        QT_TRANSLATE_NOOP("Text", "Address"), QT_TRANSLATE_NOOP("Text", "Host"),
+        QT_TRANSLATE_NOOP("Text", "Product"), QT_TRANSLATE_NOOP("Text", "Version"),
+        QT_TRANSLATE_NOOP("Text", "Pool"),    QT_TRANSLATE_NOOP("Text", "Reason")};
+    return std::size_t(field) < kTitles.size() ? Text::tr(kTitles.at(std::size_t(field)))
+                                               : Text(nameOf(field)).capitalized();
+}
 
 PoolKey PoolKey::from(const QString& text)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Text.h"
 #include "core/metering/Sessions.h"
 
 #include <QStringList>
@@ -57,6 +58,8 @@ struct Names {
     /// Looks up "user", "product" or an attribute name. Returns -1 if there is no such field.
     [[nodiscard]] int fieldCalled(const QString& name) const;
     [[nodiscard]] QString nameOf(int field) const;
+    /// For display: "User", or the name of an attribute.
+    [[nodiscard]] Text titleOf(int field) const;
     /// "CAD"; "CAD (gateway-prod)" where several pools have that name.
     [[nodiscard]] QString shownPool(const QString& key) const;
     /// The name of the pool's cluster; empty if the pool comes from a file.

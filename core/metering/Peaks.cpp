@@ -269,10 +269,9 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
         groupSums(groups, numbers, usage, chosen, by, *of);
     }
     if (numbers.isFull()) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("too-many-groups"),
-            Text::tr("There are more than %1 groups").arg(kGroupsMax),
-            Text::tr("Group by something with fewer distinct values, or select less data"));
+        return fail(ErrorKind::Validation, QStringLiteral("too-many-groups"),
+                    Text::tr("The data has more than %1 groups").arg(kGroupsMax),
+                    Text::tr("Group by a field with fewer distinct values, or select less data"));
     }
     return groups;
 }

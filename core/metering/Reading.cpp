@@ -36,28 +36,27 @@ bool hasLine(const QString& head, const char* pattern)
         QRegularExpression(QString::fromLatin1(pattern), QRegularExpression::MultilineOption));
 }
 
-Error unsupported(const QString& what)
+Error unsupported(const Text& what)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("unsupported-format"), what,
-                     Text::tr("Import a table (CSV, TSV or .xlsx), a FlexNet debug log or "
-                                    "lmstat output; text files may be compressed with gzip"));
+                     Text::tr("Import a table (CSV, TSV or .xlsx), a FlexNet debug log or lmstat "
+                              "output. Text files can be compressed with gzip"));
 }
 
 /// What a file is that has no header of a table, if that can be told.
 std::optional<Error> otherFormat(const std::string& bytes, const QString& head)
 {
     if (bytes.starts_with("\xd0\xcf\x11\xe0")) {
-        return unsupported(Text::tr("The file is an .xls workbook or an encrypted workbook, "
-                                          "which is not supported"));
+        return unsupported(
+            Text::tr("The file is an .xls or encrypted workbook, which is not supported"));
     }
     if (bytes.starts_with("%PDF") || bytes.starts_with("BZh") || head.contains(QChar::Null)) {
-        return unsupported(Text::tr("The file is binary, in a format that is not supported"));
+        return unsupported(Text::tr("The file is in an unsupported binary format"));
     }
     for (const Foreign& each : kOtherServers) {
         if (hasLine(head, each.pattern)) {
             return unsupported(
-                Text::tr(
-                    "The file is output of the %1 licence server, which is not supported")
+                Text::tr("The file is from the %1 licence server, which is not supported")
                     .arg(QLatin1String(each.name)));
         }
     }
@@ -65,7 +64,7 @@ std::optional<Error> otherFormat(const std::string& bytes, const QString& head)
         return unsupported(Text::tr("The file is JSON, XML or HTML, which is not supported"));
     }
     if (!hasLine(head, R"([,;\t|])")) {
-        return unsupported(Text::tr("The format of the file is not recognised"));
+        return unsupported(Text::tr("The file format is not recognised"));
     }
     return std::nullopt;
 }
@@ -74,7 +73,7 @@ Error emptyFile()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("empty-file"),
                      Text::tr("The file is empty"),
-                     Text::tr("Export it again; the last export may have failed"));
+                     Text::tr("Export the data again. The last export may have failed"));
 }
 
 /// Reads every sheet that has a table of usage, and reports the others.
@@ -98,10 +97,10 @@ Result<void> readSheets(QIODevice& device, const ReadOptions& options, detail::C
         }
         if (!done) {
             ++reading.rows;
-            into.addTrouble(1, Text::tr("No columns with the times of sessions were found"));
+            into.addTrouble(1, Text::tr("No columns with session times were found"));
         }
         for (std::size_t at = before; sheets->size() > 1 && at < reading.troubles.size(); ++at) {
-            QString& text = reading.troubles[at].text;
+            Text& text = reading.troubles[at].text;
             text = Text::tr("Sheet %1: %2").arg(sheet.name, text);
         }
         if (done || &sheet == &sheets->front()) {
@@ -132,7 +131,7 @@ Result<void> readTextFile(QIODevice& device, const ReadOptions& options, detail:
             R"(\d:\d\d:\d\d[^\s,;"]*( [A-Z]{2,3})?[ \t]+\(((lmgrd|lmadmin)\)|[\w.-]+\) )"
             R"(+((OUT|IN|DENIED|UPGRADE|QUEUED|UNSUPPORTED): |TIMESTAMP |\(@|Server started on )))")
         && !hasLine(head, R"(^\d\d/\d\d \d\d:\d\d:\d\d \()")) {
-        into.reading().kind = Text::tr("licence log");
+        into.reading().kind = QStringLiteral("licence log");
         return detail::readLicenceLog(device, options, into);
     }
     if (hasLine(head, R"(^[ \t]*(Users of .{1,200}:\s+\(|Flexible License Manager status on |)"
@@ -157,8 +156,8 @@ void noteSpellings(detail::Collector& into)
         const QString key = name.normalized(QString::NormalizationForm_KC).toCaseFolded();
         QString& first = spellings[key.endsWith(u'.') ? key.chopped(1) : key];
         if (!first.isEmpty()) {
-            into.addNote(Text::tr("Names with nearly identical spelling, such as \"%1\" and "
-                                        "\"%2\", count as different products")
+            into.addNote(Text::tr("Names that differ only slightly, such as \"%1\" and \"%2\", are "
+                                  "counted as different products")
                              .arg(first, name));
             return;
         }
@@ -168,6 +167,12 @@ void noteSpellings(detail::Collector& into)
 
 } // namespace
 
+Error undatedLog()
+{
+    return makeError(ErrorKind::Validation, QStringLiteral("no-date"),
+                     Text::tr("The log contains times but no dates"),
+                     Text::tr("Specify the date of its first line"));
+}
 Result<Reading> readUsage(QIODevice& device, const ReadOptions& options)
 {
     Reading reading;
@@ -220,7 +225,7 @@ void Collector::addDenial(Session denial)
 
 void Collector::addMark(Session mark) { addTo(m_reading.marks, mark); }
 
-void Collector::addNote(const QString& text)
+void Collector::addNote(const Text& text)
 {
     if (!m_reading.notes.contains(text)) {
         m_reading.notes.append(text);
@@ -229,10 +234,10 @@ void Collector::addNote(const QString& text)
 
 void Collector::noteZone(const Zone& zone)
 {
-    addNote(Text::tr("Times name no zone; they were read as %1 (--zone)").arg(zone.name()));
+    addNote(Text::tr("The file has no time zone, so %1 was assumed").arg(zone.name()));
 }
 
-void Collector::addTrouble(qint64 line, const QString& text)
+void Collector::addTrouble(qint64 line, const Text& text)
 {
     ++m_reading.unreadable;
     if (m_reading.troubles.size() < Reading::kTroublesKept) {
@@ -246,23 +251,24 @@ void Collector::noteTimes(const TimeReader& times, const Zone& zone)
         noteZone(zone);
     }
     if (times.twice() > 0) {
-        addNote(Text::tr("%1 times fall in the hour that repeats when clocks go back in %2; "
-                               "the first was used")
-                    .arg(times.twice())
+        addNote(Text::tr("%n times fall in the hour that repeats when the clocks go back in %1. "
+                         "The first occurrence was used",
+                         "%n time falls in the hour that repeats when the clocks go back in %1. "
+                         "The first occurrence was used",
+                         times.twice())
                     .arg(zone.name()));
     }
     if (times.clockless() > 0) {
-        addNote(Text::tr("%1 dates have no time of day; they were read as midnight")
-                    .arg(times.clockless()));
+        addNote(Text::tr("%n dates have no time of day, so midnight was assumed",
+                         "%n date has no time of day, so midnight was assumed", times.clockless()));
     }
     int strays = 0;
     for (const NameFinder& finder : m_finders) {
         strays += finder.strayCount();
     }
     if (strays > 0) {
-        addNote(
-            Text::tr("%1 names are not in UTF-8; they were read as Windows-1252 (--encoding)")
-                .arg(strays));
+        addNote(Text::tr("%n names are not valid UTF-8 and were read as Windows-1252",
+                         "%n name is not valid UTF-8 and was read as Windows-1252", strays));
     }
 }
 

@@ -14,7 +14,7 @@ namespace quorate::metering {
 /// A line that could not be read, and why.
 struct Trouble {
     qint64 line = 0; ///< 1-based
-    QString text{};
+    Text text{};
     bool operator==(const Trouble&) const = default;
 };
 
@@ -72,7 +72,7 @@ struct Reading {
     qint64 rows = 0;         ///< non-empty rows, readable or not
     qint64 unreadable = 0;
     std::vector<Trouble> troubles{}; ///< the first kTroublesKept unreadable rows
-    QStringList notes{};             ///< assumptions made while reading, one sentence each
+    TextList notes{};                ///< assumptions made while reading, one sentence each
     QString head{};                  ///< the table's header cells, one per line
     Columns columns{};               ///< the column mapping given for this file
     QString source{};                ///< the path of the file
@@ -93,10 +93,13 @@ struct ReadOptions {
 /// `device` must be seekable. Validation errors: "no-columns", "ambiguous-dates", "no-date",
 /// "empty-file", "unsupported-format", "damaged-file", "file-too-large", "line-too-long".
 [[nodiscard]] Result<Reading> readUsage(QIODevice& device, const ReadOptions& options);
+/// The "no-date" error that ReadOptions::firstDay resolves.
+[[nodiscard]] Error undatedLog();
 
 /// A preview of a table before import.
 struct Preview {
-    QStringList columns{};  ///< the header cells
+    static constexpr qint64 kRowsMax = 10'000; ///< of a table; a log is read whole
+    QStringList columns{};  ///< the header cells; empty if the file is not a table
     QStringList meanings{}; ///< per column: a name for ReadOptions::columns; empty: ignored
     std::vector<QStringList> samples{}; ///< the first rows, verbatim
     Reading reading{};                  ///< the first rows, parsed
@@ -118,8 +121,8 @@ public:
     void add(Session session);
     void addDenial(Session denial);
     void addMark(Session mark);
-    void addTrouble(qint64 line, const QString& text);
-    void addNote(const QString& text); ///< ignores a repeated note
+    void addTrouble(qint64 line, const Text& text);
+    void addNote(const Text& text); ///< ignores a repeated note
     void noteZone(const Zone& zone);
     /// Adds notes about ambiguous or incomplete times in the file.
     void noteTimes(const TimeReader& times, const Zone& zone);

@@ -38,12 +38,12 @@ QString quoted(std::string_view cell)
     return QLatin1Char('"') + decoded(cell).trimmed().left(kShownMax) + QLatin1Char('"');
 }
 
-QString orderWords(quint8 order)
+Text orderNote(quint8 order)
 {
     switch (order) {
-    case YearFirst: return Text::tr("year, month, day");
-    case DayFirst: return Text::tr("day, month, year");
-    default: return Text::tr("month, day, year");
+    case YearFirst: return Text::tr("Dates were read as year, month, day, based on %1 in line %2");
+    case DayFirst: return Text::tr("Dates were read as day, month, year, based on %1 in line %2");
+    default: return Text::tr("Dates were read as month, day, year, based on %1 in line %2");
     }
 }
 
@@ -116,14 +116,14 @@ public:
             return;
         }
         ++m_into.reading().rows;
-        if (const QString wrong =
-                row.isTorn() ? Text::tr("A quote is never closed") : judgeCount(cells);
+        if (const Text wrong =
+                row.isTorn() ? Text::tr("The row has an unclosed quote") : judgeCount(cells);
             !wrong.isEmpty()) {
             m_into.addTrouble(row.line(), wrong);
             return;
         }
         Session session;
-        if (const QString wrong = readTimes(cells, session); !wrong.isEmpty()) {
+        if (const Text wrong = readTimes(cells, session); !wrong.isEmpty()) {
             m_into.addTrouble(row.line(), wrong);
             return;
         }
@@ -134,7 +134,7 @@ public:
         for (const int column : m_head.unused) {
             session.origin.tag = tagOf(cells[std::size_t(column)], session.origin.tag);
         }
-        if (const QString wrong = add(cells, session); !wrong.isEmpty()) {
+        if (const Text wrong = add(cells, session); !wrong.isEmpty()) {
             m_into.addTrouble(row.line(), wrong);
         }
     }
@@ -156,16 +156,16 @@ public:
         }
         checkouts.finish(m_into, std::identity());
         if (m_ignored > 0) {
-            m_into.addNote(
-                Text::tr("Events that are neither use nor denials were ignored: %1")
-                    .arg(m_ignored));
+            m_into.addNote(Text::tr("%n events are neither usage nor denials and were ignored",
+                                    "%n event is neither usage nor a denial and was ignored",
+                                    m_ignored));
         }
     }
     [[nodiscard]] const TimeReader& times() const { return m_times; }
 
 private:
     /// Returns what is wrong, if anything.
-    [[nodiscard]] QString add(const std::vector<std::string_view>& cells, Session& session)
+    [[nodiscard]] Text add(const std::vector<std::string_view>& cells, Session& session)
     {
         const TableEvent event =
             m_head.event < 0 ? TableEvent::Unknown : eventIn(cells[std::size_t(m_head.event)]);
@@ -187,12 +187,13 @@ private:
             }
             session.count = *count;
         } else if (m_head.count >= 0 && m_uncounted++ == 0) {
-            m_into.addNote(Text::tr("Rows without a number of licences count as one"));
+            m_into.addNote(
+                Text::tr("Rows without a number of licences were counted as one licence"));
         }
         if (m_head.isOfSessions()) {
             m_into.add(session);
         } else if (event == TableEvent::Unknown) {
-            return Text::tr("%1 is not a known kind of event")
+            return Text::tr("%1 is not a known event type")
                 .arg(quoted(cells[std::size_t(m_head.event)]));
         } else if (event == TableEvent::Harmless) {
             ++m_ignored;
@@ -242,7 +243,7 @@ private:
                && decoded(cells[at]).trimmed() == head;
     }
 
-    [[nodiscard]] QString judgeCount(const std::vector<std::string_view>& cells) const
+    [[nodiscard]] Text judgeCount(const std::vector<std::string_view>& cells) const
     {
         const auto wanted = std::size_t(m_head.cells.size());
         const bool isTooLong =
@@ -251,19 +252,21 @@ private:
         if (cells.size() >= wanted && !isTooLong) {
             return {};
         }
-        return Text::tr("It has %1 columns, the header has %2").arg(cells.size()).arg(wanted);
+        return Text::tr("The row has %n columns, but the header has %1",
+                        "The row has %n column, but the header has %1", cells.size())
+            .arg(wanted);
     }
 
-    [[nodiscard]] QString readTimes(const std::vector<std::string_view>& cells, Session& session)
+    [[nodiscard]] Text readTimes(const std::vector<std::string_view>& cells, Session& session)
     {
         const std::string_view start =
             timeIn(cells, m_head.startColumn(), m_head.startClock, m_startText);
         const auto from = m_times.read(start);
         if (!from) {
-            return Text::tr("%1 is not a readable time").arg(quoted(start));
+            return Text::tr("%1 is not a valid time").arg(quoted(start));
         }
         if (*from < kTimeFirst || *from >= kTimeEnd) {
-            return Text::tr("%1 is not a time from 1980 to 2099").arg(quoted(start));
+            return Text::tr("%1 is outside the years 1980 to 2099").arg(quoted(start));
         }
         session.start = *from;
         if (!m_head.isOfSessions()) {
@@ -285,17 +288,17 @@ private:
             until = *from + *length;
         }
         if (!until) {
-            return Text::tr("%1 is not a readable %2")
-                .arg(quoted(end),
-                     m_head.end >= 0 ? QStringLiteral("time") : QStringLiteral("duration"));
+            return (m_head.end >= 0 ? Text::tr("%1 is not a valid time")
+                                    : Text::tr("%1 is not a valid duration"))
+                .arg(quoted(end));
         }
         if (*until >= kTimeEnd) {
             return {}; // the year 9999 means that it has not ended
         }
         session.end = *until;
-        return *until < *from ? Text::tr("It ends (%1) before it begins (%2)")
+        return *until < *from ? Text::tr("The end (%1) is before the start (%2)")
                                     .arg(quoted(end), quoted(start))
-                              : QString();
+                              : Text();
     }
 
     const TableHead& m_head;
@@ -346,10 +349,7 @@ Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const Ta
             left &= time->orders;
             if ((left & (left - 1)) == 0) {
                 if (open) {
-                    into.addNote(Text::tr("Dates were read as %1, since line %2 has %3")
-                                     .arg(orderWords(left))
-                                     .arg(rows->line())
-                                     .arg(quoted(cell)));
+                    into.addNote(orderNote(left).arg(quoted(cell), rows->line()));
                 }
                 return left;
             }
@@ -371,14 +371,13 @@ void noteColumns(const TableHead& head, Collector& into)
         unused.append(head.cells.at(column));
     }
     if (!unused.isEmpty()) {
-        into.addNote(Text::tr("These columns were not imported: %1 (--column)")
-                         .arg(unused.join(QStringLiteral(", "))));
+        into.addNote(unused.size() == 1
+                         ? Text::tr("The %1 column was skipped").arg(unused.front())
+                         : Text::tr("These columns were skipped: %1").arg(Text::list(unused)));
     }
     if (head.count >= 0) {
-        into.addNote(
-            Text::tr("The column \"%1\" was read as the number of licences that each "
-                           "row holds (--column)")
-                .arg(head.cells.at(head.count)));
+        into.addNote(Text::tr("The %1 column was read as the number of licences")
+                         .arg(head.cells.at(head.count)));
     }
 }
 
@@ -399,7 +398,7 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
         return fail(std::move(rows).error());
     }
     collector.reading().kind =
-        head->isOfEvents() ? Text::tr("table of events") : QStringLiteral("table");
+        head->isOfEvents() ? QStringLiteral("table of events") : QStringLiteral("table");
     collector.reading().names.attributes = head->attributes;
     collector.reading().head = headText(head->cells);
     collector.reading().columns = options.columns;
@@ -410,8 +409,7 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
         }
         if (!words.isEmpty()) {
             collector.addNote(
-                Text::tr(
-                    "Columns were mapped as in the last file with this header: %1 (--column)")
+                Text::tr("The columns were mapped as in the last file with this header: %1")
                     .arg(words.join(QStringLiteral(", "))));
         }
     }
@@ -430,12 +428,12 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
 } // namespace quorate::metering::detail
 
 namespace quorate::metering {
+namespace {
 
-Result<Preview> previewTable(QIODevice& device, ReadOptions options)
+/// The columns and samples of a text file, or of the largest sheet of a workbook.
+Result<Preview> previewColumns(QIODevice& device, const ReadOptions& options)
 {
-    constexpr qint64 kRows = 200; ///< rows read for the preview
     constexpr std::size_t kSamples = 3;
-    options.rowsMax = kRows;
     if (isZip(device)) {
         auto sheets = readWorkbook(device);
         if (!sheets || sheets->empty()) {
@@ -445,7 +443,7 @@ Result<Preview> previewTable(QIODevice& device, ReadOptions options)
                              return sheet.csv.size();
                          })->csv);
         largest.open(QIODevice::ReadWrite);
-        return previewTable(largest, options);
+        return previewColumns(largest, options);
     }
     const auto head = detail::guessHead(device, options);
     auto rows = head ? detail::openRows(device, options, *head) : fail(head.error());
@@ -460,11 +458,23 @@ Result<Preview> previewTable(QIODevice& device, ReadOptions options)
         }
         preview.samples.push_back(cells);
     }
+    return preview;
+}
+
+} // namespace
+
+Result<Preview> previewTable(QIODevice& device, ReadOptions options)
+{
+    options.rowsMax = Preview::kRowsMax;
     auto reading = readUsage(device, options);
-    if (reading) {
-        preview.reading = *std::move(reading);
-    } else {
-        preview.error = std::move(reading).error();
+    const bool isTable =
+        reading ? !reading->head.isEmpty()
+                : reading.error().code == QLatin1String("no-columns") || !options.columns.empty();
+    auto preview = isTable ? previewColumns(device, options) : Preview();
+    if (preview && reading) {
+        preview->reading = *std::move(reading);
+    } else if (preview) {
+        preview->error = std::move(reading).error();
     }
     return preview;
 }

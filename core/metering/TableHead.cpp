@@ -462,18 +462,18 @@ Result<TableHead> findHead(QIODevice& device, const ReadOptions& options)
         for (const auto& [name, column] : options.columns) {
             if (!best.cells.contains(column.trimmed())) {
                 return fail(ErrorKind::Validation, QStringLiteral("no-columns"),
-                            QStringLiteral("The table has no column \"%1\"").arg(column),
-                            QStringLiteral("It has %1").arg(best.cells.join(QStringLiteral(", "))));
+                            Text::tr("The table has no column named \"%1\"").arg(column),
+                            Text::tr("Use one of its columns: %1")
+                                .arg(best.cells.join(QStringLiteral(", "))));
             }
         }
         return best;
     }
-    return fail(
-        ErrorKind::Validation, QStringLiteral("no-columns"),
-        QStringLiteral("No columns with the start and the end of sessions were found; the file "
-                       "has: %1")
-            .arg(best.cells.join(QStringLiteral(", ")).left(300)),
-        QStringLiteral("Name them: --column start=NAME --column end=NAME"));
+    return fail(ErrorKind::Validation, QStringLiteral("no-columns"),
+                Text::tr("No columns for the start and end of sessions were found. The file has "
+                         "these columns: %1")
+                    .arg(best.cells.join(QStringLiteral(", ")).left(300)),
+                Text::tr("Specify which columns contain the start and the end"));
 }
 
 } // namespace quorate::metering::detail

@@ -48,8 +48,8 @@ Result<TextSource> TextSource::open(QIODevice& device, const QString& encoding)
         source.m_codePage = os::codePage(encoding);
         if (!source.m_decoder.isValid() && source.m_codePage.isEmpty()) {
             return fail(ErrorKind::Validation, QStringLiteral("unknown-encoding"),
-                        Text::tr("There is no encoding \"%1\"").arg(encoding),
-                        Text::tr("Name it like UTF-8, UTF-16, windows-1252 or windows-1251"));
+                        Text::tr("The encoding \"%1\" is not known").arg(encoding),
+                        Text::tr("Use a name such as UTF-8, UTF-16, windows-1252 or windows-1251"));
         }
     } else if (const auto marked = QStringConverter::encodingForData(head)) {
         if (*marked == QStringConverter::Utf8) {
@@ -75,10 +75,9 @@ QByteArray TextSource::nextBytes(qint64 size)
     }
     QByteArray piece = m_device.read(size);
     if (piece.isEmpty() && !m_device.atEnd()) {
-        m_error = makeError(
-            ErrorKind::Storage, QStringLiteral("unreadable-file"),
-            Text::tr("The file cannot be read to its end: %1").arg(m_device.errorString()),
-            Text::tr("Copy it again from its source"));
+        m_error = makeError(ErrorKind::Storage, QStringLiteral("unreadable-file"),
+                            Text::tr("Cannot read the whole file: %1").arg(m_device.errorString()),
+                            Text::tr("Copy the file again from its source"));
     }
     return piece;
 }
@@ -114,8 +113,8 @@ Result<void> RowReader::outcome() const
     if (m_isTooLong) {
         return fail(
             ErrorKind::Validation, QStringLiteral("line-too-long"),
-            Text::tr("Line %1 is too long: the limit is 1 MiB").arg(m_line),
-            Text::tr("Check that this is the right file and that it has line breaks"));
+            Text::tr("Line %1 is longer than the limit of 1 MiB").arg(m_line),
+            Text::tr("Check that this is the correct file and that it contains line breaks"));
     }
     return m_source.error() ? Result<void>(fail(*m_source.error())) : Result<void>();
 }

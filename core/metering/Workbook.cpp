@@ -29,15 +29,14 @@ Error damagedWorkbook()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("damaged-file"),
                      Text::tr("The workbook is damaged or incomplete"),
-                     Text::tr("Save it again, or save it as CSV"));
+                     Text::tr("Save the workbook again, or save it as CSV"));
 }
 
 Error hugeWorkbook()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("file-too-large"),
-                     Text::tr("The workbook is too large: the limit is 128 MiB of text in "
-                                    "256 sheets"),
-                     Text::tr("Save its sheets as CSV"));
+                     Text::tr("The workbook exceeds the limit of 128 MiB of text or 256 sheets"),
+                     Text::tr("Save each sheet as CSV"));
 }
 
 /// Ignores the namespace, which differs between strict and transitional files.
@@ -176,10 +175,9 @@ public:
     {
         const auto listed = readIndex();
         if (listed && !*listed) {
-            return fail(
-                ErrorKind::Validation, QStringLiteral("unsupported-format"),
-                Text::tr("The file is a ZIP archive, but not an .xlsx workbook"),
-                Text::tr("Extract the archive, or save the spreadsheet as .xlsx or CSV"));
+            return fail(ErrorKind::Validation, QStringLiteral("unsupported-format"),
+                        Text::tr("The file is a ZIP archive, but not an .xlsx workbook"),
+                        Text::tr("Extract the archive, or save the spreadsheet as .xlsx or CSV"));
         }
         const auto ready =
             listed.and_then([this](bool) { return readStrings(); }).and_then([this](bool) {

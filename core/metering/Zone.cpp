@@ -27,8 +27,8 @@ Result<Period> periodCalled(const QString& name)
     const auto at = names.indexOf(name);
     if (at < 0) {
         return fail(ErrorKind::Validation, QStringLiteral("usage"),
-                    Text::tr("There is no period \"%1\"").arg(name),
-                    Text::tr("Choose hour, day, week or month"));
+                    Text::tr("\"%1\" is not a valid period").arg(name),
+                    Text::tr("Use hour, day, week or month"));
     }
     return Period(at);
 }
@@ -60,8 +60,8 @@ Result<Zone> Zone::called(const QString& name)
     const QTimeZone zone(name.toUtf8());
     if (!zone.isValid()) {
         return fail(ErrorKind::Validation, QStringLiteral("unknown-zone"),
-                    Text::tr("There is no time zone \"%1\"").arg(name),
-                    Text::tr("Write it like Europe/Berlin, UTC or UTC+01:00"));
+                    Text::tr("The time zone \"%1\" is not known").arg(name),
+                    Text::tr("Use a name such as Europe/Berlin, UTC or UTC+01:00"));
     }
     return Zone(zone);
 }

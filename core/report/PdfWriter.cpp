@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <climits>
 
 // Loading a font from memory and repairing libharu's Unicode output need its lower-level
 // functions. A Windows DLL does not export them, so libharu must be a static library there.
@@ -88,6 +89,15 @@ void HPDF_STDCALL keepFirstError(HPDF_STATUS error, HPDF_STATUS /*detail*/, void
     }
 }
 
+/// Passes the red, green and blue parts of a colour to one of libharu's setters.
+void setColour(decltype(&HPDF_Page_SetRGBFill) set, HPDF_Page page, PdfColour colour)
+{
+    constexpr PdfColour kFull = 0xff;
+    const auto part = [colour](int byte) {
+        return HPDF_REAL((colour >> (CHAR_BIT * byte)) & kFull) / kFull;
+    };
+    set(page, part(2), part(1), part(0));
+}
 } // namespace
 
 struct PdfWriter::State {
@@ -170,6 +180,7 @@ void PdfWriter::drawText(QPointF start, const QString& text, PdfFont font)
         || HPDF_Page_GetCurrentFontSize(page) != HPDF_REAL(font.size)) {
         HPDF_Page_SetFontAndSize(page, m_state->face(font), HPDF_REAL(font.size));
     }
+    setColour(HPDF_Page_SetRGBFill, page, font.colour);
     HPDF_Page_BeginText(page);
     HPDF_Page_TextOut(page, HPDF_REAL(start.x()), m_state->fromBottom(start.y()),
                       text.toUtf8().constData());
@@ -185,7 +196,7 @@ void PdfWriter::drawLine(const std::vector<QPointF>& points, PdfPen pen)
     // The type of a dash's length changed in libharu 2.4.
     const std::array<std::remove_extent_t<decltype(HPDF_DashMode::ptn)>, 2> dashes{3, 3};
     HPDF_Page_SetDash(page, dashes.data(), pen.isDashed ? HPDF_UINT(dashes.size()) : 0, 0);
-    HPDF_Page_SetGrayStroke(page, HPDF_REAL(pen.grey));
+    setColour(HPDF_Page_SetRGBStroke, page, pen.colour);
     HPDF_Page_SetLineWidth(page, HPDF_REAL(pen.width));
     for (const QPointF& point : points) {
         const auto draw = &point == &points.front() ? HPDF_Page_MoveTo : HPDF_Page_LineTo;
@@ -194,6 +205,16 @@ void PdfWriter::drawLine(const std::vector<QPointF>& points, PdfPen pen)
     HPDF_Page_Stroke(page);
 }
 
+void PdfWriter::fill(const QRectF& area, PdfColour colour)
+{
+    if (m_state->error != HPDF_OK) {
+        return;
+    }
+    setColour(HPDF_Page_SetRGBFill, m_state->page, colour);
+    HPDF_Page_Rectangle(m_state->page, HPDF_REAL(area.left()), m_state->fromBottom(area.bottom()),
+                        HPDF_REAL(area.width()), HPDF_REAL(area.height()));
+    HPDF_Page_Fill(m_state->page);
+}
 Result<QByteArray> PdfWriter::finish()
 {
     HPDF_Doc document = m_state->document.get();
@@ -206,9 +227,9 @@ Result<QByteArray> PdfWriter::finish()
         }
     }
     return fail(ErrorKind::Internal, QStringLiteral("pdf-failed"),
-                QStringLiteral("The PDF could not be created (libharu error %1)")
+                Text::tr("The PDF could not be created (libharu error %1)")
                     .arg(QString::number(m_state->error, 16)),
-                QStringLiteral("Choose a shorter period, or export the report as CSV"));
+                Text::tr("Choose a shorter period, or export the report as CSV"));
 }
 
 } // namespace quorate::report

@@ -3,7 +3,7 @@
 
 #include "core/base/Result.h"
 
-#include <QPointF>
+#include <QRectF>
 #include <QSizeF>
 
 #include <memory>
@@ -11,13 +11,16 @@
 
 namespace quorate::report {
 
+using PdfColour = quint32; ///< 0xRRGGBB
+
 struct PdfFont {
     double size = 0;
     bool isBold = false;
+    PdfColour colour = 0;
 };
 
 struct PdfPen {
-    double grey = 0; ///< from 0 (black) to 1
+    PdfColour colour = 0;
     double width = 0.5;
     bool isDashed = false;
 };
@@ -43,6 +46,7 @@ public:
     [[nodiscard]] double widthOf(QStringView text, PdfFont font) const;
     void drawText(QPointF start, const QString& text, PdfFont font);
     void drawLine(const std::vector<QPointF>& points, PdfPen pen);
+    void fill(const QRectF& area, PdfColour colour);
 
     /// The file's content. Internal error "pdf-failed".
     [[nodiscard]] Result<QByteArray> finish();

@@ -41,12 +41,26 @@ QString cellText(const QVariant& cell, const metering::Zone& zone)
         return atUtc(zone.toLocal(cell.toDateTime().toMSecsSinceEpoch()))
             .toString(QStringLiteral("yyyy-MM-dd HH:mm"));
     }
-    if (cell.typeId() == QMetaType::Bool) {
-        return cell.toBool() ? QStringLiteral("yes") : QStringLiteral("no");
-    }
     return cell.toString();
 }
 
+TextList shownRow(const Sheet& sheet, std::size_t row, const metering::Zone& zone)
+{
+    TextList texts;
+    for (const QVariant& cell : sheet.row(row)) {
+        if (cell.typeId() == QMetaType::Bool) {
+            texts.append(cell.toBool() ? Text::tr("Yes") : Text::tr("No"));
+        } else if (cell.typeId() == QMetaType::Double) {
+            texts.append(QString::number(cell.toDouble(), 'f', 2));
+        } else if (sheet.keys.value(texts.size()) == QLatin1String("state")
+                   && sheet.states.contains(cell.toString())) {
+            texts.append(sheet.states.at(cell.toString()));
+        } else {
+            texts.append(cellText(cell, zone));
+        }
+    }
+    return texts;
+}
 QJsonObject rowJson(const Sheet& sheet, std::size_t row)
 {
     QJsonObject object;

@@ -1,268 +1,265 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Sheet.h"
 
-#include "core/report/PdfWriter.h"
+#include "core/report/SheetPages.h"
+
+#include <QDateTime>
+#include <QLocale>
 
 #include <algorithm>
 #include <numeric>
-#include <set>
-#include <utility>
 
-// The page layout of a report.
+// The layout of a report: the result, the summary, the charts, then the tables.
 
 namespace quorate::report {
+namespace pdf {
 namespace {
 
-// In points (72 per inch).
 constexpr QSizeF kA4(595, 842);
-constexpr double kMargin = 40;
-constexpr double kRowHeight = 13;
-constexpr double kCellGap = 10;
-constexpr std::size_t kRowsMeasured = 300; ///< for the widths of columns
-constexpr qsizetype kPortraitColumns = 6;
+constexpr double kCellPadding = 5;
+constexpr double kRowPadding = 1.3;
+constexpr qsizetype kCellLinesMax = 3;
+constexpr std::size_t kPortraitColumns = 7;
 
-constexpr PdfFont kTitleFont{.size = 14, .isBold = true};
-constexpr PdfFont kSectionFont{.size = 10, .isBold = true};
-constexpr PdfFont kCoverFont{.size = 9};
-constexpr PdfFont kHeadFont{.size = 7.5, .isBold = true};
-constexpr PdfFont kCellFont{.size = 7.5};
-constexpr PdfPen kRulePen{.grey = 0.7};
-constexpr PdfPen kCurvePen{.grey = 0.2, .width = 0.8};
-constexpr PdfPen kLimitPen{.grey = 0.4, .width = 0.8, .isDashed = true};
+constexpr PdfFont kTitleFont{.size = 18, .isBold = true, .colour = kInk};
+constexpr PdfFont kSubtitleFont{.size = 9, .colour = kMuted};
+constexpr PdfFont kBodyFont{.size = 9, .colour = kInk};
+constexpr PdfFont kHeadFont{.size = 7.5, .isBold = true, .colour = kInk};
+constexpr PdfFont kCellFont{.size = 7.5, .colour = kInk};
+constexpr double kRowHeight = kCellFont.size * kLeading + 2 * kRowPadding;
 
-/// Flows paragraphs and rows onto pages.
-class Document {
-public:
-    Document(QSizeF size, const QString& title)
-        : m_size(size)
-        , m_pdf(size, title)
-    {
-        newPage();
-    }
-    [[nodiscard]] PdfWriter& pdf() { return m_pdf; }
-    [[nodiscard]] double y() const { return m_y; }
-    [[nodiscard]] double width() const { return m_size.width() - 2 * kMargin; }
-    void advance(double by) { m_y += by; }
-    /// Starts a new page if `height` does not fit. Returns whether it did.
-    bool makeRoom(double height)
-    {
-        const bool isFull = m_y + height > m_size.height() - kMargin;
-        if (isFull) {
-            newPage();
+struct TableColumn {
+    qsizetype at = 0; ///< in the sheet
+    bool isFilled = false;
+    bool isNumeric = false;
+    bool hasClock = false; ///< some time is not at midnight
+    double width = 0;      ///< without padding
+};
+using TableColumns = std::vector<TableColumn>;
+
+/// Leaves out empty columns, and the product if it only repeats the pool.
+TableColumns columnsOf(const Sheet& sheet, const metering::Zone& zone)
+{
+    TableColumns columns(std::size_t(sheet.heads.size()));
+    const qsizetype pool = sheet.keys.indexOf(QLatin1String("pool"));
+    const qsizetype product = pool < 0 ? -1 : sheet.keys.indexOf(QLatin1String("product"));
+    for (std::size_t row = 0; row < sheet.count; ++row) {
+        const QVariantList cells = sheet.row(row);
+        for (qsizetype at = 0; at < cells.size(); ++at) {
+            TableColumn& column = columns[std::size_t(at)];
+            const QVariant& cell = cells[at];
+            const int type = cell.typeId();
+            column.at = at;
+            if (type == QMetaType::QString) {
+                column.isFilled |=
+                    !cell.toString().isEmpty() && (at != product || cell != cells[pool]);
+            } else if (type == QMetaType::QDateTime) {
+                column.isFilled = true;
+                column.hasClock |=
+                    zone.toLocal(cell.toDateTime().toMSecsSinceEpoch()) % metering::kDayMs != 0;
+            } else if (cell.isValid()) {
+                column.isFilled = true;
+                column.isNumeric = type != QMetaType::Bool;
+            }
         }
-        return isFull;
     }
-    void paragraph(const QString& text, PdfFont font);
-    void row(const QStringList& cells, const std::vector<double>& widths, PdfFont font);
-    /// Adds the footers.
-    [[nodiscard]] Result<QByteArray> finish();
+    std::erase_if(columns, [](const TableColumn& column) { return !column.isFilled; });
+    return columns;
+}
+
+class TableWriter {
+public:
+    TableWriter(Pages& pages, const Sheet& sheet, TableColumns columns, const metering::Zone& zone)
+        : m_pages(pages)
+        , m_sheet(sheet)
+        , m_columns(std::move(columns))
+        , m_zone(zone)
+    {
+        for (const TableColumn& column : m_columns) {
+            m_heads.append(sheet.heads[column.at].english());
+        }
+        measure();
+        spread();
+    }
+
+    void write()
+    {
+        put(m_heads, true);
+        for (std::size_t row = 0; row < m_sheet.count; ++row) {
+            put(textsOf(row), false);
+        }
+    }
 
 private:
-    void newPage()
+    [[nodiscard]] QStringList textsOf(std::size_t row) const
     {
-        m_pdf.addPage();
-        m_y = kMargin + kRowHeight;
+        const QLocale locale(QLocale::English, QLocale::UnitedKingdom);
+        const QVariantList cells = m_sheet.row(row);
+        const TextList shown = shownRow(m_sheet, row, m_zone);
+        QStringList texts;
+        for (const TableColumn& column : m_columns) {
+            const QVariant& cell = cells[column.at];
+            QString text = shown[column.at].english();
+            if (column.isNumeric && cell.isValid()) {
+                text = cell.typeId() == QMetaType::Double ? locale.toString(cell.toDouble(), 'f', 2)
+                                                          : locale.toString(cell.toLongLong());
+            } else if (cell.typeId() == QMetaType::QDateTime && !column.hasClock) {
+                text = text.section(u' ', 0, 0);
+            }
+            texts.append(text);
+        }
+        return texts;
     }
-    void put(double x, const QString& text, PdfFont font)
+
+    void measure()
     {
-        m_pdf.drawText({x, m_y}, text, font);
-        if (text.contains(QChar::ReplacementCharacter)) {
-            m_pagesWithReplacements.insert(m_pdf.pageCount() - 1);
+        constexpr std::size_t kRowsMeasured = 1000;
+        const auto widen = [this, &pdf = m_pages.pdf()](const QStringList& texts, PdfFont font) {
+            for (std::size_t at = 0; at < m_columns.size(); ++at) {
+                const double width = pdf.widthOf(pdf.printable(texts[qsizetype(at)], font), font);
+                m_columns[at].width = std::max(m_columns[at].width, width + 1);
+            }
+        };
+        widen(m_heads, kHeadFont);
+        for (std::size_t row = 0; row < std::min(m_sheet.count, kRowsMeasured); ++row) {
+            widen(textsOf(row), kCellFont);
         }
     }
-    /// How many characters of `text` fit into `room`.
-    [[nodiscard]] qsizetype fitting(QStringView text, double room, PdfFont font) const;
 
-    QSizeF m_size;
-    PdfWriter m_pdf;
-    double m_y = 0;
-    std::set<std::size_t> m_pagesWithReplacements;
+    /// Fills the page's width. If it is too narrow, only the widest columns shrink, so that one
+    /// long name does not cut off every date and number.
+    void spread()
+    {
+        std::vector<std::size_t> narrowestFirst(m_columns.size());
+        std::iota(narrowestFirst.begin(), narrowestFirst.end(), 0);
+        std::ranges::sort(narrowestFirst, {},
+                          [this](std::size_t at) { return m_columns[at].width; });
+        const auto count = double(m_columns.size());
+        double room = std::max(m_pages.width() - 2 * kCellPadding * count, 0.0);
+        std::size_t remaining = m_columns.size();
+        for (const std::size_t at : narrowestFirst) {
+            m_columns[at].width = std::min(m_columns[at].width, room / double(remaining--));
+            room -= m_columns[at].width;
+        }
+        for (TableColumn& column : m_columns) {
+            column.width += room / count;
+        }
+    }
+
+    /// Text after a number is right-aligned too, or the two would run together.
+    [[nodiscard]] bool isRight(std::size_t at) const
+    {
+        return m_columns[at].isNumeric
+               || (at > 0 && at + 1 == m_columns.size() && m_columns[at - 1].isNumeric);
+    }
+
+    void put(const QStringList& texts, bool isHead)
+    {
+        const PdfFont font = isHead ? kHeadFont : kCellFont;
+        std::vector<QStringList> cells;
+        qsizetype lines = 1;
+        for (std::size_t at = 0; at < m_columns.size(); ++at) {
+            cells.push_back(
+                m_pages.wrap(texts[qsizetype(at)], m_columns[at].width, font, kCellLinesMax));
+            lines = std::max(lines, cells.back().size());
+        }
+        const double height = kRowHeight + double(lines - 1) * font.size * kLeading;
+        if (m_pages.makeRoom(height) && !isHead) {
+            put(m_heads, true);
+        }
+        const QRectF area(kMargin, m_pages.y(), m_pages.width(), height);
+        if (isHead) {
+            m_pages.pdf().fill(area, kShade);
+        }
+        double left = kMargin + kCellPadding;
+        for (std::size_t at = 0; at < m_columns.size(); ++at) {
+            QPointF point(left + (isRight(at) ? m_columns[at].width : 0),
+                          area.top() + 2 * kRowPadding);
+            for (const QString& line : cells[at]) {
+                m_pages.put(point, line, font, isRight(at) ? Qt::AlignRight : Qt::AlignLeft);
+                point.ry() += font.size * kLeading;
+            }
+            left += m_columns[at].width + 2 * kCellPadding;
+        }
+        m_pages.pdf().drawLine({area.bottomLeft(), area.bottomRight()}, kRulePen);
+        m_pages.advance(height);
+    }
+
+    Pages& m_pages;
+    const Sheet& m_sheet;
+    TableColumns m_columns;
+    const metering::Zone& m_zone;
+    QStringList m_heads;
 };
 
-qsizetype Document::fitting(QStringView text, double room, PdfFont font) const
+void putTitle(Pages& pages, const Cover& cover, const metering::Zone& zone)
 {
-    for (qsizetype count = 0; count < text.size(); ++count) {
-        room -= m_pdf.widthOf(text.mid(count, 1), font);
-        if (room < 0) {
-            return count;
-        }
-    }
-    return text.size();
+    pages.paragraph(cover.title.english(), kTitleFont);
+    const QString created = cover.createdAt == 0
+                                ? QString()
+                                : QStringLiteral("Created %1 with Quorate")
+                                      .arg(cellText(moment(cover.createdAt), zone));
+    pages.paragraph(Text::join({cover.period, created}, " · ").english(), kSubtitleFont);
+    pages.advance(kGap);
 }
 
-void Document::paragraph(const QString& text, PdfFont font)
+void putResult(Pages& pages, const Cover& cover)
 {
-    QString rest = m_pdf.printable(text, font);
-    do {
-        qsizetype count = fitting(rest, width(), font);
-        if (count < rest.size()) {
-            const qsizetype space = rest.lastIndexOf(u' ', count);
-            count = space > 0 ? space + 1 : count;
-        }
-        makeRoom(font.size * 1.6);
-        put(kMargin, rest.left(count), font);
-        advance(font.size * 1.6);
-        rest.remove(0, count);
-    } while (!rest.isEmpty());
+    constexpr double kBannerHeight = 28;
+    constexpr double kIndent = 12;
+    if (!cover.headline.isEmpty()) {
+        const PdfFont font{kSectionFont.size + 1, true, colourOf(cover.severity)};
+        pages.pdf().fill({kMargin, pages.y(), pages.width(), kBannerHeight}, kShade);
+        pages.pdf().fill({kMargin, pages.y(), kGap / 2, kBannerHeight}, font.colour);
+        pages.advance(kGap - 1);
+        pages.paragraph(cover.headline.english(), font, kIndent);
+        pages.advance(kIndent);
+    }
+    for (const Text& line : cover.lines) {
+        pages.makeRoom(kBodyFont.size * kLeading);
+        pages.put({kMargin, pages.y()}, QStringLiteral("•"), kSubtitleFont);
+        pages.paragraph(Text::sentences({line}).english(), kBodyFont, kIndent);
+    }
 }
 
-void Document::row(const QStringList& cells, const std::vector<double>& widths, PdfFont font)
+void putSheet(Pages& pages, const Cover& cover, const Sheet& sheet, const TableColumns& columns,
+              const metering::Zone& zone)
 {
-    const QString ellipsis = QStringLiteral("…");
-    double x = kMargin;
-    for (qsizetype column = 0; column < cells.size(); ++column) {
-        const double room = widths[std::size_t(column)] + kCellGap / 2;
-        QString text = m_pdf.printable(cells.at(column), font);
-        if (fitting(text, room, font) < text.size()) {
-            text = text.left(fitting(text, room - m_pdf.widthOf(ellipsis, font), font)) + ellipsis;
-        }
-        put(x, text, font);
-        x += room + kCellGap / 2;
-    }
-    advance(kRowHeight);
-}
-
-Result<QByteArray> Document::finish()
-{
-    const double y = m_size.height() - kMargin / 2;
-    for (std::size_t page = 0; page < m_pdf.pageCount(); ++page) {
-        m_pdf.selectPage(page);
-        if (m_pagesWithReplacements.contains(page)) {
-            m_pdf.drawText({kMargin, y},
-                           QStringLiteral("\ufffd marks a character that this PDF cannot display. "
-                                          "The CSV export contains the original text."),
-                           kCellFont);
-        }
-        const QString number = QStringLiteral("%1 / %2").arg(page + 1).arg(m_pdf.pageCount());
-        m_pdf.drawText({kMargin + width() - m_pdf.widthOf(number, kCellFont), y}, number,
-                       kCellFont);
-    }
-    return m_pdf.finish();
-}
-
-/// Draws the step curve, the limit as a dashed line, and their labels.
-void drawCurve(Document& document, const Cover& cover)
-{
-    constexpr double kHeight = 150;
-    constexpr double kScale = 30; ///< space for the labels on the left
-    document.makeRoom(kHeight + 3 * kRowHeight);
-    PdfWriter& pdf = document.pdf();
-    const double most = std::max({cover.limit, *std::ranges::max_element(cover.curve), 1.0});
-    const double bottom = document.y() + kHeight;
-    const double left = kMargin + kScale;
-    const double step = (document.width() - kScale) / double(cover.curve.size());
-    const auto yOf = [&](double value) { return bottom - value / most * (kHeight - 10); };
-    const auto figure = [&](double value) {
-        pdf.drawText({kMargin, yOf(value) + 3}, QString::number(value), kCellFont);
-    };
-    std::vector<QPointF> points;
-    for (std::size_t at = 0; at < cover.curve.size(); ++at) {
-        if (cover.curve[at] < 0) {
-            pdf.drawLine(std::exchange(points, {}), kCurvePen);
-            continue;
-        }
-        points.emplace_back(left + double(at) * step, yOf(cover.curve[at]));
-        points.emplace_back(left + double(at + 1) * step, yOf(cover.curve[at]));
-    }
-    const double right = left + document.width() - kScale;
-    pdf.drawLine({{left, bottom}, {right, bottom}}, kRulePen);
-    pdf.drawLine(points, kCurvePen);
-    figure(0);
-    figure(std::max(*std::ranges::max_element(cover.curve), 0.0));
-    if (cover.limit > 0) {
-        pdf.drawLine({{left, yOf(cover.limit)}, {right, yOf(cover.limit)}}, kLimitPen);
-        figure(cover.limit);
-    }
-    pdf.drawText({left, bottom + 10}, cover.curveFrom, kCellFont);
-    pdf.drawText({right - pdf.widthOf(cover.curveUntil, kCellFont), bottom + 10}, cover.curveUntil,
-                 kCellFont);
-    document.advance(kHeight + 2 * kRowHeight);
-    document.paragraph(cover.curveText, kCellFont);
-}
-
-QStringList rowTexts(const QVariantList& cells, const metering::Zone& zone)
-{
-    QStringList texts;
-    for (const QVariant& cell : cells) {
-        texts.append(cellText(cell, zone));
-    }
-    return texts;
-}
-
-/// Sizes columns to their text. If the page is too narrow, only the widest columns shrink, so that
-/// one long name does not cut off every date and number.
-std::vector<double> columnWidths(Document& document, const Sheet& sheet, const metering::Zone& zone)
-{
-    std::vector<double> widths(std::size_t(sheet.heads.size()));
-    const auto measure = [&widths, &pdf = document.pdf()](const QStringList& cells, PdfFont font) {
-        for (qsizetype column = 0; column < cells.size(); ++column) {
-            double& width = widths[std::size_t(column)];
-            width = std::max(width, pdf.widthOf(pdf.printable(cells.at(column), font), font));
-        }
-    };
-    measure(sheet.heads, kHeadFont);
-    for (std::size_t at = 0; at < std::min(sheet.count, kRowsMeasured); ++at) {
-        measure(rowTexts(sheet.row(at), zone), kCellFont);
-    }
-    std::vector<std::size_t> narrowestFirst(widths.size());
-    std::iota(narrowestFirst.begin(), narrowestFirst.end(), 0);
-    std::ranges::sort(narrowestFirst, {}, [&widths](std::size_t column) { return widths[column]; });
-    double room = std::max(document.width() - kCellGap * double(widths.size()), 0.0);
-    std::size_t remaining = widths.size();
-    for (const std::size_t column : narrowestFirst) {
-        widths[column] = std::min(widths[column], room / double(remaining--));
-        room -= widths[column];
-    }
-    return widths;
-}
-
-void putSheet(Document& document, const Sheet& sheet, const metering::Zone& zone)
-{
-    const auto widths = columnWidths(document, sheet, zone);
-    const auto putHead = [&] {
-        document.row(sheet.heads, widths, kHeadFont);
-        const double y = document.y() - kRowHeight + 4;
-        document.pdf().drawLine({{kMargin, y}, {kMargin + document.width(), y}}, kRulePen);
-    };
-    document.advance(kRowHeight);
-    document.makeRoom(4 * kRowHeight);
-    document.paragraph(sheet.title, kSectionFont);
-    if (sheet.count == 0) {
-        document.paragraph(QStringLiteral("None"), kCellFont);
-        return;
-    }
-    putHead();
-    for (std::size_t at = 0; at < sheet.count; ++at) {
-        if (document.makeRoom(kRowHeight)) {
-            putHead();
-        }
-        document.row(rowTexts(sheet.row(at), zone), widths, kCellFont);
+    constexpr double kRowsKeptWithTitle = 4;
+    if (!columns.empty()) {
+        pages.section(sheet.title == cover.title ? QString() : sheet.title.english(),
+                      kRowsKeptWithTitle * kRowHeight);
+        TableWriter(pages, sheet, columns, zone).write();
     }
 }
 
 } // namespace
+} // namespace pdf
 
 Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
                          const metering::Zone& zone)
 {
-    const bool isWide = std::ranges::any_of(
-        sheets, [](const Sheet& sheet) { return sheet.heads.size() > kPortraitColumns; });
-    Document document(isWide ? kA4.transposed() : kA4, cover.title);
-    document.paragraph(cover.title, kTitleFont);
-    if (!cover.headline.isEmpty()) {
-        document.paragraph(cover.headline, kSectionFont);
-    }
-    for (const QString& line : cover.lines) {
-        document.paragraph(line, kCoverFont);
-    }
-    if (!cover.curve.empty()) {
-        document.advance(kRowHeight);
-        drawCurve(document, cover);
-    }
+    std::vector<pdf::TableColumns> columns;
+    std::size_t widest = 0;
     for (const Sheet& sheet : sheets) {
-        putSheet(document, sheet, zone);
+        widest = std::max(widest, columns.emplace_back(pdf::columnsOf(sheet, zone)).size());
     }
-    return document.finish();
+    const bool isWide = widest > pdf::kPortraitColumns && cover.headline.isEmpty();
+    pdf::Pages pages(isWide ? pdf::kA4.transposed() : pdf::kA4, cover.title.english());
+    pdf::putTitle(pages, cover, zone);
+    pdf::putResult(pages, cover);
+    pdf::putSheet(pages, cover, cover.summary, pdf::columnsOf(cover.summary, zone), zone);
+    pdf::drawCharts(pages, cover.charts, zone);
+    if (cover.week) {
+        pdf::drawWeek(pages, *cover.week);
+    }
+    for (std::size_t at = 0; at < sheets.size(); ++at) {
+        pdf::putSheet(pages, cover, sheets[at], columns[at], zone);
+    }
+    if (widest == 0 && cover.headline.isEmpty()) {
+        pages.paragraph(QStringLiteral("There are no entries."), pdf::kBodyFont);
+    }
+    return pages.finish();
 }
 
 } // namespace quorate::report

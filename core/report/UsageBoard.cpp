@@ -160,14 +160,15 @@ Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question, cons
     return hostsSheet(asked);
 }
 
-Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
+Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question, const Zone& zone,
+                         qint64 now)
 {
     const UsageReport asked = reportOn(data, question, zone);
     const auto facts = usageFacts(asked, data.denials);
     if (!facts) {
         return fail(facts.error());
     }
-    std::vector<Sheet> sheets{verdictSheet(facts->verdict)};
+    std::vector<Sheet> sheets;
     for (const UsageTable table :
          {UsageTable::Peaks, UsageTable::Denials, UsageTable::Hosts, UsageTable::Use}) {
         auto sheet = sheetOf(data, question, zone, table);
@@ -176,8 +177,9 @@ Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question, c
         }
         sheets.push_back(*std::move(sheet));
     }
-    return summary(asked, *facts, data.denials, 0).and_then([&](const Cover& cover) {
-        return toPdf(cover, sheets, zone);
+    return summary(asked, *facts, data.denials, 0).and_then([&](Cover cover) {
+        cover.createdAt = now;
+        return toPdf(illustrated(std::move(cover), asked, *facts), sheets, zone);
     });
 }
 

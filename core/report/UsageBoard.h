@@ -78,8 +78,8 @@ enum class UsageTable { Peaks, Denials, Sessions, Use, Hosts };
 /// One table of the answer. `data` must outlive the sheet.
 [[nodiscard]] Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question,
                                     const metering::Zone& zone, UsageTable table);
-/// A PDF with the summary, its curve and every table except the sessions.
+/// A PDF with the summary, its charts and every table except the sessions.
 [[nodiscard]] Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question,
-                                       const metering::Zone& zone);
+                                       const metering::Zone& zone, qint64 now);
 
 } // namespace quorate::report

@@ -29,13 +29,7 @@ std::vector<int> sessionFields(const Names& names)
     return fields;
 }
 
-QString headOf(const Names& names, int field)
-{
-    QString name = names.nameOf(field);
-    return name.isEmpty() ? name : name.replace(0, 1, name.front().toUpper());
-}
-
-void addColumn(Sheet& sheet, const QString& key, const QString& head)
+void addColumn(Sheet& sheet, const QString& key, const Text& head)
 {
     sheet.keys.append(key);
     sheet.heads.append(head);
@@ -44,9 +38,9 @@ void addColumn(Sheet& sheet, const QString& key, const QString& head)
 /// If any pools come from clusters, adds a cluster column too: the pool name alone is ambiguous.
 void addField(Sheet& sheet, const Names& names, int field)
 {
-    addColumn(sheet, names.nameOf(field), headOf(names, field));
+    addColumn(sheet, names.nameOf(field), names.titleOf(field));
     if (field == field::Pool && !names.clusters.empty()) {
-        addColumn(sheet, QStringLiteral("cluster"), QStringLiteral("Cluster"));
+        addColumn(sheet, QStringLiteral("cluster"), Text::tr("Cluster"));
     }
 }
 
@@ -179,16 +173,15 @@ Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly)
     const Names& names = report.usage.names();
     const std::vector<int> fields = sessionFields(names);
     std::vector<qint64> counts = foldTwins(report.usage.sessions(), *rows);
-    Sheet sheet{.name = QStringLiteral("sessions"),
-                .title = QStringLiteral("Sessions"),
-                .count = rows->size()};
+    Sheet sheet{
+        .name = QStringLiteral("sessions"), .title = Text::tr("Sessions"), .count = rows->size()};
     for (const int field : fields) {
         addField(sheet, names, field);
     }
-    addColumn(sheet, QStringLiteral("start"), QStringLiteral("Start"));
-    addColumn(sheet, QStringLiteral("end"), QStringLiteral("End"));
+    addColumn(sheet, QStringLiteral("start"), Text::tr("Start time"));
+    addColumn(sheet, QStringLiteral("end"), Text::tr("End time"));
     if (!counts.empty()) {
-        addColumn(sheet, QStringLiteral("licences"), QStringLiteral("Licences"));
+        addColumn(sheet, QStringLiteral("licences"), Text::tr("Licences"));
     }
     sheet.row = [&usage = report.usage, shown = report.names, fields, counts = std::move(counts),
                  rows = *std::move(rows)](std::size_t row) {
@@ -239,8 +232,9 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
         }
     }
     Sheet sheet{.name = QStringLiteral("peaks"),
-                .title = QStringLiteral("Most in use at once"),
-                .count = found.size()};
+                .title = Text::tr("Peak usage"),
+                .count = found.size(),
+                .states = stateTexts()};
     std::vector<QVariantList> heads(texts.size()); // the leading cells of each group's rows
     for (const int field : fields) {
         addField(sheet, usage.names(), field);
@@ -249,15 +243,15 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
                      field == field::Pool ? texts[at].first : texts[at].second);
         }
     }
-    addColumn(sheet, QStringLiteral("start"), QStringLiteral("From"));
-    addColumn(sheet, QStringLiteral("peak"), QStringLiteral("Peak"));
+    addColumn(sheet, QStringLiteral("start"), Text::tr("From"));
+    addColumn(sheet, QStringLiteral("peak"), Text::tr("Peak"));
     const bool hasSizes = !usage.pools().empty();
     if (hasSizes) {
-        addColumn(sheet, QStringLiteral("licences"), QStringLiteral("Licences"));
+        addColumn(sheet, QStringLiteral("licences"), Text::tr("Licences"));
     }
     const bool isExceeded = std::ranges::count(found, PoolState::Exceeded, &PeakRow::state) > 0;
     if (isExceeded) {
-        addColumn(sheet, QStringLiteral("state"), QStringLiteral("State"));
+        addColumn(sheet, QStringLiteral("state"), Text::tr("Status"));
     }
     sheet.row = [heads = std::move(heads), found = std::move(found), hasSizes,
                  isExceeded](std::size_t row) {
@@ -278,15 +272,15 @@ Sheet poolsSheet(const Names& names, std::vector<PoolSize> sizes,
                  const std::vector<PoolTerms>& terms)
 {
     Sheet sheet{
-        .name = QStringLiteral("pools"), .title = QStringLiteral("Pools"), .count = sizes.size()};
+        .name = QStringLiteral("pools"), .title = Text::tr("Licence pools"), .count = sizes.size()};
     addField(sheet, names, field::Pool);
-    addColumn(sheet, QStringLiteral("since"), QStringLiteral("Since"));
-    addColumn(sheet, QStringLiteral("licences"), QStringLiteral("Licences"));
+    addColumn(sheet, QStringLiteral("since"), Text::tr("Since"));
+    addColumn(sheet, QStringLiteral("licences"), Text::tr("Licences"));
     if (!terms.empty()) {
-        addColumn(sheet, QStringLiteral("type"), QStringLiteral("Type"));
-        addColumn(sheet, QStringLiteral("number"), QStringLiteral("Number"));
-        addColumn(sheet, QStringLiteral("majorVersion"), QStringLiteral("Version"));
-        addColumn(sheet, QStringLiteral("enforcement"), QStringLiteral("Enforcement"));
+        addColumn(sheet, QStringLiteral("type"), Text::tr("Type"));
+        addColumn(sheet, QStringLiteral("number"), Text::tr("Licence number"));
+        addColumn(sheet, QStringLiteral("majorVersion"), Text::tr("Version"));
+        addColumn(sheet, QStringLiteral("enforcement"), Text::tr("Enforcement"));
     }
     sheet.row = [clusters = Names{.tables = {}, .attributes = {}, .clusters = names.clusters},
                  sizes = std::move(sizes), terms](std::size_t at) {
@@ -326,11 +320,11 @@ Result<Sheet> activitySheet(const UsageReport& report, int field)
                                                   : a.first < b.first;
     });
     Sheet sheet{.name = QStringLiteral("activity"),
-                .title = QStringLiteral("Use by %1").arg(usage.names().nameOf(field)),
+                .title = Text::tr("Usage by %1").arg(usage.names().titleOf(field)),
                 .count = rows.size()};
-    addColumn(sheet, usage.names().nameOf(field), headOf(usage.names(), field));
-    addColumn(sheet, QStringLiteral("sessions"), QStringLiteral("Sessions"));
-    addColumn(sheet, QStringLiteral("hours"), QStringLiteral("Hours"));
+    addColumn(sheet, usage.names().nameOf(field), usage.names().titleOf(field));
+    addColumn(sheet, QStringLiteral("sessions"), Text::tr("Sessions"));
+    addColumn(sheet, QStringLiteral("hours"), Text::tr("Hours"));
     sheet.row = [rows = std::move(rows)](std::size_t row) {
         const auto& [name, of] = rows[row];
         return QVariantList{name, of.sessions, hoursOf(of)};
@@ -372,13 +366,13 @@ Result<Sheet> hostsSheet(const UsageReport& report)
         return a.use.usedMs != b.use.usedMs ? a.use.usedMs > b.use.usedMs : a.name < b.name;
     });
     Sheet sheet{.name = QStringLiteral("hosts"),
-                .title = QStringLiteral("Host connections"),
+                .title = Text::tr("Host connections"),
                 .count = hosts.size()};
-    addColumn(sheet, QStringLiteral("host"), QStringLiteral("Host"));
-    addColumn(sheet, QStringLiteral("users"), QStringLiteral("Users"));
-    addColumn(sheet, QStringLiteral("sessions"), QStringLiteral("Sessions"));
-    addColumn(sheet, QStringLiteral("hours"), QStringLiteral("Hours"));
-    addColumn(sheet, QStringLiteral("peak"), QStringLiteral("Peak"));
+    addColumn(sheet, QStringLiteral("host"), Text::tr("Host"));
+    addColumn(sheet, QStringLiteral("users"), Text::tr("Users"));
+    addColumn(sheet, QStringLiteral("sessions"), Text::tr("Sessions"));
+    addColumn(sheet, QStringLiteral("hours"), Text::tr("Hours"));
+    addColumn(sheet, QStringLiteral("peak"), Text::tr("Peak"));
     sheet.row = [hosts = std::move(hosts)](std::size_t row) {
         const Host& of = hosts[row];
         return QVariantList{of.name, of.users, of.use.sessions, hoursOf(of.use), of.peak};
@@ -392,17 +386,16 @@ Result<Sheet> denialsSheet(const UsageReport& report, const Usage& denials, qint
     if (!rows) {
         return fail(std::move(rows).error());
     }
-    Sheet sheet{.name = QStringLiteral("denials"),
-                .title = QStringLiteral("Turned away"),
-                .count = rows->size()};
+    Sheet sheet{
+        .name = QStringLiteral("denials"), .title = Text::tr("Denials"), .count = rows->size()};
     const std::vector<int> fields{field::User, field::Machine, field::Pool, field::Product,
                                   field::Reason};
-    addColumn(sheet, QStringLiteral("at"), QStringLiteral("At"));
+    addColumn(sheet, QStringLiteral("at"), Text::tr("Time"));
     for (const int field : fields) {
         addField(sheet, denials.names(), field);
     }
-    addColumn(sheet, QStringLiteral("gotInAt"), QStringLiteral("Got in at"));
-    addColumn(sheet, QStringLiteral("true"), QStringLiteral("True denial"));
+    addColumn(sheet, QStringLiteral("gotInAt"), Text::tr("Granted at"));
+    addColumn(sheet, QStringLiteral("true"), Text::tr("True denial"));
     sheet.row = [&denials, shown = report.names, fields, rows = *std::move(rows),
                  fates = judgeDenials(denials, report.usage, withinMs)](std::size_t row) {
         const std::size_t at = rows[row];

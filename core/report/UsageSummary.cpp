@@ -2,23 +2,21 @@
 #include "core/report/UsageSummary.h"
 
 #include <algorithm>
-#include <set>
 
 namespace quorate::report {
 namespace {
 
 using namespace metering;
 
-constexpr std::size_t kCurveSteps = 400; ///< more cannot be told apart on paper
 constexpr qint64 kMinuteMs = 60'000;
 
 QString dayIn(qint64 utc, const Zone& zone) { return cellText(moment(utc), zone).left(10); }
 
 /// What another size would have meant, for each pool in turn.
-Result<QStringList> whatIfLines(const UsageReport& report, const UsageFacts& facts,
-                                const Usage& denials, quint32 licences)
+Result<TextList> whatIfLines(const UsageReport& report, const UsageFacts& facts,
+                             const Usage& denials, quint32 licences)
 {
-    QStringList lines;
+    TextList lines;
     for (const PoolUse& use : facts.verdict.pools) {
         UsageReport own = report;
         own.selection.only = {{field::Pool, {use.pool}}};
@@ -26,24 +24,22 @@ Result<QStringList> whatIfLines(const UsageReport& report, const UsageFacts& fac
         if (!asked) {
             return fail(asked.error());
         }
-        lines.append(
-            (facts.verdict.pools.size() > 1 ? use.name + u':' + u' ' : QString())
-            + Text::tr("With %1 licences: %2 denials on %3 days")
-                  .arg(licences)
-                  .arg(asked->refused)
-                  .arg(asked->days)
-            + (facts.deleted.until == 0
-                   ? QString()
-                   : Text::tr(", from %1 on").arg(dayIn(facts.deleted.until, report.zone))));
+        const Text line = whatIfText(licences, *asked);
+        lines.append(facts.verdict.pools.size() > 1 ? Text::layout("%1: %2").arg(use.name, line)
+                                                    : line);
+    }
+    if (!lines.isEmpty() && facts.deleted.until != 0) {
+        lines.append(Text::tr("The simulation does not cover the time before %1")
+                         .arg(dayIn(facts.deleted.until, report.zone)));
     }
     return lines;
 }
 
 /// Describes the active filters for a printed report.
-QStringList filterLines(const UsageReport& report)
+TextList filterLines(const UsageReport& report)
 {
     const Names& names = report.usage.names();
-    QStringList lines;
+    TextList lines;
     for (const auto& [field, values] : report.selection.only) {
         QStringList shown;
         for (const QString& value : values) {
@@ -51,26 +47,9 @@ QStringList filterLines(const UsageReport& report)
                                               : report.names.shown(field, value));
         }
         lines.append(Text::tr("Filtered by %1: %2")
-                         .arg(names.nameOf(field), shown.join(QStringLiteral(", "))));
+                         .arg(names.titleOf(field), shown.join(QStringLiteral(", "))));
     }
     return lines;
-}
-
-/// If there are too many hours, merges adjacent ones and keeps their maximum.
-std::vector<double> coverCurve(const PeakTable& hourly, const Usage& usage,
-                               const QStringList& pools)
-{
-    std::vector<double> curve;
-    const std::size_t each = hourly.periods() / kCurveSteps + 1;
-    for (std::size_t at = 0; hourly.groups > 1 && at < hourly.periods(); ++at) {
-        if (at % each == 0) {
-            curve.push_back(-1);
-        }
-        if (!usage.isGap(hourly.bounds[at], hourly.bounds[at + 1], pools)) {
-            curve.back() = std::max(curve.back(), double(hourly.at(at, 1)));
-        }
-    }
-    return curve;
 }
 
 } // namespace
@@ -82,15 +61,42 @@ Deleted deletedIn(const Usage& usage, const Selection& selection)
                : Deleted();
 }
 
-QString deletedText(const Deleted& deleted, const Zone& zone)
+Text deletedText(const Deleted& deleted, const Zone& zone)
 {
     return deleted.until == 0
-               ? QString()
-               : Text::tr("Before %1 there are only sums for each hour; %2 sessions and %3 "
-                                "denials were deleted")
-                     .arg(dayIn(deleted.until, zone))
-                     .arg(deleted.sessions)
-                     .arg(deleted.denials);
+               ? Text()
+               : Text::tr("Before %1, only hourly totals are available (deleted: %2 and %3)")
+                     .arg(dayIn(deleted.until, zone),
+                          Text::tr("%n sessions", "%n session", deleted.sessions),
+                          Text::tr("%n denials", "%n denial", deleted.denials));
+}
+
+Text whatIfText(qint64 licences, const WhatIf& found)
+{
+    const Text size = Text::tr("%n licences", "%n licence", licences);
+    if (found.refused == 0) {
+        return Text::tr("With %1, no requests would have been denied").arg(size);
+    }
+    //: %1 is a number of licences: "20 licences".
+    return found.days == 1
+               ? Text::tr("With %1, %n requests would have been denied, all on one day",
+                          "With %1, %n request would have been denied", found.refused)
+                     .arg(size)
+               : Text::tr("With %1, %2 requests would have been denied, on %3 different days")
+                     .arg(size, found.refused, found.days);
+}
+
+Text periodText(const UsageReport& report)
+{
+    if (report.usage.isEmpty() && !(report.selection.from && report.selection.until)) {
+        return {};
+    }
+    const qint64 first = report.selection.from.value_or(report.usage.from());
+    const qint64 last = report.selection.until ? *report.selection.until - 1 : report.usage.until();
+    return last < first
+               ? Text()
+               : Text::tr("%1 to %2 (%3)")
+                     .arg(dayIn(first, report.zone), dayIn(last, report.zone), report.zone.name());
 }
 
 Result<UsageFacts> usageFacts(const UsageReport& report, const Usage& denials)
@@ -149,8 +155,8 @@ Result<WhatIf> whatIf(const UsageReport& report, const Usage& denials, quint32 l
     const auto all = group(report.usage, selection, {field::Pool});
     if (all && all->size() > 2) {
         return fail(ErrorKind::Validation, QStringLiteral("several-pools"),
-                    Text::tr("Licences of different pools cannot be added up"),
-                    Text::tr("Choose one pool first"));
+                    Text::tr("The licences of different pools cannot be combined"),
+                    Text::tr("Select one pool first"));
     }
     return all ? Result<WhatIf>(metering::whatIf(report.usage, *all, selection, licences,
                                                  report.zone,
@@ -161,43 +167,37 @@ Result<WhatIf> whatIf(const UsageReport& report, const Usage& denials, quint32 l
 Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const Usage& denials,
                       quint32 licences)
 {
-    const bool isOfSeveral = facts.verdict.pools.size() > 1;
-    Cover cover{.title = Text::tr("Use of licences"),
+    Cover cover{.title = Text::tr("Licence usage report"),
                 .lines = facts.verdict.findings + filterLines(report),
-                .curve = coverCurve(facts.hourly, report.usage, report.selection.pools()),
-                .limit = double(facts.available),
-                .curveText =
-                    isOfSeveral
-                        ? Text::tr("Most in use at once in all pools together; each "
-                                         "pool has its own limit")
-                        : Text::tr("Most in use at once, from the first to the last hour"),
-                .headline = headlineFor(facts.verdict.level)};
+                .headline = headlineFor(facts.verdict.level),
+                .period = periodText(report)};
     if (facts.sessions == 0 || facts.hourly.periods() == 0) {
-        cover.lines.append(Text::tr("No session is known for this selection"));
+        cover.lines.append(Text::tr("No sessions were recorded for this selection"));
         return cover;
     }
-    cover.curveFrom = dayIn(facts.hourly.bounds.front(), report.zone);
-    cover.curveUntil = dayIn(facts.hourly.bounds.back() - 1, report.zone);
-    cover.lines.append(Text::tr("%1 to %2, %3; %4 sessions")
-                           .arg(cover.curveFrom, cover.curveUntil, report.zone.name())
-                           .arg(facts.sessions));
-    if (!isOfSeveral) {
-        cover.lines.append((facts.available > 0 ? Text::tr("Peak %1 of %2 licences, on %3")
-                                                      .arg(facts.peak)
-                                                      .arg(facts.available)
-                                                : Text::tr("Peak %1, on %2").arg(facts.peak))
-                               .arg(cellText(moment(facts.peakAt), report.zone)));
+    if (facts.verdict.pools.size() <= 1) {
+        const QString when = cellText(moment(facts.peakAt), report.zone);
+        cover.lines.append(facts.available > 0
+                               ? Text::tr("Usage peaked at %1 of %n licences on %2",
+                                          "Usage peaked at %1 of %n licence on %2", facts.available)
+                                     .arg(facts.peak, when)
+                               : Text::tr("Usage peaked at %1 on %2").arg(facts.peak, when));
     }
+    cover.lines.append(Text::tr("The data from %1 to %2 (%3) contains %n sessions",
+                                "The data from %1 to %2 (%3) contains %n session", facts.sessions)
+                           .arg(dayIn(facts.hourly.bounds.front(), report.zone),
+                                dayIn(facts.hourly.bounds.back() - 1, report.zone),
+                                report.zone.name()));
     if (facts.deleted.until != 0) {
         cover.lines.append(deletedText(facts.deleted, report.zone));
     }
     if (facts.open > 0) {
         cover.lines.append(
-            Text::tr("%1 sessions have no end; they count as in use up to the end of "
-                           "the data")
-                .arg(facts.open));
+            Text::tr("%n sessions have no end time and count as in use until the end of the data",
+                     "%n session has no end time and counts as in use until the end of the data",
+                     facts.open));
     }
-    const auto asked = licences > 0 ? whatIfLines(report, facts, denials, licences) : QStringList();
+    const auto asked = licences > 0 ? whatIfLines(report, facts, denials, licences) : TextList();
     if (!asked) {
         return fail(asked.error());
     }

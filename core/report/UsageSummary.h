@@ -26,14 +26,21 @@ struct UsageFacts {
 [[nodiscard]] metering::Deleted deletedIn(const metering::Usage& usage,
                                           const metering::Selection& selection);
 /// "Before 2024-06-01 …"; empty when nothing was deleted.
-[[nodiscard]] QString deletedText(const metering::Deleted& deleted, const metering::Zone& zone);
+[[nodiscard]] Text deletedText(const metering::Deleted& deleted, const metering::Zone& zone);
 
 /// Simulates the selected pool with this many licences. Validation error "several-pools".
 [[nodiscard]] Result<metering::WhatIf> whatIf(const UsageReport& report,
                                               const metering::Usage& denials, quint32 licences);
 
-/// The facts as sentences, with their curve. `licences` is a what-if pool size; 0: none.
+/// "With 80 licences, 6 requests would have been denied, all on one day"
+[[nodiscard]] Text whatIfText(qint64 licences, const metering::WhatIf& found);
+
+/// The facts as sentences. `licences` is a what-if pool size; 0: none.
 [[nodiscard]] Result<Cover> summary(const UsageReport& report, const UsageFacts& facts,
                                     const metering::Usage& denials, quint32 licences);
+/// Adds what only a PDF shows: the summary table and a chart for each pool.
+[[nodiscard]] Cover illustrated(Cover cover, const UsageReport& report, const UsageFacts& facts);
+/// "2024-03-01 to 2024-03-31 (Europe/Berlin)": the selected dates, or else those of the data.
+[[nodiscard]] Text periodText(const UsageReport& report);
 
 } // namespace quorate::report

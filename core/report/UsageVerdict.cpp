@@ -14,13 +14,13 @@ using Level = UsageVerdict::Level;
 
 constexpr qsizetype kNamedMax = 5; ///< in one finding; the table of pools has them all
 
-QString someOf(QStringList names)
+Text someOf(QStringList names)
 {
     names.removeDuplicates();
     const QString first = names.mid(0, kNamedMax).join(QStringLiteral(", "));
-    return names.size() <= kNamedMax ? first
-                                     : Text::tr("%1 and %2 more")
-                                           .arg(first, QString::number(names.size() - kNamedMax));
+    return names.size() <= kNamedMax
+               ? Text(first)
+               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - kNamedMax));
 }
 
 double fullnessOf(int peak, int licences) { return licences > 0 ? double(peak) / licences : 0; }
@@ -74,7 +74,7 @@ QStringList poolsWithOwnGaps(const Usage& usage, const Selection& selection)
     for (quint32 id = 1; id < usage.names().tables[field::Pool].size(); ++id) {
         const QString pool = usage.names().text(field::Pool, id);
         withoutData.erase(pool);
-        if ((selected.isEmpty() || selected.contains(pool))
+        if (!pool.isEmpty() && (selected.isEmpty() || selected.contains(pool))
             && (usage.isGap(from, until, {pool})
                 || daysMissing(usage, usage.spansOf(pool), selection) > missingForAll)) {
             pools.append(pool);
@@ -102,15 +102,26 @@ QStringList poolsWithTrueDenials(const UsageReport& report, const Usage& denials
     return pools;
 }
 
-QString findingOf(const PoolUse& use)
+Text findingOf(const PoolUse& use)
 {
-    const PoolState state = use.state();
-    return (state == PoolState::Exceeded ? Text::tr("%1: peak %2 of %3 licences (exceeded)")
-            : state == PoolState::Full   ? Text::tr("%1: peak %2 of %3 licences (full)")
-            : state == PoolState::NearlyFull
-                ? Text::tr("%1: peak %2 of %3 licences (nearly full)")
-                : Text::tr("%1: peak %2 of %3 licences"))
-        .arg(use.name, QString::number(use.fullestPeak), QString::number(use.fullestLicences));
+    const int size = use.fullestLicences;
+    const auto sentence = [&] {
+        switch (use.state()) {
+        case PoolState::Exceeded:
+            return Text::tr("%1 exceeded its limit, with a peak of %2 for %n licences",
+                            "%1 exceeded its limit, with a peak of %2 for %n licence", size);
+        case PoolState::Full:
+            return Text::tr("%1 was full, with a peak of %2 of %n licences",
+                            "%1 was full, with a peak of %2 of %n licence", size);
+        case PoolState::NearlyFull:
+            return Text::tr("%1 was nearly full, with a peak of %2 of %n licences",
+                            "%1 was nearly full, with a peak of %2 of %n licence", size);
+        case PoolState::Unknown:
+        case PoolState::Enough: break;
+        }
+        return Text::tr("%1 peaked at %2 of %n licences", "%1 peaked at %2 of %n licence", size);
+    };
+    return sentence().arg(use.name, use.fullestPeak);
 }
 
 void addPoolFindings(UsageVerdict& verdict)
@@ -129,7 +140,7 @@ void addPoolFindings(UsageVerdict& verdict)
         }
     }
     if (!others.isEmpty()) {
-        verdict.findings.append(Text::tr("Also short of licences: %1").arg(someOf(others)));
+        verdict.findings.append(Text::tr("Also near or over the limit: %1").arg(someOf(others)));
     }
     if (!unknown.isEmpty()) {
         verdict.findings.append(
@@ -138,40 +149,42 @@ void addPoolFindings(UsageVerdict& verdict)
     if (verdict.findings.isEmpty() && verdict.pools.size() > 1) {
         if (verdict.pools.front().state() == PoolState::Enough) {
             verdict.findings.append(
-                Text::tr("None of the %1 pools was nearly full").arg(verdict.pools.size()));
+                Text::tr("None of the %1 pools came close to its limit").arg(verdict.pools.size()));
         }
         verdict.findings.append(findingOf(verdict.pools.front()));
     }
 }
 
 /// Empty unless the forecast is a warning or `isWanted`.
-QString forecastFinding(const PoolUse& use, int licences, const Forecast& forecast, bool isWanted,
-                        const Zone& zone)
+Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast, bool isWanted,
+                     const Zone& zone)
 {
     const auto day = [&zone](qint64 time) { return cellText(moment(time), zone).left(10); };
-    const QString count = QString::number(licences);
     switch (forecast.kind) {
     case Forecast::Kind::Reached:
-        return Text::tr("%1: all %2 licences were in use in the last full week of data")
-            .arg(use.name, count);
+        return Text::tr("%1 used all %n licences in the last full week of data",
+                        "%1 used its only licence in the last full week of data", licences)
+            .arg(use.name);
     case Forecast::Kind::At:
-        return Text::tr("%1: at current growth, %2 licences will fall short around %3 "
-                              "(between %4 and %5)")
-            .arg(use.name, count, day(forecast.at), day(forecast.earliest), day(forecast.latest));
+        return Text::tr("At the current growth rate, %1 will reach its limit of %2 around %3 "
+                        "(between %4 and %5)")
+            .arg(use.name, licences, day(forecast.at), day(forecast.earliest),
+                 day(forecast.latest));
     case Forecast::Kind::TooShort:
-        return isWanted ? Text::tr("The data covers %1 full weeks; a forecast needs eight")
-                              .arg(forecast.weeks)
-                        : QString();
+        return isWanted ? Text::tr("A forecast needs 8 full weeks of data, but %n are available",
+                                   "A forecast needs 8 full weeks of data, but %n is available",
+                                   forecast.weeks)
+                        : Text();
     case Forecast::Kind::Uncertain:
         return isWanted ? Text::tr(
-                   "The weekly peaks show no steady growth to make a forecast from")
-                        : QString();
+                   "There is no forecast, because the weekly peaks show no steady growth")
+                        : Text();
     case Forecast::Kind::Far: break;
     }
-    return isWanted ? Text::tr("At current growth, %1 licences will last longer than the "
-                                     "period the data covers")
+    return isWanted ? Text::tr("At the current growth rate, the limit of %1 will not be reached "
+                               "within the forecast range")
                           .arg(licences)
-                    : QString();
+                    : Text();
 }
 
 /// A forecast uses all data, however short the selected range.
@@ -180,7 +193,7 @@ void addForecasts(UsageVerdict& verdict, const UsageReport& report, const Groups
     const Usage& usage = report.usage;
     const PeakTable weekly = peaks(usage, byPool, boundsOf(usage, {}, Period::Week, report.zone));
     const bool isWanted = verdict.pools.size() == 1 && verdict.level == Level::Good;
-    QStringList findings;
+    TextList findings;
     for (std::size_t at = 1; at < byPool.size(); ++at) {
         const QString pool = usage.names().text(field::Pool, byPool.names[at][0]);
         const auto use = std::ranges::find(verdict.pools, pool, &PoolUse::pool);
@@ -196,8 +209,8 @@ void addForecasts(UsageVerdict& verdict, const UsageReport& report, const Groups
                                         forecast(own, usage, quint32(licences), {pool}), isWanted,
                                         report.zone));
     }
-    findings.removeAll(QString());
-    findings.sort();
+    findings.removeAll(Text());
+    std::ranges::sort(findings, {}, &Text::english);
     verdict.findings += findings.mid(0, kNamedMax);
 }
 
@@ -230,19 +243,39 @@ QString toString(PoolState state)
     return QString::fromLatin1(kWords[std::size_t(state)]);
 }
 
+Text stateText(PoolState state)
+{
+    switch (state) {
+    case PoolState::Enough: return Text::tr("Within limit");
+    case PoolState::Unknown: return Text::tr("Unknown");
+    case PoolState::NearlyFull: return Text::tr("Nearly full");
+    case PoolState::Full: return Text::tr("Full");
+    case PoolState::Exceeded: break;
+    }
+    return Text::tr("Exceeded");
+}
+
+std::map<QString, Text> stateTexts()
+{
+    std::map<QString, Text> texts;
+    for (int state = 0; state <= int(PoolState::Exceeded); ++state) {
+        texts[toString(PoolState(state))] = stateText(PoolState(state));
+    }
+    return texts;
+}
 QString toString(UsageVerdict::Level level)
 {
     constexpr std::array kWords{"good", "unknown", "warning", "critical"};
     return QString::fromLatin1(kWords[std::size_t(level)]);
 }
 
-QString headlineFor(UsageVerdict::Level level)
+Text headlineFor(UsageVerdict::Level level)
 {
     switch (level) {
     case UsageVerdict::Level::Good: return Text::tr("There were enough licences");
     case UsageVerdict::Level::Unknown:
-        return Text::tr("This data cannot show whether there were enough licences");
-    case UsageVerdict::Level::Warning: return Text::tr("Warning: licences were scarce");
+        return Text::tr("The data does not show whether there were enough licences");
+    case UsageVerdict::Level::Warning: return Text::tr("Warning: licences ran low");
     case UsageVerdict::Level::Critical: break;
     }
     return Text::tr("Critical: licences ran out");
@@ -320,7 +353,7 @@ Coverage coverageOf(const UsageReport& report)
             }
         }
     }
-    QStringList& warnings = coverage.warnings;
+    TextList& warnings = coverage.warnings;
     const bool hasNoData = usage.spans().empty()
                                ? usage.isEmpty()
                                : usage.isGap(from, until, report.selection.pools());
@@ -328,9 +361,11 @@ Coverage coverageOf(const UsageReport& report)
         warnings.append(Text::tr("There is no usage data for this period"));
     }
     if (lines > 0) {
-        warnings.append(Text::tr("Usage may be higher than shown. Lines that could not be "
-                                       "imported: %1 (from %2)")
-                            .arg(QString::number(lines), someOf(files)));
+        warnings.append(
+            Text::tr("Usage may be higher than shown, because %n rows of %1 could not be imported",
+                     "Usage may be higher than shown, because %n row of %1 could not be imported",
+                     lines)
+                .arg(someOf(files)));
     }
     if (!report.unreached.isEmpty()) {
         warnings.append(
@@ -339,8 +374,8 @@ Coverage coverageOf(const UsageReport& report)
     coverage.isIncomplete = !warnings.isEmpty();
     if (const qint64 days = daysMissing(usage, usage.spans(), report.selection);
         days > 0 && !hasNoData) {
-        warnings.append(
-            Text::tr("There is no usage data for %1 days of this period").arg(days));
+        warnings.append(Text::tr("There is no usage data for %n days of this period",
+                                 "There is no usage data for %n day of this period", days));
     }
     const QStringList partial =
         hasNoData ? QStringList() : poolsWithOwnGaps(usage, report.selection);
@@ -350,16 +385,16 @@ Coverage coverageOf(const UsageReport& report)
             return usage.names().shownPool(pool);
         });
         warnings.append(
-            Text::tr("The data on %1 does not cover this whole period").arg(someOf(shown)));
+            Text::tr("The data for %1 does not cover the whole period").arg(someOf(shown)));
     }
     if (!crowded.isEmpty()) {
-        warnings.append(Text::tr("Reservations filled the pool or users had to queue for %1")
+        warnings.append(Text::tr("Reservations filled the pool or requests were queued for %1")
                             .arg(someOf(crowded)));
     }
     if (!begunEarlier.isEmpty()) {
         warnings.append(
-            Text::tr("Usage of %1 may be higher than shown, because licences were already in "
-                           "use when the log starts. Import the earlier log too")
+            Text::tr("Usage of %1 may be higher than shown, because licences were already in use "
+                     "at the start of the log. Import the earlier log too")
                 .arg(someOf(begunEarlier)));
     }
     coverage.doubtful = crowded + begunEarlier + partial;
@@ -388,7 +423,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
     });
     addPoolFindings(verdict);
     if (verdict.pools.empty() && !verdict.coverage.isIncomplete) {
-        verdict.findings.append(Text::tr("No licence was in use in this selection"));
+        verdict.findings.append(Text::tr("No licences were in use in this selection"));
     }
     if (denials.sessions().size() > 0) {
         verdict.trueDenials = std::ranges::count_if(
@@ -398,7 +433,9 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
             });
     }
     if (verdict.trueDenials > 0) {
-        verdict.findings.append(Text::tr("True denials: %1").arg(verdict.trueDenials));
+        verdict.findings.append(Text::tr("%n requests were denied and not granted on retry",
+                                         "%n request was denied and not granted on retry",
+                                         verdict.trueDenials));
     }
     verdict.findings += verdict.coverage.warnings;
     const bool isPart = selection.only.size() > selection.only.count(field::Pool);
@@ -407,7 +444,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
                   isPart || !verdict.coverage.warnings.isEmpty() ? Level::Unknown : Level::Good,
                   verdict.trueDenials > 0 ? Level::Warning : Level::Good});
     if (isPart) {
-        verdict.findings.append(Text::tr("Only what the filter lets through is counted"));
+        verdict.findings.append(Text::tr("Only usage that matches the filter is counted"));
     } else {
         addForecasts(verdict, report, *byPool);
     }
@@ -417,19 +454,20 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
 Sheet verdictSheet(const UsageVerdict& verdict)
 {
     return {.name = QStringLiteral("pools"),
-            .title = QStringLiteral("Pools"),
+            .title = Text::tr("Licence pools"),
             .keys = {QStringLiteral("pool"), QStringLiteral("peak"), QStringLiteral("licences"),
                      QStringLiteral("state")},
-            .heads = {QStringLiteral("Pool"), QStringLiteral("Peak"), QStringLiteral("Licences"),
-                      QStringLiteral("State")},
+            .heads = {Text::tr("Pool"), Text::tr("Peak"), Text::tr("Licences"), Text::tr("Status")},
             .count = verdict.pools.size(),
-            .row = [pools = verdict.pools](std::size_t at) {
-                const PoolUse& use = pools[at];
-                return QVariantList{use.name, use.fullestPeak,
-                                    use.fullestLicences > 0 ? QVariant(use.fullestLicences)
-                                                            : QVariant(),
-                                    toString(use.state())};
-            }};
+            .row =
+                [pools = verdict.pools](std::size_t at) {
+                    const PoolUse& use = pools[at];
+                    return QVariantList{use.name, use.fullestPeak,
+                                        use.fullestLicences > 0 ? QVariant(use.fullestLicences)
+                                                                : QVariant(),
+                                        toString(use.state())};
+                },
+            .states = stateTexts()};
 }
 
 Sheet withWarnings(Sheet sheet, const Coverage& coverage)
@@ -437,10 +475,10 @@ Sheet withWarnings(Sheet sheet, const Coverage& coverage)
     if (!coverage.isIncomplete) {
         return sheet;
     }
-    sheet.row = [row = sheet.row, text = coverage.warnings.join(QStringLiteral(". "))](
+    sheet.row = [row = sheet.row, text = english(coverage.warnings).join(QStringLiteral(". "))](
                     std::size_t at) { return row(at) << QVariant(at == 0 ? text : QString()); };
     sheet.keys.append(QStringLiteral("warning"));
-    sheet.heads.append(QStringLiteral("Warning"));
+    sheet.heads.append(Text::tr("Warning"));
     return sheet;
 }
 

@@ -12,7 +12,9 @@ constexpr double kNearlyFull = 0.8;
 
 enum class PoolState { Enough, Unknown, NearlyFull, Full, Exceeded }; ///< from best to worst
 [[nodiscard]] PoolState poolState(int peak, int licences);
-[[nodiscard]] QString toString(PoolState state); ///< "nearly-full"
+[[nodiscard]] QString toString(PoolState state);    ///< "nearly-full"
+[[nodiscard]] Text stateText(PoolState state);      ///< "Nearly full"
+[[nodiscard]] std::map<QString, Text> stateTexts(); ///< for Sheet::states
 
 /// One pool in the selected time.
 struct PoolUse {
@@ -40,7 +42,7 @@ struct PoolUse {
 /// What is missing from the data of the selected time.
 struct Coverage {
     bool isIncomplete = false; ///< there is no data, or some could not be read
-    QStringList warnings{};    ///< also names gaps, reservations and queues
+    TextList warnings{};       ///< also names gaps, reservations and queues
     QStringList doubtful{};    ///< pools whose own figures may be too low
 };
 [[nodiscard]] Coverage coverageOf(const UsageReport& report);
@@ -52,10 +54,10 @@ struct UsageVerdict {
     Coverage coverage{};
     std::vector<PoolUse> pools{}; ///< those that the selection touches, worst first
     qint64 trueDenials = 0;
-    QStringList findings{}; ///< whole sentences without the full stop, worst first
+    TextList findings{}; ///< whole sentences without the full stop, worst first
 };
 [[nodiscard]] QString toString(UsageVerdict::Level level); ///< "critical"
-[[nodiscard]] QString headlineFor(UsageVerdict::Level level);
+[[nodiscard]] Text headlineFor(UsageVerdict::Level level);
 /// Judges each pool against its own licences. `pools` comes from `poolUses`.
 [[nodiscard]] Result<UsageVerdict> verdictOf(const UsageReport& report,
                                              const metering::Usage& denials,

@@ -165,6 +165,16 @@ Result<std::map<QString, std::vector<metering::Span>>> PoolSpans::load(const met
     });
 }
 
+Result<std::vector<metering::Span>> PoolSpans::all()
+{
+    return read().map([](const Facts& facts) {
+        std::vector<metering::Span> spans;
+        for (const auto& [owner, own] : facts.spans) {
+            joinInto(spans, own);
+        }
+        return spans;
+    });
+}
 Result<void> PoolSpans::clear()
 {
     return m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name LIKE ?"),

@@ -24,6 +24,8 @@ public:
     /// By pool key. Empty if only earlier releases have imported.
     [[nodiscard]] Result<std::map<QString, std::vector<metering::Span>>>
     load(const metering::Names& names);
+    /// The periods that have data on any pool.
+    [[nodiscard]] Result<std::vector<metering::Span>> all();
     [[nodiscard]] Result<void> clear();
 
 private:

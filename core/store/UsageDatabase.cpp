@@ -35,11 +35,10 @@ bool isAddress(const QString& place)
            || place.startsWith(QLatin1String("postgres://"));
 }
 
-Error cannotOpen(const QString& place, const QString& reason, const QString& cure)
+Error cannotOpen(const QString& place, const Text& reason, const Text& cure)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("usage-unavailable"),
-                     Text::tr("Cannot open the usage data in %1: %2").arg(place, reason),
-                     cure);
+                     Text::tr("Cannot open the usage data in %1: %2").arg(place, reason), cure);
 }
 
 /// Connects to the PostgreSQL database at the URL `place`.
@@ -47,13 +46,14 @@ Result<void> openShared(QSqlDatabase& database, const QString& place)
 {
     const QUrl url(place);
     if (!url.isValid() || url.path().size() < 2) {
-        return fail(cannotOpen(place, Text::tr("it names no database"),
-                               Text::tr("Write it like postgresql://user@host/database")));
+        return fail(cannotOpen(place, Text::tr("the address has no database name"),
+                               Text::tr("Use the format postgresql://user@host/database")));
     }
     if (!url.password().isEmpty() || QUrlQuery(url).hasQueryItem(QStringLiteral("password"))) {
-        return fail(ErrorKind::Validation, QStringLiteral("usage"),
-                    Text::tr("A password in an address can be seen by others"),
-                    Text::tr("Leave it out and put it into ~/.pgpass or PGPASSWORD"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("usage"),
+            Text::tr("The database address contains a password, which other users could see"),
+            Text::tr("Remove the password from the address and put it in ~/.pgpass or PGPASSWORD"));
     }
     QStringList options{QStringLiteral("application_name=quorate"),
                         QStringLiteral("connect_timeout=%1").arg(kConnectSeconds)};
@@ -66,9 +66,9 @@ Result<void> openShared(QSqlDatabase& database, const QString& place)
     database.setDatabaseName(url.path().mid(1));
     database.setConnectOptions(options.join(QLatin1Char(';')));
     if (!database.open()) {
-        return fail(
-            cannotOpen(url.toString(QUrl::RemoveQuery), database.lastError().text().trimmed(),
-                       Text::tr("Check the address, and that the server lets you in")));
+        return fail(cannotOpen(url.toString(QUrl::RemoveQuery),
+                               database.lastError().text().trimmed(),
+                               Text::tr("Check the address and your access to the server")));
     }
     return {};
 }
@@ -82,9 +82,8 @@ Result<void> openFile(QSqlDatabase& database, const QString& place)
     constexpr int kBusyMs = 60'000; // outlasts another import of ten million rows
     database.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(kBusyMs));
     if (!database.open()) {
-        return fail(
-            cannotOpen(place, database.lastError().text(),
-                       Text::tr("Check the folder, or choose another one with --home")));
+        return fail(cannotOpen(place, database.lastError().text(),
+                               Text::tr("Check that the folder exists and is writable")));
     }
     return {};
 }
@@ -107,7 +106,7 @@ Result<void> UsageDatabase::open(const QString& place)
     QSqlDatabase database = QSqlDatabase::addDatabase(
         m_isShared ? QStringLiteral("QPSQL") : QStringLiteral("QSQLITE"), m_connection);
     if (!database.isValid()) {
-        return fail(cannotOpen(place, Text::tr("Qt's driver for it is not installed"),
+        return fail(cannotOpen(place, Text::tr("the Qt database driver is not installed"),
                                Text::tr("Install libqt6sql6-psql or libqt6sql6-sqlite")));
     }
     auto opened = m_isShared ? openShared(database, place) : openFile(database, place);
@@ -169,8 +168,8 @@ Result<void> UsageDatabase::prepare()
     }
     if (*form > kForm) {
         return fail(ErrorKind::Storage, QStringLiteral("usage-newer"),
-                    Text::tr("The usage data were written by a newer Quorate"),
-                    Text::tr("Use that version"));
+                    Text::tr("The usage data was written by a newer version of Quorate"),
+                    Text::tr("Update Quorate to open it"));
     }
     return *form < kTablesForm ? createTables() : Result<void>();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/UsageDays.h"
 
+#include <QDate>
 namespace quorate::store {
 
 using metering::kDayMs;
@@ -20,8 +21,9 @@ Result<Sessions> UsageDays::day(UsageKind kind, qint64 day)
     auto sessions = Sessions::fromBytes(day * kDayMs, query->value(0).toByteArray());
     if (!sessions) {
         return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
-                    Text::tr("The usage data of day %1 are damaged").arg(day),
-                    Text::tr("Restore them from a backup"));
+                    Text::tr("The usage data for %1 is damaged")
+                        .arg(QDate(1970, 1, 1).addDays(day).toString(Qt::ISODate)),
+                    Text::tr("Restore it from a backup"));
     }
     return *std::move(sessions);
 }

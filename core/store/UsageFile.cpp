@@ -6,7 +6,7 @@
 namespace quorate::store {
 
 Result<ImportedFile> importFile(UsageStore& store, const QString& path,
-                                metering::ReadOptions options)
+                                metering::ReadOptions options, UsageUndo* undo)
 {
     QFile file(path);
     const auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered);
@@ -22,21 +22,20 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     reading->source = realPath(path);
     // The key is made now, because colleagues who may only read cannot make it.
     const auto added =
-        store.pseudonymKey().and_then([&](const QByteArray&) { return store.add(*reading); });
+        store.pseudonymKey().and_then([&](const QByteArray&) { return store.add(*reading, undo); });
     if (!added) {
         return fail(added.error());
     }
     if (const qint64 repeated = added->sessions.repeated + added->denials.repeated; repeated > 0) {
         reading->notes.append(
-            Text::tr("Rows that repeat another row exactly were not counted again: %1")
-                .arg(repeated));
+            Text::tr("%n duplicate rows were ignored", "%n duplicate row was ignored", repeated));
     }
     using Outcome = ImportedFile::Outcome;
     const Outcome outcome = reading->rows == reading->unreadable ? Outcome::Nothing
                             : reading->unreadable > 0            ? Outcome::Partial
                                                                  : Outcome::Complete;
     if (outcome == Outcome::Nothing) {
-        reading->notes.prepend(Text::tr("The file has no usage that could be read"));
+        reading->notes.prepend(Text::tr("The file contains no readable usage data"));
     }
     return ImportedFile{outcome, *std::move(reading), *added};
 }

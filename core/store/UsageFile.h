@@ -19,6 +19,7 @@ struct ImportedFile {
 
 /// Reads a file of usage, with the column mappings that the store remembers, and stores it.
 [[nodiscard]] Result<ImportedFile> importFile(UsageStore& store, const QString& path,
-                                              metering::ReadOptions options);
+                                              metering::ReadOptions options,
+                                              UsageUndo* undo = nullptr);
 
 } // namespace quorate::store

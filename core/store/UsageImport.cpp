@@ -121,61 +121,66 @@ struct UsageImport::Import {
     }
 };
 
-Result<UsageAdded> UsageImport::add(const metering::Reading& reading)
+Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo* undo)
 {
     UsageAdded added;
     auto done = m_database.inTransaction([&]() -> Result<void> {
         if (const auto admitted = m_sources.admit(reading); !admitted || !*admitted) {
             return admitted.map([](bool) {});
         }
-        auto known = m_names.names();
-        if (!known) {
-            return fail(std::move(known).error());
-        }
-        std::vector<quint32> before;
-        for (const metering::NameTable& table : known->tables) {
-            before.push_back(table.size());
-        }
-        before.push_back(quint32(known->attributes.size()));
-        const auto until = m_sums.sumsUntil();
-        const auto mixed =
-            until ? m_sources.isMixed(reading.cluster) : Result<bool>(fail(until.error()));
-        auto written =
-            mixed ? m_sources.keepCluster(*known, reading) : Result<void>(fail(mixed.error()));
-        if (!written) {
-            return written;
-        }
-        Import import{.reading = reading,
-                      .names = *std::move(known),
-                      .sumsUntil = *until,
-                      .isMixed = *mixed && !reading.cluster.isEmpty()};
-        if (!import.learn()) {
-            return fail(ErrorKind::Validation, QStringLiteral("too-many-attributes"),
-                        Text::tr("Sessions have at most %1 attributes")
-                            .arg(metering::kFieldsMax - metering::field::Own),
-                        Text::tr("Leave a --column out"));
-        }
-        written = m_names.addNames(import.names, before);
-        written = written ? addMarks(import, added) : written;
-        written = written ? addDays(import, UsageKind::Sessions, added) : written;
-        written = written && (reading.seenAt || reading.isPoolList)
-                      ? closeGone(import, added.sessions)
-                      : written;
-        written = written && reading.cluster.isEmpty() ? settle(import, added.sessions) : written;
-        written = written ? addDays(import, UsageKind::Denials, added) : written;
-        for (metering::PoolSize size : reading.pools) {
-            size.pool = metering::PoolKey{size.pool, reading.cluster}.text();
-            written = written ? m_pools.setPool(size) : written;
-        }
-        for (metering::PoolTerms terms : reading.terms) {
-            terms.pool = metering::PoolKey{terms.pool, reading.cluster}.text();
-            written = written && !terms.isEmpty() ? m_pools.setTerms(terms) : written;
-        }
-        written = written ? m_sources.addSpan(reading) : written;
-        written = written ? m_sources.keepColumns(reading) : written;
-        return written && added.late > 0 ? m_names.forgetNames() : written;
+        const auto import = [&] { return merge(reading, added); };
+        return undo != nullptr ? recordImport(m_database, *undo, import) : import();
     });
     return done ? Result<UsageAdded>(added) : fail(std::move(done).error());
+}
+
+Result<void> UsageImport::merge(const metering::Reading& reading, UsageAdded& added)
+{
+    auto known = m_names.names();
+    if (!known) {
+        return fail(std::move(known).error());
+    }
+    std::vector<quint32> before;
+    for (const metering::NameTable& table : known->tables) {
+        before.push_back(table.size());
+    }
+    before.push_back(quint32(known->attributes.size()));
+    const auto until = m_sums.sumsUntil();
+    const auto mixed =
+        until ? m_sources.isMixed(reading.cluster) : Result<bool>(fail(until.error()));
+    auto written =
+        mixed ? m_sources.keepCluster(*known, reading) : Result<void>(fail(mixed.error()));
+    if (!written) {
+        return written;
+    }
+    Import import{.reading = reading,
+                  .names = *std::move(known),
+                  .sumsUntil = *until,
+                  .isMixed = *mixed && !reading.cluster.isEmpty()};
+    if (!import.learn()) {
+        return fail(ErrorKind::Validation, QStringLiteral("too-many-attributes"),
+                    Text::tr("The usage data can have at most %1 custom attributes")
+                        .arg(metering::kFieldsMax - metering::field::Own),
+                    Text::tr("Import fewer columns as attributes"));
+    }
+    written = m_names.addNames(import.names, before);
+    written = written ? addMarks(import, added) : written;
+    written = written ? addDays(import, UsageKind::Sessions, added) : written;
+    written = written && (reading.seenAt || reading.isPoolList) ? closeGone(import, added.sessions)
+                                                                : written;
+    written = written && reading.cluster.isEmpty() ? settle(import, added.sessions) : written;
+    written = written ? addDays(import, UsageKind::Denials, added) : written;
+    for (metering::PoolSize size : reading.pools) {
+        size.pool = metering::PoolKey{size.pool, reading.cluster}.text();
+        written = written ? m_pools.setPool(size) : written;
+    }
+    for (metering::PoolTerms terms : reading.terms) {
+        terms.pool = metering::PoolKey{terms.pool, reading.cluster}.text();
+        written = written && !terms.isEmpty() ? m_pools.setTerms(terms) : written;
+    }
+    written = written ? m_sources.addSpan(reading) : written;
+    written = written ? m_sources.keepColumns(reading) : written;
+    return written && added.late > 0 ? m_names.forgetNames() : written;
 }
 
 Result<void> UsageImport::addMarks(const Import& import, UsageAdded& added)

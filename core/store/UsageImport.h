@@ -8,6 +8,7 @@
 #include "core/store/UsagePools.h"
 #include "core/store/UsageSources.h"
 #include "core/store/UsageSums.h"
+#include "core/store/UsageUndo.h"
 
 namespace quorate::store {
 
@@ -30,10 +31,12 @@ public:
         , m_sums(sums)
     {}
 
-    [[nodiscard]] Result<UsageAdded> add(const metering::Reading& reading);
+    /// Fills `undo`, if given.
+    [[nodiscard]] Result<UsageAdded> add(const metering::Reading& reading, UsageUndo* undo);
 
 private:
     struct Import; ///< state of one file's import
+    [[nodiscard]] Result<void> merge(const metering::Reading& reading, UsageAdded& added);
     [[nodiscard]] Result<void> addMarks(const Import& import, UsageAdded& added);
     [[nodiscard]] Result<void> settle(const Import& import, metering::MergeCounts& counts);
     [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);

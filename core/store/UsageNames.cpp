@@ -49,8 +49,8 @@ Result<Names> UsageNames::names()
             const std::string_view text(texts.constData() + from, std::size_t(to - from));
             if (to < 0 || field < 0) {
                 return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
-                            Text::tr("The usage data are damaged"),
-                            Text::tr("Restore them from a backup"));
+                            Text::tr("The usage data is damaged"),
+                            Text::tr("Restore it from a backup"));
             }
             if (field == kAttributes) {
                 names.attributes.append(QString::fromUtf8(text.data(), qsizetype(text.size())));
@@ -92,7 +92,7 @@ Result<void> UsageNames::addNames(const Names& names, const std::vector<quint32>
 }
 
 /// Blanks the names that no session or denial uses any more. The others keep their ids.
-Result<void> UsageNames::forgetNames()
+Result<void> UsageNames::forgetNames(quint32 poolsKept, quint32 productsKept)
 {
     auto known = names();
     auto query = m_database.query(QStringLiteral("SELECT day, columns FROM meter_days"));
@@ -117,10 +117,12 @@ Result<void> UsageNames::forgetNames()
     std::vector<quint32> before(metering::kFieldsMax, 1); // id 0 is always the empty string
     before.push_back(quint32(known->attributes.size()));
     for (std::size_t field = 0; field < isUsed.size(); ++field) {
-        const bool isOfSums = field == metering::field::Pool || field == metering::field::Product;
+        const quint32 kept = field == metering::field::Pool      ? poolsKept
+                             : field == metering::field::Product ? productsKept
+                                                                 : 0;
         for (quint32 id = 1; id < known->tables[field].size(); ++id) {
-            left.tables[field].append(isOfSums || isUsed[field][id] ? known->tables[field].utf8(id)
-                                                                    : std::string_view());
+            left.tables[field].append(id < kept || isUsed[field][id] ? known->tables[field].utf8(id)
+                                                                     : std::string_view());
         }
     }
     auto done = m_database.run(QStringLiteral("DELETE FROM meter_names WHERE field < ?"),

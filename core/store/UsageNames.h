@@ -16,7 +16,9 @@ public:
     [[nodiscard]] Result<metering::Names> names();
     [[nodiscard]] Result<void> addNames(const metering::Names& names,
                                         const std::vector<quint32>& before);
-    [[nodiscard]] Result<void> forgetNames();
+    /// Pools and products with an id below these limits are kept, because sums may refer to them.
+    [[nodiscard]] Result<void> forgetNames(quint32 poolsKept = UINT32_MAX,
+                                           quint32 productsKept = UINT32_MAX);
     [[nodiscard]] Result<QByteArray> pseudonymKey();
 
 private:

@@ -261,11 +261,13 @@ Result<void> UsageSources::addSpan(const metering::Reading& reading)
         }
         all = metering::joined(std::move(all), part);
     }
-    if (all == *before) {
-        return {};
-    }
+    return all == *before ? Result<void>() : setSpans(all);
+}
+
+Result<void> UsageSources::setSpans(const std::vector<Span>& spans)
+{
     auto written = m_database.run(QStringLiteral("DELETE FROM meter_spans"));
-    for (const Span& each : all) {
+    for (const Span& each : spans) {
         written = written ? m_database.run(
                       QStringLiteral("INSERT INTO meter_spans (since, until) VALUES (?, ?)"),
                       {each.from, each.until})

@@ -28,6 +28,7 @@ public:
     [[nodiscard]] Result<qint64> toldUntil(const QString& cluster);
     [[nodiscard]] Result<std::vector<metering::Span>> spans();
     [[nodiscard]] Result<void> addSpan(const metering::Reading& reading);
+    [[nodiscard]] Result<void> setSpans(const std::vector<metering::Span>& spans);
     [[nodiscard]] Result<std::vector<metering::Caveat>> caveats();
     [[nodiscard]] Result<std::map<QString, metering::Columns>> columnsOf();
     [[nodiscard]] Result<void> keepColumns(const metering::Reading& reading);

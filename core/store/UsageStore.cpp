@@ -58,8 +58,8 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
         auto read = Sessions::fromBytes(base, query->value(1).toByteArray());
         if (!read) {
             return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
-                        Text::tr("The usage data are damaged"),
-                        Text::tr("Restore them from a backup"));
+                        Text::tr("The usage data is damaged"),
+                        Text::tr("Restore it from a backup"));
         }
         if (!all) {
             all = Sessions(base);

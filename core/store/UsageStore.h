@@ -21,10 +21,14 @@ public:
     [[nodiscard]] static Result<std::unique_ptr<UsageStore>> open(const QString& place);
 
     /// Atomic. Practice data never mixes with real usage: it is deleted when real sessions arrive.
-    [[nodiscard]] Result<Added> add(const metering::Reading& reading)
+    /// `undo`, if given, receives what is needed to undo the import of a file.
+    [[nodiscard]] Result<Added> add(const metering::Reading& reading, UsageUndo* undo = nullptr)
     {
-        return m_import.add(reading);
+        return m_import.add(reading, undo);
     }
+    /// Atomic. Practice data is not restored. Conflict error "undo-outdated" if what the import
+    /// wrote has changed since.
+    [[nodiscard]] Result<void> undo(const UsageUndo& undo) { return undoImport(m_database, undo); }
     /// Loads usage that overlaps the period from `from` to `until`, in milliseconds since 1970.
     [[nodiscard]] Result<metering::Usage> load(Kind kind, std::optional<qint64> from = std::nullopt,
                                                std::optional<qint64> until = std::nullopt);

@@ -5,6 +5,7 @@
 #include "core/metering/Merge.h"
 #include "core/report/UsageSheets.h"
 
+#include <QDateTime>
 #include <algorithm>
 
 namespace quorate::ui {
@@ -26,15 +27,21 @@ using PreviewPtr = std::shared_ptr<const metering::Preview>;
     });
 }
 
-/// Merges the sessions of all days, ordered by start time.
-metering::Sessions together(const metering::Days& days)
+/// The earliest sessions, in order. In lmstat output, these are the check-outs that were seen.
+metering::Sessions together(const metering::Reading& reading)
 {
-    if (days.empty()) {
-        return metering::Sessions();
-    }
-    metering::Sessions all(days.begin()->second.base());
-    for (const auto& [day, sessions] : days) {
-        all.append(metering::sorted(sessions));
+    const metering::Days& days = !reading.sessions.empty()  ? reading.sessions
+                                 : !reading.denials.empty() ? reading.denials
+                                                            : reading.marks;
+    metering::Sessions all(days.empty() ? 0 : days.begin()->second.base());
+    for (auto day = days.begin(); day != days.end() && all.size() < kRowsShown; ++day) {
+        const metering::Sessions sessions = metering::sorted(day->second);
+        for (std::size_t at = 0; at < sessions.size() && all.size() < kRowsShown; ++at) {
+            const metering::Session session = sessions.at(at);
+            if (&days != &reading.marks || session.origin.kind == metering::Origin::Kind::Seen) {
+                all.append(session);
+            }
+        }
     }
     return all;
 }
@@ -86,6 +93,18 @@ void ImportController::setDates(quint8 order)
     look();
 }
 
+void ImportController::setZone(const metering::Zone& zone)
+{
+    m_options.zone = zone;
+    look();
+}
+
+void ImportController::setFirstDay(QDate day)
+{
+    const QDate epoch = QDateTime::fromSecsSinceEpoch(0, Qt::UTC).date();
+    m_options.firstDay = day.isValid() ? std::optional(epoch.daysTo(day)) : std::nullopt;
+    look();
+}
 bool ImportController::canImport() const
 {
     return m_preview && !m_error && !m_preview->error
@@ -95,8 +114,7 @@ bool ImportController::canImport() const
 PreviewRows previewRows(const metering::Preview& preview, const metering::Zone& zone)
 {
     const metering::Reading& reading = preview.reading;
-    const metering::Usage usage(
-        reading.names, together(reading.sessions.empty() ? reading.denials : reading.sessions));
+    const metering::Usage usage(reading.names, together(reading));
     const auto sheet = report::sessionsSheet({usage, {}, zone, {}}, false);
     PreviewRows all;
     if (!sheet) {
@@ -109,12 +127,14 @@ PreviewRows previewRows(const metering::Preview& preview, const metering::Zone& 
         }
         all.rows.push_back(cells);
     }
+    all.titles = translated(sheet->heads);
     all.heads = sheet->keys;
     for (qsizetype column = all.heads.size() - 1; column >= 0; --column) {
         const bool isEmpty = std::ranges::all_of(
             all.rows, [column](const QStringList& row) { return row.at(column).isEmpty(); });
         if (isEmpty) { // not in the file, or not mapped
             all.heads.removeAt(column);
+            all.titles.removeAt(column);
             for (QStringList& row : all.rows) {
                 row.removeAt(column);
             }

@@ -4,6 +4,7 @@
 #include "core/metering/Reading.h"
 #include "core/service/Pool.h"
 
+#include <QDate>
 namespace quorate::ui {
 
 /// Maps a table's columns to fields and previews its first rows. Stores nothing and has no widgets.
@@ -19,6 +20,8 @@ public:
     /// An empty name skips the column.
     void setMeaning(int column, const QString& name);
     void setDates(quint8 order); ///< metering::Order
+    void setZone(const metering::Zone& zone);
+    void setFirstDay(QDate day); ///< for a log without dates; invalid: not given
 
     [[nodiscard]] const QString& path() const { return m_path; }
     [[nodiscard]] const metering::ReadOptions& options() const { return m_options; }
@@ -45,6 +48,7 @@ private:
 /// The first rows as they will be imported: headers and cells formatted for display.
 struct PreviewRows {
     QStringList heads{};
+    QStringList titles{}; ///< of `heads`, translated
     std::vector<QStringList> rows{};
 };
 [[nodiscard]] PreviewRows previewRows(const metering::Preview& preview, const metering::Zone& zone);

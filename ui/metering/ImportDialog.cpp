@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/ImportDialog.h"
 
+#include "core/base/VisibleText.h"
+#include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
@@ -8,9 +10,14 @@
 
 #include <QComboBox>
 #include <QFileInfo>
+#include <QFormLayout>
 #include <QGridLayout>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
+#include <QStackedWidget>
+#include <QTabBar>
+#include <QTimeZone>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -18,44 +25,66 @@
 namespace quorate::ui {
 namespace {
 
-constexpr QSize kImportSize{760, 620}; ///< six columns and eight rows; fits a small laptop
-constexpr std::size_t kTroublesShown = 3;
+constexpr QSize kImportSize{820, 640}; ///< five columns and five rows; fits a small laptop
+constexpr int kPreviewRowsLeast = 4;
 
 /// The possible meanings of a column, named as in ReadOptions::columns.
 std::vector<std::pair<QString, QString>> meanings()
 {
     const auto word = [](const char* name) { return QString::fromLatin1(name); };
-    return {{QString(), ImportDialog::tr("not kept")},
-            {word("start"), ImportDialog::tr("start time")},
-            {word("end"), ImportDialog::tr("end time")},
-            {word("start-time"), ImportDialog::tr("time of day of the start")},
-            {word("end-time"), ImportDialog::tr("time of day of the end")},
-            {word("duration"), ImportDialog::tr("duration")},
-            {word("time"), ImportDialog::tr("time of an event or denial")},
-            {word("event"), ImportDialog::tr("kind of event")},
-            {word("count"), ImportDialog::tr("number of licences")},
-            {word("user"), ImportDialog::tr("user")},
-            {word("machine"), ImportDialog::tr("machine")},
-            {word("address"), ImportDialog::tr("address")},
-            {word("host"), ImportDialog::tr("host")},
-            {word("product"), ImportDialog::tr("product")},
-            {word("version"), ImportDialog::tr("version")},
-            {word("pool"), ImportDialog::tr("pool")},
-            {word("reason"), ImportDialog::tr("reason of a denial")}};
+    return {{QString(), ImportDialog::tr("Skip this column")},
+            {word("start"), ImportDialog::tr("Start time")},
+            {word("end"), ImportDialog::tr("End time")},
+            {word("start-time"), ImportDialog::tr("Start (time of day only)")},
+            {word("end-time"), ImportDialog::tr("End (time of day only)")},
+            {word("duration"), ImportDialog::tr("Duration")},
+            {word("time"), ImportDialog::tr("Time of event or denial")},
+            {word("event"), ImportDialog::tr("Event type")},
+            {word("count"), ImportDialog::tr("Number of licences")},
+            {word("user"), ImportDialog::tr("User")},
+            {word("machine"), ImportDialog::tr("Machine")},
+            {word("address"), ImportDialog::tr("Address")},
+            {word("host"), ImportDialog::tr("Host")},
+            {word("product"), ImportDialog::tr("Product")},
+            {word("version"), ImportDialog::tr("Version")},
+            {word("pool"), ImportDialog::tr("Pool")},
+            {word("reason"), ImportDialog::tr("Reason for denial")}};
 }
 
-/// The title of the preview column that reports call `key`.
-QString titleOf(const QString& key)
+/// The last column takes the spare room if `stretch` is set.
+SnapshotTableModel<ImportRow>* fillImportTable(TableView* view, const QStringList& titles,
+                                               bool stretch)
 {
-    const std::vector<std::pair<const char*, QString>> titles{
-        {"user", ImportDialog::tr("User")},       {"machine", ImportDialog::tr("Machine")},
-        {"address", ImportDialog::tr("Address")}, {"host", ImportDialog::tr("Host")},
-        {"product", ImportDialog::tr("Product")}, {"version", ImportDialog::tr("Version")},
-        {"pool", ImportDialog::tr("Pool")},       {"start", ImportDialog::tr("Start time")},
-        {"end", ImportDialog::tr("End time")},    {"licences", ImportDialog::tr("Licences")}};
-    const auto found = std::ranges::find_if(
-        titles, [&key](const auto& each) { return key == QLatin1String(each.first); });
-    return found == titles.end() ? key : found->second;
+    std::vector<Column<ImportRow>> columns;
+    for (qsizetype at = 0; at < titles.size(); ++at) {
+        const auto text = [at](const ImportRow& row) { return row.cells.value(at); };
+        columns.push_back({.info = {.id = QString::number(at),
+                                    .title = titles.at(at),
+                                    .stretch = stretch && at + 1 == titles.size()},
+                           .text = text,
+                           .toolTip = text});
+    }
+    auto* model = new SnapshotTableModel<ImportRow>(
+        std::move(columns), [](const ImportRow& row) { return QString::number(row.number); }, view);
+    view->setTable(model);
+    view->setRowsLeast(kPreviewRowsLeast);
+    return model;
+}
+
+/// How many rows can be read, and what was assumed.
+QString previewWords(const metering::Reading& reading)
+{
+    TextList parts{Text::tr("%n rows can be imported", "%n row can be imported",
+                            reading.rows - reading.unreadable)};
+    if (reading.unreadable > 0) {
+        parts.append(
+            Text::tr("%n rows will be rejected", "%n row will be rejected", reading.unreadable));
+    }
+    if (!reading.head.isEmpty() && reading.rows >= metering::Preview::kRowsMax) {
+        parts.prepend(Text::tr("The preview covers only the first %1 rows")
+                          .arg(numberText(metering::Preview::kRowsMax)));
+    }
+    return visibleText(Text::sentences(parts + reading.notes).translated());
 }
 
 } // namespace
@@ -70,7 +99,7 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
 {
     setObjectName(QStringLiteral("importDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Which column has what?"));
+    setWindowTitle(tr("Import %1").arg(visibleText(QFileInfo(path).fileName())));
     const Theme& theme = context.theme;
     auto* outer = new QVBoxLayout(this);
     const int margin = theme.px(20);
@@ -81,22 +110,20 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
     outer->addWidget(new PageScroll(page, this), 1);
-    auto* intro = new TextLabel(theme, TextStyle::Body,
-                                tr("%1 does not say it clearly. Your answer is kept for all files "
-                                   "with the same columns.")
-                                    .arg(QFileInfo(path).fileName()),
-                                this);
-    intro->setWordWrap(true);
-    column->addWidget(intro);
-    column->addWidget(makeColumns());
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("importNotice"));
-    column->addWidget(m_notice);
-    m_preview = new QVBoxLayout;
-    column->addLayout(m_preview, 1);
+    outer->insertWidget(0, m_notice);
+    column->addWidget(makeOptions());
+    m_columns = new QGridLayout;
+    m_columns->setHorizontalSpacing(theme.px(12));
+    m_columns->setVerticalSpacing(theme.px(6));
+    m_columns->setColumnStretch(2, 1);
+    column->addLayout(m_columns);
+    column->addWidget(makeTables(), 1);
     auto* buttons = new QHBoxLayout;
     buttons->addStretch(1);
     auto* cancel = new QPushButton(tr("Cancel"), this);
+    cancel->setAutoDefault(false);
     m_import = new QPushButton(tr("Import"), this);
     m_import->setObjectName(QStringLiteral("importButton"));
     m_import->setProperty("kind", QStringLiteral("primary"));
@@ -115,32 +142,75 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     m_controller.look();
 }
 
-QWidget* ImportDialog::makeColumns()
+QWidget* ImportDialog::makeOptions()
 {
     auto* page = new QWidget(this);
+    auto* zones = new QComboBox(page);
+    zones->setObjectName(QStringLiteral("importZoneCombo"));
+    zones->setAccessibleName(tr("Time zone"));
+    zones->setToolTip(
+        tr("Applies to times that have no time zone. The preview shows all times in %1.")
+            .arg(m_zone.name()));
+    const QString chosen = m_controller.options().zone.name();
+    for (const QByteArray& id : QTimeZone::availableTimeZoneIds()) {
+        zones->addItem(QString::fromUtf8(id));
+    }
+    if (zones->findText(chosen) < 0) {
+        zones->insertItem(0, chosen);
+    }
+    zones->setCurrentText(chosen);
+    auto* dates = new QComboBox(page);
+    dates->setObjectName(QStringLiteral("importDatesCombo"));
+    dates->setAccessibleName(tr("Date format"));
+    dates->addItem(tr("Detect automatically"), metering::AnyOrder);
+    dates->addItem(tr("Day first"), metering::DayFirst);
+    dates->addItem(tr("Month first"), metering::MonthFirst);
+    dates->addItem(tr("Year first"), metering::YearFirst);
+    dates->setCurrentIndex(dates->findData(m_controller.options().dates));
+    m_firstDay = new QLineEdit(page);
+    m_firstDay->setObjectName(QStringLiteral("importFirstDayEdit"));
+    m_firstDay->setAccessibleName(tr("Date of the first line"));
+    m_firstDay->setPlaceholderText(tr("YYYY-MM-DD"));
+    m_options = new QFormLayout(page);
+    m_options->setContentsMargins(0, 0, 0, 0);
+    m_options->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    for (QWidget* field : std::initializer_list<QWidget*>{zones, dates, m_firstDay}) {
+        m_options->addRow(field->accessibleName(), field);
+    }
+    m_options->setRowVisible(m_firstDay, false);
+    connect(zones, &QComboBox::textActivated, this, [this](const QString& name) {
+        m_controller.setZone(metering::Zone::called(name).value_or(m_zone));
+    });
+    connect(dates, &QComboBox::activated, this,
+            [this, dates](int at) { m_controller.setDates(quint8(dates->itemData(at).toUInt())); });
+    connect(m_firstDay, &QLineEdit::textChanged, this, [this](const QString& text) {
+        m_controller.setFirstDay(QDate::fromString(text.trimmed(), Qt::ISODate));
+    });
+    return page;
+}
+
+QWidget* ImportDialog::makeTables()
+{
+    auto* page = new QWidget(this);
+    m_tabs = new QTabBar(page);
+    m_tabs->setObjectName(QStringLiteral("importTabs"));
+    m_tabs->setExpanding(false);
+    m_tabs->setDrawBase(false);
+    m_tabs->addTab(tr("Preview"));
+    m_tabs->addTab(tr("Rejected rows"));
+    m_tables = new QStackedWidget(page);
+    auto* rejected = new TableView(m_context.theme, m_tables);
+    rejected->setObjectName(QStringLiteral("importRejected"));
+    rejected->setAccessibleName(tr("Rejected rows"));
+    m_rejected = fillImportTable(rejected, {tr("Line"), tr("Reason")}, true);
+    rejected->setEmptyText(tr("No rows were rejected."), {});
+    m_tables->addWidget(rejected);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
-    m_columns = new QGridLayout;
-    m_columns->setHorizontalSpacing(m_context.theme.px(12));
-    m_columns->setVerticalSpacing(m_context.theme.px(6));
-    m_columns->setColumnStretch(2, 1);
-    column->addLayout(m_columns);
-    auto* dates = new QHBoxLayout;
-    dates->setSpacing(m_context.theme.px(12));
-    m_dates = new QComboBox(page);
-    m_dates->setObjectName(QStringLiteral("importDatesCombo"));
-    m_dates->setAccessibleName(tr("Dates"));
-    m_dates->addItem(tr("detect from the file"), metering::AnyOrder);
-    m_dates->addItem(tr("day first"), metering::DayFirst);
-    m_dates->addItem(tr("month first"), metering::MonthFirst);
-    m_dates->addItem(tr("year first"), metering::YearFirst);
-    m_dates->setCurrentIndex(m_dates->findData(m_controller.options().dates));
-    dates->addWidget(new TextLabel(m_context.theme, TextStyle::Body, tr("Dates"), page));
-    dates->addWidget(m_dates);
-    dates->addStretch(1);
-    column->addLayout(dates);
-    connect(m_dates, &QComboBox::activated, this,
-            [this](int at) { m_controller.setDates(quint8(m_dates->itemData(at).toUInt())); });
+    column->setSpacing(0);
+    column->addWidget(m_tabs);
+    column->addWidget(m_tables, 1);
+    connect(m_tabs, &QTabBar::currentChanged, m_tables, &QStackedWidget::setCurrentIndex);
     return page;
 }
 
@@ -150,6 +220,8 @@ void ImportDialog::showState()
     if (m_controller.preview()) {
         showColumns();
         showRows();
+        showRejected();
+        m_tables->setCurrentIndex(m_tabs->currentIndex());
     }
     showProblems();
 }
@@ -173,7 +245,7 @@ void ImportDialog::showColumns()
             meaning->addItem(text, word);
         }
         if (meaning->findData(name.toLower()) < 0) {
-            meaning->addItem(tr("an attribute of its own"), name);
+            meaning->addItem(tr("Custom attribute"), name);
         }
         connect(meaning, &QComboBox::activated, this, [this, meaning, at](int chosen) {
             m_controller.setMeaning(at, meaning->itemData(chosen).toString());
@@ -195,65 +267,63 @@ void ImportDialog::showColumns()
 void ImportDialog::showRows()
 {
     const PreviewRows found = previewRows(*m_controller.preview(), m_zone);
-    using Row = ImportRow;
     if (m_table == nullptr || found.heads != m_heads) {
         delete m_table;
         m_heads = found.heads;
-        std::vector<Column<Row>> columns;
-        for (qsizetype at = 0; at < m_heads.size(); ++at) {
-            columns.push_back({.info = {.id = m_heads.at(at), .title = titleOf(m_heads.at(at))},
-                               .text = [at](const Row& row) { return row.cells.value(at); }});
-        }
-        m_table = new TableView(m_context.theme, this);
+        m_table = new TableView(m_context.theme, m_tables);
         m_table->setObjectName(QStringLiteral("importPreview"));
-        m_table->setAccessibleName(tr("The first rows as they will be read"));
-        m_model = new SnapshotTableModel<Row>(
-            std::move(columns), [](const Row& row) { return QString::number(row.number); },
-            m_table);
-        m_table->setTable(m_model);
-        m_table->setEmptyText(tr("No row can be read like this."),
-                              tr("Sessions need a start and an end, or a duration."));
-        m_preview->addWidget(m_table);
+        m_table->setAccessibleName(tr("Preview"));
+        m_model = fillImportTable(m_table, found.titles, false);
+        m_table->setEmptyText(
+            tr("No rows can be read with these settings."),
+            tr("Each session needs a start time, and an end time or a duration."));
+        m_tables->insertWidget(0, m_table);
     }
-    std::vector<Row> rows;
+    std::vector<ImportRow> rows;
     for (const QStringList& cells : found.rows) {
         rows.push_back({int(rows.size()), cells});
     }
     m_model->setRows(std::move(rows));
 }
 
+void ImportDialog::showRejected()
+{
+    const metering::Reading& reading = m_controller.preview()->reading;
+    std::vector<ImportRow> rows;
+    for (const metering::Trouble& trouble : reading.troubles) {
+        rows.push_back(
+            {int(rows.size()), {QString::number(trouble.line), trouble.text.translated()}});
+    }
+    const auto listed = qint64(rows.size());
+    m_tabs->setTabText(1, listed < reading.unreadable
+                              ? tr("Rejected rows (first %1 of %2)")
+                                    .arg(numberText(listed), numberText(reading.unreadable))
+                              : tr("Rejected rows (%1)").arg(listed));
+    m_rejected->setRows(std::move(rows));
+}
 void ImportDialog::showProblems()
 {
     const auto& preview = m_controller.preview();
     if (m_controller.error()) {
         m_notice->setError(*m_controller.error());
-        return;
+    } else if (!preview) {
+        m_notice->setNotice(Glyph::Ring, Tone::Unknown, tr("Reading the file…"));
+    } else if (!preview->error) {
+        const bool isClean = preview->reading.unreadable == 0 && m_controller.canImport();
+        m_notice->setNotice(isClean ? Glyph::Check : Glyph::Triangle,
+                            isClean ? Tone::Ok : Tone::Warn, previewWords(preview->reading));
+    } else if (const Error& why = *preview->error; why.code == QLatin1String("no-columns")) {
+        m_notice->setNotice(Glyph::Ring, Tone::Accent,
+                            tr("Select the columns that contain the start and end of each session. "
+                               "Quorate remembers your choice for files with the same header."));
+    } else if (const bool isUndated = why.message == metering::undatedLog().message;
+               isUndated || why.code == QLatin1String("ambiguous-dates")) {
+        m_options->setRowVisible(m_firstDay, isUndated || !m_firstDay->isHidden());
+        m_notice->setNotice(Glyph::Ring, Tone::Accent,
+                            visibleText(Text::sentences({why.message, why.cure}).translated()));
+    } else {
+        m_notice->setError(why);
     }
-    if (preview && preview->error) {
-        const Error& why = *preview->error;
-        if (why.code == QLatin1String("no-columns")) {
-            m_notice->setNotice(Glyph::Ring, Tone::Accent,
-                                tr("Choose the columns with the start and the end of sessions."));
-        } else if (why.code == QLatin1String("ambiguous-dates")) {
-            m_notice->setNotice(Glyph::Ring, Tone::Accent,
-                                tr("%1. Choose how dates are written.").arg(why.message));
-        } else {
-            m_notice->setError(why);
-        }
-        return;
-    }
-    if (!preview || preview->reading.unreadable == 0) {
-        m_notice->setNotice(Glyph::None, Tone::Plain, {});
-        return;
-    }
-    const metering::Reading& reading = preview->reading;
-    QStringList lines{
-        tr("Of the first %1 rows %2 cannot be read.").arg(reading.rows).arg(reading.unreadable)};
-    for (std::size_t at = 0; at < std::min(reading.troubles.size(), kTroublesShown); ++at) {
-        lines.append(
-            tr("Line %1: %2.").arg(reading.troubles[at].line).arg(reading.troubles[at].text));
-    }
-    m_notice->setNotice(Glyph::Triangle, Tone::Warn, lines.join(QLatin1Char(' ')));
 }
 
 } // namespace quorate::ui

@@ -8,9 +8,12 @@
 #include <QDialog>
 
 class QComboBox;
+class QFormLayout;
 class QGridLayout;
+class QLineEdit;
 class QPushButton;
-class QVBoxLayout;
+class QStackedWidget;
+class QTabBar;
 
 namespace quorate::ui {
 
@@ -23,7 +26,7 @@ struct ImportRow {
     bool operator==(const ImportRow&) const = default;
 };
 
-/// Lets the user map a table's columns to fields, and previews the first rows.
+/// Previews a file before it is imported: its time zone, columns, first rows and rejected rows.
 class ImportDialog final : public QDialog {
     Q_OBJECT
 
@@ -37,10 +40,12 @@ Q_SIGNALS:
     void chosen(const metering::ReadOptions& options);
 
 private:
-    [[nodiscard]] QWidget* makeColumns();
+    [[nodiscard]] QWidget* makeOptions();
+    [[nodiscard]] QWidget* makeTables();
     void showState();
     void showColumns();
     void showRows();
+    void showRejected();
     void showProblems();
 
     const UiContext& m_context;
@@ -48,9 +53,12 @@ private:
     ImportController m_controller;
     QGridLayout* m_columns = nullptr;
     std::vector<QComboBox*> m_meanings; ///< one per column
-    QComboBox* m_dates = nullptr;
+    QFormLayout* m_options = nullptr;
+    QLineEdit* m_firstDay = nullptr; ///< shown only for a log without dates
     NoticeBar* m_notice = nullptr;
-    QVBoxLayout* m_preview = nullptr;
+    QTabBar* m_tabs = nullptr;
+    QStackedWidget* m_tables = nullptr;
+    SnapshotTableModel<ImportRow>* m_rejected = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<ImportRow>* m_model = nullptr;
     QStringList m_heads; ///< the table's headers

@@ -2,12 +2,8 @@
 #include "ui/metering/MeteringController.h"
 
 #include "core/base/PlainFile.h"
-#include "core/base/VisibleText.h"
-#include "core/store/UsageFile.h"
-#include "ui/common/Format.h"
 
 #include <QPointer>
-#include <QRegularExpression>
 #include <QTimer>
 
 namespace quorate::ui {
@@ -67,10 +63,9 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
         return fail(sheet.error());
     }
     if (sheet->count > kCsvRowsMax) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("too-many-rows"),
-            MeteringController::tr("The table has more than a million rows"),
-            MeteringController::tr("Choose a shorter time, or export it with quoratectl meter"));
+        return fail(ErrorKind::Validation, QStringLiteral("too-many-rows"),
+                    Text::tr("The table has more than a million rows, which is too many to export"),
+                    Text::tr("Select a shorter period or add a filter"));
     }
     QByteArray csv = report::csvHead(*sheet).toUtf8() + "\r\n";
     for (std::size_t at = 0; at < sheet->count; ++at) {
@@ -87,54 +82,25 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     if (auto saved = savePlainFile(path, *bytes); !saved) {
         return fail(std::move(saved).error());
     }
-    return MeteringController::tr("Written to %1").arg(path);
+    return MeteringController::tr("Saved to %1.").arg(path);
 }
 
-/// "1,204 added, 30 known already, 2 not readable", with the first problems and all notes.
-QString importWords(const metering::Reading& reading, const UsageStore::Added& added)
-{
-    constexpr std::size_t kTroublesNamed = 5;
-    static const QRegularExpression flag(QStringLiteral(R"( \(--[a-z]+\)$)"));
-    metering::MergeCounts all = added.sessions;
-    all += added.denials;
-    QStringList words{MeteringController::tr("%1 added").arg(numberText(all.added))};
-    if (all.known > 0) {
-        words.append(MeteringController::tr("%1 known already").arg(numberText(all.known)));
-    }
-    if (all.ended > 0) {
-        words.append(MeteringController::tr("%1 ended since").arg(numberText(all.ended)));
-    }
-    if (reading.unreadable > 0) {
-        words.append(MeteringController::tr("%1 not readable").arg(numberText(reading.unreadable)));
-    }
-    if (added.late > 0) {
-        words.append(MeteringController::tr("%1 left out, because they are older than what is kept")
-                         .arg(numberText(added.late)));
-    }
-    QStringList parts{words.join(QStringLiteral(", "))};
-    for (std::size_t at = 0; at < std::min(reading.troubles.size(), kTroublesNamed); ++at) {
-        const metering::Trouble& trouble = reading.troubles[at];
-        parts.append(MeteringController::tr("In line %1: %2")
-                         .arg(QString::number(trouble.line), visibleText(trouble.text)));
-    }
-    for (const QString& note : reading.notes) {
-        parts.append(visibleText(note).remove(flag));
-    }
-    return sentences(parts);
-}
+struct UndoableImport {
+    store::ImportedFile file{};
+    std::shared_ptr<store::UsageUndo> undo{};
+};
 
-[[nodiscard]] Result<QString> import(const QString& place, const QString& path,
-                                     const metering::ReadOptions& options)
+[[nodiscard]] Result<UndoableImport> import(const QString& place, const QString& path,
+                                            const metering::ReadOptions& options)
 {
+    const auto undo = std::make_shared<store::UsageUndo>();
     const auto usage = UsageStore::open(place);
-    const auto file = usage ? store::importFile(**usage, path, options) : fail(usage.error());
+    auto file = usage ? store::importFile(**usage, path, options, undo.get()) : fail(usage.error());
     if (!file) {
         return fail(file.error());
     }
-    const QString words = importWords(file->reading, file->added);
-    return file->outcome == store::ImportedFile::Outcome::Complete
-               ? Result<QString>(words)
-               : fail(ErrorKind::Validation, QStringLiteral("rows-left-out"), words);
+    file->reading.sessions.clear(); // the result is copied on its way to the window
+    return UndoableImport{*std::move(file), undo};
 }
 
 } // namespace
@@ -177,6 +143,7 @@ void MeteringController::setPlace(const QString& place)
 {
     m_place = place;
     m_data.reset();
+    m_undo.reset();
     m_board = {};
     m_question = {.isNameless = m_question.isNameless};
     answer();
@@ -324,19 +291,44 @@ void MeteringController::compute(bool isWhole)
             });
 }
 
+Async<metering::ReadOptions> MeteringController::importOptions()
+{
+    return m_pool.run<metering::ReadOptions>(
+        [place = m_place, zone = m_zone](const std::stop_token&) {
+            const auto store = UsageStore::open(place);
+            const auto known = store ? (*store)->columnsOf() : fail(store.error());
+            return known.map([&zone](const auto& columns) {
+                return metering::ReadOptions{.zone = zone, .columnsOf = columns};
+            });
+        },
+        {});
+}
+
 void MeteringController::importFile(const QString& path, const metering::ReadOptions& options)
 {
-    deliver(
-        m_pool.run<QString>([place = m_place, path, options](
-                                const std::stop_token&) { return import(place, path, options); },
-                            {}),
-        this, [this](const Result<QString>& outcome) {
-            Q_EMIT workEnded(outcome.value_or(QString()),
-                             outcome ? std::nullopt : std::optional(outcome.error()));
-            if (outcome || outcome.error().code == QLatin1String("rows-left-out")) {
+    deliver(m_pool.run<UndoableImport>(
+                [place = m_place, path, options](const std::stop_token&) {
+                    return import(place, path, options);
+                },
+                {}),
+            this, [this, place = m_place](const Result<UndoableImport>& done) {
+                if (!done) {
+                    Q_EMIT workEnded({}, done.error());
+                    return;
+                }
+                m_undo = place == m_place ? done->undo : nullptr;
+                Q_EMIT imported(done->file);
                 load();
-            }
-        });
+            });
+}
+
+void MeteringController::undoImport()
+{
+    if (canUndoImport()) {
+        change([undo = std::exchange(m_undo, nullptr)](
+                   UsageStore& store) { return store.undo(*undo); },
+               [this] { Q_EMIT importUndone(); });
+    }
 }
 
 void MeteringController::exportTo(const QString& path, std::optional<report::UsageTable> table)
@@ -345,10 +337,10 @@ void MeteringController::exportTo(const QString& path, std::optional<report::Usa
         return;
     }
     deliver(m_pool.run<QString>(
-                [path, table, data = m_data, question = fullQuestion(),
-                 zone = m_zone](const std::stop_token&) {
+                [path, table, data = m_data, question = fullQuestion(), zone = m_zone,
+                 now = m_clock.now().time_since_epoch().count()](const std::stop_token&) {
                     if (!table) {
-                        return writeReport(path, report::pdfOf(*data, question, zone));
+                        return writeReport(path, report::pdfOf(*data, question, zone, now));
                     }
                     const report::Coverage coverage = report::coverageOf(*data, question, zone);
                     const auto sheet = report::sheetOf(*data, question, zone, *table)
@@ -426,7 +418,8 @@ void MeteringController::setKeptDays(int days)
     change([days](UsageStore& store) { return store.setKeptDays(days); });
 }
 
-void MeteringController::change(std::function<Result<void>(UsageStore&)> what)
+void MeteringController::change(std::function<Result<void>(UsageStore&)> what,
+                                std::function<void()> then)
 {
     deliver(m_pool.run<bool>(
                 [place = m_place, what = std::move(what)](const std::stop_token&) -> Result<bool> {
@@ -435,8 +428,9 @@ void MeteringController::change(std::function<Result<void>(UsageStore&)> what)
                     return done ? Result<bool>(true) : fail(std::move(done).error());
                 },
                 {}),
-            this, [this](const Result<bool>& set) {
+            this, [this, then = std::move(then)](const Result<bool>& set) {
                 if (set) {
+                    then();
                     load();
                 } else {
                     setState(m_state, set.error());

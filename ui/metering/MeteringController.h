@@ -4,7 +4,7 @@
 #include "core/base/Clock.h"
 #include "core/report/UsageBoard.h"
 #include "core/service/Pool.h"
-#include "core/store/UsageStore.h"
+#include "core/store/UsageFile.h"
 
 namespace quorate::ui {
 
@@ -25,7 +25,11 @@ public:
     void setData(report::UsageDataPtr data);
     void ask(const report::UsageQuestion& question);
     void filterBy(int field, const QString& shown); ///< a name or its pseudonym; empty: all
+    /// The defaults for an import, with the column mappings that the store remembers.
+    [[nodiscard]] Async<metering::ReadOptions> importOptions();
     void importFile(const QString& path, const metering::ReadOptions& options);
+    void undoImport(); ///< the last one
+    [[nodiscard]] bool canUndoImport() const { return m_undo && !m_undo->before.empty(); }
     /// Stores usage reported by a cluster.
     [[nodiscard]] Async<bool> take(metering::Reading reading);
     void setPool(const metering::PoolSize& size, const metering::PoolTerms& terms);
@@ -52,11 +56,14 @@ public:
 Q_SIGNALS:
     void stateChanged();
     void boardChanged();
-    /// An import or export has finished, with its outcome or error.
+    void imported(const store::ImportedFile& file);
+    void importUndone();
+    /// An export has finished, or an import has failed.
     void workEnded(const QString& outcome, const std::optional<Error>& error);
 
 private:
-    void change(std::function<Result<void>(store::UsageStore&)> what);
+    void change(
+        std::function<Result<void>(store::UsageStore&)> what, std::function<void()> then = [] {});
     /// The real value of a field that is displayed as `shown`.
     [[nodiscard]] QString nameBehind(int field, const QString& shown) const;
     [[nodiscard]] report::UsageQuestion fullQuestion() const; ///< with the unreached clusters
@@ -72,6 +79,7 @@ private:
     State m_state = State::Empty;
     std::optional<Error> m_error;
     report::UsageDataPtr m_data;
+    std::shared_ptr<const store::UsageUndo> m_undo;
     report::UsageQuestion m_question;
     QStringList m_unreached;
     report::UsageBoard m_board;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/MeteringPane.h"
 
+#include "core/base/VisibleText.h"
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
@@ -67,6 +68,9 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     m_outcome = new NoticeBar(theme, this);
     m_outcome->setObjectName(QStringLiteral("meteringNotice"));
     column->addWidget(m_outcome);
+    m_rejected = new NoticeBar(theme, this);
+    m_rejected->setObjectName(QStringLiteral("rejectedNotice"));
+    column->addWidget(m_rejected);
     m_pages = new PageStack(this);
     m_empty = new EmptyState(theme, m_pages);
     auto* board = new QWidget(m_pages);
@@ -89,18 +93,14 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     connect(m_empty, &EmptyState::actionChosen, this, &MeteringPane::fillEmpty);
     connect(m_controller, &MeteringController::stateChanged, this, &MeteringPane::showState);
     connect(m_controller, &MeteringController::boardChanged, this, &MeteringPane::showBoard);
+    connect(m_controller, &MeteringController::imported, this, &MeteringPane::showImported);
+    connect(m_controller, &MeteringController::importUndone, this,
+            [this] { startAfresh(tr("The import was undone.")); });
+    connect(m_outcome, &NoticeBar::actionChosen, m_controller, &MeteringController::undoImport);
+    connect(m_rejected, &NoticeBar::actionChosen, this, &MeteringPane::showRejected);
     connect(m_controller, &MeteringController::workEnded, this,
             [this](const QString& outcome, const std::optional<Error>& error) {
-                if (error && error->code == QLatin1String("ambiguous-dates")) {
-                    askDateOrder(*error);
-                } else if (error && error->code == QLatin1String("no-columns")) {
-                    askColumns();
-                } else if (error && error->code == QLatin1String("no-date")
-                           && error->cure.contains(QLatin1String("--date"))) {
-                    askFirstDay();
-                } else if (error && error->code == QLatin1String("rows-left-out")) {
-                    m_outcome->setNotice(Glyph::Triangle, Tone::Warn, error->message);
-                } else if (error) {
+                if (error) {
                     m_outcome->setError(*error);
                 } else {
                     m_outcome->setNotice(Glyph::Check, Tone::Ok, outcome);
@@ -113,18 +113,21 @@ QWidget* MeteringPane::makeBar()
 {
     auto* bar = new UsageBar(m_context, *m_controller, this);
     connect(bar, &UsageBar::importWanted, this, &MeteringPane::askImport);
-    connect(bar, &UsageBar::placeChanged, this, [this] {
-        for (auto& [id, news] : m_news) {
-            news.forget();
-        }
-        m_outcome->setNotice(Glyph::None, Tone::Plain, {});
-    });
+    connect(bar, &UsageBar::placeChanged, this, [this] { startAfresh({}); });
     connect(bar, &UsageBar::answered, this, [this](const QString& sentence) {
         m_outcome->setNotice(Glyph::Ring, Tone::Plain, sentence);
     });
     return bar;
 }
 
+void MeteringPane::startAfresh(const QString& notice)
+{
+    for (auto& [id, news] : m_news) {
+        news.forget();
+    }
+    m_outcome->setNotice(Glyph::Check, Tone::Ok, notice);
+    m_rejected->setNotice(Glyph::None, Tone::Plain, {});
+}
 QWidget* MeteringPane::makeCharts()
 {
     const Theme& theme = m_context.theme;
@@ -133,7 +136,7 @@ QWidget* MeteringPane::makeCharts()
     m_chart = new PeakChart(theme, m_controller->zone(), m_chartCard);
     m_chartCard->add(m_chart, 1);
     charts->add(m_chartCard, 13);
-    auto* week = new Card(theme, tr("When it is used"), charts);
+    auto* week = new Card(theme, tr("Usage by day and hour"), charts);
     m_week = new WeekMap(theme, week);
     m_busiest = new TextLabel(theme, TextStyle::Body, {}, week, Tone::Muted);
     m_busiest->setWordWrap(true);
@@ -173,7 +176,7 @@ void MeteringPane::showScope()
         m_scope->narrowTo(nullptr);
         return;
     }
-    m_scope->setText(tr("All clusters; in use now: only %1")
+    m_scope->setText(tr("All clusters (In use now: %1 only)")
                          .arg(clusterName(m_context.clusters, cluster()->status()->identity)));
 }
 
@@ -230,18 +233,16 @@ void MeteringPane::showState()
     m_pages->setCurrentIndex(hasData || hasCurve ? 1 : 0);
     m_tabs->setVisible(hasData);
     if (!hasData) {
-        m_headline->setNotice(Glyph::Ring, Tone::Unknown, tr("Reading the usage data…"));
+        m_headline->setNotice(Glyph::Ring, Tone::Unknown, tr("Loading usage data…"));
     }
     if (state == State::Failed) {
-        m_empty->setText(tr("The usage data cannot be read."), {}, tr("Try again"));
+        m_empty->setText(tr("The usage data could not be loaded."), {}, tr("Retry"));
     } else if (state == State::Loading) {
-        m_empty->setText(tr("Reading the usage data…"), {});
+        m_empty->setText(tr("Loading usage data…"), {});
     } else {
-        m_empty->setText(
-            tr("No usage is known yet."),
-            tr("Import data from other programs: CSV, TSV or Excel files, FlexNet logs, or "
-               "lmstat output."),
-            tr("Import…"));
+        m_empty->setText(tr("There is no usage data yet."),
+                         tr("Import a CSV, TSV or Excel file, a FlexNet log or lmstat output."),
+                         tr("Import…"));
     }
     if (const auto& error = m_controller->error()) {
         m_outcome->setError(*error);
@@ -271,8 +272,9 @@ void MeteringPane::showBoard()
     m_headline->setNotice(headline.glyph, headline.tone, headline.text);
     m_deleted->setText(deletedWords(facts.deleted));
     m_deleted->setVisible(facts.deleted.until != 0);
-    m_chartCard->setCaption(facts.available > 0 ? tr("available %1").arg(facts.available)
-                                                : QString());
+    m_chartCard->setCaption(
+        facts.available > 0 ? Text::tr("%n licences", "%n licence", facts.available).translated()
+                            : QString());
     m_week->setWeek(facts.week, facts.available > 0 ? facts.available : double(facts.peak));
     m_busiest->setText(m_week->busiestText());
 }
@@ -285,61 +287,61 @@ void MeteringPane::askImport()
                      tr("All files (*)")}},
         [this](const QString& path) {
             if (!path.isEmpty()) {
-                m_importPath = path;
-                m_importOptions = {};
-                m_controller->importFile(path, m_importOptions);
+                previewImport(path);
             }
         });
 }
 
-/// A date like 01/02/2024 is ambiguous, and the file does not reveal the order.
-void MeteringPane::askDateOrder(const Error& why)
+void MeteringPane::previewImport(const QString& path)
 {
-    m_context.dialogs.choose({.title = tr("How are the dates written?"),
-                              .text = why.message,
-                              .options = {tr("Day first"), tr("Month first"), tr("Year first")}},
-                             [this](int option) {
-                                 constexpr std::array kOrders{
-                                     metering::DayFirst, metering::MonthFirst, metering::YearFirst};
-                                 if (option >= 0) {
-                                     m_importOptions.dates = kOrders[std::size_t(option)];
-                                     m_controller->importFile(m_importPath, m_importOptions);
-                                 }
-                             });
+    deliver(m_controller->importOptions(), this,
+            [this, path](const Result<metering::ReadOptions>& defaults) {
+                if (!defaults) {
+                    m_outcome->setError(defaults.error());
+                    return;
+                }
+                auto* dialog =
+                    new ImportDialog(m_context, m_controller->zone(), path, *defaults, this);
+                connect(dialog, &ImportDialog::chosen, this,
+                        [this, path](const metering::ReadOptions& options) {
+                            m_outcome->setNotice(Glyph::Ring, Tone::Unknown, tr("Importing…"));
+                            m_rejected->setNotice(Glyph::None, Tone::Plain, {});
+                            m_controller->importFile(path, options);
+                        });
+                dialog->open();
+            });
 }
 
-void MeteringPane::askFirstDay()
+void MeteringPane::showImported(const store::ImportedFile& file)
 {
-    const auto dayOf = [](const QString& text) {
-        return QDate::fromString(text.trimmed(), Qt::ISODate);
-    };
-    m_context.dialogs.askText(
-        {.title = tr("The log has no dates"),
-         .label = tr("Date of its first line (YYYY-MM-DD)"),
-         .action = tr("Import"),
-         .problem =
-             [dayOf](const QString& text) {
-                 return dayOf(text).isValid() ? QString() : tr("Enter a date such as 2024-03-15.");
-             }},
-        [this, dayOf](const QString& text) {
-            if (dayOf(text).isValid()) {
-                m_importOptions.firstDay = QDate(1970, 1, 1).daysTo(dayOf(text));
-                m_controller->importFile(m_importPath, m_importOptions);
-            }
-        });
+    const metering::Reading& reading = file.reading;
+    const bool isEmpty = file.outcome == store::ImportedFile::Outcome::Nothing;
+    m_outcome->setNotice(isEmpty ? Glyph::Triangle : Glyph::Check, isEmpty ? Tone::Warn : Tone::Ok,
+                         importWords(file),
+                         m_controller->canUndoImport() ? tr("Undo import") : QString());
+    const QString count =
+        Text::tr("%n rows were rejected.", "%n row was rejected.", reading.unreadable).translated();
+    m_rejected->setNotice(Glyph::Triangle, Tone::Warn, reading.unreadable > 0 ? count : QString(),
+                          tr("Show rejected rows"));
+    const auto listed = qint64(reading.troubles.size());
+    m_rejectedRows = {
+        .tone = Tone::Warn,
+        .title = tr("Rejected rows"),
+        .text = sentences(
+            {count,
+             listed < reading.unreadable ? tr("The first %1 are listed.").arg(listed) : QString(),
+             tr("Correct the file and import it again. Rows that are already stored are not "
+                "counted twice.")}),
+        .table = {.head = {tr("Line"), tr("Reason")}}};
+    for (const metering::Trouble& trouble : reading.troubles) {
+        m_rejectedRows.table.rows.push_back(
+            {QString::number(trouble.line), visibleText(trouble.text.translated())});
+    }
 }
 
-/// For headers that do not identify the columns. The answer is saved for files with the same
-/// header.
-void MeteringPane::askColumns()
+void MeteringPane::showRejected()
 {
-    auto* dialog =
-        new ImportDialog(m_context, m_controller->zone(), m_importPath, m_importOptions, this);
-    connect(dialog, &ImportDialog::chosen, this, [this](const metering::ReadOptions& options) {
-        m_importOptions = options;
-        m_controller->importFile(m_importPath, m_importOptions);
-    });
-    dialog->open();
+    m_context.dialogs.showMessage(m_rejectedRows, [] {});
 }
 
 } // namespace quorate::ui

@@ -26,10 +26,6 @@ class MeteringPane final : public Pane {
 public:
     MeteringPane(const UiContext& context, QWidget* parent);
     void focusFilter() override;
-    [[nodiscard]] bool isInUse() const override
-    {
-        return m_controller->state() == MeteringController::State::Loading;
-    }
     [[nodiscard]] MeteringController& controller() { return *m_controller; }
 
 protected:
@@ -47,16 +43,16 @@ private:
     void showLive();
     void showScope();
     void askImport();
-    void askDateOrder(const Error& why);
-    void askColumns();
-    void askFirstDay();
+    void previewImport(const QString& path);
+    void showImported(const store::ImportedFile& file);
+    void showRejected();
+    void startAfresh(const QString& notice); ///< after the stored data was replaced
     void noteUnreached();
 
     const UiContext m_context;
     MeteringController* m_controller = nullptr;
     bool m_isLoaded = false;
-    QString m_importPath;                               ///< of the last import
-    metering::ReadOptions m_importOptions;              ///< the options chosen for that import
+    Message m_rejectedRows;                             ///< of the last import
     Reading<std::vector<platform::LiveSession>> m_live; ///< what the cluster itself lists
     /// Polls each cluster for new usage. Each Reading's value is the next cursor.
     std::map<ClusterId, Reading<QString>> m_news;
@@ -64,6 +60,7 @@ private:
     PageStack* m_pages = nullptr; ///< the empty page or the board
     EmptyState* m_empty = nullptr;
     NoticeBar* m_outcome = nullptr; ///< an import's result, or an error
+    NoticeBar* m_rejected = nullptr;
     NoticeBar* m_headline = nullptr;
     TextLabel* m_deleted = nullptr; ///< says which period has only sums
     Card* m_chartCard = nullptr;

@@ -46,7 +46,7 @@ PeakChart::PeakChart(const Theme& theme, metering::Zone zone, QWidget* parent)
     , m_counts(new QValueAxis(this))
 {
     setObjectName(QStringLiteral("peakChart"));
-    setAccessibleName(tr("Peak in use at once"));
+    setAccessibleName(tr("Peak usage"));
     setFrameShape(QFrame::NoFrame);
     chart()->legend()->hide();
     chart()->setBackgroundVisible(false);
@@ -179,16 +179,16 @@ QString PeakChart::textAlternative() const
     const auto known = [](const report::UsageStep& step) { return step.peak >= 0; };
     const auto highest = std::ranges::max_element(m_steps, {}, &report::UsageStep::peak);
     if (std::ranges::none_of(m_steps, known)) {
-        return tr("There are no data for this time.");
+        return tr("There is no data for this period.");
     }
     QStringList parts{tr("From %1 to %2.")
                           .arg(dateTimeText(pointAt(m_steps.front().from)),
                                dateTimeText(pointAt(m_steps.back().until))),
-                      tr("Highest: %1.").arg(stepText(*highest))};
+                      tr("Highest peak: %1.").arg(stepText(*highest))};
     if (m_available > 0) {
         const auto full = std::ranges::count_if(
             m_steps, [this](const report::UsageStep& step) { return step.peak >= m_available; });
-        parts.append(tr("All %1 licences were in use in %2 of %3 steps.")
+        parts.append(tr("Intervals at or above the limit of %1: %2 of %3.")
                          .arg(m_available)
                          .arg(full)
                          .arg(m_steps.size()));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/PoolDialog.h"
 
-#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/metering/UsageWords.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -22,9 +22,9 @@ constexpr int kPoolWidth = 460;
 QComboBox* choiceOf(const QStringList& words, const QString& chosen, QWidget* parent)
 {
     auto* combo = new QComboBox(parent);
-    combo->addItem(PoolDialog::tr("not known"), QString());
+    combo->addItem(PoolDialog::tr("Unknown"), QString());
     for (const QString& word : words) {
-        combo->addItem(shownWord(word), word);
+        combo->addItem(termWord(word), word);
     }
     combo->setCurrentIndex(std::max(combo->findData(chosen), 0));
     return combo;
@@ -41,7 +41,7 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
 {
     setObjectName(QStringLiteral("poolDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Licences of %1").arg(m_use.name));
+    setWindowTitle(tr("Licences for %1").arg(m_use.name));
     const Theme& theme = context.theme;
     setMinimumWidth(theme.px(kPoolWidth));
     auto* column = new QVBoxLayout(this);
@@ -52,13 +52,13 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
     m_meaning = new TextLabel(theme, TextStyle::Body, {}, this, Tone::Muted);
     m_meaning->setObjectName(QStringLiteral("poolMeaning"));
     m_meaning->setWordWrap(true);
-    m_meaning->setMinimumHeight(theme.px(44)); // two lines, so the fields do not shift
+    m_meaning->setMinimumHeight(theme.px(60)); // three lines, so the fields do not shift
     column->addWidget(m_meaning);
     auto* buttons = new QHBoxLayout;
     buttons->addStretch(1);
     auto* cancel = new QPushButton(tr("Cancel"), this);
     cancel->setAutoDefault(false);
-    m_set = new QPushButton(tr("Set"), this);
+    m_set = new QPushButton(tr("Save"), this);
     m_set->setObjectName(QStringLiteral("setPoolButton"));
     m_set->setProperty("kind", QStringLiteral("primary"));
     buttons->addWidget(cancel);
@@ -89,13 +89,11 @@ QWidget* PoolDialog::makeFields()
     m_enforcement = choiceOf({QStringLiteral("concurrent"), QStringLiteral("non-concurrent")},
                              terms.enforcement, fields);
     const bool isOfCluster = !metering::PoolKey::from(m_use.pool).cluster.isEmpty();
-    const std::vector<std::pair<QString, QWidget*>> rows{
-        {m_use.licences > 0 ? tr("Licences from now on") : tr("Licences, also in the past"),
-         m_licences},
-        {tr("Type"), m_type},
-        {tr("Number"), m_number},
-        {tr("Major version"), m_version},
-        {tr("Enforcement"), m_enforcement}};
+    const std::vector<std::pair<QString, QWidget*>> rows{{tr("Number of licences"), m_licences},
+                                                         {tr("Type"), m_type},
+                                                         {tr("Licence number"), m_number},
+                                                         {tr("Major version"), m_version},
+                                                         {tr("Enforcement"), m_enforcement}};
     for (const auto& [label, field] : rows) {
         field->setAccessibleName(label);
         form->addRow(label, field);
@@ -104,6 +102,11 @@ QWidget* PoolDialog::makeFields()
             field->setToolTip(tr("Reported by the cluster"));
         }
     }
+    auto* scope = new TextLabel(m_context.theme, TextStyle::Caption,
+                                m_use.licences > 0 ? tr("Applies from now on.")
+                                                   : tr("Also applies to past usage."),
+                                fields, Tone::Muted);
+    form->insertRow(1, QString(), scope);
     return fields;
 }
 
@@ -115,7 +118,7 @@ void PoolDialog::showMeaning()
     const int wanted = licences();
     m_set->setEnabled(wanted > 0);
     if (wanted == 0) {
-        m_meaning->setText(tr("Enter a whole number, 1 or more."));
+        m_meaning->setText(tr("Enter a whole number of 1 or more."));
         return;
     }
     deliver(m_controller.whatIf(wanted, m_use.pool), this,
@@ -123,16 +126,11 @@ void PoolDialog::showMeaning()
                 if (round != m_round || !found) {
                     return;
                 }
-                const QString peak =
-                    tr("The peak was %1; nearly full starts at %2.")
-                        .arg(numberText(m_use.peak),
-                             numberText(qint64(std::ceil(report::kNearlyFull * wanted))));
+                const auto threshold = qint64(std::ceil(report::kNearlyFull * wanted));
                 m_meaning->setText(
-                    peak + QLatin1Char(' ')
-                    + (found->refused == 0
-                           ? tr("Nobody would have been refused in the time that is shown.")
-                           : tr("%1 would have been refused, on %2 days of the time that is shown.")
-                                 .arg(numberText(found->refused), numberText(found->days))));
+                    sentences({tr("Peak usage was %1.").arg(numberText(m_use.peak)),
+                               report::whatIfText(wanted, *found).translated(),
+                               tr("Warning threshold: %1.").arg(numberText(threshold))}));
             });
 }
 

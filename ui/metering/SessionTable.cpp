@@ -62,7 +62,7 @@ QString SessionModel::textAt(std::size_t session, int column) const
         return dateTimeText(pointOf(start));
     }
     if (column == Lasted) {
-        return end == metering::kNever ? tr("in use") : durationText(Millis(end - start));
+        return end == metering::kNever ? tr("In use") : durationText(Millis(end - start));
     }
     const int field = kFields[column];
     if (field == field::Pool) {
@@ -100,8 +100,8 @@ QVariant SessionModel::headerData(int section, Qt::Orientation orientation, int 
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    const QStringList titles{tr("Since"), tr("User"), tr("Machine"), tr("Product"),
-                             tr("Pool"),  tr("Host"), tr("Lasted")};
+    const QStringList titles{tr("Start time"), tr("User"), tr("Machine"), tr("Product"),
+                             tr("Pool"),       tr("Host"), tr("Duration")};
     return titles.value(section);
 }
 
@@ -112,7 +112,7 @@ SessionTable::SessionTable(const Theme& theme, const Clock& clock, QWidget* pare
     , m_view(new QTableView(this))
     , m_model(new SessionModel(this))
 {
-    m_filter->setPlaceholder(tr("Filter sessions by user, machine, product …"));
+    m_filter->setPlaceholder(tr("Filter by user, machine or product"));
     m_view->setObjectName(QStringLiteral("sessionTable"));
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_model);

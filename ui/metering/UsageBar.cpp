@@ -44,11 +44,11 @@ QString databaseProblem(const QString& text)
 {
     const QUrl url(text.trimmed());
     if (!url.password().isEmpty() || url.query().contains(QLatin1String("password="))) {
-        return UsageBar::tr("Leave the password out and put it into ~/.pgpass.");
+        return UsageBar::tr("Remove the password from the address and put it in ~/.pgpass.");
     }
     return text.trimmed().isEmpty() || text.trimmed().startsWith(QLatin1String("postgresql://"))
                ? QString()
-               : UsageBar::tr("Write it like postgresql://user@host/database");
+               : UsageBar::tr("Use the format postgresql://user@host/database.");
 }
 
 void addChoice(QMenu* menu, const QString& text, bool isChosen, const std::function<void()>& chosen)
@@ -61,7 +61,7 @@ void addChoice(QMenu* menu, const QString& text, bool isChosen, const std::funct
 
 QString wholeNumberProblem(const QString& text)
 {
-    return text.toInt() > 0 ? QString() : UsageBar::tr("Enter a whole number, 1 or more.");
+    return text.toInt() > 0 ? QString() : UsageBar::tr("Enter a whole number of 1 or more.");
 }
 
 QJsonObject toJson(const report::UsageQuestion& question)
@@ -145,8 +145,8 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
     auto* pdf = button("pdfButton", tr("PDF"), nullptr);
     connect(pdf, &QPushButton::clicked, this, [this] { askExport({}); });
     m_needData = {m_range, m_poolChoice, m_more, people, csv, pdf};
-    m_range->setToolTip(
-        tr("Counted back from the end of the data. Time zone: %1").arg(controller.zone().name()));
+    m_range->setToolTip(tr("Periods count back from the end of the data. Time zone: %1")
+                            .arg(controller.zone().name()));
     connect(&controller, &MeteringController::stateChanged, this, &UsageBar::refresh);
     connect(&controller, &MeteringController::boardChanged, this, &UsageBar::refresh);
     setNameless(context.settings != nullptr
@@ -178,7 +178,8 @@ void UsageBar::refresh()
     if (!hasData) {
         m_facts->setText({});
     } else if (m_controller->isWhole()) {
-        m_facts->setText(tr("%1 sessions").arg(numberText(m_controller->board().facts.sessions)));
+        const qint64 count = m_controller->board().facts.sessions;
+        m_facts->setText(count == 1 ? tr("1 session") : tr("%1 sessions").arg(numberText(count)));
     }
 }
 
@@ -210,12 +211,12 @@ void UsageBar::fillRangeMenu(QMenu* menu)
         add(months, {.first = first, .last = first.addMonths(1).addDays(-1)});
         day = first.addDays(-1);
     }
-    menu->addAction(tr("Other dates…"), this, &UsageBar::askDates);
+    menu->addAction(tr("Custom range…"), this, &UsageBar::askDates);
 }
 
 void UsageBar::askDates()
 {
-    auto* dialog = new PlainDialog(m_context.theme, this, tr("Choose the dates"), Tone::Plain);
+    auto* dialog = new PlainDialog(m_context.theme, this, tr("Custom range"), Tone::Plain);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     const std::vector<qint64> shown =
         metering::wholeOf(m_controller->data()->sessions, m_controller->board().selection);
@@ -225,15 +226,15 @@ void UsageBar::askDates()
         return [field] { return QDate::fromString(field->text().trimmed(), Qt::ISODate); };
     };
     const auto first = add(tr("First day"), QStringLiteral("firstDayEdit"), shown.front());
-    const auto last = add(tr("Last day included"), QStringLiteral("lastDayEdit"), shown.back() - 1);
+    const auto last = add(tr("Last day"), QStringLiteral("lastDayEdit"), shown.back() - 1);
     dialog->addAnswer(tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
-    dialog->addAnswer(tr("Show"), QDialog::Accepted, QStringLiteral("showDatesButton"))
+    dialog->addAnswer(tr("Apply"), QDialog::Accepted, QStringLiteral("showDatesButton"))
         ->setDefault(true);
     dialog->setCheck([first, last] {
         if (!first().isValid() || !last().isValid()) {
-            return tr("Write the dates like 2026-03-31.");
+            return tr("Enter dates in the format 2026-03-31.");
         }
-        return last() < first() ? tr("The last day is before the first.") : QString();
+        return last() < first() ? tr("The last day is before the first day.") : QString();
     });
     connect(dialog, &QDialog::accepted, this,
             [this, first, last] { setRange({.first = first(), .last = last()}); });
@@ -260,7 +261,7 @@ void UsageBar::fillFilterMenu(QMenu* menu)
 {
     const metering::Names& names = m_controller->data()->sessions.names();
     const auto& only = m_controller->question().only;
-    menu->addAction(tr("Clear the filters"), this,
+    menu->addAction(tr("Clear filters"), this,
                     [this] {
                         report::UsageQuestion question = m_controller->question();
                         question.only.clear();
@@ -286,8 +287,8 @@ void UsageBar::fillFilterMenu(QMenu* menu)
             QAction* more = values->addAction(tr("Other…"));
             connect(more, &QAction::triggered, this, [this, field, name = fieldWord(names, field)] {
                 m_context.dialogs.askText({.title = tr("Filter by %1").arg(name),
-                                           .label = tr("The whole name"),
-                                           .action = tr("Filter")},
+                                           .label = tr("Exact name"),
+                                           .action = tr("Apply")},
                                           [this, field](const QString& text) {
                                               if (!text.isEmpty()) {
                                                   m_controller->filterBy(field, text);
@@ -302,7 +303,7 @@ void UsageBar::fillReportMenu(QMenu* menu)
 {
     const bool hasData = m_controller->hasData();
     menu->addAction(tr("Save as report…"), this, &UsageBar::askSaveReport)->setEnabled(hasData);
-    menu->addAction(tr("With more or fewer licences…"), this, &UsageBar::askWhatIf)
+    menu->addAction(tr("Simulate licence count…"), this, &UsageBar::askWhatIf)
         ->setEnabled(hasData && m_controller->isWhole());
     if (m_context.settings == nullptr) {
         return;
@@ -313,7 +314,7 @@ void UsageBar::fillReportMenu(QMenu* menu)
     if (!hasData) {
         return;
     }
-    QMenu* remove = menu->addMenu(tr("Delete a saved report"));
+    QMenu* remove = menu->addMenu(tr("Delete saved report"));
     menu->addSeparator();
     m_context.settings->beginGroup(kReports);
     for (const QString& name : m_context.settings->childKeys()) {
@@ -336,15 +337,18 @@ void UsageBar::fillReportMenu(QMenu* menu)
 void UsageBar::fillPeopleMenu(QMenu* menu)
 {
     const bool isNameless = m_controller->question().isNameless;
-    addChoice(menu, tr("Show codes instead of names"), isNameless,
+    addChoice(menu, tr("Show pseudonyms instead of names"), isNameless,
               [this, isNameless] { setNameless(!isNameless); });
-    menu->addSection(tr("Keep single sessions"));
+    menu->addSeparator();
+    QMenu* retention = menu->addMenu(tr("Keep detailed records for"));
     const auto kept = int(m_controller->data()->keptDays);
     std::set<int> choices{std::begin(kKeptDays), std::end(kKeptDays)};
     choices.insert(kept);
     for (const int days : choices) {
-        addChoice(menu, days == 0 ? tr("for ever") : tr("for %1 days").arg(days), days == kept,
-                  [this, days] { askKeptDays(days); });
+        addChoice(retention,
+                  days == 0 ? tr("An unlimited time")
+                            : Text::tr("%n days…", "%n day…", days).translated(),
+                  days == kept, [this, days] { askKeptDays(days); });
     }
 }
 
@@ -365,12 +369,15 @@ void UsageBar::askKeptDays(int days)
         return;
     }
     m_context.dialogs.confirm(
-        {.title = tr("Keep single sessions for %1 days").arg(days),
-         .action = tr("Delete older ones"),
-         .consequence = tr("Now and in future, older data is reduced to hourly sums: peak, hours "
-                           "of use and denials for each pool and product. Sessions, denials and "
-                           "their user names are deleted. This cannot be undone."),
-         .destructive = true},
+        {.title =
+             Text::tr("Keep detailed records for %n days", "Keep detailed records for %n day", days)
+                 .translated(),
+         .action = tr("Delete older records"),
+         .consequence = tr("From now on, only hourly totals are kept for older data: the peak, "
+                           "hours of use and denials for each pool and product."),
+         .destructive = true,
+         .risks = {tr("Older sessions and denials, including their user names, will be deleted. "
+                      "This cannot be undone.")}},
         [this, days](bool yes) {
             if (yes) {
                 m_controller->setKeptDays(days);
@@ -399,24 +406,25 @@ void UsageBar::askWhatIf()
 {
     const QString of = m_poolChoice->text() + QStringLiteral(", ") + m_range->text();
     m_context.dialogs.askText(
-        {.title = tr("With more or fewer licences"),
-         .label = tr("%1: how many licences?").arg(of),
-         .action = tr("Work it out"),
+        {.title = tr("Simulate licence count"),
+         .label = tr("Number of licences (%1)").arg(of),
+         .action = tr("Simulate"),
          .problem = wholeNumberProblem},
         [this, of](const QString& text) {
             if (text.isEmpty()) {
                 return;
             }
-            deliver(m_controller->whatIf(text.toInt()), this,
-                    [this, of, licences = text.toInt()](const Result<metering::WhatIf>& found) {
-                        if (found) {
-                            Q_EMIT answered(of + QStringLiteral(": ")
-                                            + whatIfWords(m_controller->board(), licences, *found));
-                        } else {
-                            Q_EMIT answered(sentences(
-                                {visibleText(found.error().message), visibleText(found.error().cure)}));
-                        }
-                    });
+            deliver(
+                m_controller->whatIf(text.toInt()), this,
+                [this, of, licences = text.toInt()](const Result<metering::WhatIf>& found) {
+                    if (found) {
+                        Q_EMIT answered(
+                            sentences({of, whatIfWords(m_controller->board(), licences, *found)}));
+                    } else {
+                        Q_EMIT answered(Text::sentences({found.error().message, found.error().cure})
+                                            .translated());
+                    }
+                });
         });
 }
 
@@ -427,7 +435,7 @@ void UsageBar::fillCsvMenu(QMenu* menu)
         menu->addAction(title, this, [this, table] { askExport(table); });
     };
     add(Table::Peaks, dotted({tr("Peaks"), periodWords(m_controller->question().period)}));
-    add(Table::Denials, tr("Turned away"));
+    add(Table::Denials, tr("Denials"));
     add(Table::Sessions, tr("Sessions"));
     add(Table::Use, dotted({tr("Usage"), fieldWord(m_controller->data()->sessions.names(),
                                                    m_controller->question().field)}));
@@ -450,18 +458,20 @@ void UsageBar::askExport(std::optional<report::UsageTable> table)
 
 void UsageBar::askDatabase()
 {
-    m_context.dialogs.askText({.title = tr("Shared database"),
-                               .label = tr("Address (blank for this computer). Data is not moved."),
-                               .text = m_context.settings->value(kDatabase).toString(),
-                               .action = tr("Use it"),
-                               .problem = databaseProblem},
-                              [this](const QString& address) {
-                                  if (!address.isNull()) {
-                                      m_context.settings->setValue(kDatabase, address.trimmed());
-                                      m_controller->setPlace(usagePlace(m_context));
-                                      Q_EMIT placeChanged();
-                                  }
-                              });
+    m_context.dialogs.askText(
+        {.title = tr("Shared database"),
+         .label =
+             tr("Database address (leave empty to use this computer). Existing data is not moved."),
+         .text = m_context.settings->value(kDatabase).toString(),
+         .action = tr("Use database"),
+         .problem = databaseProblem},
+        [this](const QString& address) {
+            if (!address.isNull()) {
+                m_context.settings->setValue(kDatabase, address.trimmed());
+                m_controller->setPlace(usagePlace(m_context));
+                Q_EMIT placeChanged();
+            }
+        });
 }
 
 } // namespace quorate::ui

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/UsageTables.h"
 
-#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
+#include "ui/metering/UsageWords.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -15,9 +15,9 @@ using Outcome = report::Refusal::Outcome;
 QString outcomeWord(Outcome outcome)
 {
     switch (outcome) {
-    case Outcome::NotIn: return QObject::tr("did not get in");
-    case Outcome::Later: return QObject::tr("got in later");
-    case Outcome::AtOnce: return QObject::tr("not a denial");
+    case Outcome::NotIn: return QObject::tr("Denied");
+    case Outcome::Later: return QObject::tr("Granted later");
+    case Outcome::AtOnce: return QObject::tr("Not a denial");
     }
     return {};
 }
@@ -46,10 +46,11 @@ QString thenText(const report::Refusal& refusal)
 {
     switch (refusal.outcome) {
     case Outcome::NotIn:
-        return refusal.tries == 1 ? QObject::tr("gave up at once")
-                                  : QObject::tr("gave up after %1 tries").arg(refusal.tries);
-    case Outcome::Later: return QObject::tr("%1 later").arg(durationText(Millis(refusal.waitedMs)));
-    case Outcome::AtOnce: return QObject::tr("got in at once");
+        return Text::tr("Gave up after %n attempts", "Gave up after %n attempt", refusal.tries)
+            .translated();
+    case Outcome::Later:
+        return QObject::tr("Waited %1").arg(durationText(Millis(refusal.waitedMs)));
+    case Outcome::AtOnce: return QObject::tr("Granted immediately");
     }
     return {};
 }
@@ -62,17 +63,19 @@ struct PoolLook {
 
 PoolLook lookOf(const report::PoolUse& use)
 {
+    const QString word = report::stateText(use.state()).translated();
     switch (use.state()) {
-    case report::PoolState::Exceeded: return {Glyph::Cross, Tone::Bad, QObject::tr("exceeded")};
-    case report::PoolState::Full: return {Glyph::Cross, Tone::Bad, QObject::tr("full")};
-    case report::PoolState::NearlyFull: return {Glyph::Triangle, Tone::Warn, QObject::tr("nearly full")};
+    case report::PoolState::Exceeded:
+    case report::PoolState::Full: return {Glyph::Cross, Tone::Bad, word};
+    case report::PoolState::NearlyFull: return {Glyph::Triangle, Tone::Warn, word};
     case report::PoolState::Enough:
-        return use.peak > 0 ? PoolLook{Glyph::Check, Tone::Ok, QObject::tr("enough")}
-                            : PoolLook{Glyph::Ring, Tone::Unknown, QObject::tr("no use recorded")};
+        return use.peak > 0
+                   ? PoolLook{Glyph::Check, Tone::Ok, word}
+                   : PoolLook{Glyph::Ring, Tone::Unknown, QObject::tr("No usage recorded")};
     case report::PoolState::Unknown: break;
     }
     return {Glyph::Ring, Tone::Unknown,
-            use.licences > 0 ? QObject::tr("may be too small") : QObject::tr("size not known")};
+            use.licences > 0 ? QObject::tr("May be too small") : QObject::tr("Size unknown")};
 }
 
 QString licencesText(const report::PoolUse& use)
@@ -80,7 +83,7 @@ QString licencesText(const report::PoolUse& use)
     if (use.licences == use.fullestLicences) {
         return use.licences > 0 ? numberText(use.licences) : QString(QChar(0x2013));
     }
-    return QObject::tr("%1 (%2 when fullest)")
+    return QObject::tr("%1 (%2 at peak utilisation)")
         .arg(numberText(use.licences), numberText(use.fullestLicences));
 }
 
@@ -99,14 +102,14 @@ QString sheetText(const QVariant& cell)
 /// The known terms: "evaluation · version 14 · concurrent".
 QString termsText(const metering::PoolTerms& terms)
 {
-    QStringList parts{shownWord(terms.type)};
+    QStringList parts{termWord(terms.type)};
     if (!terms.number.isEmpty()) {
-        parts.append(QObject::tr("no. %1").arg(terms.number));
+        parts.append(QObject::tr("No. %1").arg(terms.number));
     }
     if (!terms.version.isEmpty()) {
-        parts.append(QObject::tr("version %1").arg(terms.version));
+        parts.append(QObject::tr("Version %1").arg(terms.version));
     }
-    parts.append(shownWord(terms.enforcement));
+    parts.append(termWord(terms.enforcement));
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
 }
@@ -118,7 +121,7 @@ RefusalTableModel* makeRefusalTableModel(QObject* parent)
     using Row = RefusalRow;
     std::vector<Column<Row>> columns;
     columns.push_back(
-        {.info = {.id = QStringLiteral("outcome"), .title = QObject::tr("Turned away")},
+        {.info = {.id = QStringLiteral("outcome"), .title = QObject::tr("Outcome")},
          .text = [](const Row& row) { return outcomeWord(row.refusal.outcome); },
          .sortValue = [](const Row& row) { return QVariant(int(row.refusal.outcome)); },
          .tone = [](const Row& row) { return outcomeTone(row.refusal.outcome); },
@@ -132,13 +135,13 @@ RefusalTableModel* makeRefusalTableModel(QObject* parent)
     columns.push_back({.info = {.id = QStringLiteral("product"), .title = QObject::tr("Product")},
                        .text = [](const Row& row) { return row.refusal.product; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("reason"), .title = QObject::tr("Why"), .stretch = true},
+        {.info = {.id = QStringLiteral("reason"), .title = QObject::tr("Reason"), .stretch = true},
          .text = [](const Row& row) { return row.refusal.reason; }});
-    columns.push_back({.info = {.id = QStringLiteral("then"), .title = QObject::tr("Then")},
+    columns.push_back({.info = {.id = QStringLiteral("then"), .title = QObject::tr("Details")},
                        .text = [](const Row& row) { return thenText(row.refusal); },
                        .sortValue = [](const Row& row) { return QVariant(row.refusal.waitedMs); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("at"), .title = QObject::tr("At"), .numeric = true},
+        {.info = {.id = QStringLiteral("at"), .title = QObject::tr("Time"), .numeric = true},
          .text = [](const Row& row) { return dateTimeText(TimePoint(Millis(row.refusal.at))); },
          .sortValue = [](const Row& row) { return QVariant(row.refusal.at); }});
     return new RefusalTableModel(
@@ -149,9 +152,10 @@ PoolTableModel* makePoolTableModel(QObject* parent)
 {
     using Row = PoolRow;
     std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("pool"), .title = QObject::tr("Pool"), .stretch = true},
-                       .text = [](const Row& row) { return row.use.name; }});
-    columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
+    columns.push_back(
+        {.info = {.id = QStringLiteral("pool"), .title = QObject::tr("Pool"), .stretch = true},
+         .text = [](const Row& row) { return row.use.name; }});
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("Status")},
                        .text = [](const Row& row) { return lookOf(row.use).word; },
                        .sortValue =
                            [](const Row& row) {
@@ -160,15 +164,18 @@ PoolTableModel* makePoolTableModel(QObject* parent)
                            },
                        .tone = [](const Row& row) { return lookOf(row.use).tone; },
                        .glyph = [](const Row& row) { return lookOf(row.use).glyph; }});
-    columns.push_back({.info = {.id = QStringLiteral("peak"), .title = QObject::tr("Peak"), .numeric = true},
-                       .text = [](const Row& row) { return numberText(row.use.peak); },
-                       .sortValue = [](const Row& row) { return QVariant(row.use.peak); }});
-    columns.push_back({.info = {.id = QStringLiteral("terms"), .title = QObject::tr("Kind")},
-                       .text = [](const Row& row) { return termsText(row.use.terms); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("licences"), .title = QObject::tr("Licences"), .numeric = true},
-         .text = [](const Row& row) { return licencesText(row.use); },
-         .sortValue = [](const Row& row) { return QVariant(row.use.licences); }});
+        {.info = {.id = QStringLiteral("peak"), .title = QObject::tr("Peak"), .numeric = true},
+         .text = [](const Row& row) { return numberText(row.use.peak); },
+         .sortValue = [](const Row& row) { return QVariant(row.use.peak); }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("terms"), .title = QObject::tr("Licence terms")},
+         .text = [](const Row& row) { return termsText(row.use.terms); }});
+    columns.push_back({.info = {.id = QStringLiteral("licences"),
+                                .title = QObject::tr("Licences"),
+                                .numeric = true},
+                       .text = [](const Row& row) { return licencesText(row.use); },
+                       .sortValue = [](const Row& row) { return QVariant(row.use.licences); }});
     return new PoolTableModel(
         std::move(columns), [](const Row& row) { return row.use.pool; }, parent);
 }
@@ -191,7 +198,8 @@ SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent)
         add("peak", QObject::tr("Peak"));
         add("licences", QObject::tr("Licences"));
     } else {
-        add("name", table == report::UsageTable::Hosts ? QObject::tr("Host") : QObject::tr("Name"), false);
+        add("name", table == report::UsageTable::Hosts ? QObject::tr("Host") : QObject::tr("Name"),
+            false);
         add("sessions", QObject::tr("Sessions"));
         add("hours", QObject::tr("Hours"));
     }
@@ -242,8 +250,11 @@ LiveTableModel* makeLiveTableModel(QObject* parent)
                  return QVariant(qint64(row.session.since.time_since_epoch().count()));
              }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("seen"), .title = QObject::tr("Last sign of life"), .numeric = true},
-         .text = [](const Row& row) { return QObject::tr("%1 ago").arg(durationText(row.silence)); },
+        {.info = {.id = QStringLiteral("seen"),
+                  .title = QObject::tr("Last heartbeat"),
+                  .numeric = true},
+         .text =
+             [](const Row& row) { return QObject::tr("%1 ago").arg(durationText(row.silence)); },
          .sortValue = [](const Row& row) { return QVariant(qint64(row.silence.count())); },
          .tone =
              [](const Row& row) { return row.silence >= kStaleAfter ? Tone::Warn : Tone::Plain; },
@@ -253,10 +264,10 @@ LiveTableModel* makeLiveTableModel(QObject* parent)
              },
          .toolTip =
              [](const Row& row) {
-                 return row.silence >= kStaleAfter
-                            ? QObject::tr("A sign of life is due every ten minutes; six are missing. Most "
-                                 "likely nobody is there, and the licence is held for nothing.")
-                            : QString();
+                 return row.silence >= kStaleAfter ? QObject::tr(
+                            "This session has missed at least six heartbeats (one is due every ten "
+                            "minutes). It is probably abandoned, but still holds a licence.")
+                                                   : QString();
              }});
     return new LiveTableModel(
         std::move(columns), [](const Row& row) { return row.session.id; }, parent);

@@ -22,14 +22,14 @@ UsageTabs::UsageTabs(const UiContext& context, MeteringController& controller, Q
     , m_controller(controller)
     , m_tabs(new QTabBar(this))
     , m_group(new QPushButton(this))
-    , m_edit(new QPushButton(tr("Licences…"), this))
+    , m_edit(new QPushButton(tr("Edit licences…"), this))
     , m_note(new TextLabel(context.theme, TextStyle::Body, {}, this, Tone::Muted))
     , m_pages(new PageStack(this))
 {
     m_tabs->setObjectName(QStringLiteral("usageTabs"));
     m_tabs->setExpanding(false);
     m_tabs->setDrawBase(false);
-    for (const QString& title : {tr("Turned away"), tr("In use now"), tr("Sessions"), tr("Usage"),
+    for (const QString& title : {tr("Denials"), tr("In use now"), tr("Sessions"), tr("Usage"),
                                  tr("Hosts"), tr("Pools"), tr("Peaks")}) {
         m_tabs->addTab(title);
     }
@@ -78,19 +78,19 @@ void UsageTabs::makeTables()
         return m_sheets[tab].view;
     };
     m_refusalModel = makeRefusalTableModel(this);
-    m_refusals = table("refusalTable", tr("Turned away"), m_refusalModel);
+    m_refusals = table("refusalTable", tr("Denials"), m_refusalModel);
     m_refusals->setEmptyText(
-        tr("The data holds no denials."),
-        tr("Denials come with licence logs and with files that have a reason."));
+        tr("No denials were recorded."),
+        tr("Denials come from clusters, licence logs and tables with a reason column."));
     m_liveModel = makeLiveTableModel(this);
     m_liveTable = table("liveTable", tr("In use now"), m_liveModel);
-    m_liveTable->setEmptyText(tr("Nothing is in use right now."), {});
+    m_liveTable->setEmptyText(tr("No licences are in use."), {});
     m_sessions = new SessionTable(m_context.theme, m_context.clock, m_pages);
     m_pages->addWidget(m_sessions);
     auto* use = sheet(Use, report::UsageTable::Use, "useTable", tr("Usage"));
     auto* hosts = sheet(Hosts, report::UsageTable::Hosts, "hostTable", tr("Host connections"));
-    hosts->setEmptyText(tr("No session names its host."),
-                        tr("This comes from clusters and files with a host column."));
+    hosts->setEmptyText(tr("No hosts were recorded."),
+                        tr("Hosts come from clusters and from tables with a host column."));
     sheet(Peaks, report::UsageTable::Peaks, "peakTable", tr("Peaks"));
     m_poolModel = makePoolTableModel(this);
     m_pools = table("poolTable", tr("Pools"), m_poolModel);
@@ -170,7 +170,7 @@ void UsageTabs::refresh()
     } else if (tab == Refused) {
         m_pages->setCurrentWidget(m_refusals);
         if (board.refusals.size() == report::kRefusalsMax) {
-            showNote(tr("Only the latest %1 are shown. The CSV file has all.")
+            showNote(tr("Only the latest %1 entries are shown. Export to CSV to get all of them.")
                          .arg(numberText(qint64(report::kRefusalsMax))));
         }
     } else {
@@ -186,24 +186,24 @@ void UsageTabs::showSheet(Tab tab)
     m_group->setText(tab == Peaks
                          ? periodWords(question.period)
                          : fieldWord(m_controller.data()->sessions.names(), question.field));
-    deliver(m_controller.sheet(m_sheets[tab].table), this,
-            [this, tab](const Result<report::Sheet>& sheet) {
-                if (tab != m_tabs->currentIndex()
-                    || (!sheet && sheet.error().kind == ErrorKind::Cancelled)) {
-                    return;
-                }
-                const SheetPage& page = m_sheets[tab];
-                page.model->setRows(sheet ? sheetRows(page.table, *sheet)
-                                          : std::vector<SheetRow>());
-                m_pages->setCurrentWidget(page.view);
-                if (!sheet) {
-                    showNote(sentences({sheet.error().message, sheet.error().cure}));
-                } else if (sheet->count > kSheetRowsMax) {
-                    showNote(tr("Only the first %1 of %2 rows are shown. The CSV file has all.")
-                                 .arg(numberText(qint64(kSheetRowsMax)),
-                                      numberText(qint64(sheet->count))));
-                }
-            });
+    deliver(
+        m_controller.sheet(m_sheets[tab].table), this,
+        [this, tab](const Result<report::Sheet>& sheet) {
+            if (tab != m_tabs->currentIndex()
+                || (!sheet && sheet.error().kind == ErrorKind::Cancelled)) {
+                return;
+            }
+            const SheetPage& page = m_sheets[tab];
+            page.model->setRows(sheet ? sheetRows(page.table, *sheet) : std::vector<SheetRow>());
+            m_pages->setCurrentWidget(page.view);
+            if (!sheet) {
+                showNote(Text::sentences({sheet.error().message, sheet.error().cure}).translated());
+            } else if (sheet->count > kSheetRowsMax) {
+                showNote(
+                    tr("Only the first %1 of %2 rows are shown. Export to CSV to get all of them.")
+                        .arg(numberText(qint64(kSheetRowsMax)), numberText(qint64(sheet->count))));
+            }
+        });
 }
 
 void UsageTabs::fillGroupMenu(QMenu* menu)

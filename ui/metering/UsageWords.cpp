@@ -13,7 +13,8 @@ namespace {
 
 QString dayText(qint64 utc)
 {
-    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(utc).date(), QObject::tr("d MMMM yyyy"));
+    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(utc).date(),
+                              QObject::tr("d MMMM yyyy"));
 }
 
 } // namespace
@@ -21,20 +22,24 @@ QString dayText(qint64 utc)
 UsageHeadline headlineOf(const report::UsageBoard& board)
 {
     const report::UsageFacts& facts = board.facts;
-    QStringList parts{visibleText(report::headlineFor(facts.verdict.level))};
+    QStringList parts{report::headlineFor(facts.verdict.level).translated()};
     if (facts.verdict.pools.size() == 1) {
         const QString when = QLocale().toString(QDateTime::fromMSecsSinceEpoch(facts.peakAt),
                                                 QObject::tr("dddd d MMMM yyyy, HH:mm"));
         parts.append(facts.available > 0
-                         ? QObject::tr("Peak %1 of %2 licences on %3.")
-                               .arg(numberText(facts.peak), numberText(facts.available), when)
-                         : QObject::tr("Peak %1 on %2.").arg(numberText(facts.peak), when));
+                         ? Text::tr("Usage peaked at %1 of %n licences on %2",
+                                    "Usage peaked at %1 of %n licence on %2", facts.available)
+                               .arg(numberText(facts.peak), when)
+                               .translated()
+                         : Text::tr("Usage peaked at %1 on %2")
+                               .arg(numberText(facts.peak), when)
+                               .translated());
     }
-    for (const QString& finding : facts.verdict.findings) {
-        parts.append(visibleText(finding));
+    for (const Text& finding : facts.verdict.findings) {
+        parts.append(visibleText(finding.translated()));
     }
     if (std::ranges::count(facts.verdict.pools, 0, &report::PoolUse::licences) > 0) {
-        parts.append(QObject::tr("Set the number of licences under Pools."));
+        parts.append(QObject::tr("Enter the number of licences on the Pools tab."));
     }
     switch (facts.verdict.level) {
     case report::UsageVerdict::Level::Good: return {Glyph::Check, Tone::Ok, sentences(parts)};
@@ -48,28 +53,54 @@ UsageHeadline headlineOf(const report::UsageBoard& board)
 
 QString deletedWords(const metering::Deleted& deleted)
 {
-    return deleted.until == 0
-               ? QString()
-               : QObject::tr("Before %1 there are only sums for each hour; %2 sessions and %3 denials were "
-                    "deleted.")
-                     .arg(dayText(deleted.until), numberText(deleted.sessions),
-                          numberText(deleted.denials));
+    return Text::sentences({report::deletedText(deleted, metering::Zone::system())}).translated();
+}
+
+QString importWords(const store::ImportedFile& file)
+{
+    metering::MergeCounts all = file.added.sessions;
+    all += file.added.denials;
+    TextList parts{Text::tr("%n records were added", "%n record was added", all.added)};
+    if (all.known > 0) {
+        parts.append(
+            Text::tr("%n records were already stored", "%n record was already stored", all.known));
+    }
+    if (all.ended > 0) {
+        parts.append(Text::tr("%n open sessions have now ended", "%n open session has now ended",
+                              all.ended));
+    }
+    if (file.added.late > 0) {
+        parts.append(Text::tr("%n records are older than the retention period and were skipped",
+                              "%n record is older than the retention period and was skipped",
+                              file.added.late));
+    }
+    return visibleText(Text::sentences(parts + file.reading.notes).translated());
+}
+
+QString termWord(const QString& term)
+{
+    const QHash<QString, QString> words{
+        {QStringLiteral("production"), QObject::tr("Production")},
+        {QStringLiteral("evaluation"), QObject::tr("Evaluation")},
+        {QStringLiteral("pre-release"), QObject::tr("Pre-release")},
+        {QStringLiteral("concurrent"), QObject::tr("Concurrent")},
+        {QStringLiteral("non-concurrent"), QObject::tr("Non-concurrent")}};
+    return words.value(term, term);
 }
 
 QString whatIfWords(const report::UsageBoard& board, int licences, const metering::WhatIf& found)
 {
-    const int available = board.facts.available;
-    const QString with =
-        available > 0
-            ? QObject::tr("with %1 instead of %2 licences").arg(numberText(licences), numberText(available))
-            : QObject::tr("with %1 licences").arg(numberText(licences));
-    const QString text = QObject::tr("%1: %2 denials on %3 days. In fact there were %4.")
-                             .arg(with, numberText(found.refused), numberText(found.days),
-                                  numberText(board.facts.verdict.trueDenials));
-    return board.facts.deleted.until == 0 ? text
-                                          : text + QLatin1Char(' ')
-                                                + QObject::tr("Unknown for the time before %1.")
-                                                      .arg(dayText(board.facts.deleted.until));
+    const report::UsageFacts& facts = board.facts;
+    TextList parts{report::whatIfText(licences, found)};
+    parts.append(facts.available > 0
+                     ? Text::tr("Actual denials with a limit of %1: %2")
+                           .arg(facts.available, facts.verdict.trueDenials)
+                     : Text::tr("Actual denials: %1").arg(facts.verdict.trueDenials));
+    if (facts.deleted.until != 0) {
+        parts.append(Text::tr("The simulation does not cover the time before %1")
+                         .arg(dayText(facts.deleted.until)));
+    }
+    return Text::sentences(parts).translated();
 }
 
 QString periodWords(metering::Period period)
@@ -85,9 +116,7 @@ QString periodWords(metering::Period period)
 
 QString fieldWord(const metering::Names& names, int field)
 {
-    const QStringList own{QObject::tr("User"),    QObject::tr("Machine"), QObject::tr("Address"), QObject::tr("Host"),
-                          QObject::tr("Product"), QObject::tr("Version"), QObject::tr("Pool")};
-    return own.value(field, names.nameOf(field));
+    return names.titleOf(field).translated();
 }
 
 std::vector<int> fieldsInUse(const metering::Names& names)
@@ -113,8 +142,7 @@ QString rangeWords(const report::UsageQuestion& question)
     const int days = question.days;
     switch (days) {
     case 0: return QObject::tr("All data");
-    case 1: return QObject::tr("Last day");
-    case 365: return QObject::tr("Last year");
+    case 1: return QObject::tr("Last 24 hours");
     default: return QObject::tr("Last %1 days").arg(days);
     }
 }
@@ -122,10 +150,10 @@ QString rangeWords(const report::UsageQuestion& question)
 QString stepWords(int hours)
 {
     switch (hours) {
-    case 1: return QObject::tr("Peak in use at once, each hour");
-    case 24: return QObject::tr("Peak in use at once, each day");
-    case 168: return QObject::tr("Peak in use at once, each week");
-    default: return QObject::tr("Peak in use at once, each %1 hours").arg(hours);
+    case 1: return QObject::tr("Peak usage per hour");
+    case 24: return QObject::tr("Peak usage per day");
+    case 168: return QObject::tr("Peak usage per week");
+    default: return QObject::tr("Peak usage per %1 hours").arg(hours);
     }
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/report/UsageBoard.h"
+#include "core/store/UsageFile.h"
 #include "ui/common/theme/Glyph.h"
 #include "ui/common/theme/Tokens.h"
 
@@ -17,7 +18,11 @@ struct UsageHeadline {
 
 /// Says which period has only sums and what was deleted; empty if nothing was.
 [[nodiscard]] QString deletedWords(const metering::Deleted& deleted);
-/// "with 80 instead of 100 licences: 14 denials on 3 days. In fact there were 2."
+/// "1,204 records were added.", with what was skipped or assumed.
+[[nodiscard]] QString importWords(const store::ImportedFile& file);
+/// A licence type or enforcement for display.
+[[nodiscard]] QString termWord(const QString& term);
+/// "With 80 licences, 14 requests would have been denied, on 3 different days. …"
 [[nodiscard]] QString whatIfWords(const report::UsageBoard& board, int licences,
                                   const metering::WhatIf& found);
 /// "Last 30 days", "All data", "March 2026"
@@ -26,7 +31,7 @@ struct UsageHeadline {
 [[nodiscard]] QString fieldWord(const metering::Names& names, int field); ///< "Machine"
 /// The fields, other than the pool, by which this data can be filtered and grouped.
 [[nodiscard]] std::vector<int> fieldsInUse(const metering::Names& names);
-/// "Peak in use at once, each 6 hours"
+/// "Peak usage per 6 hours"
 [[nodiscard]] QString stepWords(int hours);
 
 } // namespace quorate::ui

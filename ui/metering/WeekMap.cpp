@@ -33,7 +33,7 @@ WeekMap::WeekMap(const Theme& theme, QWidget* parent)
     : ThemedWidget(theme, parent)
 {
     setObjectName(QStringLiteral("weekMap"));
-    setAccessibleName(tr("When it is used"));
+    setAccessibleName(tr("Usage by day and hour"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
 }
 
@@ -55,7 +55,7 @@ QString WeekMap::busiestText() const
         most = std::max(most, *std::ranges::max_element(day));
     }
     if (most <= 0) {
-        return tr("Nothing was in use.");
+        return tr("No licences were in use.");
     }
     int firstDay = kDaysOfWeek;
     int lastDay = 0;
@@ -119,7 +119,7 @@ void WeekMap::paintEvent(QPaintEvent*)
         const QRectF cell = cellAt(kDaysOfWeek - 1, hour);
         painter.drawText(
             QRectF(cell.left(), height() - theme().px(16), theme().px(40), theme().px(16)),
-            Qt::AlignBottom | Qt::AlignLeft, tr("%1 h").arg(hour));
+            Qt::AlignBottom | Qt::AlignLeft, QStringLiteral("%1:00").arg(hour));
     }
 }
 
@@ -133,8 +133,8 @@ bool WeekMap::event(QEvent* event)
             if (cellAt(day, hour).contains(help->pos())) {
                 const double value = m_week[std::size_t(day)][std::size_t(hour)];
                 QToolTip::showText(help->globalPos(),
-                                   value < 0 ? tr("%1 %2 h: no data").arg(dayName(day)).arg(hour)
-                                             : tr("%1 %2 h: %3 in use at most, on average")
+                                   value < 0 ? tr("%1 %2:00: no data").arg(dayName(day)).arg(hour)
+                                             : tr("%1 %2:00: average peak of %3")
                                                    .arg(dayName(day))
                                                    .arg(hour)
                                                    .arg(decimalText(value, 1)),

@@ -41,26 +41,40 @@ constexpr auto kUsageFile = "usage.db";
                                         {QStringLiteral("mdy"), metering::MonthFirst}};
     const auto order = orders.constFind(arguments.value("--dates"));
     if (order == orders.constEnd()) {
-        return fail(usage(Text::tr("--dates is ymd, dmy or mdy")));
+        return fail(usage(Text::tr("--dates must be ymd, dmy or mdy")));
     }
     options.dates = *order;
     for (const QString& column : arguments.values("--column")) {
         const qsizetype equals = column.indexOf(QLatin1Char('='));
         if (equals < 1) {
-            return fail(usage(Text::tr("--column is written like start=Begin")));
+            return fail(usage(
+                Text::tr("--column must have the form FIELD=COLUMN, for example start=Begin")));
         }
         options.columns.emplace_back(column.left(equals), column.mid(equals + 1));
     }
     if (arguments.has("--date")) {
         const QDate date = QDate::fromString(arguments.value("--date"), Qt::ISODate);
         if (!date.isValid()) {
-            return fail(usage(Text::tr("--date is written like 2024-03-15")));
+            return fail(usage(Text::tr("--date must be a date such as 2024-03-15")));
         }
         options.firstDay = QDate(1970, 1, 1).daysTo(date);
     }
     return options;
 }
 
+/// Adds the option that resolves a problem with the file.
+Error withImportOption(Error error)
+{
+    const char* option = error.code == QLatin1String("ambiguous-dates") ? "--dates dmy|mdy|ymd"
+                         : error.code == QLatin1String("no-columns")
+                             ? "--column start=NAME --column end=NAME"
+                         : error.message == metering::undatedLog().message ? "--date YYYY-MM-DD"
+                                                                           : nullptr;
+    if (option != nullptr) {
+        error.cure = Text::layout("%1: %2").arg(error.cure, QLatin1String(option));
+    }
+    return error;
+}
 void sayImport(const Arguments& arguments, const store::ImportedFile& file)
 {
     const Reading& reading = file.reading;
@@ -71,7 +85,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         QJsonArray problems;
         for (const metering::Trouble& trouble : reading.troubles) {
             problems.append(QJsonObject{{QStringLiteral("line"), trouble.line},
-                                        {QStringLiteral("text"), trouble.text}});
+                                        {QStringLiteral("text"), trouble.text.english()}});
         }
         printJson(
             {{QStringLiteral("file"), arguments.positional(0)},
@@ -85,29 +99,33 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
              {QStringLiteral("late"), added.late},
              {QStringLiteral("unreadable"), reading.unreadable},
              {QStringLiteral("problems"), problems},
-             {QStringLiteral("notes"), QJsonArray::fromStringList(reading.notes)}});
+             {QStringLiteral("notes"), QJsonArray::fromStringList(english(reading.notes))}});
         return;
     }
-    printHead(Text::tr("%1 added").arg(all.added),
-              Text::tr(", %1 known already, %2 ended since, %3 not readable; %4 rows of a %5")
-                  .arg(all.known)
-                  .arg(all.ended)
-                  .arg(reading.unreadable)
-                  .arg(reading.rows)
-                  .arg(reading.kind));
+    printHead(Text::tr("%n records added", "%n record added", all.added),
+              Text::layout(" (%1)").arg(
+                  Text::tr("rows read: %1, already stored: %2, sessions ended: %3, rejected: %4")
+                      .arg(reading.rows, all.known, all.ended, reading.unreadable)));
+    TextList notes = reading.notes;
     if (added.late > 0) {
-        print(Text::tr("  %1 are older than what is kept and were left out (meter keep)")
-                  .arg(added.late));
+        notes.prepend(Text::tr("%n records are older than the retention period and were skipped",
+                               "%n record is older than the retention period and was skipped",
+                               added.late));
     }
-    for (const QString& note : reading.notes) {
-        print(QStringLiteral("  ") + note);
+    if (!reading.notes.isEmpty() && file.outcome != store::ImportedFile::Outcome::Nothing) {
+        notes.append(
+            Text::tr("To change how a file is read, use --zone, --dates, --column or --encoding"));
+    }
+    const Text indented = Text::layout("  %1");
+    for (const Text& note : notes) {
+        print(indented.arg(note));
     }
     for (const metering::Trouble& trouble : reading.troubles) {
-        printError(Text::tr("  line %1: %2").arg(trouble.line).arg(trouble.text));
+        printError(indented.arg(Text::tr("Line %1: %2").arg(trouble.line, trouble.text)));
     }
-    if (reading.unreadable > qint64(reading.troubles.size())) {
-        printError(Text::tr("  and %1 more")
-                       .arg(reading.unreadable - qint64(reading.troubles.size())));
+    if (const qint64 more = reading.unreadable - qint64(reading.troubles.size()); more > 0) {
+        printError(
+            indented.arg(Text::tr("%n more rows were rejected", "%n more row was rejected", more)));
     }
 }
 
@@ -123,7 +141,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     const auto file =
         store ? store::importFile(**store, arguments.positional(0), *options) : fail(store.error());
     if (!file) {
-        return fail(file.error());
+        return fail(withImportOption(file.error()));
     }
     if (const auto reduced = (*store)->reduce(nowUtc()); !reduced) {
         return fail(reduced.error());
@@ -149,8 +167,9 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         for (const QString& key : keys) {
             shown.append(QLatin1Char('"') + names.shownPool(key) + QLatin1Char('"'));
         }
-        return fail(usage(Text::tr("There are %1 pools called %2").arg(keys.size()).arg(name),
-                          Text::tr("Name one: %1").arg(shown.join(QStringLiteral(", ")))));
+        return fail(
+            usage(Text::tr("%1 pools are named %2").arg(keys.size()).arg(name),
+                  Text::tr("Specify one of them: %1").arg(shown.join(QStringLiteral(", ")))));
     }
     return keys.value(0, name);
 }
@@ -167,7 +186,8 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         const int licences = arguments.value("--licences").toInt(&isNumber);
         const auto since = timeOption(arguments, "--from", zone, Edge::Begin);
         if (!isNumber || licences < 1 || arguments.positional(0).isEmpty()) {
-            return fail(usage(Text::tr("Name a pool, and its number with --licences")));
+            return fail(usage(
+                Text::tr("Specify a pool and a number of licences of 1 or more with --licences")));
         }
         if (!since) {
             return fail(since.error());
@@ -200,13 +220,16 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         bool isNumber = false;
         const int days = asked.toInt(&isNumber);
         if (!isNumber || days < 0) {
-            return fail(usage(Text::tr("Give a number of days; 0 keeps all for ever")));
+            return fail(usage(
+                Text::tr("Specify a number of days, or 0 to keep detailed records indefinitely")));
         }
         if (days > 0 && !arguments.has("--yes")) {
-            return fail(usage(Text::tr("Sessions and denials older than %1 days would be "
-                                             "deleted; only sums for each hour are left of them")
-                                  .arg(days),
-                              Text::tr("Say --yes")));
+            return fail(usage(Text::tr("Sessions and denials older than %n days would be "
+                                       "permanently deleted, leaving only hourly totals",
+                                       "Sessions and denials older than %n day would be "
+                                       "permanently deleted, leaving only hourly totals",
+                                       days),
+                              Text::tr("Add --yes to confirm")));
         }
         if (auto set = store.setKeptDays(days); !set) {
             return fail(std::move(set).error());
@@ -226,8 +249,9 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
                    {QStringLiteral("denials"), deleted->denials}});
         return kDone;
     }
-    print(*days == 0 ? Text::tr("Single sessions are kept for ever")
-                     : Text::tr("Single sessions are kept for %1 days").arg(*days));
+    print(*days == 0 ? Text::tr("Detailed records are kept indefinitely")
+                     : Text::tr("Detailed records are kept for %n days",
+                                "Detailed records are kept for %n day", *days));
     if (deleted->until != 0) {
         print(report::deletedText(*deleted, zone));
     }
@@ -261,32 +285,38 @@ Handler onUsage(Result<int> (*handle)(const Arguments&, UsageStore&, const meter
 
 Commands meterCommands()
 {
-    const OptionSpec zoneOption{
-        "--zone", "NAME",
-        Text::tr("for days, weeks and times without a zone: Europe/Berlin (default: the system's)")};
+    const OptionSpec zoneOption{"--zone", "NAME",
+                                Text::tr("time zone for periods and for times without one, such as "
+                                         "Europe/Berlin (default: this computer's)")};
     const OptionSpec databaseOption{
-        "--database", "URL", Text::tr("usage data that a team shares: postgresql://user@host/database")};
-    const OptionSpec withinOption{
-        "--within", "MINUTES", Text::tr("not a true denial if the user got in this soon (default 10)")};
-    const OptionSpec licencesOption{"--licences", "N",
-                                        Text::tr("how many there are; of report: what if there were N")};
-    const OptionSpec fromOption{"--from", "TIME",
-                                    Text::tr("what was in use from then on: 2024-03-01, 2024-03-01T18:00")};
+        "--database", "URL", Text::tr("use a shared database: postgresql://user@host/database")};
+    const OptionSpec withinOption{"--within", "MINUTES",
+                                  Text::tr("a denial is not a true denial if a licence was granted "
+                                           "within this time (default: 10)")};
+    const OptionSpec licencesOption{
+        "--licences", "N",
+        Text::tr("number of licences to set (meter pools) or to simulate (meter report)")};
+    const OptionSpec fromOption{
+        "--from", "TIME", Text::tr("start of the period, such as 2024-03-01 or 2024-03-01T18:00")};
     const OptionSpec csvOption{"--csv", "", Text::tr("print CSV")};
-    const OptionSpec pdfOption{"--pdf", "", Text::tr("write a PDF, to standard output or with -o")};
+    const OptionSpec pdfOption{
+        "--pdf", "", Text::tr("write a PDF to standard output, or to the file given with -o")};
     const auto reporting = [&](std::vector<OptionSpec> own) {
-        own.insert(
-            own.end(),
-            {{"--by", "WHAT", Text::tr("hour, day, week or month; of sessions: what to sum them by")},
-             fromOption,
-             {"--to", "TIME", Text::tr("and before then; a day counts as a whole")},
-             {"--where", "FIELD=VALUE", Text::tr("only these: product=CAD, user=anna … (may be repeated)")},
-             zoneOption,
-             {"--pseudonyms", "", Text::tr("show no names of users, machines and addresses")},
-             databaseOption,
-             csvOption,
-             pdfOption,
-             kOutputOption});
+        own.insert(own.end(),
+                   {{"--by", "WHAT",
+                     Text::tr("period for peaks (hour, day, week or month), or the field to group "
+                              "sessions by")},
+                    fromOption,
+                    {"--to", "TIME", Text::tr("end of the period; a date includes that whole day")},
+                    {"--where", "FIELD=VALUE",
+                     Text::tr("filter, such as product=CAD or user=anna (can be repeated)")},
+                    zoneOption,
+                    {"--pseudonyms", "",
+                     Text::tr("replace users, machines and addresses with pseudonyms")},
+                    databaseOption,
+                    csvOption,
+                    pdfOption,
+                    kOutputOption});
         return own;
     };
     return {
@@ -294,32 +324,36 @@ Commands meterCommands()
          "FILE",
          Text::tr("Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output"),
          {zoneOption,
-          {"--dates", "ORDER", Text::tr("of dates like 01/02/2024: dmy, mdy or ymd")},
-          {"--date", "DAY", Text::tr("of the first line of a licence log that names no date")},
-          {"--column", "WHAT=COLUMN",
-           Text::tr("which column has what: start=Begin, user=Who, or an attribute of your own (may be "
-           "repeated)")},
-          {"--encoding", "NAME", Text::tr("of a file that does not show it: windows-1251")},
+          {"--dates", "ORDER",
+           Text::tr("order of ambiguous dates such as 01/02/2024: dmy, mdy or ymd")},
+          {"--date", "DAY", Text::tr("date of the first line, for a licence log without dates")},
+          {"--column", "FIELD=COLUMN",
+           Text::tr("map a column to a field or custom attribute, such as start=Begin or user=Who "
+                    "(can be repeated)")},
+          {"--encoding", "NAME",
+           Text::tr("encoding of the file, if it cannot be detected, such as windows-1251")},
           databaseOption},
          inZone(import)},
-        {"meter sessions", "", Text::tr("List sessions, or sum them up with --by"),
-         reporting({{"--open", "", Text::tr("only sessions that have not ended")}}), onUsage(reportUsage)},
-        {"meter peaks", "", Text::tr("Show the most that was in use at once"), reporting({}),
+        {"meter sessions", "", Text::tr("List sessions, or show totals with --by"),
+         reporting({{"--open", "", Text::tr("show only sessions that have not ended")}}),
          onUsage(reportUsage)},
-        {"meter hosts", "", Text::tr("Show which hosts were used, by how many and for how long"),
-         reporting({}), onUsage(reportUsage)},
-        {"meter denials", "", Text::tr("Show who was refused, and who did not get in"),
+        {"meter peaks", "", Text::tr("Show peak concurrent usage"), reporting({}),
+         onUsage(reportUsage)},
+        {"meter hosts", "", Text::tr("Show users, sessions and hours for each host"), reporting({}),
+         onUsage(reportUsage)},
+        {"meter denials", "", Text::tr("Show denied licence requests and their outcome"),
          reporting({withinOption}), onUsage(reportUsage)},
-        {"meter report", "", Text::tr("Write peaks, use, denials and a forecast"),
+        {"meter report", "",
+         Text::tr("Create a report with the result, peaks, usage, denials and a forecast"),
          reporting({withinOption, licencesOption}), onUsage(reportUsage)},
         {"meter keep",
          "[DAYS]",
-         Text::tr("Set how many days individual sessions are kept; older ones become sums"),
+         Text::tr("Show or set how many days detailed records are kept"),
          {kYesOption, zoneOption, databaseOption},
          onUsage(keep)},
         {"meter pools",
          "[POOL]",
-         Text::tr("Show or set how many licences pools have"),
+         Text::tr("Show or set the number of licences in each pool"),
          {licencesOption, fromOption, zoneOption, databaseOption, csvOption, pdfOption,
           kOutputOption},
          onUsage(pools)},

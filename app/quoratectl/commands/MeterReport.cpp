@@ -2,6 +2,7 @@
 #include "app/quoratectl/commands/MeterReport.h"
 
 #include "app/quoratectl/Output.h"
+#include "core/base/Clock.h"
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
 #include "core/report/UsageSheets.h"
@@ -63,8 +64,8 @@ private:
     {
         return makeError(
             ErrorKind::Storage, QStringLiteral("cannot-write"),
-            Text::tr("%1 cannot be written: %2").arg(m_file.fileName(), m_file.errorString()),
-            Text::tr("Check the folder and its free space"));
+            Text::tr("Cannot write %1: %2").arg(m_file.fileName(), m_file.errorString()),
+            Text::tr("Check that the folder is writable and has free space"));
     }
     QSaveFile m_file;
 };
@@ -91,7 +92,7 @@ void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, con
     if (!cover.headline.isEmpty()) {
         printHead(cover.headline);
     }
-    for (const QString& line : cover.lines) {
+    for (const Text& line : cover.lines) {
         print(line);
     }
     for (const Sheet& sheet : sheets) {
@@ -99,18 +100,15 @@ void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, con
             print({});
             printHead(sheet.title);
         }
-        std::vector<QStringList> rows;
+        std::vector<TextList> rows;
         for (std::size_t at = 0; at < std::min(sheet.count, kRowsShown); ++at) {
-            QStringList row;
-            for (const QVariant& cell : sheet.row(at)) {
-                row.append(report::cellText(cell, zone));
-            }
-            rows.push_back(row);
+            rows.push_back(report::shownRow(sheet, at, zone));
         }
-        printTable(sheet.heads, std::move(rows), false);
+        printTable(sheet.heads, rows);
         if (sheet.count > kRowsShown) {
-            print(Text::tr("… and %1 more; --csv and --json show all")
-                      .arg(sheet.count - kRowsShown));
+            print(Text::tr("%n more rows are not shown. Use --csv or --json to get all rows",
+                           "%n more row is not shown. Use --csv or --json to get all rows",
+                           sheet.count - kRowsShown));
         }
     }
 }
@@ -150,9 +148,8 @@ void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Se
             continue;
         }
         if (equals < 1 || field < 0) {
-            return fail(
-                usage(Text::tr("--where %1 names nothing that sessions have").arg(condition),
-                      Text::tr("Write it like product=NAME")));
+            return fail(usage(Text::tr("--where %1 does not name a session field").arg(condition),
+                              Text::tr("Use the form FIELD=VALUE, for example product=CAD")));
         }
         const QString value = condition.mid(equals + 1);
         const QStringList pools =
@@ -172,7 +169,7 @@ void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Se
     const int minutes =
         arguments.has("--within") ? arguments.value("--within").toInt(&isNumber) : 10;
     if (!isNumber || minutes < 0 || minutes > kMinutesMax) {
-        return fail(usage(Text::tr("--within needs a number of minutes")));
+        return fail(usage(Text::tr("--within must be a number of minutes")));
     }
     return minutes * qint64(60'000);
 }
@@ -193,7 +190,7 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
     };
     if (command == QLatin1String("meter sessions") && !by.isEmpty()) {
         const int field = asked.usage.names().fieldCalled(by);
-        put(field < 0 ? fail(usage(Text::tr("Sessions have no \"%1\"").arg(by)))
+        put(field < 0 ? fail(usage(Text::tr("Sessions have no field named \"%1\"").arg(by)))
                       : activitySheet(asked, field));
     } else if (command == QLatin1String("meter sessions")) {
         put(sessionsSheet(asked, arguments.has("--open")));
@@ -220,13 +217,16 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
                                      const Usage& denials, std::vector<Sheet> sheets)
 {
     const report::Coverage coverage = report::coverageOf(asked);
-    report::Cover cover{.title = sheets.front().title, .lines = coverage.warnings};
+    report::Cover cover{.title = sheets.front().title,
+                        .lines = coverage.warnings,
+                        .period = report::periodText(asked)};
     if (const auto deleted = report::deletedIn(asked.usage, asked.selection); deleted.until != 0) {
         cover.lines.append(report::deletedText(deleted, asked.zone));
     }
     QJsonObject more;
     if (!coverage.warnings.isEmpty()) {
-        more = {{QStringLiteral("warnings"), QJsonArray::fromStringList(coverage.warnings)}};
+        more = {
+            {QStringLiteral("warnings"), QJsonArray::fromStringList(english(coverage.warnings))}};
     }
     if (arguments.has("--csv")) {
         sheets.front() = report::withWarnings(sheets.front(), coverage);
@@ -244,10 +244,13 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
         more.insert(QStringLiteral("verdict"),
                     QJsonObject{{QStringLiteral("level"), toString(verdict.level)},
                                 {QStringLiteral("findings"),
-                                 QJsonArray::fromStringList(verdict.findings)}});
-        // Scripts expect the peaks first.
-        sheets.insert(arguments.has("--csv") ? sheets.end() : sheets.begin(),
-                      verdictSheet(verdict));
+                                 QJsonArray::fromStringList(english(verdict.findings))}});
+        if (arguments.has("--pdf")) {
+            cover = report::illustrated(std::move(cover), asked, *facts);
+        } else { // scripts expect the peaks first in CSV
+            sheets.insert(arguments.has("--csv") ? sheets.end() : sheets.begin(),
+                          verdictSheet(verdict));
+        }
     }
     const auto written = writeSheets(arguments, cover, sheets, asked.zone, more);
     if (written && (arguments.has("--csv") || arguments.has("--pdf"))) {
@@ -270,9 +273,9 @@ Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char*
     metering::TimeReader reader(zone, metering::YearFirst);
     const auto time = reader.read(text);
     if (!written || !time || !written->isSure) {
-        return fail(usage(Text::tr("%1 %2 is not a time")
+        return fail(usage(Text::tr("The value of %1 is not a valid time: %2")
                               .arg(QLatin1String(option), arguments.value(option)),
-                          Text::tr("Write it like 2024-03-31 or 2024-03-31T18:00")));
+                          Text::tr("Use a format such as 2024-03-31 or 2024-03-31T18:00")));
     }
     const bool isDay = written->clock < 0 && !written->utc && !written->local;
     return edge == Edge::End && isDay ? zone.bounds(metering::Period::Day, *time, *time)[1] : *time;
@@ -282,7 +285,7 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
                         const std::vector<Sheet>& sheets, const Zone& zone, const QJsonObject& more)
 {
     if (int(arguments.json()) + int(arguments.has("--csv")) + int(arguments.has("--pdf")) > 1) {
-        return fail(usage(Text::tr("Choose one of --json, --csv and --pdf")));
+        return fail(usage(Text::tr("Use only one of --json, --csv and --pdf")));
     }
     Sink sink;
     if (auto opened = sink.open(arguments); !opened) {
@@ -291,9 +294,11 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
     if (arguments.has("--pdf")) {
         if (arguments.outputFile().isEmpty() && isTerminal()) {
             return fail(usage(Text::tr("A terminal cannot display a PDF"),
-                              Text::tr("Name a file with -o")));
+                              Text::tr("Specify a file with -o")));
         }
-        const auto pdf = report::toPdf(cover, sheets, zone);
+        report::Cover dated = cover;
+        dated.createdAt = SystemClock().now().time_since_epoch().count();
+        const auto pdf = report::toPdf(dated, sheets, zone);
         if (!pdf) {
             return fail(pdf.error());
         }
@@ -308,7 +313,7 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
     } else if (arguments.json()) {
         writeJson(sink, sheets, more);
     } else if (!arguments.outputFile().isEmpty()) {
-        return fail(usage(Text::tr("-o needs --json, --csv or --pdf")));
+        return fail(usage(Text::tr("-o requires --json, --csv or --pdf")));
     } else {
         writeText(cover, sheets, zone);
     }
