@@ -62,14 +62,15 @@ void Background::goOn()
     m_isClosed = true;
     QApplication::setQuitOnLastWindowClosed(false);
     sayWhat();
-    const QString what =
-        m_window.work().isRunUnderWay() ? tr("The run goes on") : tr("The work goes on");
+    const QString what = m_window.work().isRunUnderWay()
+                             ? tr("The run continues in the background")
+                             : tr("The work continues in the background");
     if (QSystemTrayIcon::isSystemTrayAvailable()) {
         m_tray.show();
-        notify(what, tr("Click the icon, or start Quorate again, to see it."));
+        notify(what, tr("To see it, click the tray icon or start Quorate again."));
     } else if (QGuiApplication::platformName() != QLatin1String("offscreen")) {
         m_window.showMinimized(); // there is no tray icon to restore a hidden window
-        notify(what, tr("The window is only minimised. Start Quorate again to see it."));
+        notify(what, tr("The window was minimised. To see it, restore it or start Quorate again."));
     }
 }
 
@@ -96,7 +97,7 @@ void Background::alert(const service::Need& need, const service::AlertSettings& 
         playAlertSound();
     }
     if (settings.notification && need.id == service::Alerts::kTrial) { // always show a test
-        notify(service::headOf(need), need.text);
+        notify(service::headOf(need).translated(), need.text.translated());
     } else if (settings.notification) {
         tell(need);
     }
@@ -105,7 +106,7 @@ void Background::alert(const service::Need& need, const service::AlertSettings& 
 void Background::tell(const service::Need& need)
 {
     if (!isInFront()) {
-        notify(service::headOf(need), need.text);
+        notify(service::headOf(need).translated(), need.text.translated());
         QApplication::alert(&m_window);
     }
 }
@@ -135,9 +136,9 @@ void Background::notify(const QString& title, const QString& text)
 /// Updates the tooltip on every run change: a run may end while an act or another run remains.
 void Background::sayWhat()
 {
-    m_tray.setToolTip(m_window.work().isRunUnderWay()   ? tr("Quorate: a run is under way")
-                      : m_window.work().isActUnderWay() ? tr("Quorate: an action is under way")
-                                                        : tr("Quorate: a run is waiting for you"));
+    m_tray.setToolTip(m_window.work().isRunUnderWay()   ? tr("Quorate: a run is in progress")
+                      : m_window.work().isActUnderWay() ? tr("Quorate: an action is in progress")
+                                                        : tr("Quorate: a run needs attention"));
 }
 
 } // namespace quorate::app

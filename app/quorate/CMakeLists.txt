@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME program # what the program does beside showing its window
-  SOURCES AlertSound.cpp Background.cpp DesktopNotice.cpp Instance.cpp WindowHolder.cpp
+  SOURCES AlertSound.cpp Background.cpp DesktopNotice.cpp Instance.cpp
   LINKS quorate::ui_shell quorate::language Qt6::Widgets Qt6::Network)
 if(TARGET Qt6::DBus)
   target_link_libraries(quorate_program PRIVATE Qt6::DBus)

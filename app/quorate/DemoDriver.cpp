@@ -24,15 +24,15 @@ constexpr Millis kStageMax = std::chrono::minutes(2);
 constexpr Millis kRunMax = std::chrono::minutes(20);
 constexpr int kStepsPerPicture = 6;
 
-void say(const QString& text) { QTextStream(stdout) << visibleText(text) << Qt::endl; }
+void say(const Text& text) { QTextStream(stdout) << visibleText(text.english()) << Qt::endl; }
 
 } // namespace
 
-DemoDriver::DemoDriver(Options options, const WindowHolder& holder, service::Services& services,
+DemoDriver::DemoDriver(Options options, ui::MainWindow& window, service::Services& services,
                        QObject* parent)
     : QObject(parent)
     , m_options(std::move(options))
-    , m_holder(holder)
+    , m_window(window)
     , m_services(services)
 {
     connect(&m_timer, &QTimer::timeout, this, &DemoDriver::poll);
@@ -72,7 +72,7 @@ bool DemoDriver::press(const QString& objectName)
     return true;
 }
 
-void DemoDriver::end(int exitCode, const QString& sentence)
+void DemoDriver::end(int exitCode, const Text& sentence)
 {
     m_timer.stop();
     m_ended = true;
@@ -85,8 +85,7 @@ void DemoDriver::poll()
     const Millis limit = m_stage == Stage::Run ? kRunMax : kStageMax;
     if (m_stageClock.elapsed() > limit.count()) {
         picture(QStringLiteral("stuck"));
-        end(1, QStringLiteral("demo: stage %1 did not end within its limit")
-                   .arg(static_cast<int>(m_stage)));
+        end(1, QStringLiteral("demo: stage %1 timed out").arg(static_cast<int>(m_stage)));
         return;
     }
     if (m_stageClock.elapsed() < m_options.look.count() && m_stage != Stage::Run) {
@@ -148,11 +147,11 @@ bool DemoDriver::isThere()
     const bool isReal = !m_options.sha256.isEmpty();
     if (isReal
         && (!ui::usesSsh(status->identity) || status->identity.environment != Environment::Test)) {
-        end(2, QStringLiteral("demo: this is not a test cluster over SSH; nothing was done"));
+        end(2, QStringLiteral("demo: this is not a test cluster over SSH; no changes were made"));
         return false;
     }
     if (!isReal && !status->practice) {
-        end(2, QStringLiteral("demo: this is no practice cluster; nothing was done"));
+        end(2, QStringLiteral("demo: this is not a practice cluster; no changes were made"));
         return false;
     }
     say(status->assessment.sentence.text());
@@ -171,7 +170,7 @@ bool DemoDriver::startOver()
     if (!press(QStringLiteral("offer-resume"))) {
         return false;
     }
-    say(QStringLiteral("the window offers the run again: step %1 of %2")
+    say(QStringLiteral("the window offers to resume the run: step %1 of %2")
             .arg(view->stepNumber)
             .arg(view->steps.size()));
     m_stage = Stage::Staging; // the next stage is the run
@@ -228,7 +227,7 @@ bool DemoDriver::driveWizard()
     auto& controller = wizard->controller();
     if (controller.problem()) {
         picture(QStringLiteral("problem"));
-        end(1, QStringLiteral("demo: %1").arg(describe(*controller.problem())));
+        end(1, Text::layout("demo: %1").arg(describe(*controller.problem())));
         return false;
     }
     if (controller.takesVendorFiles()) {
@@ -278,7 +277,7 @@ bool DemoDriver::watchRun()
     if (view->stepNumber >= m_picturedStep + kStepsPerPicture) {
         m_picturedStep = view->stepNumber;
         picture(QStringLiteral("run-step-%1").arg(view->stepNumber));
-        say(QStringLiteral("step %1 of %2: %3")
+        say(Text::layout("step %1 of %2: %3")
                 .arg(view->stepNumber)
                 .arg(view->steps.size())
                 .arg(view->sentence));
@@ -287,8 +286,8 @@ bool DemoDriver::watchRun()
     // An interrupted run is already being resumed.
     if (waits && view->attention->code != QLatin1String("interrupted")) {
         picture(QStringLiteral("paused"));
-        end(1, QStringLiteral("demo: the run waits for a person: %1 %2")
-                   .arg(view->attention->title, view->attention->next));
+        end(1, Text::layout("demo: the run needs attention: %1")
+                   .arg(Text::sentences({view->attention->title, view->attention->next})));
         return false;
     }
     return run::isEnded(view->phase);
@@ -313,7 +312,7 @@ void DemoDriver::exportReport(const run::RunView& view)
     deliver(m_services.runs().exportReport(*m_run, m_options.folder), this,
             [this, succeeded, sentence = view.sentence](const Result<QStringList>& files) {
                 if (!files) {
-                    end(1, QStringLiteral("demo: %1").arg(describe(files.error())));
+                    end(1, Text::layout("demo: %1").arg(describe(files.error())));
                     return;
                 }
                 say(QStringLiteral("report %1").arg(files->join(QLatin1Char(' '))));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "app/quorate/WindowHolder.h"
 #include "core/service/Services.h"
+#include "ui/shell/MainWindow.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -28,7 +28,7 @@ public:
         QString sha256;    ///< of a vendor's file; empty for a practice cluster
         Millis look{1500}; ///< delay that mimics a user reading the screen
     };
-    DemoDriver(Options options, const WindowHolder& holder, service::Services& services,
+    DemoDriver(Options options, ui::MainWindow& window, service::Services& services,
                QObject* parent);
     void start();
 
@@ -61,12 +61,12 @@ private:
     void exportReport(const run::RunView& view);
     void picture(const QString& name);
     bool press(const QString& objectName);
-    void end(int exitCode, const QString& sentence);
+    void end(int exitCode, const Text& sentence);
     [[nodiscard]] service::ClusterService* cluster() const;
-    [[nodiscard]] ui::MainWindow& window() const { return m_holder.window(); }
+    [[nodiscard]] ui::MainWindow& window() const { return m_window; }
 
     Options m_options;
-    const WindowHolder& m_holder;
+    ui::MainWindow& m_window;
     service::Services& m_services;
     QTimer m_timer;
     QElapsedTimer m_stageClock;

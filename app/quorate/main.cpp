@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quorate/Background.h"
 #include "app/quorate/DemoDriver.h"
 #include "app/quorate/Instance.h"
-#include "app/quorate/WindowHolder.h"
 #include "core/base/Log.h"
-#include "core/translation/Languages.h"
 #include "core/base/VisibleText.h"
 #include "core/log/LogFile.h"
 #include "core/os/Os.h"
+#include "core/translation/Languages.h"
 #include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/PromptDialog.h"
 #include "ui/shell/Support.h"
@@ -43,22 +43,21 @@ struct Arguments {
 Arguments parseArguments(const QCoreApplication& app)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(
-        QStringLiteral("Quorate: see clustered appliances as their nodes do, and upgrade them "
-                       "without losing quorum."));
+    parser.setApplicationDescription(QStringLiteral(
+        "Quorate: monitor clustered appliances and upgrade them without losing quorum."));
     parser.addHelpOption();
     parser.addVersionOption();
     const QCommandLineOption home(
         QStringLiteral("home"),
-        QStringLiteral("Folder for settings, journal, backups and your own procedures."),
+        QStringLiteral("Data folder for settings, journal, backups and your own procedures."),
         QStringLiteral("DIR"));
     const QCommandLineOption open(QStringLiteral("open"),
-                                  QStringLiteral("Connect the cluster of this cluster file."),
+                                  QStringLiteral("Connect to the cluster in this cluster file."),
                                   QStringLiteral("FILE"));
     const QCommandLineOption demo(
         QStringLiteral("demo-drive"),
-        QStringLiteral("Play the guided upgrade of a practice cluster, or with --sha256 of a test "
-                       "cluster over SSH; pictures and report go into DIR."),
+        QStringLiteral("Demonstrate an upgrade of a practice cluster or, with --sha256, of a test "
+                       "cluster over SSH. Screenshots and the report are saved in DIR."),
         QStringLiteral("DIR"));
     const QCommandLineOption package(
         QStringLiteral("package"),
@@ -66,20 +65,19 @@ Arguments parseArguments(const QCoreApplication& app)
         QStringLiteral("FILE"));
     const QCommandLineOption sha256(
         QStringLiteral("sha256"),
-        QStringLiteral("The checksum of a vendor's file given with --package."),
+        QStringLiteral("The checksum of a vendor file specified with --package."),
         QStringLiteral("HEX"));
-    const QCommandLineOption look(
-        QStringLiteral("demo-look"),
-        QStringLiteral("How long --demo-drive looks at each page before it goes on."),
-        QStringLiteral("MS"), QStringLiteral("1500"));
+    const QCommandLineOption look(QStringLiteral("demo-look"),
+                                  QStringLiteral("How long --demo-drive stays on each page."),
+                                  QStringLiteral("MS"), QStringLiteral("1500"));
     const QCommandLineOption firstPaint(
         QStringLiteral("exit-after-first-paint"),
-        QStringLiteral("End once the window is painted (for measuring the start)."));
+        QStringLiteral("Exit once the window is painted (to measure start-up time)."));
     const QCommandLineOption verbose(
         QStringLiteral("verbose"),
         QStringLiteral("Log more detail, and copy the log to standard error."));
     parser.addOptions({home, open, verbose, demo, package, sha256, look, firstPaint});
-    parser.addPositionalArgument(QStringLiteral("file"), QStringLiteral("The same as --open."),
+    parser.addPositionalArgument(QStringLiteral("file"), QStringLiteral("Same as --open."),
                                  QStringLiteral("[FILE]"));
     parser.process(app);
     Arguments arguments;
@@ -98,12 +96,11 @@ Arguments parseArguments(const QCoreApplication& app)
     return arguments;
 }
 
-void sayKeychainWait(const app::WindowHolder* holder)
+void sayKeychainWait(const ui::MainWindow* window)
 {
-    if (holder != nullptr) {
-        holder->window().statusBar()->showMessage(
-            ui::MainWindow::tr("Waiting for the keychain; it may be asking to be unlocked…"),
-            kMessageMs);
+    if (window != nullptr) {
+        window->statusBar()->showMessage(
+            ui::MainWindow::tr("Waiting for the keychain. You may need to unlock it."), kMessageMs);
     }
 }
 
@@ -132,18 +129,18 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
 
 int showFailure(const ui::Theme& theme, const Error& error, const QString& home)
 {
-    QTextStream(stderr) << visibleText(describe(error)) << Qt::endl;
+    QTextStream(stderr) << visibleText(describe(error).translated()) << Qt::endl;
     ui::WidgetDialogs dialogs(theme, nullptr);
     QApplication::setQuitOnLastWindowClosed(false);
     ui::showStartFailure(dialogs, error, home, qApp, [] { QApplication::exit(1); });
     return QApplication::exec();
 }
 
-void startDemo(const Arguments& arguments, app::WindowHolder& holder, service::Services& all)
+void startDemo(const Arguments& arguments, ui::MainWindow& window, service::Services& all)
 {
     auto* driver = new app::DemoDriver(
-        {arguments.demoFolder, arguments.package, arguments.sha256, arguments.demoLook}, holder,
-        all, &holder);
+        {arguments.demoFolder, arguments.package, arguments.sha256, arguments.demoLook}, window,
+        all, &window);
     QObject::connect(driver, &app::DemoDriver::finished, driver, &QApplication::exit,
                      Qt::QueuedConnection);
     driver->start();
@@ -184,7 +181,7 @@ int main(int argc, char** argv)
     service::Services::Options options;
     options.home = arguments.home;
     options.userName = os::userName();
-    const app::WindowHolder* shown = nullptr;
+    const ui::MainWindow* shown = nullptr;
     options.onKeychainWait = [&shown] { sayKeychainWait(shown); };
     auto services = service::Services::open(options);
     ui::Theme theme;
@@ -198,30 +195,29 @@ int main(int argc, char** argv)
     service::Services& all = **services;
     ui::WidgetDialogs dialogs(theme, nullptr);
     const ui::UiContext context = contextOf(all, theme, dialogs, settings, options);
-    app::WindowHolder holder(context);
-    shown = &holder;
-    all.setPrompter(ui::makePrompter(theme, &holder));
-    const auto takeDialogs = [&] { dialogs.setParent(&holder.window()); };
-    takeDialogs();
-    QObject::connect(&holder, &app::WindowHolder::windowMade, &holder, takeDialogs);
+    ui::MainWindow window(context);
+    app::Background background(window, context);
+    shown = &window;
+    all.setPrompter(ui::makePrompter(theme, &window));
+    dialogs.setParent(&window);
     all.certificates().watch();
-    QObject::connect(&holder, &app::WindowHolder::finished, &app, &QApplication::quit);
-    QObject::connect(&instance, &app::Instance::requested, &holder, [&](const QString& file) {
-        holder.background().showWindow();
+    QObject::connect(&background, &app::Background::finished, &app, &QApplication::quit);
+    QObject::connect(&instance, &app::Instance::requested, &background, [&](const QString& file) {
+        background.showWindow();
         if (!file.isEmpty()) {
-            holder.window().openConnectDialog(file);
+            window.openConnectDialog(file);
         }
     });
-    holder.window().show();
+    window.show();
     if (!arguments.clusterFile.isEmpty()) {
-        holder.window().openConnectDialog(arguments.clusterFile);
+        window.openConnectDialog(arguments.clusterFile);
     }
     if (!arguments.demoFolder.isEmpty()) {
-        startDemo(arguments, holder, all);
+        startDemo(arguments, window, all);
     }
     if (arguments.firstPaint) {
-        QTimer::singleShot(0, &holder, [&holder] {
-            holder.window().repaint();
+        QTimer::singleShot(0, &window, [&window] {
+            window.repaint();
             QApplication::exit(0);
         });
     }

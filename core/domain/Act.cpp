@@ -21,167 +21,186 @@ constexpr Millis kLongLimit = minutes(15);
 /// In the order of the variant.
 constexpr std::array<ActInfo, std::variant_size_v<Act>> kActs{{
     {.name = "drain",
-     .title = "Drain",
+     .title = QT_TRANSLATE_NOOP("Text", "Drain"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Drain {node}"),
      .scope = Scope::Node,
      .isRepeatable = true,
      .takesNodeAway = true,
-     .verb = "is drained",
      .limit = kLongLimit,
-     .consequence =
-         "{node} is asked to drain: it hands its work to the other nodes and takes no new users "
-         "until it is resumed. It stays up, but does not count as ready.",
-     .instructions = "Drain {node}: move its work to the other nodes and let it take no more.",
-     .question = "Is {node} drained?"},
+     .consequence = QT_TRANSLATE_NOOP(
+         "Text", "{node} will move its work to the other nodes and accept no new users until you "
+                 "return it to service. It keeps running, but does not count as ready."),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text",
+         "Drain {node}: move its work to the other nodes and stop it from accepting new work."),
+     .question = QT_TRANSLATE_NOOP("Text", "Is {node} drained?")},
     {.name = "resume",
-     .title = "Resume",
+     .title = QT_TRANSLATE_NOOP("Text", "Return to service"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Return {node} to service"),
      .scope = Scope::Node,
      .isRepeatable = true,
-     .consequence = "{node} is asked to take part again: it takes users and counts as ready.",
-     .instructions = "Let {node} take work again.",
-     .question = "Does {node} take work again?"},
+     .consequence = QT_TRANSLATE_NOOP("Text", "{node} will accept users again and count as ready."),
+     .instructions = QT_TRANSLATE_NOOP("Text", "Return {node} to service."),
+     .question = QT_TRANSLATE_NOOP("Text", "Is {node} back in service?")},
     {.name = "reboot",
-     .title = "Reboot",
+     .title = QT_TRANSLATE_NOOP("Text", "Reboot"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Reboot {node}"),
      .scope = Scope::Node,
      .takesNodeAway = true,
      .isDestructive = true,
-     .verb = "restarts",
      .expected = kRebootExpected,
      .limit = kLongLimit,
-     .consequence = "{node} is asked to drain and restart. Users of this node are moved to the "
-                    "others; it comes "
-                    "back by itself.",
-     .consequenceByHand = "Nothing here can restart the machine: you reboot {node} by hand (its "
-                          "console, IPMI, ssh). Quorate sends "
-                          "nothing. It keeps the others from working on this cluster, and watches "
-                          "until {node} has gone and is ready "
-                          "again, each for up to 15 minutes.",
-     .instructions =
-         "Restart {node} in good order (not by switching it off), and wait until it answers.",
-     .question = "Has {node} restarted, and does it answer again?"},
+     .consequence =
+         QT_TRANSLATE_NOOP("Text", "{node} will be drained and restarted. Its users move to the "
+                                   "other nodes, and it rejoins automatically."),
+     .consequenceByHand = QT_TRANSLATE_NOOP(
+         "Text",
+         "Quorate cannot restart this machine and sends nothing to it. Reboot {node} manually "
+         "(console, IPMI or SSH). Quorate blocks other maintenance on this cluster and waits up to "
+         "15 minutes for {node} to go offline, then up to 15 minutes for it to be ready."),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Restart {node} cleanly, without cutting its power, and wait until it responds."),
+     .question = QT_TRANSLATE_NOOP("Text", "Has {node} restarted, and is it responding?")},
     {.name = "shutdown",
-     .title = "Shut down",
+     .title = QT_TRANSLATE_NOOP("Text", "Shut down"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Shut down {node}"),
      .scope = Scope::Node,
      .takesNodeAway = true,
      .isPermanent = true,
      .isDestructive = true,
-     .verb = "is shut down",
-     .consequence = "{node} is asked to drain and switch itself off. It does not come back by "
-                    "itself: somebody has "
-                    "to start it.",
-     .consequenceByHand = "Nothing here can switch the machine off: you shut {node} down by hand "
-                          "(its console, IPMI, ssh). Quorate "
-                          "sends nothing. It keeps the others from working on this cluster, and "
-                          "watches until {node} is gone, for up "
-                          "to 15 minutes. It does not come back by itself.",
-     .instructions = "Shut {node} down in good order.",
-     .question = "Is {node} off?"},
+     .consequence = QT_TRANSLATE_NOOP(
+         "Text",
+         "{node} will be drained and powered off. It stays offline until you start it manually."),
+     .consequenceByHand = QT_TRANSLATE_NOOP(
+         "Text",
+         "Quorate cannot power off this machine and sends nothing to it. Shut down {node} manually "
+         "(console, IPMI or SSH). Quorate blocks other maintenance on this cluster and waits up to "
+         "15 minutes for {node} to go offline. It stays offline until you start it."),
+     .instructions = QT_TRANSLATE_NOOP("Text", "Shut down {node} cleanly."),
+     .question = QT_TRANSLATE_NOOP("Text", "Is {node} powered off?")},
     {.name = "stage-package",
-     .title = "Stage package {package}",
+     .title = QT_TRANSLATE_NOOP("Text", "Stage package {package}"),
      .isRepeatable = true,
-     .instructions = "Copy the package {package} to {node} and compare its SHA-256 with the plan.",
-     .question = "Is {package} on {node}, with the same SHA-256?"},
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Copy the package {package} to {node} and compare its SHA-256 with the plan."),
+     .question = QT_TRANSLATE_NOOP("Text", "Is {package} on {node}, with the same SHA-256?")},
     {.name = "install-package",
-     .title = "Install package {package}",
+     .title = QT_TRANSLATE_NOOP("Text", "Install package {package}"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Install package {package} on {node}"),
      .scope = Scope::Node,
      .takesNodeAway = true,
-     .instructions = "In the administration console of {node}, open the upgrade page, choose "
-                     "{package}, accept the "
-                     "licence and wait until the installation ends. Do not restart yet.",
-     .question = "Did the installation of {package} on {node} end without an error?"},
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text",
+         "In the administration console of {node}, open the upgrade page, select {package}, accept "
+         "the licence and wait for the installation to finish. Do not restart yet."),
+     .question = QT_TRANSLATE_NOOP("Text", "Was {package} installed on {node} without errors?")},
     {.name = "look-for-updates",
-     .title = "Look for updates",
+     .title = QT_TRANSLATE_NOOP("Text", "Check for updates"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Check for updates on {node}"),
      .scope = Scope::Node,
-     .isRepeatable = true,
-     .instructions = "In the administration console of {node}, open the online updates page and "
-                     "look for updates. "
-                     "Do not install yet.",
-     .question = "Have you looked for updates on {node}?"},
-    {.name = "install-updates",
-     .title = "Install updates",
-     .scope = Scope::Node,
-     .takesNodeAway = true,
-     .instructions = "In the administration console of {node}, install the online updates that it "
-                     "offers. Do not "
-                     "restart yet.",
-     .question = "Are the updates installed on {node}, or were there none?"},
-    {.name = "take-backup",
-     .title = "Take and download a backup",
      .isRepeatable = true,
      .instructions =
-         "Make a backup on {node} and download it together with its backup key to a safe place.",
-     .question = "Do you have both the backup and its key?"},
-    {.name = "scale-cluster",
-     .title = "Scale the cluster",
-     .instructions = "Sign in to {node} as root over SSH and run: cspctl cluster scale",
-     .question = "Did the command end without an error?"},
-    {.name = "start-service",
-     .title = "Start service {service}",
-     .titleOn = "Start {service} on {node}",
+         QT_TRANSLATE_NOOP("Text", "In the administration console of {node}, open the online "
+                                   "updates page and check for updates. Do not install them yet."),
+     .question = QT_TRANSLATE_NOOP("Text", "Have you checked for updates on {node}?")},
+    {.name = "install-updates",
+     .title = QT_TRANSLATE_NOOP("Text", "Install updates"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Install updates on {node}"),
+     .scope = Scope::Node,
+     .takesNodeAway = true,
+     .instructions = QT_TRANSLATE_NOOP("Text", "In the administration console of {node}, install "
+                                               "the available online updates. Do not restart yet."),
+     .question = QT_TRANSLATE_NOOP("Text", "Are all available updates installed on {node}?")},
+    {.name = "take-backup",
+     .title = QT_TRANSLATE_NOOP("Text", "Create and download a backup"),
      .isRepeatable = true,
-     .consequence = "{node} is asked to start its service {service}.",
-     .instructions = "In the administration console of {node}, start the service {service}.",
-     .question = "Is {service} running on {node}?"},
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Create a backup on {node}. Download the backup and its key to a safe place."),
+     .question = QT_TRANSLATE_NOOP("Text", "Do you have both the backup and its key?")},
+    {.name = "scale-cluster",
+     .title = QT_TRANSLATE_NOOP("Text", "Scale the cluster"),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Sign in to {node} as root over SSH and run: cspctl cluster scale"),
+     .question = QT_TRANSLATE_NOOP("Text", "Did the command finish without errors?")},
+    {.name = "start-service",
+     .title = QT_TRANSLATE_NOOP("Text", "Start service {service}"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Start {service} on {node}"),
+     .isRepeatable = true,
+     .consequence = QT_TRANSLATE_NOOP("Text", "The service {service} will be started on {node}."),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "In the administration console of {node}, start the service {service}."),
+     .question = QT_TRANSLATE_NOOP("Text", "Is {service} running on {node}?")},
     {.name = "stop-service",
-     .title = "Stop service {service}",
-     .titleOn = "Stop {service} on {node}",
+     .title = QT_TRANSLATE_NOOP("Text", "Stop service {service}"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Stop {service} on {node}"),
      .isRepeatable = true,
      .takesNodeAway = true, // if the service serves users
      .isPermanent = true,
-     .verb = "does not serve",
-     .consequence = "{node} is asked to stop its service {service}. Users of that service on this "
-                    "node are cut off.",
-     .instructions = "In the administration console of {node}, stop the service {service}.",
-     .question = "Is {service} stopped on {node}?"},
+     .consequence = QT_TRANSLATE_NOOP("Text", "The service {service} will be stopped on {node}. "
+                                              "Its users on this node will be disconnected."),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "In the administration console of {node}, stop the service {service}."),
+     .question = QT_TRANSLATE_NOOP("Text", "Is {service} stopped on {node}?")},
     {.name = "manual",
-     .title = "Manual step",
+     .title = QT_TRANSLATE_NOOP("Text", "Manual step"),
      .instructions = "{instructions}",
      .question = "{question}"},
     {.name = "cordon",
-     .title = "Cordon",
+     .title = QT_TRANSLATE_NOOP("Text", "Cordon"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Cordon {node}"),
      .scope = Scope::Node,
      .isRepeatable = true,
      .consequence =
-         "{node} takes no new work until it is resumed. What runs there stays, and it still votes.",
-     .instructions = "Let {node} take no new work; leave what runs there.",
-     .question = "Does {node} take no new work?"},
+         QT_TRANSLATE_NOOP("Text", "{node} will accept no new work until you return it to service. "
+                                   "Its current work keeps running, and it still votes."),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Stop {node} from accepting new work. Leave its current work running."),
+     .question = QT_TRANSLATE_NOOP("Text", "Has {node} stopped accepting new work?")},
     {.name = "redeploy",
-     .title = "Redeploy {kind} {namespace}/{name}",
+     .title = QT_TRANSLATE_NOOP("Text", "Redeploy {kind} {namespace}/{name}"),
      .scope = Scope::Cluster,
      .limit = kLongLimit, // instances stop one after another
-     .consequence = "Every instance of {namespace}/{name} is restarted, a few at a time, as the "
-                    "workload specifies. Its users may have to reconnect.",
-     .instructions = "Redeploy the {kind} {namespace}/{name} and wait until it is complete.",
-     .question = "Are all instances of {name} new and ready?"},
+     .consequence = QT_TRANSLATE_NOOP(
+         "Text", "All instances of {namespace}/{name} will be restarted, a few at a time, as the "
+                 "workload specifies. Its users may have to reconnect."),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Redeploy {kind} {namespace}/{name} and wait for the rollout to finish."),
+     .question = QT_TRANSLATE_NOOP("Text", "Are all instances of {name} new and ready?")},
     {.name = "split-replication",
-     .title = "Take the replication apart",
+     .title = QT_TRANSLATE_NOOP("Text", "Disable replication"),
      .isRepeatable = true,
-     .instructions = "Write down which server is the master. In the administration console of each "
-                     "slave, set the replication to stand-alone; then do the same on the master.",
-     .question = "Is every server stand-alone?"},
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Note which server is the master. In the administration console of each slave, "
+                 "set replication to standalone. Then do the same on the master."),
+     .question = QT_TRANSLATE_NOOP("Text", "Is every server standalone?")},
     {.name = "restore-replication",
-     .title = "Put the replication together again",
+     .title = QT_TRANSLATE_NOOP("Text", "Restore replication"),
      .isRepeatable = true,
-     .instructions = "Give the master its role back in its administration console, then each slave "
-                     "its own. Add the master on each slave and each slave on the master, and test "
-                     "every one.",
-     .question = "Has every server its role back, and did every test pass?"},
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text",
+         "In the administration consoles, restore the role of the master, then of each slave. Add "
+         "the master on each slave and each slave on the master, and test every connection."),
+     .question = QT_TRANSLATE_NOOP(
+         "Text", "Does every server have its previous role, and did every test pass?")},
     {.name = "clear-logs",
-     .title = "Clear logs",
-     .titleOn = "Clear the logs of {node}",
+     .title = QT_TRANSLATE_NOOP("Text", "Clear logs"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Clear the logs of {node}"),
      .scope = Scope::Node,
      .isRepeatable = true,
      .isDestructive = true,
-     .consequence = "Everything the services on {node} have logged so far will be permanently "
-                    "deleted: save it first. Nobody is cut off.",
-     .instructions = "Save the logs of {node}, then clear them in its administration console.",
-     .question = "Are the logs of {node} cleared?"},
+     .consequence =
+         QT_TRANSLATE_NOOP("Text", "All service logs on {node} will be permanently deleted. Save "
+                                   "them first. No users will be disconnected."),
+     .instructions = QT_TRANSLATE_NOOP(
+         "Text", "Save the logs of {node}, then clear them in its administration console."),
+     .question = QT_TRANSLATE_NOOP("Text", "Are the logs of {node} cleared?")},
     {.name = "run",
-     .title = "Run {action}",
+     .title = QT_TRANSLATE_NOOP("Text", "Run {action}"),
+     .titleOn = QT_TRANSLATE_NOOP("Text", "Run {action} on {node}"),
      .scope = Scope::Node,
-     .verb = "is out",
      .limit = kLongLimit,
-     .instructions = "Run the action {action} on {node}.",
-     .question = "Did {action} succeed on {node}?"},
+     .instructions = QT_TRANSLATE_NOOP("Text", "Run the action {action} on {node}."),
+     .question = QT_TRANSLATE_NOOP("Text", "Did {action} succeed on {node}?")},
 }};
 
 // The JSON fields of each act, for both reading and writing. An act without its own overload has no
@@ -239,6 +258,7 @@ struct FieldWriter {
     }
 
     void text(const char* key, const QString& value) { object[QLatin1String(key)] = value; }
+    void text(const char* key, const Text& value) { text(key, value.english()); }
     void optionalText(const char* key, const QString& value) { text(key, value); }
     void flag(const char* key, bool value)
     {
@@ -279,11 +299,12 @@ struct FieldReader {
             a.variables[it.key()] = it->toString();
         }
         if (!a.setTraits(in.strings("traits"))) {
-            in.reject("traits", Text::tr("the traits of an action"));
+            in.reject("traits", Text::tr("a list of action traits"));
         }
     }
 
     void text(const char* key, QString& value) { value = in.string(key); }
+    void text(const char* key, Text& value) { value = in.string(key); }
     void optionalText(const char* key, QString& value) { value = in.stringOr(key, {}); }
     void flag(const char* key, bool& value) { value = in.booleanOr(key, false); }
     void seconds(const char* key, std::optional<int>& value)
@@ -313,26 +334,29 @@ const std::vector<Act>& everyAct()
     return all;
 }
 
-QString actText(const char* text, const Act& value, const QString& node)
+Text actText(const char* text, const Act& value, const Text& node)
 {
-    const QString from = QString::fromUtf8(text);
-    const QJsonObject fields = toJson(value);
-    QString out;
-    qsizetype at = 0;
-    for (qsizetype open = from.indexOf(QLatin1Char('{')); open >= 0;
-         open = from.indexOf(QLatin1Char('{'), at)) {
-        const qsizetype close = from.indexOf(QLatin1Char('}'), open);
-        const QString name = from.mid(open + 1, close - open - 1);
-        out += from.mid(at, open - at);
-        out += name == QLatin1String("node") ? node : fields.value(name).toString();
-        at = close + 1;
+    Text out = Text::tr(text).with(QStringLiteral("node"), node);
+    if (const auto* manual = std::get_if<act::Manual>(&value)) {
+        return out.with(QStringLiteral("instructions"), manual->instructions)
+            .with(QStringLiteral("question"), manual->question);
     }
-    return out + from.mid(at);
+    const QJsonObject fields = toJson(value);
+    for (auto it = fields.begin(); it != fields.end(); ++it) {
+        out = out.with(it.key(), it->toString());
+    }
+    return out;
 }
 
 QString actName(const Act& value) { return QString::fromLatin1(infoOf(value).name); }
 
-QString actTitle(const Act& value) { return actText(infoOf(value).title, value); }
+Text actTitle(const Act& value) { return actText(infoOf(value).title, value); }
+
+Text actTitleOn(const Act& value, const QString& node)
+{
+    const ActInfo& info = infoOf(value);
+    return actText(*info.titleOn != '\0' ? info.titleOn : info.title, value, node);
+}
 
 bool servesUsers(const QString& service) { return service != QLatin1String("ssh"); }
 
@@ -370,7 +394,7 @@ Result<Act> actFromJson(const QJsonObject& object)
     const QString name = in.string("act");
     const auto known = std::ranges::find(everyAct(), name, actName);
     if (known == everyAct().end()) {
-        in.reject("act", Text::tr("the name of an act"));
+        in.reject("act", Text::tr("the name of an action"));
         return in.finish(Act{});
     }
     Act value = *known;

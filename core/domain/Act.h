@@ -78,8 +78,8 @@ struct StopService {
 };
 /// A person does it: exact instructions, and a question that is answered "done" or "not done".
 struct Manual {
-    QString instructions{};
-    QString question{};
+    Text instructions{};
+    Text question{};
     bool operator==(const Manual&) const = default;
 };
 /// Stop the node from taking new work; running work stays. Undone by Resume.
@@ -121,7 +121,6 @@ struct ActTarget {
     bool operator==(const ActTarget&) const = default;
 };
 
-/// Describes an act, regardless of who performs it. In the texts, {node} stands for the node's
 /// name, and {package}, {service} and so on for the act's own fields.
 struct ActInfo {
     enum class Scope {
@@ -132,13 +131,12 @@ struct ActInfo {
 
     const char* name = "";    ///< "install-package": stable, for plans, journals and JSON
     const char* title = "";   ///< "Install package {package}"
-    const char* titleOn = ""; ///< "Stop {service} on {node}"; empty: the title, then the node
+    const char* titleOn = ""; ///< "Stop {service} on {node}"; empty: see actTitleOn
     Scope scope = Scope::Any;
-    bool isRepeatable = false;       ///< doing it twice has the same effect as doing it once
-    bool takesNodeAway = false;      ///< from its users: see takesVoterAway
-    bool isPermanent = false;        ///< the node does not come back by itself
-    bool isDestructive = false;      ///< on production the node's name has to be typed
-    const char* verb = "is updated"; ///< describes the node in the quorum sentence
+    bool isRepeatable = false;  ///< doing it twice has the same effect as doing it once
+    bool takesNodeAway = false; ///< from its users: see takesVoterAway
+    bool isPermanent = false;   ///< the node does not come back by itself
+    bool isDestructive = false; ///< on production the node's name has to be typed
     Millis expected{
         0}; ///< time out of the quorum; 0: unknown. Divided by a practice cluster's speed
     Millis limit = std::chrono::minutes(5); ///< timeout for tracking the act; scaled likewise
@@ -152,10 +150,12 @@ const ActInfo& infoOf(const Act& value);
 /// One act of each kind, in variant order.
 const std::vector<Act>& everyAct();
 /// Fills in an ActInfo text for this act and node.
-QString actText(const char* text, const Act& value, const QString& node = {});
+Text actText(const char* text, const Act& value, const Text& node = {});
 
-QString actName(const Act& value);  ///< ActInfo::name
-QString actTitle(const Act& value); ///< "Drain", "Install package mss-appliance-14.2.0"
+QString actName(const Act& value); ///< ActInfo::name
+Text actTitle(const Act& value);   ///< "Drain", "Install package mss-appliance-14.2.0"
+/// "Drain node-2". The plain title for an act that does not target a node.
+Text actTitleOn(const Act& value, const QString& node);
 /// False for services that only administrators use ("ssh"). An unknown service is assumed to serve
 /// users.
 bool servesUsers(const QString& service);
@@ -183,8 +183,8 @@ struct OperationStatus {
     OperationId id{};
     enum class State { Running, Succeeded, Failed } state = State::Running;
     double progress = 0; ///< 0 … 1
-    QString message{};
-    QString heldUpBy{};           ///< what blocks progress, if known: "budget shop/web …"
+    Text message{};
+    Text heldUpBy{};              ///< what blocks progress, if known: "budget shop/web …"
     std::optional<Error> error{}; ///< set when Failed
     QString output{};             ///< the end of what a job has printed so far
     bool operator==(const OperationStatus&) const = default;

@@ -19,9 +19,9 @@ constexpr auto kFormat = "quorate-cluster/1";
 constexpr double kSpeedMax = 100'000;   ///< above this, vendor minutes shrink below a millisecond
 constexpr int kSecretScanDepthMax = 32; ///< JsonLimits::depthMax
 
-Error invalid(const QString& code, const QString& message, const QString& cure = {})
+Error invalid(const QString& code, const Text& message, const Text& cure = {})
 {
-    return makeError(ErrorKind::Validation, code, Text::tr("Cluster file: ") + message, cure);
+    return makeError(ErrorKind::Validation, code, Text::tr("Cluster file: %1").arg(message), cure);
 }
 
 /// A value from a fixed set, however it was typed.
@@ -90,7 +90,7 @@ void readSystem(JsonReader& in, ClusterFile& file)
     const QJsonObject settings = in.optionalObject("settings").value_or(QJsonObject());
     for (auto it = settings.begin(); it != settings.end(); ++it) {
         if (!it->isString()) {
-            in.reject("settings", Text::tr("names with texts"));
+            in.reject("settings", Text::tr("an object with string values"));
         }
         file.settings[it.key()] = it->toString().trimmed();
     }
@@ -109,34 +109,31 @@ std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
             return std::nullopt;
         }
         if (node.id.isEmpty() || seen.contains(node.id.value)) {
-            return invalid(QStringLiteral("bad-node-id"),
-                           Text::tr("node id \"%1\" is empty or given twice")
-                               .arg(node.id.value.left(60)));
+            return invalid(
+                QStringLiteral("bad-node-id"),
+                Text::tr("node id \"%1\" is empty or used twice").arg(node.id.value.left(60)));
         }
         if (factsOf(file.platform).usesSsh) {
             if (!isSshAddress(node.address)) {
                 return invalid(
                     QStringLiteral("bad-address"),
-                    Text::tr("the address of node \"%1\" is not an SSH address")
-                        .arg(node.id.value),
-                    Text::tr(
-                        "Write it as ssh://host or ssh://user@host:22, without a password"));
+                    Text::tr("the address of node \"%1\" is not an SSH address").arg(node.id.value),
+                    Text::tr("Use the form ssh://host or ssh://user@host:22, without a password"));
             }
         } else if (!node.address.isValid() || node.address.scheme() != QLatin1String("https")
                    || node.address.host().isEmpty() || !node.address.userInfo().isEmpty()) {
             return invalid(
                 QStringLiteral("bad-address"),
-                Text::tr("the address of node \"%1\" is not an https address")
-                    .arg(node.id.value),
-                Text::tr("Write it as https://host:9443, without user or password"));
+                Text::tr("the address of node \"%1\" is not an HTTPS address").arg(node.id.value),
+                Text::tr("Use the form https://host:9443, without a user name or password"));
         }
         seen.insert(node.id.value);
         file.nodes.push_back(std::move(node));
     }
     if (file.nodes.empty() || file.nodes.size() > ClusterFile::kNodesMax) {
         return invalid(QStringLiteral("bad-node-count"),
-                       Text::tr("it lists %1 nodes; 1 to %2 are possible")
-                           .arg(file.nodes.size())
+                       Text::tr("it lists %n nodes, but must list 1 to %1",
+                                "it lists %n node, but must list 1 to %1", file.nodes.size())
                            .arg(ClusterFile::kNodesMax));
     }
     return std::nullopt;
@@ -156,14 +153,12 @@ std::optional<Error> readPractice(JsonReader& in, ClusterFile& file, const QStri
     if (file.environment != Environment::Practice) {
         return invalid(
             QStringLiteral("not-practice"),
-            Text::tr(
-                "only a practice cluster may have practice settings or a credentials file"),
-            Text::tr(
-                "Remove the field \"practice\", or set \"environment\" to \"practice\""));
+            Text::tr("only a practice cluster may have practice settings or a credentials file"),
+            Text::tr("Remove the field \"practice\", or set \"environment\" to \"practice\""));
     }
     if (!(settings.speed >= 1 && settings.speed <= kSpeedMax)) {
         return invalid(QStringLiteral("bad-speed"),
-                       Text::tr("practice.speed must be between 1 and %1").arg(kSpeedMax));
+                       Text::tr("practice.speed must be between 1 and %1").arg(int(kSpeedMax)));
     }
     if (!credentials.isEmpty()) {
         settings.credentialsFile = QDir(folder).absoluteFilePath(credentials);
@@ -192,7 +187,7 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
         return fail(
             invalid(QStringLiteral("secret-in-file"),
                     Text::tr("the field \"%1\" looks like a secret").arg(*field),
-                    Text::tr("Remove it; Quorate keeps secrets in the system's keychain")));
+                    Text::tr("Remove the field. Quorate stores secrets in the system keychain")));
     }
     JsonReader in(*object);
     ClusterFile file;
@@ -206,7 +201,8 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     file.platform = keywordIn(in, "platform");
     readSystem(in, file);
     if (!platformNames().contains(file.platform)) {
-        in.reject("platform", platformNames().join(QStringLiteral(" or ")));
+        in.reject("platform",
+                  Text::tr("one of %1").arg(platformNames().join(QStringLiteral(", "))));
     }
     const auto environment =
         environmentFrom(in.stringOr("environment", QStringLiteral("untagged")));
@@ -249,19 +245,20 @@ Result<ClusterFile> ClusterFile::read(const QString& path)
         return fail(
             invalid(
                 QStringLiteral("ssh-config-in-file"),
-                Text::tr(
-                    "sshConfig is not allowed, because an SSH configuration can run commands"),
+                Text::tr("sshConfig is not allowed, because an SSH configuration can run commands"),
                 Text::tr("Remove the field, and choose the configuration when you connect"))
                 .withContext(path));
     }
     // The file is untrusted: it must not make us read arbitrary files on this computer.
     const QString credentials = parsed->practice ? parsed->practice->credentialsFile : QString();
     if (!credentials.isEmpty() && !liesIn(folder, credentials)) {
-        return fail(invalid(QStringLiteral("credentials-elsewhere"),
-                            Text::tr("practice.credentials names a file of another folder"),
-                            Text::tr("Use the cluster file where the practice cluster has "
-                                           "written it"))
-                        .withContext(path));
+        return fail(
+            invalid(
+                QStringLiteral("credentials-elsewhere"),
+                Text::tr("practice.credentials refers to a file in a different folder"),
+                Text::tr(
+                    "Open the cluster file in the folder where the practice cluster created it"))
+                .withContext(path));
     }
     return parsed;
 }
@@ -276,11 +273,10 @@ Result<ClusterFile> ClusterFile::ofAddress(const QString& address)
         || !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment()) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-address"),
-            Text::tr("\"%1\" is not the address of a node")
-                .arg(withoutPassword(text).left(80)),
+            Text::tr("\"%1\" is not a valid node address").arg(withoutPassword(text).left(80)),
             text.contains(u'@')
-                ? Text::tr("Leave the user name and the password out of the address")
-                : Text::tr("Write host or host:port, for example gateway.example.com:9443"));
+                ? Text::tr("Remove the user name and password from the address")
+                : Text::tr("Enter host or host:port, for example gateway.example.com:9443"));
     }
     ClusterFile file;
     for (const QString& name : platformNames()) {

@@ -102,15 +102,66 @@ std::optional<Environment> environmentFrom(const QString& text)
 }
 std::optional<Severity> severityFrom(const QString& text) { return valueOf(kSeverities, text); }
 
-QString displayName(const SystemKind& value)
+Text displayName(const SystemKind& value)
 {
     if (value == SystemKind::Mss) {
         return Text::tr("MSS appliance");
     }
     if (value == SystemKind::Cm) {
-        return Text::tr("CipherTrust Manager");
+        return QStringLiteral("CipherTrust Manager");
     }
-    return value == SystemKind::Generic ? QStringLiteral("Cluster") : value.id;
+    return value == SystemKind::Generic ? Text::tr("Cluster") : value.id;
+}
+
+Text displayName(NodeState value)
+{
+    switch (value) {
+    case NodeState::Ready: return Text::tr("Ready");
+    case NodeState::Draining: return Text::tr("Draining");
+    case NodeState::Drained: return Text::tr("Drained");
+    case NodeState::Updating: return Text::tr("Updating");
+    case NodeState::Restarting: return Text::tr("Restarting");
+    case NodeState::Starting: return Text::tr("Starting");
+    case NodeState::Joining: return Text::tr("Joining");
+    case NodeState::NotReady: return Text::tr("Not ready");
+    case NodeState::Stopped: return Text::tr("Stopped");
+    case NodeState::Unrecognised: break;
+    }
+    return Text::tr("Unknown");
+}
+
+Text displayName(PeerState value)
+{
+    switch (value) {
+    case PeerState::Ready: return Text::tr("Ready");
+    case PeerState::Busy: return Text::tr("Out of service");
+    case PeerState::Grace: return Text::tr("Contact overdue");
+    case PeerState::Down: return Text::tr("Down");
+    case PeerState::Joining: return Text::tr("Joining");
+    case PeerState::Leaving: return Text::tr("Leaving");
+    case PeerState::Unknown: break;
+    }
+    return Text::tr("Unknown");
+}
+
+Text displayName(Severity value)
+{
+    switch (value) {
+    case Severity::Info: return Text::tr("Information");
+    case Severity::Warning: return Text::tr("Warning");
+    case Severity::Error: break;
+    }
+    return Text::tr("Error");
+}
+
+Text displayState(const Text& stateText)
+{
+    const QString word = stateText.english();
+    if (const auto own = valueOf(kNodeStates, word)) {
+        return displayName(*own);
+    }
+    const auto peer = valueOf(kPeerStates, word);
+    return peer ? displayName(*peer) : stateText;
 }
 
 } // namespace quorate

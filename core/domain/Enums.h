@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include "core/base/Text.h"
 
 #include <optional>
 
@@ -57,6 +57,12 @@ PeerState peerStateFrom(const QString& text); ///< Unknown when unknown
 std::optional<Environment> environmentFrom(const QString& text);
 std::optional<Severity> severityFrom(const QString& text);
 /// "MSS appliance", "CipherTrust Manager", "Cluster": for headings.
-QString displayName(const SystemKind& value);
+Text displayName(const SystemKind& value);
+/// For people, with a capital first letter: "Ready", "Not ready".
+Text displayName(NodeState value);
+Text displayName(PeerState value);
+Text displayName(Severity value);
+/// A `stateText`: the display name if it is the word of a known state, otherwise itself.
+Text displayState(const Text& stateText);
 
 } // namespace quorate

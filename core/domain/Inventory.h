@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Text.h"
 #include "core/base/Time.h"
 
 #include <QStringList>
@@ -21,7 +22,7 @@ struct Workload {
     int restarts = 0;    ///< total over all its containers since the instances were created
     QStringList nodes{}; ///< where its instances run; sorted, no duplicates
     QStringList images{};
-    QString progress{}; ///< "2 of 3 new instances are available"; empty when nothing is under way
+    Text progress{}; ///< "2 of 3 new instances are available"; empty when nothing is under way
     std::optional<TimePoint> since{}; ///< start time of its newest running instance
     bool operator==(const Workload&) const = default;
 };

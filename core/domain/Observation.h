@@ -17,7 +17,7 @@ namespace quorate {
 struct Condition {
     QString id{}; ///< stable: "verification-failed"
     Severity severity = Severity::Info;
-    QString text{};
+    Text text{};
     bool operator==(const Condition&) const = default;
 };
 
@@ -32,7 +32,7 @@ struct ServiceState {
 struct NodeSelf {
     QString name{};
     NodeState state = NodeState::Unrecognised;
-    QString stateText{}; ///< as sent by the node; kept for Unrecognised
+    Text stateText{}; ///< as sent by the node; kept for Unrecognised
     Version version{};
     bool voter = false;
     bool learner = false;
@@ -68,7 +68,7 @@ struct PeerView {
     bool voter = false;
     bool learner = false;
     PeerState state = PeerState::Unknown;
-    QString stateText{}; ///< the state as it was sent
+    Text stateText{}; ///< the state as it was sent
     std::optional<Version> version{};
     std::optional<TimePoint> lastContactAt{};
     std::optional<TimePoint>
@@ -93,7 +93,7 @@ struct ClusterView {
     std::optional<bool> majority{};
     /// Set if this node can only assume who the voters are, so there may be more. Names what is
     /// needed to prove it: "etcd's client certificate". Empty if the voters are known.
-    QString proofMissing{};
+    Text proofMissing{};
     QString clusterKey{};           ///< the system's own id for the cluster; may be empty
     std::optional<qint64> voters{}; ///< their number, where the node does not name them
     bool operator==(const ClusterView&) const = default;

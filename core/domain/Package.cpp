@@ -25,7 +25,7 @@ Result<VersionRange> VersionRange::parse(const QString& text)
     if (!match.hasMatch()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-version-range"),
                     Text::tr("\"%1\" is not a version range").arg(text.left(60)),
-                    Text::tr("Write it as \">=14.0.0 <14.2.0\""));
+                    Text::tr("Use the form \">=14.0.0 <14.2.0\""));
     }
     // Our own form comes first: plans contain ranges as "2.10.0", even if they were written "2.10".
     const auto bound = [](const QString& part) {

@@ -71,7 +71,7 @@ struct StagedPackage {
     qint64 sizeBytes = 0;
     QByteArray sha256{}; ///< as the node computed it
     bool verified = false;
-    QString problem{}; ///< the reason, if not verified
+    Text problem{}; ///< the reason, if not verified
     bool operator==(const StagedPackage&) const = default;
 };
 

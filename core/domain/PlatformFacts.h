@@ -9,7 +9,7 @@ namespace quorate {
 /// folder (core/platform/NAME/Facts.h), and the build collects them. What can be automated is
 /// queried from the connected cluster instead (platform::Capabilities).
 struct PlatformFacts {
-    const char* server = "node"; ///< what answers at a node's address
+    const char* server = "node"; ///< what answers at a node's address; a stable word
     const char* title = ""; ///< "Kubernetes": for a cluster whose system has no name of its own
     /// Its clusters report their own id, and are identified by that id and their address. Other
     /// clusters are identified by their node addresses.

@@ -9,15 +9,15 @@ namespace {
 
 struct Mistake {
     qsizetype at = 0;
-    QString what;
-    QString cure;
+    Text what;
+    Text cure;
 };
 
 /// What is wrong with a character outside a string, if it is a well-known mistake.
 std::optional<Mistake> mistakeAt(const QString& text, qsizetype at)
 {
     const QChar here = text.at(at);
-    if (const QString name = oddSpaceName(here); !name.isEmpty()) {
+    if (const Text name = oddSpaceName(here); !name.isEmpty()) {
         return Mistake{at, Text::tr("%1 is not allowed here").arg(name),
                        Text::tr("Replace it with an ordinary space")};
     }
@@ -73,7 +73,7 @@ QByteArray asPlainUtf8(const QByteArray& bytes)
     return out.contains('\r') ? out.replace("\r\n", "\n").replace('\r', '\n') : out;
 }
 
-QString oddSpaceName(QChar character)
+Text oddSpaceName(QChar character)
 {
     const char16_t code = character.unicode();
     if (code == 0xa0 || code == 0x202f || code == 0x2007) {
@@ -83,7 +83,7 @@ QString oddSpaceName(QChar character)
         code > 0x7f && (character.isSpace() || character.category() == QChar::Other_Format);
     return isOdd ? Text::tr("an invisible character (U+%1)")
                        .arg(QString::number(code, 16).toUpper().rightJustified(4, u'0'))
-                 : QString();
+                 : Text();
 }
 
 Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& limits)
@@ -94,7 +94,7 @@ Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& li
                     Text::tr("the file is empty"));
     }
     auto object = parseJsonObject(utf8, limits);
-    if (object || !object.error().message.startsWith(QLatin1String("Not JSON"))) {
+    if (object || !object.error().message.english().startsWith(QLatin1String("Not JSON"))) {
         return object; // within the limits from here on
     }
     QJsonParseError error;
@@ -103,7 +103,7 @@ Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& li
     const qsizetype end = QString::fromUtf8(utf8.left(error.offset)).size();
     const Mistake mistake = firstMistake(text, end).value_or(
         Mistake{std::max<qsizetype>(end - 1, 0), error.errorString(),
-                Text::tr("Correct the file at this place")});
+                Text::tr("Correct the file at this position")});
     const QStringView before = QStringView(text).left(mistake.at);
     return fail(ErrorKind::Validation, QStringLiteral("not-json"),
                 Text::tr("line %1, column %2: %3")

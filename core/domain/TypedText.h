@@ -11,7 +11,7 @@ namespace quorate {
 [[nodiscard]] QByteArray asPlainUtf8(const QByteArray& bytes);
 
 /// "a no-break space", for a character that looks like a space or like nothing. Otherwise empty.
-[[nodiscard]] QString oddSpaceName(QChar character);
+[[nodiscard]] Text oddSpaceName(QChar character);
 
 /// Like parseJsonObject, but the message of an error gives the line, the column and the cause.
 [[nodiscard]] Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& limits);

@@ -31,13 +31,13 @@ WorkerViews workersIn(const ClusterSnapshot& snapshot)
     return workers;
 }
 
-QString troublesOf(const PeerView& view)
+Text troublesOf(const PeerView& view)
 {
-    QStringList troubles;
+    TextList troubles;
     for (const Condition& condition : view.conditions) {
         troubles.append(condition.text);
     }
-    return troubles.join(QStringLiteral("; "));
+    return Text::join(troubles, "; ");
 }
 
 } // namespace quorate

@@ -17,6 +17,6 @@ struct WorkerViews {
 WorkerViews workersIn(const ClusterSnapshot& snapshot);
 
 /// The problems that a member reported to its cluster, on one line; empty if none.
-QString troublesOf(const PeerView& view);
+Text troublesOf(const PeerView& view);
 
 } // namespace quorate

@@ -15,7 +15,7 @@ using platform::Registration;
 Error nobodyToAsk(const Prompt& prompt)
 {
     return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-                     Text::tr("Logging in to %1 needs an answer, and nobody can be asked")
+                     Text::tr("Signing in to %1 requires input, but Quorate cannot prompt for it")
                          .arg(prompt.host));
 }
 
@@ -24,8 +24,8 @@ Error unknownPlatform(const QString& name)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("unknown-platform"),
-        Text::tr("This version does not know clusters of the kind \"%1\"").arg(name),
-        Text::tr("Use the version that connected it"));
+        Text::tr("This version of Quorate does not support clusters of the type \"%1\"").arg(name),
+        Text::tr("Use the version that the cluster was connected with"));
 }
 
 } // namespace
@@ -36,7 +36,7 @@ void usePlatforms(Context& context, QObject* root)
         {.clock = context.clock,
          .root = root,
          .sayWaiting =
-             [&context](const QString& what) {
+             [&context](const Text& what) {
                  if (context.sayWaiting) {
                      context.sayWaiting(what);
                  }

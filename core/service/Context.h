@@ -34,7 +34,7 @@ struct Context {
     std::shared_ptr<const ReportMaker> reports{}; ///< null: no reports
     /// Called with a description once a wait for something external exceeds two seconds, and with
     /// an empty string when the wait is over.
-    std::function<void(const QString& what)> sayWaiting{};
+    std::function<void(const Text& what)> sayWaiting{};
     /// Whether the cluster has an unfinished run. Set by the run service.
     std::function<bool(const ClusterId&)> hasActiveRun{};
     /// The node that comes back if the cluster's run is cancelled. Called only while `hasActiveRun`

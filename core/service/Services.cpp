@@ -39,8 +39,8 @@ Result<void> makeHome(const QString& path)
     if (path.isEmpty() || (!existed && !QDir().mkpath(path))
         || (!existed && !os::makePrivate(path))) {
         return fail(ErrorKind::Storage, QStringLiteral("no-home"),
-                    Text::tr("Cannot make the folder \"%1\"").arg(path),
-                    Text::tr("Choose another one with --home"));
+                    Text::tr("Cannot create the folder \"%1\"").arg(path),
+                    Text::tr("Check its permissions, or choose a different data folder"));
     }
     return {};
 }

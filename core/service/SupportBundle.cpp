@@ -30,8 +30,8 @@ constexpr auto kBundleReadme = R"(Quorate support bundle
 
 versions.txt    The versions of Quorate, its libraries, ssh and the operating system.
 settings.json   The window's settings, the alert settings and the connected clusters.
-*.log           Requests, SSH commands, gate verdicts, runs and errors. Times are in UTC.
-*-polls.log     Routine requests and commands that only read.
+*.log           Requests, SSH commands, quorum checks, runs and errors. Times are in UTC.
+*-polls.log     Routine read-only requests and commands.
 
 Passwords, tokens, keys, the webhook's path and the alert command's arguments are left out.
 Host names, addresses, user names and error messages from your nodes are included, so read
@@ -157,7 +157,7 @@ QStringList addLogs(std::vector<report::detail::ZipEntry>& entries, const QStrin
             room -= content->size();
             entries.push_back({file.fileName(), *content});
         } else {
-            problems.append(content.error().message);
+            problems.append(content.error().message.english());
         }
     }
     return problems;
@@ -183,7 +183,7 @@ Result<QStringList> writeSupportBundle(const QString& home, const QString& path,
     if (const auto added =
             addStoredSettings(settings, folder.filePath(QLatin1String(store::kStoreName)), clock);
         !added) {
-        problems.append(describe(added.error()));
+        problems.append(describe(added.error()).english());
     }
     QByteArray readme = kBundleReadme;
     for (const QString& problem : std::as_const(problems)) {

@@ -65,7 +65,7 @@ QWidget* AccessPage::makeEntries()
     m_model = makeModel(this);
     m_table = new TableView(theme, card);
     m_table->setObjectName(QStringLiteral("contextTable"));
-    m_table->setAccessibleName(tr("Clusters that the file opens"));
+    m_table->setAccessibleName(tr("Clusters in this file"));
     m_table->setTable(m_model);
     m_table->setMinimumHeight((kRowsShown + 1) * theme.rowHeight());
     card->add(m_table, 1);
@@ -84,18 +84,18 @@ QWidget* AccessPage::makeLease()
     auto* part = new QWidget(this);
     auto* column = columnOf(part, theme.px(6));
     auto* row = new QHBoxLayout;
-    auto* label =
-        new TextLabel(theme, TextStyle::Body, tr("Namespace of the maintenance lease"), part);
+    auto* label = new TextLabel(theme, TextStyle::Body, tr("Maintenance lease namespace"), part);
     m_lease = new QLineEdit(part);
     m_lease->setObjectName(QStringLiteral("leaseNamespaceEdit"));
     m_lease->setAccessibleName(label->text());
     label->setBuddy(m_lease);
     row->addWidget(label);
     row->addWidget(m_lease, 1);
-    auto* hint = new TextLabel(theme, TextStyle::Body,
-                               tr("A lease there keeps two people from changing the cluster at "
-                                  "once. All consoles of one cluster must use the same namespace."),
-                               part, Tone::Muted);
+    auto* hint =
+        new TextLabel(theme, TextStyle::Body,
+                      tr("The lease prevents two operators from changing the cluster at the same "
+                         "time. Everyone who manages this cluster must use the same namespace."),
+                      part, Tone::Muted);
     hint->setWordWrap(true);
     column->addLayout(row);
     column->addWidget(hint);
@@ -110,7 +110,7 @@ QWidget* AccessPage::makeFiles(const platform::Registration& access)
     auto* column = columnOf(part, theme.px(6));
     auto* toggle = new QToolButton(part);
     toggle->setObjectName(QStringLiteral("moreButton"));
-    toggle->setText(shownWord(QString::fromUtf8(access.texts.more)));
+    toggle->setText(access.texts.more.translated());
     toggle->setCheckable(true);
     toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     toggle->setIcon(theme.icon(Glyph::ChevronRight, Tone::Muted));
@@ -120,12 +120,12 @@ QWidget* AccessPage::makeFiles(const platform::Registration& access)
     grid->setSpacing(theme.px(8));
     m_fields.clear();
     for (const platform::Option& option : access.options) {
-        if (*option.label != '\0') {
+        if (!option.label.isEmpty()) {
             m_fields.push_back(addFile(grid, option));
         }
     }
-    auto* hint = new TextLabel(theme, TextStyle::Body, QString::fromUtf8(access.texts.moreHint),
-                               section, Tone::Muted);
+    auto* hint = new TextLabel(theme, TextStyle::Body, access.texts.moreHint.translated(), section,
+                               Tone::Muted);
     hint->setWordWrap(true);
     grid->addWidget(hint, grid->rowCount(), 0, 1, 3);
     section->hide();
@@ -147,7 +147,7 @@ QWidget* AccessPage::makeFiles(const platform::Registration& access)
 QLineEdit* AccessPage::addFile(QGridLayout* grid, const platform::Option& option)
 {
     const int row = grid->rowCount();
-    const QString label = shownWord(QString::fromUtf8(option.label));
+    const QString label = option.label.translated();
     auto* words = new TextLabel(m_context.theme, TextStyle::Body, label, grid->parentWidget());
     auto* field = new QLineEdit(grid->parentWidget());
     field->setObjectName(QString::fromLatin1(option.name));

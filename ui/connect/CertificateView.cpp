@@ -20,15 +20,15 @@ std::vector<KeyValueItem> itemsOf(const net::CertificateInfo& info)
     std::vector<KeyValueItem> items{
         {CertificateView::tr("Issued to"), info.subject, TextStyle::Strong},
         {CertificateView::tr("Issued by"),
-         info.selfSigned ? CertificateView::tr("itself") : info.issuer},
+         info.selfSigned ? CertificateView::tr("Self-signed") : info.issuer},
         {CertificateView::tr("Valid"),
          CertificateView::tr("%1 to %2").arg(date(info.notBefore), date(info.notAfter))},
-        {CertificateView::tr("For"), info.names.join(QStringLiteral(", "))},
+        {CertificateView::tr("Host names"), info.names.join(QStringLiteral(", "))},
         {CertificateView::tr("Key"), info.keyText},
         {CertificateView::tr("SHA-256"), inTwoLines(net::fingerprintText(info.sha256)),
          TextStyle::Fixed},
     };
-    for (const QString& problem : info.problems) {
+    for (const QString& problem : translated(info.problems)) {
         items.push_back({CertificateView::tr("Problem"), problem, TextStyle::Body, Tone::Bad});
     }
     return items;
@@ -47,14 +47,14 @@ CertificateView::CertificateView(const Theme& theme, QWidget* parent)
 }
 
 void CertificateView::setCertificates(const std::vector<net::CertificateInfo>& certificates,
-                                      const std::vector<QString>& hostPorts)
+                                      const std::vector<Text>& hostPorts)
 {
     std::map<QByteArray, std::pair<const net::CertificateInfo*, QStringList>> byFingerprint;
     for (size_t index = 0; index < certificates.size(); ++index) {
         auto& entry = byFingerprint[certificates[index].sha256];
         entry.first = &certificates[index];
         if (index < hostPorts.size()) {
-            entry.second.append(hostPorts[index]);
+            entry.second.append(hostPorts[index].translated());
         }
     }
     auto* content = new QWidget(this);

@@ -16,7 +16,7 @@ public:
     CertificateView(const Theme& theme, QWidget* parent);
     /// Hosts that served the same certificate are shown as one entry.
     void setCertificates(const std::vector<net::CertificateInfo>& certificates,
-                         const std::vector<QString>& hostPorts);
+                         const std::vector<Text>& hostPorts);
 
 private:
     const Theme& m_theme;

@@ -35,9 +35,9 @@ void CommandsPage::review(const systems::Definition& definition)
     }
     m_hint->setText((definition.sudo
                          ? tr("The definition in %1 is new or has changed. Its commands run as "
-                              "root, and none runs until you accept them.")
-                         : tr("The definition in %1 is new or has changed. None of its commands "
-                              "runs until you accept them."))
+                              "root. Nothing runs until you accept them.")
+                         : tr("The definition in %1 is new or has changed. Nothing runs until you "
+                              "accept its commands."))
                         .arg(definition.folder));
     m_commands->showText(systems::commandsText(definition));
     m_reviewed->setChecked(false);

@@ -76,6 +76,10 @@ bool ConnectController::isOfFile() const
            && m_problem->code == QLatin1String("trust-widened");
 }
 
+bool ConnectController::canAddAuthority() const
+{
+    return m_state == State::Trust && !isChange() && !isOfFile();
+}
 /// Returns false if no platform recognises the file. The caller then reports it as an invalid
 /// cluster file.
 bool ConnectController::useAccessData(const QString& path)
@@ -331,10 +335,10 @@ void ConnectController::onOutcome(Result<service::ConnectOutcome> outcome)
     }
     // A keychain that fails is not about the hosts.
     if (m_outcome.reason && m_outcome.cluster && factsOf(m_request.file.platform).usesSsh) {
-        m_warnings = {sentences({m_outcome.reason->kind == ErrorKind::Storage
-                                     ? QString()
-                                     : tr("Not every host answered."),
-                                 m_outcome.reason->message, m_outcome.reason->cure})};
+        m_warnings = {Text::sentences({m_outcome.reason->kind == ErrorKind::Storage
+                                           ? Text()
+                                           : Text::tr("Some hosts did not respond"),
+                                       m_outcome.reason->message, m_outcome.reason->cure})};
     }
     switch (m_outcome.need) {
     case service::ConnectOutcome::Need::Trust: setState(State::Trust, m_outcome.reason); return;
@@ -347,8 +351,9 @@ void ConnectController::onOutcome(Result<service::ConnectOutcome> outcome)
     case service::ConnectOutcome::Need::Nothing: break;
     }
     if (!m_outcome.cluster) {
-        setState(State::Source, makeError(ErrorKind::Internal, QStringLiteral("no-cluster"),
-                                          tr("Connected, but no cluster was found there")));
+        setState(State::Source,
+                 makeError(ErrorKind::Internal, QStringLiteral("no-cluster"),
+                           Text::tr("The connection succeeded, but no cluster was found")));
         return;
     }
     const auto* cluster = m_context.clusters.service(*m_outcome.cluster);
@@ -391,6 +396,20 @@ void ConnectController::acceptCertificates()
     tryConnect();
 }
 
+void ConnectController::addAuthority(const QString& path)
+{
+    if (!canAddAuthority()) {
+        return;
+    }
+    const auto pem = service::authoritiesIn(path);
+    if (!pem) {
+        setState(State::Trust, pem.error());
+        return;
+    }
+    QByteArray& trusted = m_request.file.caPem;
+    trusted = trusted.isEmpty() ? *pem : trusted + '\n' + *pem;
+    tryConnect();
+}
 void ConnectController::givePassword(const QString& user, Secret password, bool remember)
 {
     if (m_state != State::Password) {

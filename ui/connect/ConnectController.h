@@ -47,11 +47,13 @@ public:
     {
         return m_outcome.certificates;
     }
-    [[nodiscard]] const std::vector<QString>& hostPorts() const { return m_outcome.hostPorts; }
+    [[nodiscard]] const std::vector<Text>& hostPorts() const { return m_outcome.hostPorts; }
     /// In state Trust: whether a certificate replaces a previously trusted one.
     [[nodiscard]] bool isChange() const;
     /// In state Trust: whether the certificates come from a file for an already known cluster.
     [[nodiscard]] bool isOfFile() const;
+    /// In state Trust: whether a CA can be added instead of accepting each certificate.
+    [[nodiscard]] bool canAddAuthority() const;
     /// Why the last step failed; nullopt if there is nothing to report.
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
     [[nodiscard]] QString clusterName() const;
@@ -62,7 +64,7 @@ public:
     /// In state Program: what the file needs permission to do on this computer.
     [[nodiscard]] const platform::Question& question() const { return *m_question; }
     /// Warnings about the file, as full sentences.
-    [[nodiscard]] const QStringList& warnings() const { return m_warnings; }
+    [[nodiscard]] const TextList& warnings() const { return m_warnings; }
     [[nodiscard]] QString user() const { return m_request.user; }
     /// In state Commands: the definition to review.
     [[nodiscard]] const systems::Definition& definition() const { return *m_definition; }
@@ -81,6 +83,7 @@ public:
     void allowProgram();                     ///< in state Program: approves `question`
     void useAddress(const QString& address); ///< "host", "host:9443", "https://host:9443"
     void acceptCertificates();               ///< the ones shown; sent on as fingerprints
+    void addAuthority(const QString& path);  ///< trusts the CA in this PEM file, and tries again
     void givePassword(const QString& user, Secret password, bool remember);
     /// In state Environment: sets what the cluster is for. Nullopt defers the choice; until then
     /// the cluster counts as production.
@@ -126,7 +129,7 @@ private:
     QString m_entry;         ///< the chosen one
     platform::Given m_given; ///< extra input for the entry, and what the user allowed
     std::optional<platform::Question> m_question;
-    QStringList m_warnings;
+    TextList m_warnings;
     std::optional<Error> m_problem;
     Origin m_origin = Origin::Source;
     systems::DefinitionPtr m_definition;

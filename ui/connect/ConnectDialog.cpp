@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/ConnectDialog.h"
 
-#include "core/base/VisibleText.h"
-#include "core/service/cluster/Environments.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
@@ -15,12 +13,9 @@
 #include <QCheckBox>
 #include <QDragEnterEvent>
 #include <QFileInfo>
-#include <QFormLayout>
 #include <QLineEdit>
 #include <QMimeData>
-#include <QProgressBar>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QScreen>
 #include <QVBoxLayout>
 
@@ -37,18 +32,6 @@ constexpr int kHostsPage = 7;
 constexpr int kCommandsPage = 8;
 constexpr int kEmptyPage = 9;
 
-/// Describes what can be opened besides cluster files, one sentence each.
-QString accessTexts()
-{
-    QStringList texts;
-    for (const platform::Registration& each : platform::accessRegistrations()) {
-        if (*each.texts.source != '\0') {
-            texts.append(QString::fromUtf8(each.texts.source));
-        }
-    }
-    return texts.join(QLatin1Char(' '));
-}
-
 } // namespace
 
 ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
@@ -56,7 +39,7 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     , m_context(context)
 {
     setObjectName(QStringLiteral("connectDialog"));
-    setWindowTitle(tr("Connect a cluster"));
+    setWindowTitle(tr("Connect to a cluster"));
     setAttribute(Qt::WA_DeleteOnClose);
     setAcceptDrops(true);
     const Theme& theme = context.theme;
@@ -113,7 +96,7 @@ QLayout* ConnectDialog::makeButtons()
     m_back->setObjectName(QStringLiteral("backButton"));
     m_cancel = new QPushButton(this);
     m_cancel->setObjectName(QStringLiteral("cancelButton"));
-    m_test = new QPushButton(tr("Test the hosts"), this);
+    m_test = new QPushButton(tr("Test hosts"), this);
     m_test->setObjectName(QStringLiteral("testHostsButton"));
     m_test->setAutoDefault(false);
     m_next = new QPushButton(this);
@@ -126,168 +109,6 @@ QLayout* ConnectDialog::makeButtons()
     buttons->addWidget(m_test);
     buttons->addWidget(m_next);
     return buttons;
-}
-
-QWidget* ConnectDialog::makeSourcePage()
-{
-    const Theme& theme = m_context.theme;
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    auto* label = new TextLabel(theme, TextStyle::Body,
-                                tr("Cluster file, kubeconfig file, or address of one node"), page);
-    auto* row = new QHBoxLayout;
-    m_source = new QLineEdit(page);
-    m_source->setObjectName(QStringLiteral("sourceEdit"));
-    m_source->setAccessibleName(label->text());
-    m_source->setPlaceholderText(tr("cluster.json, or gateway.example.com:9443"));
-    auto* browse = new QPushButton(tr("Choose a file…"), page);
-    browse->setObjectName(QStringLiteral("browseButton"));
-    row->addWidget(m_source, 1);
-    row->addWidget(browse);
-    auto* hint = new TextLabel(
-        theme, TextStyle::Body,
-        tr("A cluster file names the nodes and the authority that signs their certificates; it "
-           "never holds a password. %1 With an address alone Quorate asks that node who its peers "
-           "are, and shows you its certificate first. A file can also be dropped here.")
-            .arg(accessTexts()),
-        page, Tone::Muted);
-    hint->setWordWrap(true);
-    column->addWidget(label);
-    column->addLayout(row);
-    column->addWidget(hint);
-    auto* hosts = new QPushButton(tr("Hosts over SSH…"), page);
-    hosts->setObjectName(QStringLiteral("hostsButton"));
-    auto* hostsHint =
-        new TextLabel(theme, TextStyle::Body,
-                      tr("For MSS, Key Manager, CipherTrust, Connect Secure, etcd and others. "
-                         "Quorate uses your own SSH client, keys and known hosts."),
-                      page, Tone::Muted);
-    hostsHint->setWordWrap(true);
-    hosts->setVisible(m_context.systems != nullptr);
-    hostsHint->setVisible(m_context.systems != nullptr);
-    column->addSpacing(theme.px(16));
-    column->addWidget(hosts, 0, Qt::AlignLeft);
-    column->addWidget(hostsHint);
-    connect(hosts, &QPushButton::clicked, this, [this] {
-        m_hosts->loadSystems();
-        m_controller->chooseHosts();
-    });
-    column->addStretch(1);
-    connect(m_source, &QLineEdit::textChanged, this, &ConnectDialog::refresh);
-    connect(browse, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.askOpenFile(
-            {.title = tr("Choose a cluster file or a kubeconfig"),
-             .fileName = {},
-             .filters = {tr("Clusters (*.json *.yaml *.yml *.conf config kubeconfig*)"),
-                         tr("All files (*)")}},
-            [this](const QString& path) {
-                if (!path.isEmpty()) {
-                    m_source->setText(path);
-                }
-            });
-    });
-    return page;
-}
-
-QWidget* ConnectDialog::makeWorkingPage()
-{
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    auto* bar = new QProgressBar(page);
-    bar->setRange(0, 0);
-    bar->setTextVisible(false);
-    bar->setAccessibleName(tr("Asking the nodes"));
-    column->addWidget(bar);
-    column->addStretch(1);
-    connect(&m_context.clusters, &service::ClusterRegistry::waiting, this,
-            [this](const QString& what) {
-                if (m_controller->state() == State::Working) {
-                    m_notice->setNotice(Glyph::None, Tone::Muted, what);
-                }
-            });
-    return page;
-}
-
-QWidget* ConnectDialog::makeTrustPage()
-{
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    m_certificates = new CertificateView(m_context.theme, page);
-    m_certificates->setObjectName(QStringLiteral("certificateView"));
-    m_compared = new QCheckBox(page);
-    m_compared->setObjectName(QStringLiteral("comparedCheck"));
-    column->addWidget(m_certificates, 1);
-    column->addWidget(m_compared);
-    connect(m_compared, &QCheckBox::toggled, this, &ConnectDialog::refresh);
-    return page;
-}
-
-QWidget* ConnectDialog::makePasswordPage()
-{
-    auto* page = new QWidget(this);
-    auto* form = new QFormLayout(page);
-    form->setContentsMargins(0, 0, 0, 0);
-    m_user = new QLineEdit(page);
-    m_user->setObjectName(QStringLiteral("userEdit"));
-    m_password = new QLineEdit(page);
-    m_password->setObjectName(QStringLiteral("passwordEdit"));
-    m_password->setEchoMode(QLineEdit::Password);
-    m_remember = new QCheckBox(tr("Keep it in this system's keychain"), page);
-    m_remember->setObjectName(QStringLiteral("rememberCheck"));
-    m_remember->setChecked(true);
-    form->addRow(tr("User"), m_user);
-    form->addRow(tr("Password"), m_password);
-    form->addRow(QString(), m_remember);
-    connect(m_user, &QLineEdit::textChanged, this, &ConnectDialog::refresh);
-    connect(m_password, &QLineEdit::textChanged, this, &ConnectDialog::refresh);
-    return page;
-}
-
-QWidget* ConnectDialog::makeProgramPage()
-{
-    const Theme& theme = m_context.theme;
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    m_program = new TextLabel(theme, TextStyle::Fixed, {}, page);
-    m_program->setObjectName(QStringLiteral("programLabel"));
-    m_program->setAccessibleName(tr("Program"));
-    m_program->setWordWrap(true);
-    m_program->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_programHint = new TextLabel(theme, TextStyle::Body, {}, page, Tone::Muted);
-    m_programHint->setWordWrap(true);
-    column->addWidget(m_program);
-    column->addWidget(m_programHint);
-    column->addStretch(1);
-    return page;
-}
-
-QWidget* ConnectDialog::makeEnvironmentPage()
-{
-    const Theme& theme = m_context.theme;
-    auto* page = new QWidget(this);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    m_environment = new QButtonGroup(page);
-    for (const Environment environment : service::environmentChoices()) {
-        auto* button = new QRadioButton(shownWord(service::displayName(environment)), page);
-        button->setObjectName(QStringLiteral("connect-%1").arg(toString(environment)));
-        m_environment->addButton(button, static_cast<int>(environment));
-        column->addWidget(button);
-    }
-    auto* hint = new TextLabel(theme, TextStyle::Body,
-                               tr("In production, a restart or shutdown outside an upgrade needs "
-                                  "the node's name typed in. Until you choose, the cluster counts "
-                                  "as production. You can change this in the Cluster menu."),
-                               page, Tone::Muted);
-    hint->setWordWrap(true);
-    column->addWidget(hint);
-    column->addStretch(1);
-    connect(m_environment, &QButtonGroup::idToggled, this, &ConnectDialog::refresh);
-    return page;
 }
 
 /// At the Environment step the cluster is already connected, so cancelling only skips the question.
@@ -352,30 +173,30 @@ void ConnectDialog::refresh()
     const State state = m_controller->state();
     m_back->setVisible(m_controller->canGoBack());
     m_test->setVisible(state == State::Hosts);
-    m_cancel->setText(state == State::Environment ? tr("Say it later") : tr("Cancel"));
+    m_cancel->setText(state == State::Environment ? tr("Decide later") : tr("Cancel"));
     if (m_controller->problem()) {
         m_notice->setError(*m_controller->problem());
     } else {
         m_notice->setNotice(Glyph::Info, Tone::Muted,
-                            m_controller->warnings().join(QLatin1Char('\n')));
+                            translated(m_controller->warnings()).join(QLatin1Char('\n')));
     }
     switch (state) {
     case State::Source:
-        m_title->setText(tr("Which cluster?"));
+        m_title->setText(tr("Choose a cluster"));
         m_pages->setCurrentIndex(0);
         m_next->setText(tr("Connect"));
         m_next->setEnabled(!m_source->text().trimmed().isEmpty());
         break;
     case State::Working:
     case State::Connected:
-        m_title->setText(tr("Asking the nodes of %1").arg(m_controller->clusterName()));
+        m_title->setText(tr("Connecting to %1…").arg(m_controller->clusterName()));
         m_pages->setCurrentIndex(1);
         m_next->setEnabled(false);
         break;
     case State::Context:
         m_title->setText(m_controller->contexts().size() > 1
-                             ? QString::fromUtf8(m_controller->access().texts.which)
-                             : tr("Open this cluster?"));
+                             ? m_controller->access().texts.which.translated()
+                             : tr("Connect to this cluster?"));
         if (m_pages->currentIndex() != kContextPage) {
             m_access->setEntries(m_controller->access(), m_controller->contexts());
             m_pages->setCurrentIndex(kContextPage);
@@ -390,7 +211,7 @@ void ConnectDialog::refresh()
     case State::Failed:
         m_title->setText(tr("Cannot reconnect to %1").arg(m_controller->clusterName()));
         m_pages->setCurrentIndex(kEmptyPage);
-        m_next->setText(tr("Try again"));
+        m_next->setText(tr("Retry"));
         m_next->setEnabled(true);
         break;
     case State::Trust: showTrust(); break;
@@ -405,9 +226,10 @@ void ConnectDialog::refresh()
         m_next->setEnabled(!m_user->text().isEmpty() && !m_password->text().isEmpty());
         break;
     case State::Environment:
-        m_title->setText(tr("Connected. What is %1 for?").arg(m_controller->clusterName()));
+        m_title->setText(
+            tr("Connected to %1. Which environment is it?").arg(m_controller->clusterName()));
         m_pages->setCurrentIndex(kEnvironmentPage);
-        m_next->setText(tr("Go on"));
+        m_next->setText(tr("Continue"));
         m_next->setEnabled(m_environment->checkedId() >= 0);
         break;
     }
@@ -416,11 +238,11 @@ void ConnectDialog::refresh()
 void ConnectDialog::showProgram()
 {
     const platform::Question& question = m_controller->question();
-    m_title->setText(question.title);
+    m_title->setText(question.title.translated());
     m_program->setText(question.subject);
-    m_programHint->setText(question.hint);
+    m_programHint->setText(question.hint.translated());
     m_pages->setCurrentIndex(kProgramPage);
-    m_next->setText(shownWord(question.yes));
+    m_next->setText(question.yes.translated());
     m_next->setEnabled(true);
 }
 
@@ -464,23 +286,23 @@ void ConnectDialog::showCommands()
 
 void ConnectDialog::showTrust()
 {
-    m_compared->setText(
-        m_controller->isOfFile()
-            ? tr("The cluster's administrator has confirmed these fingerprints")
-            : tr("I compared the fingerprint with the one that the node's console shows"));
-    m_title->setText(
-        m_controller->isOfFile() ? tr("The authorities this file trusts have changed. Is that "
-                                      "expected? Nothing has been sent.")
-        : m_controller->isChange()
-            ? tr("This is not the certificate that was trusted before. Was it renewed? "
-                 "Nothing has been sent.")
-            : tr("Do you know this certificate? Nothing has been sent yet."));
+    m_compared->setText(m_controller->isOfFile()
+                            ? tr("The cluster's administrator has confirmed these fingerprints")
+                            : tr("The fingerprint matches the one on the node's console"));
+    m_title->setText(m_controller->isOfFile()
+                         ? tr("This file changes which CAs or publishers are trusted. Is that "
+                              "expected? Nothing has been sent.")
+                     : m_controller->isChange()
+                         ? tr("The certificate has changed since you trusted it. Was it renewed? "
+                              "Nothing has been sent.")
+                         : tr("Do you trust this certificate? Nothing has been sent yet."));
     if (m_pages->currentIndex() != 2) {
         m_certificates->setCertificates(m_controller->certificates(), m_controller->hostPorts());
         m_compared->setChecked(false);
         m_pages->setCurrentIndex(2);
     }
-    m_next->setText(tr("Trust it from now on"));
+    m_addCa->setVisible(m_controller->canAddAuthority());
+    m_next->setText(tr("Trust and continue"));
     m_next->setEnabled(m_compared->isChecked());
 }
 

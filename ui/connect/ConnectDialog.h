@@ -64,6 +64,7 @@ private:
     QLineEdit* m_source = nullptr;
     CertificateView* m_certificates = nullptr;
     QCheckBox* m_compared = nullptr;
+    QPushButton* m_addCa = nullptr;
     QLineEdit* m_user = nullptr;
     QLineEdit* m_password = nullptr;
     QCheckBox* m_remember = nullptr;

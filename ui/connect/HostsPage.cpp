@@ -24,8 +24,8 @@ KeyValueItem itemOfTest(const HostTest& test, const QString& leaderRole)
     }
     if (!*test.result) {
         const Error& error = test.result->error();
-        return {test.host, sentences({error.message, error.cure}), TextStyle::Body, Tone::Bad,
-                Glyph::Cross};
+        return {test.host, Text::sentences({error.message, error.cure}).translated(),
+                TextStyle::Body, Tone::Bad, Glyph::Cross};
     }
     const NodeSelf& self = (*test.result)->self;
     const bool isReady = self.state == NodeState::Ready;
@@ -38,7 +38,7 @@ KeyValueItem itemOfTest(const HostTest& test, const QString& leaderRole)
     }
     parts.append(self.roles);
     for (const Condition& condition : self.conditions) {
-        parts.append(condition.text);
+        parts.append(condition.text.translated());
     }
     const bool isWell = isReady && self.conditions.empty();
     return {test.host, dotted(parts), TextStyle::Body, isWell ? Tone::Ok : Tone::Warn,
@@ -61,9 +61,9 @@ QString rawAnswersOf(const std::vector<HostTest>& tests)
             const QJsonObject answer = it->toObject();
             const QJsonValue status = answer[QLatin1String("status")];
             parts.append(status.isDouble()
-                             ? HostsPage::tr("%1, answer %2, status %3:")
+                             ? HostsPage::tr("%1, response %2, status %3:")
                                    .arg(test.host, it.key(), QString::number(status.toInt()))
-                             : HostsPage::tr("%1, answer %2:").arg(test.host, it.key()));
+                             : HostsPage::tr("%1, response %2:").arg(test.host, it.key()));
             const QString text = status.isUndefined()
                                      ? indentedJson(answer)
                                      : answer[QLatin1String("text")].toString()
@@ -71,7 +71,7 @@ QString rawAnswersOf(const std::vector<HostTest>& tests)
             parts.append(text.trimmed().left(kAnswerTextMax) + u'\n');
         }
         if (!test.output.isEmpty()) {
-            parts << HostsPage::tr("%1, result of jq:").arg(test.host) << indentedJson(test.output);
+            parts << HostsPage::tr("%1, jq output:").arg(test.host) << indentedJson(test.output);
         }
     }
     return parts.join(u'\n');
@@ -102,19 +102,19 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     m_hosts = new CodeView(theme, CodeView::Mode::Input, 3, this);
     m_hosts->setObjectName(QStringLiteral("hostsEdit"));
     m_hosts->setAccessibleName(tr("Hosts"));
-    m_hosts->setPlaceholderText(tr("Every host of the cluster: host, user@host or host:port"));
+    m_hosts->setPlaceholderText(tr("All hosts of the cluster: host, user@host or host:port"));
     form->addRow(tr("Hosts"), m_hosts);
     m_name = makeField(tr("Cluster name"), QStringLiteral("clusterNameEdit"));
     form->addRow(tr("Cluster name"), m_name);
     m_name->setPlaceholderText(tr("Optional"));
     m_config = makeField(tr("SSH configuration"), QStringLiteral("sshConfigEdit"));
-    m_config->setPlaceholderText(tr("Optional; replaces your own"));
+    m_config->setPlaceholderText(tr("Optional; used instead of your own"));
     form->addRow(tr("SSH configuration"), makeFileRow(m_config, QStringLiteral("sshConfigButton"),
                                                       tr("Choose an SSH configuration")));
     m_tests = new KeyValueList(theme, this);
     m_tests->setObjectName(QStringLiteral("hostTests"));
     column->addWidget(m_tests);
-    m_showAnswers = new QPushButton(tr("Show the raw answers"), this);
+    m_showAnswers = new QPushButton(tr("Show raw responses"), this);
     m_showAnswers->setObjectName(QStringLiteral("rawAnswersButton"));
     m_showAnswers->setCheckable(true);
     m_showAnswers->setAutoDefault(false);
@@ -122,7 +122,7 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     column->addWidget(m_showAnswers, 0, Qt::AlignLeft);
     m_answers = new CodeView(theme, CodeView::Mode::Text, kAnswerLines, this);
     m_answers->setObjectName(QStringLiteral("rawAnswers"));
-    m_answers->setAccessibleName(tr("Raw answers"));
+    m_answers->setAccessibleName(tr("Raw responses"));
     m_answers->hide();
     column->addWidget(m_answers);
     connect(m_showAnswers, &QPushButton::toggled, m_answers, &QWidget::setVisible);
@@ -177,7 +177,7 @@ void HostsPage::addSetting(const QString& title, QWidget* field)
 void HostsPage::addFields(const systems::Definition& chosen)
 {
     if (chosen.signsIn()) {
-        const QString title = tr("User of the product's API");
+        const QString title = tr("API user name");
         m_apiUser = makeField(title, QStringLiteral("apiUserEdit"));
         m_apiUser->setPlaceholderText(chosen.https->isAccountOptional ? tr("Optional") : QString());
         addSetting(title, m_apiUser);
@@ -190,13 +190,13 @@ void HostsPage::addFields(const systems::Definition& chosen)
                                       tr("Choose a CA certificate")));
     }
     for (const systems::Setting& setting : chosen.settings) {
-        QLineEdit* field = makeField(setting.title, QStringLiteral("setting-%1").arg(setting.id));
+        const QString title = setting.title.translated();
+        QLineEdit* field = makeField(title, QStringLiteral("setting-%1").arg(setting.id));
         field->setEchoMode(setting.isSecret ? QLineEdit::Password : QLineEdit::Normal);
         field->setPlaceholderText(
-            setting.isSecret
-                ? tr("Saved in the keychain; if empty, you are asked when it is needed")
-                : visibleText(setting.defaultValue));
-        addSetting(setting.title, field);
+            setting.isSecret ? tr("Saved in the keychain. If empty, Quorate prompts when needed")
+                             : visibleText(setting.defaultValue));
+        addSetting(title, field);
         (setting.isSecret ? m_secrets : m_settings)[setting.id] = field;
     }
 }
@@ -237,15 +237,16 @@ void HostsPage::showSystem()
         if (chosen->isTestedOnStandIns) {
             m_invalid->setNotice(
                 Glyph::Triangle, Tone::Warn,
-                tr("This definition was tested only against stand-ins, never against the product "
-                   "itself. "
-                   "Test the hosts first, and compare the result with the product's own console. "
-                   "The cluster starts read-only; you can allow changes in the Cluster menu."));
+                tr("This definition was tested only against a simulation, not against the real "
+                   "product. Test the hosts first, and compare the result with the product's own "
+                   "console. The cluster starts in read-only mode, which you can turn off in the "
+                   "Cluster menu."));
         }
     } else if (m_system->currentIndex() >= 0) {
         const Error& error =
             m_entries[static_cast<size_t>(m_system->currentIndex())].definition.error();
-        m_invalid->setNotice(Glyph::Cross, Tone::Bad, sentences({error.message, error.cure}));
+        m_invalid->setNotice(Glyph::Cross, Tone::Bad,
+                             Text::sentences({error.message, error.cure}).translated());
     }
     Q_EMIT changed(); // NOLINT(readability-misleading-indentation): the macro is empty
 }

@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/CodeView.h"
+#include "ui/common/widget/Labels.h"
 
 #include <QCoreApplication>
 #include <QLineEdit>
@@ -22,7 +23,7 @@ struct PromptWords {
 QString promptTitle(const Prompt& prompt)
 {
     if (prompt.host.isEmpty()) {
-        return PromptWords::tr("A secret is needed to continue");
+        return PromptWords::tr("Enter a secret to continue");
     }
     if (prompt.kind == Prompt::Kind::Confirmation) {
         return PromptWords::tr("Continue connecting to %1?").arg(prompt.host);
@@ -40,11 +41,11 @@ void addConfirmation(PlainDialog& dialog, const Prompt& prompt, const Theme& the
     auto* question = new CodeView(theme, CodeView::Mode::Text, kLines, &dialog);
     question->setObjectName(QStringLiteral("promptText"));
     question->setAccessibleName(PromptWords::tr("Question from SSH"));
-    question->showText(prompt.text);
+    question->showText(prompt.text.translated());
     dialog.addWidget(question);
-    if (prompt.text.contains(QLatin1String("fingerprint"))) {
+    if (prompt.text.english().contains(QLatin1String("fingerprint"))) {
         dialog.addText(PromptWords::tr(
-            "Continue only if this fingerprint matches the one on the host's own console."));
+            "Continue only if this fingerprint matches the one on the host's console."));
     }
     dialog.resize(theme.px(kWidth), dialog.sizeHint().height());
     QPushButton* no = dialog.addAnswer(PromptWords::tr("Do not connect"), QDialog::Rejected,
@@ -54,21 +55,32 @@ void addConfirmation(PlainDialog& dialog, const Prompt& prompt, const Theme& the
     no->setFocus();
 }
 
-QLineEdit* addSecretField(PlainDialog& dialog, const Prompt& prompt)
+QLineEdit* addSecretField(PlainDialog& dialog, const Prompt& prompt, const Theme& theme)
 {
     if (prompt.isRetry) {
-        dialog.addText(PromptWords::tr("The last answer was rejected. Try again."), Tone::Bad);
+        dialog.addText(PromptWords::tr("Your last entry was rejected. Try again."), Tone::Bad);
     }
 
     const bool isPassword = prompt.kind == Prompt::Kind::Password;
-    QLineEdit* field =
-        dialog.addField(visibleText(prompt.text.simplified()), QStringLiteral("promptField"));
+    QLineEdit* field = dialog.addField(visibleText(prompt.text.translated().simplified()),
+                                       QStringLiteral("promptField"));
     field->setEchoMode(QLineEdit::Password);
     // Such a secret may protect a backup, where a typing error would show only at the restore.
     QLineEdit* again = field;
     if (prompt.host.isEmpty()) {
-        again = dialog.addField(PromptWords::tr("Repeat it:"), QStringLiteral("promptRepeatField"));
+        again = dialog.addField(PromptWords::tr("Repeat to confirm:"),
+                                QStringLiteral("promptRepeatField"));
         again->setEchoMode(QLineEdit::Password);
+        auto* mismatch = new TextLabel(theme, TextStyle::Body, {}, &dialog, Tone::Bad);
+        mismatch->setObjectName(QStringLiteral("promptMismatch"));
+        dialog.addWidget(mismatch);
+        for (const QLineEdit* edit : {field, again}) {
+            QObject::connect(edit, &QLineEdit::textChanged, mismatch, [=] {
+                mismatch->setText(again->text().isEmpty() || field->text() == again->text()
+                                      ? QString()
+                                      : PromptWords::tr("The two entries do not match."));
+            });
+        }
     }
     if (isPassword) {
         dialog.addText(
@@ -89,18 +101,17 @@ QLineEdit* addSecretField(PlainDialog& dialog, const Prompt& prompt)
 
 Error declined(const QString& host)
 {
-    // In English, like the errors from core: it may end up in a run's journal.
-    return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-                     host.isEmpty()
-                         ? QStringLiteral("You declined to enter a secret")
-                         : QStringLiteral("You declined a question while logging in to %1")
-                               .arg(visibleText(host)),
-                     QStringLiteral("Connect again to answer it"));
+    return makeError(
+        ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
+        host.isEmpty()
+            ? Text::tr("You declined to enter a secret")
+            : Text::tr("You declined a prompt while signing in to %1").arg(visibleText(host)),
+        Text::tr("Reconnect to see the prompt again"));
 }
 
 Async<PromptAnswer> openPrompt(const Theme& theme, QObject* owner, const Prompt& prompt)
 {
-    // It has no parent, because any window may be closed or replaced while it is open.
+    // It has no parent, because any window may be closed while it is open.
     const bool confirms = prompt.kind == Prompt::Kind::Confirmation;
     auto* dialog =
         new PlainDialog(theme, nullptr, promptTitle(prompt), confirms ? Tone::Warn : Tone::Plain);
@@ -108,7 +119,7 @@ Async<PromptAnswer> openPrompt(const Theme& theme, QObject* owner, const Prompt&
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAttribute(Qt::WA_QuitOnClose, false);
     dialog->setWindowModality(Qt::ApplicationModal);
-    QLineEdit* field = confirms ? nullptr : addSecretField(*dialog, prompt);
+    QLineEdit* field = confirms ? nullptr : addSecretField(*dialog, prompt, theme);
     if (confirms) {
         addConfirmation(*dialog, prompt, theme);
     }

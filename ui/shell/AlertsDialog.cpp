@@ -30,30 +30,30 @@ AlertsDialog::AlertsDialog(const UiContext& context, service::Alerts& alerts, QW
     column->setContentsMargins(theme.px(20), theme.px(20), theme.px(20), theme.px(16));
     column->setSpacing(theme.px(10));
     auto* what = new TextLabel(theme, TextStyle::Body,
-                               tr("You are alerted when a cluster loses its majority, a run is "
-                                  "waiting for you, or a certificate is about to expire."),
+                               tr("Quorate alerts you when a cluster loses quorum, a run needs "
+                                  "attention or a certificate is about to expire."),
                                this);
     what->setWordWrap(true);
     column->addWidget(what);
     const service::AlertSettings& settings = alerts.settings();
-    m_notification = new QCheckBox(tr("By a notification, while the window is not in front"), this);
+    m_notification =
+        new QCheckBox(tr("Show a notification when the window is in the background"), this);
     m_notification->setObjectName(QStringLiteral("alertNotificationCheck"));
     m_notification->setChecked(settings.notification);
-    m_sound = new QCheckBox(tr("By a sound"), this);
+    m_sound = new QCheckBox(tr("Play a sound"), this);
     m_sound->setObjectName(QStringLiteral("alertSoundCheck"));
     m_sound->setChecked(settings.sound);
     column->addWidget(m_notification);
     column->addWidget(m_sound);
-    m_command = addField(
-        tr("By a command, a program with its arguments. It gets the alert as JSON on its input:"),
-        settings.command, QStringLiteral("alertCommandEdit"));
-    m_webhook = addField(tr("By a webhook. The alert is posted to this https address:"),
-                         settings.webhook, QStringLiteral("alertWebhookEdit"));
+    m_command = addField(tr("Run a command. It receives the alert as JSON on standard input:"),
+                         settings.command, QStringLiteral("alertCommandEdit"));
+    m_webhook = addField(tr("Post to a webhook at this HTTPS address:"), settings.webhook,
+                         QStringLiteral("alertWebhookEdit"));
     addFormat(settings);
     m_notice = new NoticeBar(theme, this);
     column->addWidget(m_notice);
     auto* buttons = new QHBoxLayout;
-    m_try = new QPushButton(tr("Try it"), this);
+    m_try = new QPushButton(tr("Send test alert"), this);
     m_try->setObjectName(QStringLiteral("alertTryButton"));
     auto* cancel = new QPushButton(tr("Cancel"), this);
     m_save = new QPushButton(tr("Save"), this);
@@ -158,12 +158,13 @@ void AlertsDialog::tryOut()
         }
         if (!settings.webhook.isEmpty()) {
             taken.append(settings.format == service::WebhookFormat::Teams
-                             ? tr("Teams accepted it, but does not report whether it was posted. "
-                                  "Check the channel.")
-                             : tr("The webhook accepted it."));
+                             ? tr("Teams accepted the alert, but does not report whether it was "
+                                  "posted. Check the channel.")
+                             : tr("The webhook accepted the alert."));
         }
         m_notice->setNotice(Glyph::Check, Tone::Ok,
-                            taken.isEmpty() ? tr("Sent.") : taken.join(QLatin1Char(' ')));
+                            taken.isEmpty() ? tr("The test alert was sent.")
+                                            : taken.join(QLatin1Char(' ')));
     });
 }
 

@@ -60,7 +60,7 @@ void ClusterActions::askPassword()
     m_context.dialogs.askText(
         {.title =
              tr("Sign in to %1").arg(clusterName(m_context.clusters, service->status()->identity)),
-         .label = tr("Password of %1").arg(user),
+         .label = tr("Password for %1").arg(user),
          .text = {},
          .action = tr("Sign in"),
          .secret = true},
@@ -86,15 +86,16 @@ void ClusterActions::removeCluster()
     }
     const ClusterId id = m_current;
     m_context.dialogs.confirm(
-        {.title = tr("Forget %1").arg(clusterName(m_context.clusters, service->status()->identity)),
-         .action = tr("Forget the cluster"),
+        {.title = tr("Remove %1 from Quorate")
+                      .arg(clusterName(m_context.clusters, service->status()->identity)),
+         .action = tr("Remove cluster"),
          .quorumSentence = {},
-         .consequence = tr("Quorate forgets its addresses, pins and password. The cluster itself "
-                           "is not touched.")
+         .consequence = tr("Quorate will delete the saved addresses, trusted certificates and "
+                           "password. The cluster itself is not changed.")
                         + (service->status()->practice
                                ? u' '
-                                     + tr("Its nodes keep running on this computer unless you stop "
-                                          "them first, under Practice clusters.")
+                                     + tr("Its nodes keep running on this computer unless you "
+                                          "first stop them under Cluster > Practice clusters.")
                                : QString())},
         [this, id](bool yes) {
             if (!yes) {
@@ -106,6 +107,25 @@ void ClusterActions::removeCluster()
         });
 }
 
+void ClusterActions::rename()
+{
+    const auto* service = cluster();
+    if (service == nullptr) {
+        return;
+    }
+    const ClusterIdentity identity = service->status()->identity;
+    m_context.dialogs.askText(
+        {.title = tr("Rename %1").arg(clusterName(m_context.clusters, identity)),
+         .label = tr("Name in Quorate on this computer:"),
+         .text = identity.name,
+         .action = tr("Rename")},
+        [this, id = identity.id](const QString& typed) {
+            auto* asked = typed.isNull() ? nullptr : m_context.clusters.service(id);
+            if (const auto kept = asked != nullptr ? asked->rename(typed) : Result<void>(); !kept) {
+                m_context.dialogs.showError(kept.error(), {});
+            }
+        });
+}
 void ClusterActions::keepReadOnly(service::ClusterService& cluster, bool on)
 {
     if (const auto kept = cluster.setReadOnly(on); !kept) {
@@ -129,10 +149,10 @@ void ClusterActions::changeReadOnly(bool on)
     Confirmation question;
     question.title = tr("Allow changes to %1").arg(clusterName(m_context.clusters, identity));
     question.action = tr("Allow changes");
-    question.quorumSentence = service->status()->assessment.sentence.text();
+    question.quorumSentence = service->status()->assessment.sentence.text().translated();
     question.quorumTone = Tone::Plain;
-    question.consequence =
-        tr("Then nodes can be restarted and upgraded from here. Each change still asks first.");
+    question.consequence = tr("You will be able to restart and upgrade nodes from this computer. "
+                              "Each change still needs your confirmation.");
     if (service::countsAsProduction(identity.environment)) {
         question.typedName = identity.name;
     }
@@ -161,18 +181,19 @@ void ClusterActions::askAboutVoters(const service::ClusterStatus& status)
     const QString list = voters.names.join(QStringLiteral(", "));
     Confirmation question;
     question.title = tr("Voters of %1").arg(clusterName(m_context.clusters, status.identity));
-    question.action = withdraws ? tr("Withdraw the confirmation") : tr("Confirm the voters");
+    question.action = withdraws ? tr("Withdraw confirmation") : tr("Confirm voters");
     question.decline = tr("Not now");
     question.consequence =
-        withdraws ? tr("These nodes are confirmed as the only voters: %1. Without the "
-                       "confirmation, none of them can be restarted from here.")
-                        .arg(list)
-                  : tr("These nodes are marked as voters: %1. Without etcd's client certificate, "
-                       "Quorate cannot see whether etcd has other members, such as one left "
-                       "behind by a deleted node. If it has, restarting a node can stop the "
-                       "cluster. Confirm only if you know that it has none. The confirmation is "
-                       "recorded, and becomes void when the control-plane nodes change.")
-                        .arg(list);
+        withdraws
+            ? tr("These nodes are confirmed as the only voters: %1. If you withdraw the "
+                 "confirmation, Quorate cannot restart any of them.")
+                  .arg(list)
+            : tr("These nodes are marked as voters: %1. Without the etcd client certificate, "
+                 "Quorate cannot check whether etcd has other members, such as one left behind by "
+                 "a deleted node. If it does, restarting a node can stop the cluster. Confirm only "
+                 "if you know that there are no others. The confirmation is logged, and no longer "
+                 "applies once the control-plane nodes change.")
+                  .arg(list);
     m_context.dialogs.confirm(
         question, [this, id = status.identity.id,
                    names = withdraws ? QStringList() : voters.names](bool yes) {
@@ -198,9 +219,10 @@ void ClusterActions::changeLeaseNamespace()
     m_context.dialogs.askText(
         {.title =
              tr("Maintenance lease of %1").arg(clusterName(m_context.clusters, status->identity)),
-         .label = tr("Namespace of the lease. All consoles of one cluster must use the same one:"),
+         .label =
+             tr("Namespace of the lease. Everyone who manages this cluster must use the same one:"),
          .text = status->leaseNamespace,
-         .action = tr("Keep it there")},
+         .action = tr("Set namespace")},
         [this, id = status->identity.id](const QString& typed) {
             auto* asked = typed.isNull() ? nullptr : m_context.clusters.service(id);
             if (asked == nullptr) {
@@ -209,8 +231,8 @@ void ClusterActions::changeLeaseNamespace()
             deliver(asked->setLeaseNamespace(typed.trimmed()), this,
                     [this, typed](const Result<bool>& moved) {
                         if (moved) {
-                            Q_EMIT message(
-                                tr("The maintenance lease is kept in %1").arg(typed.trimmed()));
+                            Q_EMIT message(tr("The maintenance lease is now in the namespace %1")
+                                               .arg(typed.trimmed()));
                         } else {
                             m_context.dialogs.showError(moved.error(), {});
                         }

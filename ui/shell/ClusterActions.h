@@ -31,6 +31,7 @@ public:
     void decideTrust();
     void askPassword();
     void removeCluster();
+    void rename();
     void changeReadOnly(bool on);
     void changeLeaseNamespace();
     /// Asks whether the assumed voters are all there are, or whether to withdraw that confirmation.

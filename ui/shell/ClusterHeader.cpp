@@ -7,7 +7,6 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/QuorumBanner.h"
-#include "ui/shell/NeedBar.h"
 
 #include <QHBoxLayout>
 #include <QTabBar>
@@ -45,11 +44,10 @@ ClusterHeader::ClusterHeader(const UiContext& context, QWidget* parent)
     m_notice->setObjectName(QStringLiteral("clusterNotice"));
     m_tabs = new QTabBar(this);
     m_tabs->setObjectName(QStringLiteral("paneTabs"));
-    m_tabs->setAccessibleName(tr("Panes"));
+    m_tabs->setAccessibleName(tr("Tabs"));
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
     column->addWidget(m_tabs);
-    column->addWidget(m_notice); // below the tabs, which must not move when it appears
     connect(&context.runs, &service::RunService::runsChanged, this, &ClusterHeader::refresh);
     connect(&context.runs, &service::RunService::runChanged, this, &ClusterHeader::refresh);
 }
@@ -72,8 +70,9 @@ void ClusterHeader::refresh()
         m_name->setText(tr("No cluster"));
         m_tag->setVisible(false);
         m_where->setText({});
-        m_banner->setText({.head = tr("Nothing is connected"),
-                           .rest = tr(". Connect a cluster to see its quorum.")});
+        m_banner->setText(
+            {.head = tr("Not connected"),
+             .rest = QStringLiteral(". ") + tr("Connect to a cluster to see its quorum.")});
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
         return;
     }
@@ -85,37 +84,29 @@ void ClusterHeader::refresh()
     const char* const platform = factsOf(status->identity.platform).title;
     const systems::DefinitionPtr definition =
         usesSsh(status->identity) ? m_cluster->platform().capabilities().definition : nullptr;
-    m_where->setText(dotted({definition ? definition->title
-                             : status->identity.system == SystemKind::Generic && *platform != '\0'
-                                 ? QString::fromUtf8(platform)
-                                 : displayName(status->identity.system),
-                             status->identity.address}));
+    m_where->setText(
+        dotted({definition ? definition->title
+                : status->identity.system == SystemKind::Generic && *platform != '\0'
+                    ? QString::fromUtf8(platform)
+                    : displayName(status->identity.system).translated(),
+                status->identity.address,
+                status->practice ? tr("simulated, %1× speed").arg(status->speed) : QString()}));
     m_banner->setText(bannerOf(*status, m_context.clock.now()));
     refreshNotice(*status);
-    QMargins margins = layout()->contentsMargins();
-    margins.setBottom(m_notice->isHidden() ? 0 : layout()->spacing());
-    if (margins != layout()->contentsMargins()) {
-        layout()->setContentsMargins(margins);
-    }
 }
 
 void ClusterHeader::refreshNotice(const service::ClusterStatus& status)
 {
     const QString readOnly =
-        tr("Read-only: nothing is changed from here. The Cluster menu switches that off.");
-    const QStringList debts = service::openObligations(m_context.runs.runs(), status.identity.id);
+        tr("Read-only mode is on. To make changes, turn it off in the Cluster menu.");
+    const TextList debts = service::openObligations(m_context.runs.runs(), status.identity.id);
     if (!debts.isEmpty()) {
         // Obligations can stay open for a long time, so they must not hide the read-only notice.
-        const QString open = tr("To be undone: %1").arg(debts.join(QStringLiteral(", ")));
+        const QString open = tr("Pending cleanup: %1").arg(Text::join(debts, ", ").translated());
         m_notice->setNotice(Glyph::Flag, Tone::Warn,
                             status.readOnly ? open + QLatin1Char('\n') + readOnly : open);
     } else if (status.readOnly) {
         m_notice->setNotice(Glyph::Lock, Tone::Muted, readOnly);
-    } else if (status.practice && !isLow(m_context.theme, *this)) { // the tag also shows it
-        m_notice->setNotice(
-            Glyph::Info, Tone::Accent,
-            tr("A practice cluster on this machine, %1 times as fast as a real one.")
-                .arg(status.speed));
     } else {
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
     }

@@ -14,8 +14,8 @@ class NoticeBar;
 class QuorumBanner;
 class TagLabel;
 
-/// Over every pane: name, environment, system and address; the quorum sentence with its age; open
-/// obligations and read-only mode; the tabs.
+/// Over every pane: name, environment, system and address; the quorum sentence with its age; the
+/// tabs. Also maintains the notice about open obligations and read-only mode.
 class ClusterHeader final : public QWidget {
     Q_OBJECT
 
@@ -25,6 +25,8 @@ public:
     void refresh();
     [[nodiscard]] QTabBar* tabs() const { return m_tabs; }
     [[nodiscard]] QuorumBanner* banner() const { return m_banner; }
+    /// For the window to place below the page, so that nothing moves when it appears.
+    [[nodiscard]] NoticeBar* notice() const { return m_notice; }
 
 private:
     void refreshNotice(const service::ClusterStatus& status);

@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
+#include "ui/shell/CleanupPage.h"
 #include "ui/shell/SideDelegate.h"
 
 #include <QEvent>
@@ -12,9 +13,11 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <set>
 
 namespace quorate::ui {
+namespace {
+constexpr int kCleanupRow = 1;
+} // namespace
 
 ClusterList::ClusterList(const UiContext& context, QWidget* parent)
     : QWidget(parent)
@@ -38,15 +41,16 @@ ClusterList::ClusterList(const UiContext& context, QWidget* parent)
     heading(tr("CLUSTERS"));
     m_clusters = makeList(QStringLiteral("clusterList"), tr("Clusters"));
     column->addWidget(m_clusters, 1);
-    heading(tr("WORK"));
-    m_work = makeList(QStringLiteral("workList"), tr("Work"));
+    heading(tr("OPERATIONS"));
+    m_work = makeList(QStringLiteral("workList"), tr("Operations"));
+    m_work->setSelectionMode(QAbstractItemView::NoSelection); // its rows are links
     for (int row = 0; row < 3; ++row) {
         m_work->addItem(new QListWidgetItem);
     }
     connect(&theme, &Theme::changed, this, &ClusterList::fitWork);
     column->addWidget(m_work);
     column->addStretch(0);
-    m_connect = new QPushButton(theme.icon(Glyph::Plus), tr("Connect a cluster…"), this);
+    m_connect = new QPushButton(theme.icon(Glyph::Plus), tr("Connect…"), this);
     m_connect->setObjectName(QStringLiteral("connectButton"));
     m_connect->setFlat(true);
     column->addWidget(m_connect);
@@ -89,7 +93,8 @@ ClusterList::ClusterList(const UiContext& context, QWidget* parent)
 /// through from the home page must not select that cluster.
 bool ClusterList::eventFilter(QObject* watched, QEvent* event)
 {
-    if (watched == m_clusters && event->type() == QEvent::FocusIn && m_home->isChecked()) {
+    if (watched == m_clusters && event->type() == QEvent::FocusIn
+        && (m_home->isChecked() || !current())) {
         m_filling = true;
         QTimer::singleShot(0, this, [this] { m_filling = false; });
     }
@@ -124,8 +129,15 @@ void ClusterList::rebuildClusters()
     setCurrent(before.value_or(ClusterId{}));
 }
 
+void ClusterList::markCleanup()
+{
+    m_home->setChecked(false);
+    m_work->selectionModel()->select(m_work->model()->index(kCleanupRow, 0),
+                                     QItemSelectionModel::Select);
+}
 void ClusterList::setCurrent(const ClusterId& id)
 {
+    m_work->clearSelection();
     m_home->setChecked(id.isEmpty());
     if (id.isEmpty()) {
         m_clusters->setCurrentItem(nullptr);
@@ -153,10 +165,10 @@ void ClusterList::refreshHome()
 {
     const auto needs = m_context.attention.needs().size();
     m_home->setVisible(m_clusters->count() > 0);
-    m_home->setText(needs == 0 ? tr("All clusters") : tr("All clusters (%1)").arg(needs));
-    m_home->setAccessibleName(needs == 0   ? tr("All clusters")
-                              : needs == 1 ? tr("All clusters, one thing needs you")
-                                           : tr("All clusters, %1 things need you").arg(needs));
+    m_home->setText(
+        needs == 0
+            ? tr("All clusters")
+            : Text::tr("All clusters · %n issues", "All clusters · %n issue", needs).translated());
     m_home->setIcon(needs == 0 ? QIcon() : m_context.theme.icon(Glyph::Triangle, Tone::Warn));
 }
 
@@ -189,7 +201,8 @@ void ClusterList::refreshItem(QListWidgetItem& item)
     const auto needs = m_context.attention.needsOf(status->identity.id);
     const bool waits =
         std::ranges::find(needs, service::Need::Kind::Run, &service::Need::kind) != needs.end();
-    const QString caption = waits ? tr("needs you") : captionOf(*status, m_context.clock.now());
+    const QString caption =
+        waits ? tr("needs attention") : captionOf(*status, m_context.clock.now());
     item.setText(visibleText(clusterName(m_context.clusters, status->identity)));
     item.setData(kSideGlyphRole, static_cast<int>(mark.glyph));
     item.setData(kSideToneRole, static_cast<int>(mark.tone));
@@ -197,8 +210,8 @@ void ClusterList::refreshItem(QListWidgetItem& item)
     item.setData(kSideCaptionToneRole, static_cast<int>(waits ? Tone::Warn : Tone::Muted));
     item.setData(Qt::AccessibleTextRole,
                  QStringLiteral("%1, %2, %3").arg(item.text(), mark.word, caption));
-    item.setToolTip(
-        QStringLiteral("%1\n%2").arg(item.text(), visibleText(status->assessment.sentence.text())));
+    item.setToolTip(QStringLiteral("%1\n%2").arg(
+        item.text(), visibleText(status->assessment.sentence.text().translated())));
 }
 
 int ClusterList::activeRuns() const
@@ -206,20 +219,6 @@ int ClusterList::activeRuns() const
     int count = 0;
     for (const auto& view : m_context.runs.runs()) {
         count += run::isEnded(view->phase) ? 0 : 1;
-    }
-    return count;
-}
-
-int ClusterList::openObligations() const
-{
-    const auto runs = m_context.runs.runs();
-    std::set<ClusterId> clusters;
-    for (const auto& view : runs) {
-        clusters.insert(view->cluster.id);
-    }
-    int count = 0;
-    for (const ClusterId& id : clusters) {
-        count += static_cast<int>(service::openObligations(runs, id).size());
     }
     return count;
 }
@@ -248,7 +247,7 @@ void ClusterList::resizeEvent(QResizeEvent* event)
 void ClusterList::refreshWork()
 {
     const int runs = activeRuns();
-    const int debts = openObligations();
+    const auto debts = cleanupTasks(m_context).size();
     const auto set = [this](int row, const QString& id, Glyph glyph, const QString& text,
                             const QString& caption) {
         QListWidgetItem* item = m_work->item(row);
@@ -263,7 +262,7 @@ void ClusterList::refreshWork()
     };
     set(0, QStringLiteral("runs"), Glyph::Turning, tr("Runs"),
         runs == 0 ? QString() : tr("%1 active").arg(runs));
-    set(1, QStringLiteral("obligations"), Glyph::Flag, tr("Obligations"),
+    set(kCleanupRow, QStringLiteral("cleanup"), Glyph::Flag, tr("Pending cleanup"),
         debts == 0 ? QString() : tr("%1 open").arg(debts));
     set(2, QStringLiteral("activity"), Glyph::Activity, tr("Activity"), {});
     fitWork();

@@ -19,6 +19,7 @@ class ClusterList final : public QWidget {
 public:
     ClusterList(const UiContext& context, QWidget* parent);
     void setCurrent(const ClusterId& id); ///< empty: the home page
+    void markCleanup(); ///< highlights "Pending cleanup" until the next setCurrent
     [[nodiscard]] std::optional<ClusterId> current() const;
     void refresh();     ///< texts, ages, counts
     void refreshWork(); ///< only the run and obligation counts
@@ -27,7 +28,7 @@ Q_SIGNALS:
     void homeChosen();
     void clusterChosen(const quorate::ClusterId& id);
     void clusterClicked();                  ///< any mouse click, even on the current cluster
-    void workChosen(const QString& target); ///< "runs", "obligations", "activity"
+    void workChosen(const QString& target); ///< "runs", "cleanup", "activity"
     void connectRequested();
 
 protected:
@@ -42,7 +43,6 @@ private:
     void refreshHome();
     QListWidget* makeList(const QString& name, const QString& spoken);
     [[nodiscard]] int activeRuns() const;
-    [[nodiscard]] int openObligations() const;
 
     const UiContext& m_context;
     QPushButton* m_home = nullptr;

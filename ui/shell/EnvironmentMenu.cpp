@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/EnvironmentMenu.h"
 
-#include "core/base/VisibleText.h"
 #include "core/service/cluster/Environments.h"
 #include "ui/cluster/StateWords.h"
 
@@ -18,7 +17,7 @@ EnvironmentMenu::EnvironmentMenu(const UiContext& context, QWidget* parent)
     m_choices->setExclusionPolicy(QActionGroup::ExclusionPolicy::ExclusiveOptional);
     for (const Environment environment : service::environmentChoices()) {
         QAction* action =
-            m_choices->addAction(addAction(shownWord(service::displayName(environment))));
+            m_choices->addAction(addAction(service::displayName(environment).translated()));
         action->setObjectName(QStringLiteral("environment-%1").arg(toString(environment)));
         action->setCheckable(true);
         action->setData(static_cast<int>(environment));
@@ -62,11 +61,13 @@ void EnvironmentMenu::choose(Environment environment)
         return;
     }
     Confirmation question;
-    question.title = tr("%1 is not production").arg(clusterName(m_context.clusters, identity));
-    question.action = service::displayName(environment);
+    question.title = tr("Change the environment of %1 to %2")
+                         .arg(clusterName(m_context.clusters, identity),
+                              service::displayName(environment).translated());
+    question.action = tr("Change environment");
     question.quorumTone = Tone::Plain;
-    question.consequence = tr("From now on nobody has to type the name of a node before it is "
-                              "restarted or switched off.");
+    question.consequence = tr("The cluster will no longer be treated as production. You will not "
+                              "have to type a node's name to restart it or shut it down.");
     question.typedName = identity.name;
     m_context.dialogs.confirm(question, [this, id = identity.id, environment](bool yes) {
         if (yes) {

@@ -4,10 +4,10 @@
 #include "core/base/PlainFile.h"
 
 #include <QDir>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QRegularExpression>
 #include <QSplitter>
 #include <QTextBlock>
 #include <QTextBrowser>
@@ -95,6 +95,8 @@ GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
     m_text->setObjectName(QStringLiteral("guideText"));
     m_text->setAccessibleName(tr("Page"));
     m_text->setOpenLinks(false);
+    m_text->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // keeps the pictures' width steady
+    m_text->viewport()->installEventFilter(this);
     splitter->addWidget(m_list);
     splitter->addWidget(m_text);
     splitter->setStretchFactor(0, 1);
@@ -117,7 +119,6 @@ GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
 void GuideWindow::readPages()
 {
     initGuideResources();
-    static const QRegularExpression images(QStringLiteral("!\\[[^\\]]*\\]\\([^)]*\\)\\n?"));
     const QDir folder(QStringLiteral(":/quorate/guide"));
     for (const QString& file : folder.entryList(QDir::Files, QDir::Name)) {
         const auto bytes = readPlainFile(folder.filePath(file), kGuidePageMax);
@@ -126,14 +127,16 @@ void GuideWindow::readPages()
         }
         Page page;
         page.name = file.section(QLatin1Char('.'), 0, 0);
-        page.text = QString::fromUtf8(*bytes).remove(images);
+        page.text = QString::fromUtf8(*bytes).replace(QLatin1String("](../images/"),
+                                                      QLatin1String("](picture:"));
         page.title = page.text.section(QLatin1Char('\n'), 0, 0).remove(QLatin1Char('#')).trimmed();
         const bool isFirst = page.name == QLatin1String("index");
         m_pages.insert(isFirst ? m_pages.begin() : m_pages.end(), std::move(page));
     }
     const QString index = m_pages.front().text; // its links give the order
     std::ranges::stable_sort(m_pages.begin() + 1, m_pages.end(), {}, [&index](const Page& page) {
-        return index.indexOf(page.name + QLatin1String(".md)"));
+        return static_cast<size_t>(
+            index.indexOf(page.name + QLatin1String(".md"))); // unlisted: last
     });
 }
 
@@ -169,9 +172,41 @@ void GuideWindow::showPage(int index)
 {
     m_text->setMarkdown(m_pages[static_cast<size_t>(index)].text);
     typeset(*m_text->document(), m_theme);
+    fitPictures();
     mark();
 }
 
+bool GuideWindow::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Resize) {
+        fitPictures();
+    }
+    return QDialog::eventFilter(watched, event);
+}
+
+/// Shrinks the pictures to the page. Qt would do that without smoothing.
+void GuideWindow::fitPictures()
+{
+    QTextDocument& document = *m_text->document();
+    const qreal room =
+        std::max(1.0, m_text->viewport()->width() - (2 * document.documentMargin()) - 2);
+    const QString marker(QChar::ObjectReplacementCharacter);
+    for (QTextCursor at = document.find(marker); !at.isNull(); at = document.find(marker, at)) {
+        QTextImageFormat format = at.charFormat().toImageFormat();
+        const QUrl name(format.name());
+        const QImage picture(QStringLiteral(":/quorate/images/") + name.path());
+        if (picture.isNull()) {
+            continue;
+        }
+        const qreal width = std::min(room, qreal(picture.width()));
+        document.addResource(
+            QTextDocument::ImageResource, name,
+            picture.scaledToWidth(qRound(width * devicePixelRatioF()), Qt::SmoothTransformation));
+        format.setWidth(width);
+        format.setHeight(width * picture.height() / picture.width());
+        at.setCharFormat(format);
+    }
+}
 /// Highlights all matches and scrolls to the first.
 void GuideWindow::mark()
 {

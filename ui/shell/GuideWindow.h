@@ -21,6 +21,9 @@ public:
     void search(const QString& words);
     void openPage(const QString& name); ///< "upgrade"
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     struct Page {
         QString name{};
@@ -30,6 +33,7 @@ private:
     void readPages();
     void showList();
     void showPage(int index);
+    void fitPictures();
     void mark();
 
     const Theme& m_theme;

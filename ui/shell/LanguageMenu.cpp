@@ -27,7 +27,7 @@ LanguageMenu::LanguageMenu(const UiContext& context, QWidget* parent)
     auto all = language::languages();
     const auto ofSystem =
         std::ranges::find(all, language::languageOfSystem(), &language::Language::code);
-    all.insert(all.begin(), {QString(), tr("Same as the &desktop (%1)").arg(ofSystem->name)});
+    all.insert(all.begin(), {QString(), tr("&System language (%1)").arg(ofSystem->name)});
     const QString chosen = m_context.settings->value(kSetting).toString();
     auto* group = new QActionGroup(this);
     for (const auto& [code, name] : all) {
@@ -45,7 +45,10 @@ void LanguageMenu::choose(const QString& code)
         return;
     }
     m_context.settings->setValue(kSetting, code);
-    Q_EMIT chosen();
+    m_context.dialogs.showMessage(
+        {.title = tr("Language saved"),
+         .text = tr("The new language applies the next time you start Quorate.")},
+        [] {});
 }
 
 } // namespace quorate::ui

@@ -7,15 +7,12 @@
 
 namespace quorate::ui {
 
-/// Selects the user interface language.
+/// Saves the user interface language for the next start.
 class LanguageMenu final : public QMenu {
     Q_OBJECT
 
 public:
     LanguageMenu(const UiContext& context, QWidget* parent);
-
-Q_SIGNALS:
-    void chosen(); ///< a different language was saved in the settings
 
 private:
     void choose(const QString& code);

@@ -3,6 +3,7 @@
 
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/products/LogDialog.h"
+#include "ui/shell/CleanupPage.h"
 #include "ui/shell/ClusterActions.h"
 #include "ui/shell/FileKind.h"
 #include "ui/shell/MainWindow.h"
@@ -37,6 +38,10 @@ void Links::followLink(const QString& target)
         openRuns();
     } else if (target.startsWith(QLatin1String("run:"))) {
         m_window.showRun(RunId{target.mid(4)});
+    } else if (target == QLatin1String("cleanup")) {
+        m_window.showCleanup();
+    } else if (target.startsWith(QLatin1String("cluster:"))) {
+        m_window.showCluster(ClusterId{target.section(u':', 1)});
     } else if (target == QLatin1String("obligations")) {
         openObligations();
     } else if (target.startsWith(QLatin1String("resume:"))) {
@@ -77,21 +82,17 @@ void Links::openRuns()
     }
 }
 
-/// Opens the newest run with open obligations, even if it is still active.
+/// Opens the newest run with open obligations, preferably of the current cluster.
 void Links::openObligations()
 {
-    const auto runs = m_context.runs.runs();
-    for (const auto& view : runs) {
-        const QStringList open = service::openObligations(runs, view->cluster.id);
-        const QStringList own = service::openTitles(*view);
-        if (std::ranges::any_of(own, [&open](const QString& each) { return open.contains(each); })
-            && m_context.clusters.service(view->cluster.id) != nullptr) {
-            m_window.showRun(view->id);
-            m_window.upgradePane().showObligations();
-            return;
-        }
+    const auto tasks = cleanupTasks(m_context);
+    const auto own = std::ranges::find(tasks, m_window.currentCluster().value_or(ClusterId{}),
+                                       &CleanupTask::cluster);
+    if (tasks.empty()) {
+        m_window.showCleanup();
+    } else {
+        m_window.showCleanupOf(own != tasks.end() ? own->run : tasks.front().run);
     }
-    Q_EMIT message(tr("Nothing is left to undo."));
 }
 
 void Links::openFile(const QString& path)
@@ -108,8 +109,9 @@ void Links::openFile(const QString& path)
     if (m_context.clusters.clusters().empty()) {
         m_context.dialogs.showMessage(
             {.tone = Tone::Plain,
-             .title = tr("This package needs a cluster"),
-             .text = tr("Connect the cluster that it is for, then drop the package again.")},
+             .title = tr("No cluster is connected"),
+             .text = tr(
+                 "Connect to the cluster that this package is for, then open the package again.")},
             [] {});
         return;
     }

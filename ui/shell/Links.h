@@ -24,7 +24,6 @@ public:
 
 Q_SIGNALS:
     void alertsChosen();
-    void message(const QString& text); ///< for the status strip
 
 private:
     void openRuns();

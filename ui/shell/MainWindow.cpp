@@ -6,6 +6,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/home/HomePage.h"
 #include "ui/home/WelcomePage.h"
+#include "ui/shell/CleanupPage.h"
 #include "ui/shell/ClusterActions.h"
 #include "ui/shell/ClusterHeader.h"
 #include "ui/shell/ClusterList.h"
@@ -18,9 +19,9 @@
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QBoxLayout>
-#include <QDialog>
-#include <QLineEdit>
 #include <QScreen>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSettings>
 #include <QTabBar>
 
@@ -30,7 +31,9 @@ namespace quorate::ui {
 namespace {
 
 constexpr auto kGeometryKey = "window/geometry";
-constexpr int kSideWidth = 232;        ///< pixels at 100 %
+constexpr int kSideWidth = 232;      ///< pixels at 100 %
+constexpr int kSideWidthLeast = 190; ///< in a small window
+constexpr double kSideShareUsual = 0.2;
 constexpr double kSideShare = 0.27;    ///< maximum share of the window, for large text
 constexpr QSize kFrame{0, 40};         ///< a title bar, whose size is not known before it is shown
 constexpr QSize kFirstSize{1280, 800}; ///< fits a small laptop
@@ -66,9 +69,8 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     connect(m_actions, &ClusterActions::connected, this, &MainWindow::showCluster);
     connect(m_actions, &ClusterActions::message, m_strip, &StatusStrip::tell);
     connect(m_links, &Links::alertsChosen, m_menus, &MenuBar::showAlerts);
-    connect(m_links, &Links::message, m_strip, &StatusStrip::tell);
-    connect(m_work, &WorkWatch::message, m_strip, &StatusStrip::tell);
-    connect(&m_menus->practice(), &PracticeMenu::busyWith, m_strip, &StatusStrip::tell);
+    connect(m_work, &WorkWatch::message, m_strip, &StatusStrip::showWaiting);
+    connect(&m_menus->practice(), &PracticeMenu::busyWith, m_strip, &StatusStrip::showWaiting);
     connect(m_nodeActions, &NodeActions::started, m_strip, &StatusStrip::tellWithTime);
     connect(m_nodeActions, &NodeActions::finished, m_strip, &StatusStrip::tellWithTime);
     connect(m_nodeActions, &NodeActions::logsChosen, m_links, &Links::showLogs);
@@ -144,9 +146,18 @@ void MainWindow::refreshBars()
         }
     }
     m_menus->refresh();
+    refreshTitle();
     m_strip->refresh(cluster());
 }
 
+void MainWindow::refreshTitle()
+{
+    const auto* now = cluster();
+    setWindowTitle(now != nullptr ? tr("%1 — Quorate")
+                                        .arg(visibleText(clusterName(m_context.clusters,
+                                                                     now->status()->identity)))
+                                  : tr("Quorate"));
+}
 UpgradePane& MainWindow::upgradePane()
 {
     return *static_cast<UpgradePane*>(
@@ -178,10 +189,6 @@ void MainWindow::showCluster(const ClusterId& id)
         m_header->tabs()->setCurrentIndex(0);
     }
     m_menus->onOtherCluster();
-    setWindowTitle(now != nullptr ? tr("%1 — Quorate")
-                                        .arg(visibleText(clusterName(m_context.clusters,
-                                                                     now->status()->identity)))
-                                  : tr("Quorate"));
     showPlace();
     m_needBar->refresh();
     refreshBars();
@@ -204,48 +211,14 @@ void MainWindow::closeEvent(QCloseEvent* event)
     if (m_context.settings != nullptr) {
         m_context.settings->setValue(QLatin1String(kGeometryKey), saveGeometry());
     }
+    if (!isMinimized() && m_work->asksAboutPractice()) {
+        event->ignore();
+        return;
+    }
     QMainWindow::closeEvent(event);
     if (m_work->isAnythingUnderWay()) {
         Q_EMIT hiddenWhileRunning();
     }
-}
-
-/// Whether replacing this window would lose open dialogs, typed text or work in progress.
-bool MainWindow::isInUse() const
-{
-    const auto isOpen = [](const QDialog* dialog) { return dialog->isVisible(); };
-    const auto isTyped = [](const QLineEdit* field) {
-        return field->isModified() && !field->text().isEmpty();
-    };
-    const auto isPaneInUse = [](const Pane* pane) { return pane->isInUse(); };
-    return m_work->isActUnderWay() || m_menus->practice().isBusy()
-           || std::ranges::any_of(findChildren<QDialog*>(), isOpen)
-           || std::ranges::any_of(findChildren<QLineEdit*>(), isTyped)
-           || std::ranges::any_of(findChildren<Pane*>(), isPaneInUse);
-}
-
-void MainWindow::changeLanguage()
-{
-    m_isLanguageChosen = isInUse();
-    if (!m_isLanguageChosen) {
-        Q_EMIT languageChanged();
-        return;
-    }
-    m_context.dialogs.showMessage(
-        {.tone = Tone::Plain,
-         .title = tr("Language"),
-         .text = tr("The language changes once dialogs and wizards are closed, text fields and "
-                    "filters are empty, and work on nodes has finished."),
-         .details = {}},
-        [] {});
-}
-
-void MainWindow::takePlaceOf(const MainWindow& other)
-{
-    restoreGeometry(other.saveGeometry());
-    showCluster(other.m_current.value_or(ClusterId{}));
-    m_last = other.m_last;
-    showPane(other.m_stack->entry(other.m_stack->currentIndex()).name);
 }
 
 void MainWindow::restoreLayout()
@@ -263,10 +236,6 @@ void MainWindow::tick()
 {
     if (!isVisible()) {
         return;
-    }
-    if (m_isLanguageChosen && !isInUse()) {
-        m_isLanguageChosen = false;
-        Q_EMIT languageChanged();
     }
     m_needBar->refresh(); // the available space may have changed
     m_context.activity.look();
@@ -302,7 +271,7 @@ void MainWindow::makePlaces()
     place->addWidget(m_stack, 1);
     m_clusterPlace->hide();
     column->addWidget(m_places, 1);
-    column->addWidget(m_needBar); // below the page, so that the tabs stay where they are
+    column->addWidget(makeNoticeArea(m_context.theme, {m_header->notice(), m_needBar}, main));
     row->addWidget(grounded(m_list, Surface::Ground::Side, Qt::RightEdge));
     row->addWidget(main, 1);
     setCentralWidget(central);
@@ -312,8 +281,10 @@ void MainWindow::makePlaces()
 
 void MainWindow::fitSide()
 {
-    m_list->setFixedWidth(
-        std::min(m_context.theme.px(kSideWidth), static_cast<int>(width() * kSideShare)));
+    const Theme& theme = m_context.theme;
+    const int wanted = std::clamp(static_cast<int>(width() * kSideShareUsual),
+                                  theme.px(kSideWidthLeast), theme.px(kSideWidth));
+    m_list->setFixedWidth(std::min(wanted, static_cast<int>(width() * kSideShare)));
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event)
@@ -416,9 +387,33 @@ void MainWindow::showPaneOfSome(const QString& name)
     auto* table = m_stack->shownPane()->findChild<TableView*>();
     if (table != nullptr && (focused == nullptr || !focused->isVisible())) {
         table->setFocus(Qt::OtherFocusReason); // keep the focus in the pane
+        if (auto* scroll = qobject_cast<QScrollArea*>(m_stack->currentWidget())) {
+            scroll->verticalScrollBar()->setValue(0); // what needs attention is above the table
+        }
     }
 }
 
+void MainWindow::showCleanup()
+{
+    showHome();
+    if (m_context.clusters.clusters().empty()) {
+        return;
+    }
+    if (m_cleanup == nullptr) {
+        m_cleanup = new CleanupPage(m_context, m_places);
+        m_places->addWidget(m_cleanup);
+        connect(m_cleanup, &CleanupPage::runChosen, this, &MainWindow::showCleanupOf);
+    }
+    m_places->setCurrentWidget(m_cleanup);
+    m_list->markCleanup();
+    m_needBar->refresh();
+}
+
+void MainWindow::showCleanupOf(const RunId& id)
+{
+    showRun(id);
+    upgradePane().showObligations();
+}
 void MainWindow::showRun(const RunId& id)
 {
     if (const auto view = m_context.runs.view(id)) {

@@ -15,6 +15,7 @@ class QTimer;
 
 namespace quorate::ui {
 
+class CleanupPage;
 class ClusterHeader;
 class ClusterList;
 class HomePage;
@@ -44,19 +45,16 @@ public:
     void showPane(const QString& name);
     void showPaneOfSome(const QString& name); ///< uses the last cluster if none is shown
     void showRun(const RunId& id);
-    void changeLanguage(); ///< deferred until no work would be lost
+    void showCleanup(); ///< the cleanup tasks of all clusters
+    void showCleanupOf(const RunId& id);
     void openConnectDialog(const QString& clusterFile = {});
     [[nodiscard]] UpgradePane& upgradePane();
     [[nodiscard]] NodeActions& nodeActions() { return *m_nodeActions; }
     [[nodiscard]] WorkWatch& work() { return *m_work; }
     [[nodiscard]] Links& links() { return *m_links; }
-    /// Takes over the other window's view and position.
-    void takePlaceOf(const MainWindow& other);
 
 Q_SIGNALS:
     void hiddenWhileRunning();
-    /// A new language was chosen, and this window can now be replaced without losing work.
-    void languageChanged();
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -73,9 +71,9 @@ private:
     void refreshBars();
     void fitSide();
     void restoreLayout();
+    void refreshTitle();
     void tick();
     [[nodiscard]] bool isShown(const service::Need& need);
-    [[nodiscard]] bool isInUse() const;
     [[nodiscard]] std::optional<ClusterId> lastCluster() const;
     [[nodiscard]] service::ClusterService* cluster() const;
 
@@ -92,10 +90,10 @@ private:
     NeedBar* m_needBar = nullptr;
     QTimer* m_timer = nullptr;
     QWidget* m_clusterPlace = nullptr;
-    QStackedWidget* m_places = nullptr; ///< cluster, home or welcome page
+    QStackedWidget* m_places = nullptr; ///< cluster, home, cleanup or welcome page
     HomePage* m_home = nullptr;         ///< made when first shown
     WelcomePage* m_welcome = nullptr;   ///< likewise
-    bool m_isLanguageChosen = false;    ///< chosen but not yet applied
+    CleanupPage* m_cleanup = nullptr;   ///< likewise
     std::optional<ClusterId> m_current;
     std::optional<ClusterId> m_last; ///< shown last
 };

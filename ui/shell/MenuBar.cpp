@@ -2,7 +2,6 @@
 #include "ui/shell/MenuBar.h"
 
 #include "core/service/cluster/ConfirmedVoters.h"
-#include "ui/cluster/EvidenceText.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
 #include "ui/shell/AlertsDialog.h"
@@ -17,7 +16,6 @@
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QActionGroup>
-#include <QApplication>
 #include <QSettings>
 #include <QTimer>
 
@@ -61,19 +59,12 @@ MenuBar::MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
     node->addActions(nodes.actions());
     node->addSeparator();
     node->addActions(nodes.doors());
-    QMenu* packages = addMenu(tr("&Packages"));
-    connect(
-        add(packages, tr("&Upgrade…"), QStringLiteral("upgradeAction"), QKeySequence(tr("Ctrl+U"))),
-        &QAction::triggered, this, [this] {
-            m_window.showPaneOfSome(QStringLiteral("upgradePane"));
-            m_window.upgradePane().startWizard();
-        });
-    connect(add(packages, tr("Upgrades and &runs"), QStringLiteral("runsAction")),
-            &QAction::triggered, this,
-            [this] { m_window.showPaneOfSome(QStringLiteral("upgradePane")); });
     for (const char* name : {"refreshAction", "signInAction", "forgetAction", "upgradeAction",
-                             "runsAction", "filterAction", "readOnlyAction", "leaseAction"}) {
+                             "renameAction", "filterAction", "readOnlyAction", "leaseAction"}) {
         m_clusterActions.append(findChild<QAction*>(QLatin1String(name)));
+    }
+    for (const char* name : {"homeAction", "runsAction", "cleanupAction"}) {
+        m_anyClusterActions.append(findChild<QAction*>(QLatin1String(name)));
     }
     makeHelpMenu();
 }
@@ -81,36 +72,44 @@ MenuBar::MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
 void MenuBar::makeClusterMenu()
 {
     QMenu* menu = addMenu(tr("&Cluster"));
-    connect(add(menu, tr("&Connect…"), QStringLiteral("connectAction"), QKeySequence(tr("Ctrl+N"))),
+    connect(add(menu, tr("&Connect…"), QStringLiteral("connectAction"),
+                QKeySequence(QStringLiteral("Ctrl+N"))),
             &QAction::triggered, this, [this] { m_window.openConnectDialog(); });
-    connect(add(menu, tr("&Open a file…"), QStringLiteral("openAction"), QKeySequence::Open),
+    connect(add(menu, tr("&Open file…"), QStringLiteral("openAction"), QKeySequence::Open),
             &QAction::triggered, this, &MenuBar::askForFile);
-    connect(add(menu, tr("&Judge a certificate…"), QStringLiteral("judgeAction")),
+    connect(add(menu, tr("Ver&ify certificate…"), QStringLiteral("judgeAction")),
             &QAction::triggered, this, [this] { m_window.links().judgeCertificate({}); });
     makePracticeMenu(*menu);
-    connect(
-        add(menu, tr("A&ll clusters"), QStringLiteral("homeAction"), QKeySequence(tr("Alt+Home"))),
-        &QAction::triggered, &m_window, &MainWindow::showHome);
+    connect(add(menu, tr("&All clusters"), QStringLiteral("homeAction"),
+                QKeySequence(QStringLiteral("Alt+Home"))),
+            &QAction::triggered, &m_window, &MainWindow::showHome);
     menu->addSeparator();
-    connect(add(menu, tr("&Ask every node now"), QStringLiteral("refreshAction"),
-                QKeySequence::Refresh),
+    connect(add(menu, tr("&Upgrade…"), QStringLiteral("upgradeAction"),
+                QKeySequence(QStringLiteral("Ctrl+U"))),
+            &QAction::triggered, this, [this] {
+                m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+                m_window.upgradePane().startWizard();
+            });
+    connect(add(menu, tr("&Refresh"), QStringLiteral("refreshAction"), QKeySequence::Refresh),
             &QAction::triggered, this,
             [this] { m_window.links().followLink(QStringLiteral("refresh")); });
     connect(add(menu, tr("&Sign in…"), QStringLiteral("signInAction")), &QAction::triggered,
             &m_actions, &ClusterActions::askPassword);
-    m_readOnlyAction = add(menu, tr("&Read-only"), QStringLiteral("readOnlyAction"));
+    m_readOnlyAction = add(menu, tr("Rea&d-only"), QStringLiteral("readOnlyAction"));
     m_readOnlyAction->setCheckable(true);
     connect(m_readOnlyAction, &QAction::triggered, &m_actions, &ClusterActions::changeReadOnly);
     m_environment = new EnvironmentMenu(m_context, menu);
     menu->addMenu(m_environment);
+    connect(add(menu, tr("Rena&me…"), QStringLiteral("renameAction")), &QAction::triggered,
+            &m_actions, &ClusterActions::rename);
     m_leaseAction = add(menu, tr("Maintenance &lease…"), QStringLiteral("leaseAction"));
     connect(m_leaseAction, &QAction::triggered, &m_actions, &ClusterActions::changeLeaseNamespace);
     m_votersAction = add(menu, tr("&Voters…"), QStringLiteral("votersAction"));
     connect(m_votersAction, &QAction::triggered, &m_actions, &ClusterActions::confirmVoters);
-    connect(add(menu, tr("&Forget this cluster…"), QStringLiteral("forgetAction")),
+    connect(add(menu, tr("Remove &from Quorate…"), QStringLiteral("forgetAction")),
             &QAction::triggered, &m_actions, &ClusterActions::removeCluster);
     menu->addSeparator();
-    QAction* alerts = add(menu, tr("Al&erts…"), QStringLiteral("alertsAction"));
+    QAction* alerts = add(menu, tr("Aler&ts…"), QStringLiteral("alertsAction"));
     alerts->setVisible(m_context.alerts != nullptr);
     connect(alerts, &QAction::triggered, this, &MenuBar::showAlerts);
     connect(add(menu, tr("Close &window"), QStringLiteral("closeAction"), QKeySequence::Close),
@@ -140,14 +139,16 @@ void MenuBar::onOtherCluster()
     for (QAction* action : m_clusterActions) {
         action->setEnabled(isCluster);
     }
-    findChild<QAction*>(QStringLiteral("homeAction"))->setEnabled(isAny);
+    for (QAction* action : m_anyClusterActions) {
+        action->setEnabled(isAny);
+    }
     for (int number = 0; number < m_panes.count(); ++number) {
         m_paneActions[number]->setEnabled((isAny && m_panes.isOffered(number))
                                           || m_panes.entry(number).worksAlone);
     }
     const bool reconnects = isCluster && usesSsh(m_actions.cluster()->status()->identity);
     findChild<QAction*>(QStringLiteral("signInAction"))
-        ->setText(reconnects ? tr("Reconnec&t…") : tr("&Sign in…"));
+        ->setText(reconnects ? tr("Reco&nnect…") : tr("&Sign in…"));
 }
 
 void MenuBar::refresh()
@@ -195,22 +196,32 @@ void MenuBar::makeEditMenu()
             &QAction::triggered, this, [this] { m_panes.shownPane()->focusFilter(); });
 }
 
-void MenuBar::makeViewMenu()
+void MenuBar::addPageActions(QMenu& menu)
 {
-    QMenu* menu = addMenu(tr("&View"));
     for (int number = 0; number < m_panes.count(); ++number) {
         const PaneStack::Entry& pane = m_panes.entry(number);
         m_paneActions.append(
-            add(menu, pane.title, pane.name + QStringLiteral("Action"))); // refresh() numbers them
+            add(&menu, pane.title, pane.name + QStringLiteral("Action"))); // refresh() numbers them
         connect(m_paneActions.last(), &QAction::triggered, this,
                 [this, number] { m_window.showPaneOfSome(m_panes.entry(number).name); });
     }
+    menu.addSeparator();
+    connect(add(&menu, tr("&Runs"), QStringLiteral("runsAction")), &QAction::triggered, this,
+            [this] { m_window.links().followLink(QStringLiteral("runs")); });
+    connect(add(&menu, tr("&Pending cleanup"), QStringLiteral("cleanupAction")),
+            &QAction::triggered, &m_window, &MainWindow::showCleanup);
+}
+
+void MenuBar::makeViewMenu()
+{
+    QMenu* menu = addMenu(tr("&View"));
+    addPageActions(*menu);
     menu->addSeparator();
     auto* group = new QActionGroup(this);
     const std::vector<std::pair<ThemeMode, QString>> modes{
-        {ThemeMode::System, tr("Colours of the &desktop")},
-        {ThemeMode::Light, tr("&Light")},
-        {ThemeMode::Dark, tr("Da&rk")},
+        {ThemeMode::System, tr("S&ystem theme")},
+        {ThemeMode::Light, tr("&Light theme")},
+        {ThemeMode::Dark, tr("&Dark theme")},
         {ThemeMode::HighContrast, tr("&High contrast")}};
     for (const auto& [mode, text] : modes) {
         QAction* action = group->addAction(menu->addAction(text));
@@ -240,16 +251,14 @@ void MenuBar::makeViewMenu()
             &QAction::triggered, this, [scale] { scale(kTextScaleStep); });
     connect(add(size, tr("S&maller text"), QStringLiteral("smallerAction"), QKeySequence::ZoomOut),
             &QAction::triggered, this, [scale] { scale(-kTextScaleStep); });
-    connect(add(size, tr("Use the des&ktop text size"), QStringLiteral("normalTextAction"),
-                QKeySequence(tr("Ctrl+0"))),
+    connect(add(size, tr("S&ystem text size"), QStringLiteral("normalTextAction"),
+                QKeySequence(QStringLiteral("Ctrl+0"))),
             &QAction::triggered, this, [this] {
                 m_scaleSoon->stop();
                 m_context.theme.setTextScale(std::nullopt);
             });
     menu->addSeparator();
-    auto* languages = new LanguageMenu(m_context, menu);
-    connect(languages, &LanguageMenu::chosen, &m_window, &MainWindow::changeLanguage);
-    menu->addMenu(languages);
+    menu->addMenu(new LanguageMenu(m_context, menu));
 }
 
 void MenuBar::makeHelpMenu()
@@ -266,22 +275,7 @@ void MenuBar::makeHelpMenu()
             [this] { openLogFolder(m_context.dialogs, m_context.home); });
     menu->addSeparator();
     connect(add(menu, tr("&About Quorate"), QStringLiteral("aboutAction")), &QAction::triggered,
-            this, &MenuBar::showAbout);
-}
-
-void MenuBar::showAbout()
-{
-    deliver(m_context.evidence(), this, [this](const Result<service::EvidenceIdentity>& identity) {
-        const QString evidence = identity ? evidenceText(*identity) : describe(identity.error());
-        m_context.dialogs.showMessage(
-            {.tone = Tone::Plain,
-             .title = tr("Quorate %1").arg(QApplication::applicationVersion()),
-             .text = tr("A console for clustered appliances. Free software under the GNU "
-                        "General Public License, version 3 or later.")
-                     + QStringLiteral("\n\n") + evidence,
-             .details = {}},
-            [] {});
-    });
+            this, [this] { showAbout(m_context, &m_window); });
 }
 
 void MenuBar::showGuide()
@@ -289,14 +283,9 @@ void MenuBar::showGuide()
     if (m_guide == nullptr) {
         m_guide = new GuideWindow(m_context.theme, &m_window);
     }
-    static const QHash<QString, QString> pages{
-        {QStringLiteral("upgradePane"), QStringLiteral("upgrade")},
-        {QStringLiteral("productsPane"), QStringLiteral("products")},
-        {QStringLiteral("certificatesPane"), QStringLiteral("certificates")},
-        {QStringLiteral("meteringPane"), QStringLiteral("metering")}};
-    const QString pane = m_panes.entry(m_panes.currentIndex()).name;
-    m_guide->openPage(m_panes.isVisible() ? pages.value(pane, QStringLiteral("window"))
-                                          : QStringLiteral("index"));
+    m_guide->openPage(m_panes.isVisible() ? m_panes.entry(m_panes.currentIndex()).guidePage
+                      : m_context.clusters.clusters().empty() ? QStringLiteral("getting-started")
+                                                              : QStringLiteral("window"));
     m_guide->show();
     m_guide->raise();
     m_guide->activateWindow();
@@ -312,14 +301,15 @@ void MenuBar::showAlerts()
 
 void MenuBar::askForFile()
 {
-    m_context.dialogs.askOpenFile({.title = tr("Open a cluster file or a kubeconfig"),
-                                   .fileName = {},
-                                   .filters = {tr("All files (*)"), tr("Cluster files (*.json)")}},
-                                  [this](const QString& path) {
-                                      if (!path.isEmpty()) {
-                                          m_window.links().openFile(path);
-                                      }
-                                  });
+    m_context.dialogs.askOpenFile(
+        {.title = tr("Open a cluster file, kubeconfig, package or certificate"),
+         .fileName = {},
+         .filters = {tr("All files (*)"), tr("Cluster files (*.json)")}},
+        [this](const QString& path) {
+            if (!path.isEmpty()) {
+                m_window.links().openFile(path);
+            }
+        });
 }
 
 } // namespace quorate::ui

@@ -34,9 +34,9 @@ private:
     void makeClusterMenu();
     void makePracticeMenu(QMenu& menu);
     void makeEditMenu();
+    void addPageActions(QMenu& menu);
     void makeViewMenu();
     void makeHelpMenu();
-    void showAbout();
 
     const UiContext& m_context;
     MainWindow& m_window;
@@ -47,6 +47,7 @@ private:
     EnvironmentMenu* m_environment = nullptr;
     QList<QAction*> m_clusterActions; ///< enabled only while a cluster is shown
     QList<QAction*> m_paneActions;
+    QList<QAction*> m_anyClusterActions; ///< enabled once a cluster is known
     QAction* m_readOnlyAction = nullptr;
     QAction* m_leaseAction = nullptr;
     QAction* m_votersAction = nullptr;

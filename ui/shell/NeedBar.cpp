@@ -3,16 +3,54 @@
 
 #include "ui/cluster/StateWords.h"
 
+#include <QEvent>
+#include <QVBoxLayout>
 #include <algorithm>
 
 namespace quorate::ui {
 
+namespace {
+
+/// Whether the window of `widget` is so short that notices must be brief.
 bool isLow(const Theme& theme, const QWidget& widget)
 {
     constexpr int kRoomy = 600; // pixels at 100 %
     return widget.window()->height() < theme.px(kRoomy);
 }
 
+class NoticeArea final : public QWidget {
+public:
+    NoticeArea(const Theme& theme, QWidget* parent)
+        : QWidget(parent)
+        , m_theme(theme)
+    {}
+
+protected:
+    bool event(QEvent* event) override
+    {
+        if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show) {
+            const int margin = layout()->isEmpty() ? 0 : m_theme.px(8);
+            layout()->setContentsMargins(margin, margin, margin, margin);
+        }
+        return QWidget::event(event);
+    }
+
+private:
+    const Theme& m_theme;
+};
+
+} // namespace
+
+QWidget* makeNoticeArea(const Theme& theme, const QList<QWidget*>& notices, QWidget* parent)
+{
+    auto* area = new NoticeArea(theme, parent);
+    auto* column = new QVBoxLayout(area);
+    column->setSpacing(theme.px(6));
+    for (QWidget* notice : notices) {
+        column->addWidget(notice);
+    }
+    return area;
+}
 NeedBar::NeedBar(const UiContext& context, IsShown isShown, QWidget* parent)
     : NoticeBar(context.theme, parent)
     , m_context(context)
@@ -42,15 +80,17 @@ void NeedBar::refresh()
     const QString name = of != nullptr ? clusterName(m_context.clusters, of->status()->identity)
                                        : first->clusterName;
     const bool isBrief = isLow(m_context.theme, *this);
-    QString text = isBrief ? QStringLiteral("%1: %2").arg(name, first->title)
-                           : QStringLiteral("%1: %2. %3").arg(name, first->title, first->text);
-    if (needs.size() > 1 && !isBrief) {
-        text += QLatin1Char(' ')
-                + (needs.size() == 2 ? tr("One more thing needs you.")
-                                     : tr("%1 more things need you.").arg(needs.size() - 1));
+    Text text = Text::layout("%1: %2").arg(name, first->title);
+    if (!isBrief) {
+        const auto more = needs.size() - 1;
+        text = Text::sentences({text, first->text,
+                                more == 0 ? Text()
+                                          : Text::tr("%n more issues need attention",
+                                                     "%n more issue needs attention", more)});
     }
     setNotice(first->severity == Severity::Error ? Glyph::Cross : Glyph::Triangle,
-              first->severity == Severity::Error ? Tone::Bad : Tone::Warn, text, first->action);
+              first->severity == Severity::Error ? Tone::Bad : Tone::Warn, text.translated(),
+              first->action.translated());
 }
 
 } // namespace quorate::ui

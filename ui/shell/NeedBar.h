@@ -7,8 +7,10 @@
 
 namespace quorate::ui {
 
-/// Whether the window of `widget` is so short that notices above the page must be brief.
-[[nodiscard]] bool isLow(const Theme& theme, const QWidget& widget);
+/// Stacks notices below a page, so that nothing on it moves when one appears. Takes no room while
+/// all are hidden.
+[[nodiscard]] QWidget* makeNoticeArea(const Theme& theme, const QList<QWidget*>& notices,
+                                      QWidget* parent);
 
 /// Shows the first need below every page, unless the page already shows it.
 class NeedBar final : public NoticeBar {

@@ -19,6 +19,7 @@ public:
         QString name; ///< the pane's object name and lookup key
         QString title;
         std::function<Pane*(QWidget* parent)> make{};
+        QString guidePage{};     ///< what F1 opens: "upgrade"
         bool worksAlone = false; ///< usable even if no cluster is known
         /// For a cluster over SSH: whether the pane has anything to show. Empty: always.
         std::function<bool(service::ClusterService&)> hasContent{};

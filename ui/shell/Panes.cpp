@@ -53,23 +53,24 @@ std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& no
 {
     constexpr bool kWorksAlone = true;
     std::vector<PaneStack::Entry> panes;
-    const auto add = [&panes](const char* name, const QString& title, auto make,
-                              bool worksAlone = false) {
-        panes.push_back({QLatin1String(name), title, make, worksAlone});
+    const auto add = [&panes](const char* name, const QString& title, const char* guidePage,
+                              auto make, bool worksAlone = false) {
+        panes.push_back({QLatin1String(name), title, make, QLatin1String(guidePage), worksAlone});
     };
-    add("overviewPane", Pane::tr("Overview"), paneOfNodes<OverviewPane>(context, nodes));
-    add("nodesPane", Pane::tr("Nodes"), paneOfNodes<NodesPane>(context, nodes));
-    add("upgradePane", Pane::tr("Upgrade"), plainPane<UpgradePane>(context));
-    add("productsPane", Pane::tr("Products"), plainPane<ProductsPane>(context));
+    add("overviewPane", Pane::tr("Overview"), "window", paneOfNodes<OverviewPane>(context, nodes));
+    add("nodesPane", Pane::tr("Nodes"), "window", paneOfNodes<NodesPane>(context, nodes));
+    add("upgradePane", Pane::tr("Upgrade"), "upgrade", plainPane<UpgradePane>(context));
+    add("productsPane", Pane::tr("Products"), "products", plainPane<ProductsPane>(context));
     panes.back().hasContent = ProductsPane::hasPages;
     if (context.certificates != nullptr) {
-        add("certificatesPane", Pane::tr("Certificates"), plainPane<CertificatesPane>(context),
-            kWorksAlone);
+        add("certificatesPane", Pane::tr("Certificates"), "certificates",
+            plainPane<CertificatesPane>(context), kWorksAlone);
         panes.back().hasContent = isOfferedBy<platform::Certificates>;
     }
-    add("meteringPane", Pane::tr("Metering"), plainPane<MeteringPane>(context), kWorksAlone);
+    add("meteringPane", Pane::tr("Metering"), "metering", plainPane<MeteringPane>(context),
+        kWorksAlone);
     panes.back().hasContent = isOfferedBy<platform::Metering>;
-    add("activityPane", Pane::tr("Activity"), plainPane<ActivityPane>(context));
+    add("activityPane", Pane::tr("Activity"), "window", plainPane<ActivityPane>(context));
     return panes;
 }
 

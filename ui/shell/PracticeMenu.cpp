@@ -21,7 +21,7 @@ std::vector<std::pair<const char*, QString>> practiceFaults()
 {
     return {{"returns-old", PracticeMenu::tr("Restarts on the old version")},
             {"never-returns", PracticeMenu::tr("Stays down after a restart")},
-            {"verify-fails", PracticeMenu::tr("Fails its verification after an upgrade")},
+            {"verify-fails", PracticeMenu::tr("Fails verification after an upgrade")},
             {"disk-full", PracticeMenu::tr("Has a full disk")},
             {"cut-upload", PracticeMenu::tr("Interrupts uploads")},
             {"slow", PracticeMenu::tr("Responds slowly")},
@@ -52,7 +52,7 @@ void PracticeMenu::fill()
 {
     qDeleteAll(findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     clear();
-    addAction(tr("Start a &new one"), this, &PracticeMenu::startNew)
+    addAction(tr("&New practice cluster"), this, &PracticeMenu::startNew)
         ->setObjectName(QStringLiteral("newPracticeAction"));
     for (const ClusterId& id : m_context.clusters.clusters()) {
         const auto& cluster = *m_context.clusters.service(id);
@@ -66,7 +66,7 @@ void PracticeMenu::fill()
         addSeparator();
         addAction(text.arg(captionOf(name)), this, [this, id, folder, stops, name] {
             run(id, folder, stops ? QStringList(QStringLiteral("down")) : startArguments(),
-                (stops ? tr("Stopping %1.") : tr("Starting %1.")).arg(name));
+                (stops ? tr("Stopping %1…") : tr("Starting %1…")).arg(name));
         })->setObjectName(QStringLiteral("practice-%1").arg(id.value));
         for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
             addNode(id, folder, node.id.value);
@@ -83,7 +83,7 @@ void PracticeMenu::addNode(const ClusterId& id, const QString& folder, const QSt
     const auto add = [&](const QString& title, const QStringList& arguments) {
         return menu->addAction(title, this, [this, id, folder, node, arguments] {
             run(id, folder, arguments + QStringList{QStringLiteral("--node"), node},
-                tr("Changing %1.").arg(node));
+                tr("Applying the change to %1…").arg(node));
         });
     };
     add(tr("Power o&ff"), {QStringLiteral("power"), QStringLiteral("off")});
@@ -123,7 +123,7 @@ QString PracticeMenu::newFolder() const
 void PracticeMenu::startNew()
 {
     run({}, newFolder(), startArguments(),
-        tr("Starting three practice nodes. This takes some seconds."));
+        tr("Starting a practice cluster with three nodes. This takes a few seconds."));
 }
 
 void PracticeMenu::run(const ClusterId& id, const QString& folder, const QStringList& arguments,

@@ -5,6 +5,17 @@
 #include "ui/common/Format.h"
 
 namespace quorate::ui {
+namespace {
+
+constexpr Millis kMessageShown = Seconds(20); ///< our own choice
+
+Text connectionText(int reachable, qsizetype nodes)
+{
+    return Text::tr("Connected to %1 of %n nodes", "Connected to %1 of %n node", nodes)
+        .arg(reachable);
+}
+
+} // namespace
 
 StatusStrip::StatusStrip(const UiContext& context, QWidget* parent)
     : QStatusBar(parent)
@@ -22,8 +33,8 @@ StatusStrip::StatusStrip(const UiContext& context, QWidget* parent)
     m_userLabel = label(QStringLiteral("userLabel"));
     setSizeGripEnabled(false);
     setContentsMargins(m_context.theme.px(12), 0, m_context.theme.px(12), 0);
-    connect(&m_context.clusters, &service::ClusterRegistry::waiting, m_messageLabel,
-            &QLabel::setText);
+    connect(&m_context.clusters, &service::ClusterRegistry::waiting, this,
+            [this](const Text& what) { showWaiting(what.translated()); });
     addWidget(m_connectionLabel);
     addWidget(m_workLabel);
     addWidget(m_messageLabel, 1);
@@ -35,18 +46,34 @@ QString StatusStrip::connectedText() const
 {
     int reachable = 0;
     qsizetype nodes = 0;
+    bool isConnecting = false;
     for (const ClusterId& id : m_context.clusters.clusters()) {
         if (const auto* service = m_context.clusters.service(id)) {
             reachable += service->status()->nodesReachable;
+            isConnecting = isConnecting
+                           || service->status()->connection == service::ConnectionState::Connecting;
             nodes += static_cast<qsizetype>(service->status()->snapshot->nodes.size());
         }
     }
-    return nodes == 0 ? tr("Not connected")
-                      : tr("Connected to %1 of %2 nodes").arg(reachable).arg(nodes);
+    if (isConnecting && reachable == 0) {
+        return tr("Connecting…");
+    }
+    return nodes == 0 ? tr("Not connected") : connectionText(reachable, nodes).translated();
 }
 
+/// A message stays while an act is under way, because it may say what to do.
+void StatusStrip::dropStaleMessage(const service::ClusterService* service)
+{
+    const ClusterId shown = service != nullptr ? service->status()->identity.id : ClusterId{};
+    const bool isOther = std::exchange(m_cluster, shown) != shown;
+    const bool isAtWork = service != nullptr && !service->activeActs().empty();
+    if (m_toldAt && (isOther || (!isAtWork && m_context.clock.now() - *m_toldAt > kMessageShown))) {
+        showWaiting({});
+    }
+}
 void StatusStrip::refresh(const service::ClusterService* service)
 {
+    dropStaleMessage(service);
     if (service == nullptr) {
         m_connectionLabel->setText(connectedText());
         m_workLabel->clear();
@@ -54,22 +81,35 @@ void StatusStrip::refresh(const service::ClusterService* service)
         return;
     }
     const auto status = service->status();
-    m_connectionLabel->setText(tr("Connected to %1 of %2 nodes")
-                                   .arg(status->nodesReachable)
-                                   .arg(status->snapshot->nodes.size()));
+    m_connectionLabel->setText(
+        status->connection == service::ConnectionState::Connecting
+            ? tr("Connecting…")
+            : connectionText(status->nodesReachable, std::ssize(status->snapshot->nodes))
+                  .translated());
     QString work;
     if (const auto active = m_context.runs.activeRun(status->identity.id)) {
         const auto view = m_context.runs.view(*active);
         work = tr("%1, step %2 of %3")
-                   .arg(service::shortTitle(view->title))
+                   .arg(service::shortTitle(view->title).translated())
                    .arg(view->stepNumber)
                    .arg(view->steps.size());
     }
     m_workLabel->setText(work);
     m_userLabel->setText(
-        dotted({status->user, status->readOnly ? tr("read only") : tr("read and write")}));
+        dotted({status->user, status->readOnly ? tr("read-only") : tr("read-write")}));
 }
 
+void StatusStrip::tell(const QString& text)
+{
+    m_messageLabel->setText(text);
+    m_toldAt = m_context.clock.now();
+}
+
+void StatusStrip::showWaiting(const QString& text)
+{
+    m_messageLabel->setText(text);
+    m_toldAt.reset();
+}
 void StatusStrip::tellWithTime(const QString& text)
 {
     tell(QStringLiteral("%1  %2").arg(clockText(m_context.clock.now()), text));

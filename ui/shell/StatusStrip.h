@@ -15,17 +15,22 @@ class StatusStrip final : public QStatusBar {
 public:
     StatusStrip(const UiContext& context, QWidget* parent);
     void refresh(const service::ClusterService* service); ///< null: summarise all clusters
-    void tell(const QString& text) { m_messageLabel->setText(text); }
+    /// The message disappears after a while, or when another cluster is shown.
+    void tell(const QString& text);
+    void showWaiting(const QString& text); ///< stays until it is replaced
     void tellWithTime(const QString& text);
 
 private:
     [[nodiscard]] QString connectedText() const;
+    void dropStaleMessage(const service::ClusterService* service);
 
     const UiContext& m_context;
     PlainLabel* m_connectionLabel = nullptr;
     PlainLabel* m_workLabel = nullptr;
     PlainLabel* m_messageLabel = nullptr;
     PlainLabel* m_userLabel = nullptr;
+    std::optional<TimePoint> m_toldAt; ///< of a message that will disappear
+    ClusterId m_cluster;
 };
 
 } // namespace quorate::ui

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/dialog/Dialogs.h"
-
-class QObject;
+#include "ui/context/UiContext.h"
 
 namespace quorate::ui {
 
@@ -19,4 +17,5 @@ void showStartFailure(Dialogs& dialogs, const Error& error, const QString& home,
 /// Shows the log folder in the file manager, or its path if there is no file manager.
 void openLogFolder(Dialogs& dialogs, const QString& home);
 
+void showAbout(const UiContext& context, QWidget* window);
 } // namespace quorate::ui

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/WorkWatch.h"
 
+#include "ui/cluster/Practice.h"
 #include "ui/upgrade/UpgradePane.h"
 
+#include <QGuiApplication>
 #include <QTimer>
 
 #include <algorithm>
@@ -26,6 +28,19 @@ QStringList nodesOut(const service::RunService& runs)
     return names;
 }
 
+QStringList runningPracticeFolders(service::ClusterRegistry& clusters)
+{
+    QStringList folders;
+    for (const ClusterId& id : clusters.clusters()) {
+        const auto* cluster = clusters.service(id);
+        if (cluster != nullptr && cluster->status()->practice
+            && cluster->status()->nodesReachable > 0) {
+            folders.append(practiceFolderOf(*cluster));
+        }
+    }
+    folders.removeAll(QString());
+    return folders;
+}
 } // namespace
 
 WorkWatch::WorkWatch(const UiContext& context, QWidget* window)
@@ -103,9 +118,52 @@ void WorkWatch::tellWhenNothingIsUnderWay()
     }
 }
 
+bool WorkWatch::asksAboutPractice()
+{
+    const QStringList folders = runningPracticeFolders(m_context.clusters);
+    if (m_quits || folders.isEmpty() || isAnythingUnderWay() || qApp->isSavingSession()) {
+        return false;
+    }
+    m_context.dialogs.choose(
+        {.title = Text::tr("%n practice clusters are still running",
+                           "A practice cluster is still running", folders.size())
+                      .translated(),
+         .text = tr("Practice nodes keep running on this computer after you quit, unless you stop "
+                    "them. You can start them again under Cluster > Practice clusters."),
+         .options = {tr("Quit without stopping"), tr("Stop and quit")}},
+        [this, folders](int option) {
+            if (option >= 0) {
+                stopPracticeAndQuit(option == 0 ? QStringList() : folders);
+            }
+        });
+    return true;
+}
+
+void WorkWatch::stopPracticeAndQuit(QStringList folders)
+{
+    if (folders.isEmpty()) {
+        m_quits = true;
+        Q_EMIT quitWanted();
+        return;
+    }
+    Q_EMIT message(tr("Stopping…"));
+    const QString folder = folders.takeFirst();
+    deliver(runPractice(folder, {QStringLiteral("down")}, this), this,
+            [this, folders](const Result<QString>& stopped) {
+                if (stopped) {
+                    stopPracticeAndQuit(folders);
+                } else {
+                    Q_EMIT message({});
+                    m_context.dialogs.showError(stopped.error(), {});
+                }
+            });
+}
 /// Asks first while anything is under way.
 void WorkWatch::quit()
 {
+    if (asksAboutPractice()) {
+        return;
+    }
     if (!isAnythingUnderWay()) {
         Q_EMIT quitWanted();
         return;
@@ -113,40 +171,41 @@ void WorkWatch::quit()
     const bool run = isRunUnderWay();
     const auto acts = actsUnderWay();
     const auto any = [&acts](auto what) { return std::ranges::any_of(acts, what); };
-    QStringList consequence{tr("Work sent to a node continues there.")};
+    QStringList consequence{tr("Work already sent to a node continues there.")};
     if (run) {
-        consequence << tr("Quorate asks every node and offers to resume the run when it is started "
-                          "again.");
+        consequence << tr(
+            "At the next start, Quorate checks every node and offers to resume the run.");
         if (const QStringList out = nodesOut(m_context.runs); !out.isEmpty()) {
-            consequence << tr("Until then %1 may stay drained and take no users.")
-                               .arg(out.join(QStringLiteral(", ")));
+            consequence << Text::tr("Until then, %1 may stay drained and serve no users.")
+                               .arg(Text::list(out))
+                               .translated();
         }
     }
     if (any([](const auto& act) { return act.canStop && !act.byHand; })) {
-        consequence << tr("A drain stops where it is: its node takes no new work until it is "
-                          "resumed.");
+        consequence << tr("A drain stops where it is, and its node accepts no new work until you "
+                          "return it to service.");
     }
     if (any([](const auto& act) { return act.byHand; })) {
-        consequence << tr("Quorate stops watching what is done by hand on a node.");
+        consequence << tr("Quorate stops monitoring manual work on nodes.");
     }
     if (any([](const auto& act) { return !act.canStop; })) {
-        consequence << tr("An action that can't be stopped continues unmonitored. No other change "
+        consequence << tr("An action that cannot be stopped continues unmonitored. No other change "
                           "is possible for up to 3 minutes.");
     }
     if (isStaging()) {
-        consequence << tr(
-            "Copying the package to the nodes stops; staging can resume from there later.");
+        consequence << tr("Staging of the package stops. You can resume it later.");
+    }
+    if (!runningPracticeFolders(m_context.clusters).isEmpty()) {
+        consequence << tr("Practice clusters keep running.");
     }
     const bool act = !acts.empty();
     if (!run && !act) {
-        confirmQuit(tr("A package is being put on the nodes"), consequence);
+        confirmQuit(tr("A package is being staged"), consequence);
         return;
     }
-    consequence << (run ? act ? tr("Close the window instead to keep both going.")
-                              : tr("Close the window instead to keep the run going.")
-                        : tr("Close the window instead to keep the action going."));
-    confirmQuit(run ? act ? tr("A run and an action are under way") : tr("A run is under way")
-                    : tr("An action is under way"),
+    consequence << tr("To let the work continue, close the window instead.");
+    confirmQuit(run ? act ? tr("A run and an action are in progress") : tr("A run is in progress")
+                    : tr("An action is in progress"),
                 consequence);
 }
 
@@ -154,7 +213,7 @@ void WorkWatch::confirmQuit(const QString& why, const QStringList& consequence)
 {
     m_context.dialogs.confirm({.title = why,
                                .action = tr("Quit"),
-                               .decline = tr("Go on"),
+                               .decline = tr("Keep running"),
                                .quorumSentence = {},
                                .consequence = consequence.join(QLatin1Char(' '))},
                               [this](bool yes) {
@@ -170,7 +229,7 @@ void WorkWatch::stopActsAndQuit()
 {
     m_quits = true;
     m_window->setEnabled(false);
-    Q_EMIT message(tr("Stopping"));
+    Q_EMIT message(tr("Stopping…"));
     for (const ClusterId& id : m_context.clusters.clusters()) {
         auto* service = m_context.clusters.service(id);
         for (const auto& act :

@@ -23,6 +23,8 @@ public:
     }
     void tellWhenNothingIsUnderWay();
     void quit();
+    /// If the program would leave a practice cluster running, asks what to do and returns true.
+    [[nodiscard]] bool asksAboutPractice();
 
 Q_SIGNALS:
     void message(const QString& text); ///< for the status strip
@@ -36,6 +38,7 @@ private:
     void onRunChanged(const RunId& id);
     void onActChanged(const service::ActProgress& progress);
     void confirmQuit(const QString& why, const QStringList& consequence);
+    void stopPracticeAndQuit(QStringList folders);
     void stopActsAndQuit();
     void quitWhenStopped();
 

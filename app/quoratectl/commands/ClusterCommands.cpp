@@ -17,7 +17,7 @@ void listClusters(Session& session)
         return;
     }
     QJsonArray list;
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const store::ClusterProfile& profile : *profiles) {
         list.append(QJsonObject{{QStringLiteral("id"), profile.id.value},
                                 {QStringLiteral("name"), profile.file.name},
@@ -36,10 +36,11 @@ void listClusters(Session& session)
     if (session.arguments().json()) {
         printJson({{QStringLiteral("clusters"), list}});
     } else if (rows.empty()) {
-        print(Text::tr("No cluster was connected yet. Use: quoratectl connect FILE"));
+        print(Text::tr(
+            "No clusters are connected yet. To connect to one, run: quoratectl connect FILE"));
     } else {
-        printTable({QStringLiteral("ID"), QStringLiteral("NAME"), QStringLiteral("SYSTEM"),
-                    QStringLiteral("ENVIRONMENT"), QStringLiteral("NODES"), QStringLiteral("USER")},
+        printTable({Text::tr("ID"), Text::tr("NAME"), Text::tr("SYSTEM"), Text::tr("ENVIRONMENT"),
+                    Text::tr("NODES"), Text::tr("USER")},
                    rows);
     }
     session.end(kDone);
@@ -52,9 +53,8 @@ void removeCluster(Session& session)
     if (!named) {
         session.endWith(named.error());
     } else if (!*named) {
-        session.endWith(
-            makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
-                      Text::tr("There is no cluster \"%1\" here").arg(reference)));
+        session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
+                                  Text::tr("There is no cluster named \"%1\"").arg(reference)));
     } else if (auto removed = session.services().clusters().remove((*named)->id); !removed) {
         session.endWith(removed.error());
     } else {
@@ -66,7 +66,7 @@ void setReadOnly(Session& session)
 {
     const QString wanted = session.arguments().positional(0);
     if (wanted != QLatin1String("on") && wanted != QLatin1String("off")) {
-        session.endWith(usage(Text::tr("Say on or off, not \"%1\"").arg(wanted)));
+        session.endWith(usage(Text::tr("Expected on or off, not \"%1\"").arg(wanted)));
         return;
     }
     session.withCluster(
@@ -80,10 +80,9 @@ void setReadOnly(Session& session)
                 printJson({{QStringLiteral("cluster"), name}, {QStringLiteral("readOnly"), on}});
             } else {
                 print(on ? Text::tr("%1 is read-only").arg(name)
-                         : Text::tr("%1 may be changed").arg(name));
+                         : Text::tr("Changes to %1 are allowed").arg(name));
                 if (on && session.services().runs().activeRun(cluster.status()->identity.id)) {
-                    print(Text::tr(
-                        "Its run finishes the node that it is working on, then pauses."));
+                    print(Text::tr("The active run will finish the current node, then pause."));
                 }
             }
             session.end(kDone);
@@ -98,28 +97,28 @@ Result<std::optional<Environment>> environmentIn(const QString& word)
         return environment;
     }
     return fail(usage(Text::tr("\"%1\" is not an environment").arg(word),
-                      Text::tr("Say production, staging, test or practice")));
+                      Text::tr("Use production, staging, test or practice")));
 }
 
 /// Explains that an untagged cluster counts as production. Empty for other clusters.
-QString environmentHint(const ClusterIdentity& identity)
+Text environmentHint(const ClusterIdentity& identity)
 {
     return identity.environment != Environment::Untagged
-               ? QString()
-               : Text::tr("No environment is set for %1, so it counts as production. To set "
-                                "one: quoratectl --cluster %2 cluster environment NAME")
+               ? Text()
+               : Text::tr("No environment is set for %1, so it is treated as production. To set "
+                          "one, run: quoratectl --cluster %2 cluster environment NAME")
                      .arg(identity.name, identity.id.value);
 }
 
 void showEnvironment(Session& session, const ClusterIdentity& identity)
 {
     const QString word = toString(identity.environment);
-    const QString hint = environmentHint(identity);
+    const Text hint = environmentHint(identity);
     if (session.arguments().json()) {
         printJson(
             {{QStringLiteral("cluster"), identity.name}, {QStringLiteral("environment"), word}});
     } else {
-        print(hint.isEmpty() ? QStringLiteral("%1: %2").arg(identity.name, word) : hint);
+        print(hint.isEmpty() ? Text::layout("%1: %2").arg(identity.name, word) : hint);
     }
     session.end(kDone);
 }
@@ -158,12 +157,13 @@ void showLease(Session& session, const service::ClusterStatus& status,
                    {QStringLiteral("leaseNamespace"), place},
                    {QStringLiteral("lease"), held}});
     } else {
-        print(Text::tr("The maintenance lease of %1 is kept in the namespace %2; %3")
-                  .arg(status.identity.name, place,
-                       lease ? Text::tr("%1 has held it for %2")
-                                   .arg(lease->owner,
-                                        toDurationText(session.now() - lease->acquiredAt))
-                             : Text::tr("nobody holds it")));
+        print(lease
+                  ? Text::tr(
+                        "The maintenance lease of %1 is in the namespace %2. %3 has held it for %4")
+                        .arg(status.identity.name, place, lease->owner,
+                             toDurationText(session.now() - lease->acquiredAt))
+                  : Text::tr("The maintenance lease of %1 is in the namespace %2. It is not held")
+                        .arg(status.identity.name, place));
     }
     session.end(kDone);
 }
@@ -195,8 +195,8 @@ void sayConnected(Session& session, const ClusterIdentity& identity)
                                 {QStringLiteral("name"), identity.name},
                                 {QStringLiteral("environment"), toString(identity.environment)}}}});
     } else {
-        print(Text::tr("Connected %1 (%2)").arg(identity.name, identity.id.value));
-        if (const QString hint = environmentHint(identity); !hint.isEmpty()) {
+        print(Text::tr("Connected to %1 (%2)").arg(identity.name, identity.id.value));
+        if (const Text hint = environmentHint(identity); !hint.isEmpty()) {
             print(hint);
         }
     }
@@ -230,37 +230,41 @@ void connectCluster(Session& session)
 Commands clusterCommands()
 {
     return {
-        {"clusters", "", Text::tr("List the clusters that were connected"), {}, inSession(listClusters)},
+        {"clusters", "", Text::tr("List the connected clusters"), {}, inSession(listClusters)},
         {"clusters remove",
          "CLUSTER",
-         Text::tr("Forget a cluster, its pins and its password"),
+         Text::tr("Remove a cluster from Quorate, with its trusted certificates and password"),
          {},
          inSession(removeCluster)},
         {"connect",
          "[FILE|ADDRESS|HOST...]",
-         Text::tr("Connect a cluster and remember it: a cluster file, a node's address, or with --system "
-         "its SSH hosts"),
-         {{"--environment", "NAME", Text::tr("what it is for: production, staging, test or practice")},
-          {"--voters", "NODE,...", Text::tr("confirm that these are all the voters (see: cluster voters)")},
+         Text::tr("Connect to a cluster and save it. Specify a cluster file, a node address or, "
+                  "with --system, SSH hosts"),
+         {{"--environment", "NAME",
+           Text::tr("the environment: production, staging, test or practice")},
+          {"--voters", "NODE,...",
+           Text::tr("confirm that these are all the voters (see: cluster voters)")},
           {"--system", "ID", Text::tr("the system that the hosts run (see: system list)")},
           kSshConfigOption,
           kSettingOption,
           kHostsCaOption,
-          {"--name", "NAME", Text::tr("what to call the cluster (default: the system and the first host)")}},
+          {"--name", "NAME",
+           Text::tr("the cluster's name (default: the system and the first host)")}},
          inSession(connectCluster)},
         {"cluster read-only",
          "on|off",
-         Text::tr("Refuse every change of this cluster, or allow them"),
+         Text::tr("Block or allow changes to the cluster"),
          {},
          inSession(setReadOnly)},
         {"cluster environment",
          "[NAME]",
-         Text::tr("Show or set what the cluster is for: production, staging, test or practice"),
+         Text::tr("Show or set the cluster's environment: production, staging, test or practice"),
          {},
          inSession(environment)},
         {"cluster lease-namespace",
          "[NAME]",
-         Text::tr("Show where the maintenance lease is kept and who holds it, or keep it elsewhere"),
+         Text::tr(
+             "Show the namespace and holder of the maintenance lease, or change the namespace"),
          {},
          inSession(leaseNamespace)},
     };

@@ -16,7 +16,7 @@ int saveSupportBundle(const Arguments& arguments)
     const auto files =
         path.isEmpty()
             ? fail(usage(Text::tr("A support bundle cannot be written to standard output"),
-                         Text::tr("Give a file name after -o")))
+                         Text::tr("Specify a file name after -o")))
             : service::writeSupportBundle(arguments.home(), path, clock);
     if (!files) {
         sayError(files.error(), arguments.json());
@@ -27,7 +27,7 @@ int saveSupportBundle(const Arguments& arguments)
                    {QStringLiteral("contents"), QJsonArray::fromStringList(*files)}});
     } else {
         print(Text::tr("Saved the support bundle to %1. It contains host and user names, so "
-                             "review it before you share it.")
+                       "review it before you share it.")
                   .arg(path));
     }
     return kDone;

@@ -87,9 +87,8 @@ Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file)
     if (authorities.size() != 1
         || net::certificateSha256(authorities.front()) != out.authors.front()) {
         return fail(ErrorKind::Precondition, QString::fromLatin1(kForeign),
-                    Text::tr("%1 does not say that it is for the authority of this cluster")
-                        .arg(path),
-                    Text::tr("Type the password, or recreate the practice cluster"));
+                    Text::tr("%1 does not match the CA of this cluster").arg(path),
+                    Text::tr("Enter the password, or recreate the practice cluster"));
     }
     if (fields.error()) {
         return fail(fields.error()->withContext(path));

@@ -2,6 +2,7 @@
 #include "core/service/cluster/ClusterLink.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/service/cluster/Environments.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/NodeChanges.h"
 #include "core/service/cluster/StatusWords.h"
@@ -20,9 +21,10 @@ constexpr Millis kRightsAfter{100}; ///< after the first poll; lets one-shot cal
 constexpr Millis kSearchPause{60'000};
 /// Such a poll starts programs on a host that may be busy, and they have timeouts of their own.
 constexpr Millis kAnswerOverSsh = Seconds(8);
-
+constexpr qsizetype kChosenNameMax = 80; ///< our own bound
 } // namespace
 
+QString chosenNameKey(const ClusterId& id) { return QStringLiteral("name/") + id.value; }
 ClusterLink::ClusterLink(Context& context, store::ClusterProfile profile,
                          std::function<bool()> isAtWork)
     : m_context(context)
@@ -124,20 +126,18 @@ std::optional<Error> ClusterLink::leaseMoveRefusal() const
 {
     const QString present = m_platform.capabilities().leaseNamespace;
     if (m_context.hasActiveRun && m_context.hasActiveRun(m_profile.id)) {
-        return makeError(
-            ErrorKind::Precondition, QStringLiteral("run-active"),
-            Text::tr("A run of this cluster has not ended, and its lease is kept in "
-                           "the namespace \"%1\"")
-                .arg(present),
-            Text::tr("Let it end, or cancel it first"));
+        return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
+                         Text::tr("This cluster has an unfinished run, with its maintenance lease "
+                                  "in the namespace \"%1\"")
+                             .arg(present),
+                         Text::tr("Wait for the run to finish, or cancel it"));
     }
     if (m_isAtWork()) {
-        return makeError(
-            ErrorKind::Precondition, QStringLiteral("act-active"),
-            Text::tr("An act on this cluster is under way, and its lease is kept in "
-                           "the namespace \"%1\"")
-                .arg(present),
-            Text::tr("Wait until it has ended"));
+        return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
+                         Text::tr("An action is in progress on this cluster, with its maintenance "
+                                  "lease in the namespace \"%1\"")
+                             .arg(present),
+                         Text::tr("Wait for the action to finish"));
     }
     return std::nullopt;
 }
@@ -162,7 +162,7 @@ void ClusterLink::adoptLeaseNamespace()
     Q_EMIT changed();
 }
 
-/// Another process may have changed the cluster's environment, read-only mode or trust.
+/// Another process may have changed the cluster's name, environment, read-only mode or trust.
 void ClusterLink::adoptSettings()
 {
     const auto stored = m_context.store.clusters().profile(m_profile.id);
@@ -172,7 +172,9 @@ void ClusterLink::adoptSettings()
     const Environment environment = stored->file.environment == Environment::Untagged
                                         ? m_profile.file.environment
                                         : stored->file.environment;
-    if (environment != m_profile.file.environment || stored->readOnly != m_profile.readOnly) {
+    if (environment != m_profile.file.environment || stored->readOnly != m_profile.readOnly
+        || stored->file.name != m_profile.file.name) {
+        m_profile.file.name = stored->file.name;
         m_profile.file.environment = environment;
         m_profile.readOnly = stored->readOnly;
         Q_EMIT changed();
@@ -201,9 +203,10 @@ Result<void> ClusterLink::setReadOnly(bool readOnly)
     auto kept = changeProfile([readOnly](auto& stored) { stored.readOnly = readOnly; });
     if (kept) {
         m_profile.readOnly = readOnly;
-        kept = m_context.store.log().addActivity(
-            m_context.actor(), m_profile.id, QStringLiteral("setting"),
-            readOnly ? Text::tr("Read-only mode on") : Text::tr("Read-only mode off"));
+        kept = m_context.store.log().addActivity(m_context.actor(), m_profile.id,
+                                                 QStringLiteral("setting"),
+                                                 readOnly ? Text::tr("Read-only mode turned on")
+                                                          : Text::tr("Read-only mode turned off"));
     }
     return kept;
 }
@@ -213,15 +216,36 @@ Result<void> ClusterLink::setEnvironment(Environment environment)
     const Environment before = m_profile.file.environment;
     auto kept = m_context.store.clusters().setEnvironment(m_profile.id, environment);
     if (kept && before != environment) {
-        kept = m_context.store.log().addActivity(m_context.actor(), m_profile.id,
-                                                 QStringLiteral("setting"),
-                                                 Text::tr("The environment is %1 (was %2)")
-                                                     .arg(toString(environment), toString(before)));
+        kept = m_context.store.log().addActivity(
+            m_context.actor(), m_profile.id, QStringLiteral("setting"),
+            Text::tr("Environment changed from %1 to %2")
+                .arg(displayName(before), displayName(environment)));
     }
     adoptSettings();
     return kept;
 }
 
+Result<void> ClusterLink::rename(const QString& name)
+{
+    const QString before = m_profile.file.name;
+    const QString after = name.simplified();
+    if (after.isEmpty() || after.size() > kChosenNameMax) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-name"),
+                    Text::tr("A cluster name must have 1 to %1 characters").arg(kChosenNameMax));
+    }
+    auto kept =
+        changeProfile([&after](auto& stored) {
+            stored.file.name = after;
+        }).and_then([&] {
+              return m_context.store.setSetting(chosenNameKey(m_profile.id), after);
+          }).and_then([&] {
+            return m_context.store.log().addActivity(
+                m_context.actor(), m_profile.id, QStringLiteral("setting"),
+                Text::tr("Cluster renamed from %1 to %2").arg(before, after));
+        });
+    adoptSettings();
+    return kept;
+}
 void ClusterLink::findPassword()
 {
     if (factsOf(m_profile.file.platform).usesSsh && m_profile.user.isEmpty()) {
@@ -335,11 +359,10 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
     if (kept) {
         kept = m_context.store.log().addActivity(
             m_context.actor(), m_profile.id, QStringLiteral("connect"),
-            Text::tr("The cluster's nodes have changed: %1")
-                .arg(names.join(QStringLiteral(", "))));
+            Text::tr("The cluster's nodes changed to %1").arg(names.join(QStringLiteral(", "))));
     }
     if (!kept) { // the nodes will be rediscovered next time
-        qWarning("%s", qUtf8Printable(describe(kept.error())));
+        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
     }
     makePolls();
     makePlatform();
@@ -374,7 +397,7 @@ void ClusterLink::learnOwnId()
     }
     m_profile.ownId = ownId;
     if (auto kept = changeProfile([&ownId](auto& stored) { stored.ownId = ownId; }); !kept) {
-        qWarning("%s", qUtf8Printable(describe(kept.error())));
+        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
     }
 }
 

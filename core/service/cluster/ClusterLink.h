@@ -12,6 +12,8 @@
 
 namespace quorate::service {
 
+/// The setting that holds the name an operator gave a cluster.
+QString chosenNameKey(const ClusterId& id);
 /// The connection to one cluster: its stored profile, its account, and the platform and polls built
 /// from them. Picks up changes that other processes make in the store. Looks up the password on
 /// construction.
@@ -54,6 +56,7 @@ public:
     changeProfile(const std::function<void(store::ClusterProfile&)>& change);
     [[nodiscard]] Result<void> setReadOnly(bool readOnly);
     [[nodiscard]] Result<void> setEnvironment(Environment environment);
+    [[nodiscard]] Result<void> rename(const QString& name);
 
 Q_SIGNALS:
     void changed();

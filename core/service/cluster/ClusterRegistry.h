@@ -14,7 +14,7 @@ struct ConnectOutcome {
     /// For Need::Trust: the certificate each host:port served or, with the reason "trust-widened",
     /// the certificates that the cluster file would make trusted.
     std::vector<net::CertificateInfo> certificates{};
-    std::vector<QString> hostPorts{}; ///< parallel to certificates; from a file: "authority of lab"
+    std::vector<Text> hostPorts{}; ///< parallel to certificates; from a file: "CA of lab"
     /// Why input is needed. Also set if connecting succeeded but the password could not be saved.
     std::optional<Error> reason{};
 };
@@ -62,7 +62,7 @@ Q_SIGNALS:
     void statusChanged(quorate::ClusterId id);
     /// A wait for something external has lasted over two seconds. `what` is a sentence, or empty
     /// when the wait is over.
-    void waiting(const QString& what);
+    void waiting(const quorate::Text& what);
 };
 
 inline std::optional<ClusterId> ClusterRegistry::reuse(const ClusterFile&, const QString&,

@@ -26,7 +26,7 @@ QString hostPortOf(const ClusterFileNode& node)
 ClusterRegistryImpl::ClusterRegistryImpl(Context& context)
     : m_context(context)
 {
-    m_context.sayWaiting = [this](const QString& what) { Q_EMIT waiting(what); };
+    m_context.sayWaiting = [this](const Text& what) { Q_EMIT waiting(what); };
 }
 
 ClusterRegistryImpl::~ClusterRegistryImpl()
@@ -174,6 +174,9 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
     profile.leaseNamespace = flow.connected().leaseNamespace;
     if (before) {
         profile.file.environment = before->file.environment; // the operator's choice wins
+        const QString chosen =
+            m_context.store.setting(chosenNameKey(profile.id), {}).value_or(QString());
+        profile.file.name = chosen.isEmpty() ? profile.file.name : chosen;
         profile.readOnly = before->readOnly;
         profile.reserve = before->reserve;
         profile.keepsEtcd = before->keepsEtcd;
@@ -292,7 +295,7 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
             return kept;
         }
     }
-    for (const QString& note : flow.connected().trustNotes) {
+    for (const Text& note : flow.connected().trustNotes) {
         if (auto kept = m_context.store.log().addActivity(m_context.actor(), profile.id,
                                                           QStringLiteral("trust"), note);
             !kept) {
@@ -308,8 +311,8 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
     return m_context.store.log().addActivity(
         m_context.actor(), profile.id, QStringLiteral("connect"),
         profile.user.isEmpty()
-            ? Text::tr("Connected %1").arg(profile.file.name)
-            : Text::tr("Connected %1 as %2").arg(profile.file.name, profile.user));
+            ? Text::tr("Connected to %1").arg(profile.file.name)
+            : Text::tr("Connected to %1 as %2").arg(profile.file.name, profile.user));
 }
 
 std::optional<ClusterId> ClusterRegistryImpl::reuse(const ClusterFile& file, const QString& user,
@@ -338,15 +341,20 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(id)) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    Text::tr("A run of this cluster has not ended"),
-                    Text::tr("Let it end, or cancel it first"));
+                    Text::tr("This cluster has an unfinished run"),
+                    Text::tr("Wait for the run to finish, or cancel it"));
     }
     const store::ClusterProfile profile = *found;
     if (auto removed = m_context.store.clusters().removeProfile(id); !removed) {
         return removed;
     }
     m_profiles.erase(found);
-    if (auto removed = removePinsOf(profile).and_then([&] { return forgetVoters(m_context, id); });
+    if (auto removed = removePinsOf(profile)
+                           .and_then([&] { return forgetVoters(m_context, id); })
+                           .and_then([&] {
+                               return m_context.store.setSetting(chosenNameKey(id),
+                                                                 QStringLiteral(""));
+                           });
         !removed) {
         return removed;
     }
@@ -372,9 +380,9 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     if (profile.keepsEtcd) {
         deliver(m_context.secrets.remove(etcdKeyOf(id)), this, [](const Result<bool>&) {});
     }
-    auto noted =
-        m_context.store.log().addActivity(m_context.actor(), id, QStringLiteral("connect"),
-                                          Text::tr("Removed %1").arg(profile.file.name));
+    auto noted = m_context.store.log().addActivity(
+        m_context.actor(), id, QStringLiteral("connect"),
+        Text::tr("Removed %1 from Quorate").arg(profile.file.name));
     Q_EMIT clustersChanged();
     return noted;
 }

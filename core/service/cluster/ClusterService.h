@@ -49,8 +49,8 @@ using StatusPtr = std::shared_ptr<const ClusterStatus>;
 /// What one act on one node would mean.
 struct ActPreview {
     quorum::GateVerdict gate;    ///< Yes for acts that take no node out
-    QString title;               ///< "Reboot node-2"
-    QString consequence;         ///< what will be sent, and what it does to users
+    Text title;                  ///< "Reboot node-2"
+    Text consequence;            ///< what will be sent, and what it does to users
     bool needsTypedName = false; ///< destructive, and on production
     bool byHand =
         false; ///< a person does it on the node; Quorate sends nothing and watches until it is done
@@ -62,7 +62,7 @@ struct ActProgress {
     NodeId node;
     Act act;
     double progress = 0;
-    QString message;
+    Text message;
     bool ended = false;
     std::optional<Error> error;
     TimePoint startedAt;
@@ -126,6 +126,12 @@ public:
     [[nodiscard]] virtual Result<void> setEnvironment(Environment environment)
     {
         Q_UNUSED(environment)
+        return {};
+    }
+    /// Saved, and logged to the activity. The name survives reconnecting. Validation "bad-name".
+    [[nodiscard]] virtual Result<void> rename(const QString& name)
+    {
+        Q_UNUSED(name)
         return {};
     }
     /// Records that the operator knows these nodes to be all the voters (see ConfirmedVoters.h).

@@ -230,7 +230,7 @@ void ClusterServiceImpl::keepHistory(const ClusterStatus& status)
     });
     m_history.erase(m_history.begin(), old);
     if (auto kept = m_context.store.log().addHistory(m_link.profile().id, point); !kept) {
-        qWarning("%s", qUtf8Printable(describe(kept.error())));
+        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
     }
 }
 
@@ -309,9 +309,10 @@ Async<bool> ClusterServiceImpl::setLeaseNamespace(QString nameSpace)
 {
     const auto check = platform::accessOf(m_link.profile().file.platform).checkLeaseNamespace;
     if (check == nullptr) {
-        return ready<bool>(fail(ErrorKind::Validation, QStringLiteral("no-namespaces"),
-                                Text::tr("This cluster's lease has a fixed location"),
-                                Text::tr("There is nothing to choose")));
+        return ready<bool>(fail(
+            ErrorKind::Validation, QStringLiteral("no-namespaces"),
+            Text::tr(
+                "The maintenance lease of this cluster has a fixed location and cannot be moved")));
     }
     if (auto checked = check(nameSpace); !checked) {
         return ready<bool>(fail(std::move(checked).error()));
@@ -333,44 +334,43 @@ Async<bool> ClusterServiceImpl::moveLease(const QString& nameSpace)
 {
     const QString present = m_link.platform().capabilities().leaseNamespace;
     Resolver<bool> out;
-    deliver(
-        m_link.platform().readLease({}), this,
-        [this, out, present, nameSpace](const Result<std::optional<platform::Lease>>& held) {
-            // A user who may not read the lease there has never held it.
-            if (!held && held.error().kind != ErrorKind::Forbidden) {
-                out.resolve(fail(held.error().withContext(
-                    Text::tr("who holds the lease in the namespace \"%1\" is not known")
-                        .arg(present))));
-                return;
-            }
-            if (held && *held) {
-                out.resolve(
-                    fail(ErrorKind::Precondition, QStringLiteral("lease-held"),
-                         Text::tr("%1 holds the lease in the namespace \"%2\", and would not "
-                                        "be seen from another one")
-                             .arg((*held)->owner, present),
-                         Text::tr("Wait until it is given back")));
-                return;
-            }
-            if (auto refusal = m_link.leaseMoveRefusal()) { // recheck: the read took time
-                out.resolve(fail(*std::move(refusal)));
-                return;
-            }
-            auto kept =
-                m_context.store.clusters().setLeaseNamespace(m_link.profile().id, nameSpace);
-            if (kept) {
-                kept = m_context.store.log().addActivity(
-                    m_context.actor(), m_link.profile().id, QStringLiteral("setting"),
-                    Text::tr("The maintenance lease is now kept in the namespace %1 (was %2)")
-                        .arg(nameSpace, present));
-            }
-            if (!kept) {
-                out.resolve(fail(std::move(kept).error()));
-                return;
-            }
-            m_link.adoptLeaseNamespace();
-            out.resolve(true);
-        });
+    deliver(m_link.platform().readLease({}), this,
+            [this, out, present, nameSpace](const Result<std::optional<platform::Lease>>& held) {
+                // A user who may not read the lease there has never held it.
+                if (!held && held.error().kind != ErrorKind::Forbidden) {
+                    out.resolve(fail(held.error().withContext(
+                        Text::tr("checking the maintenance lease in the namespace \"%1\"")
+                            .arg(present))));
+                    return;
+                }
+                if (held && *held) {
+                    out.resolve(
+                        fail(ErrorKind::Precondition, QStringLiteral("lease-held"),
+                             Text::tr("%1 holds the maintenance lease in the namespace \"%2\", and "
+                                      "it would not be visible from another namespace")
+                                 .arg((*held)->owner, present),
+                             Text::tr("Wait until the lease is released")));
+                    return;
+                }
+                if (auto refusal = m_link.leaseMoveRefusal()) { // recheck: the read took time
+                    out.resolve(fail(*std::move(refusal)));
+                    return;
+                }
+                auto kept =
+                    m_context.store.clusters().setLeaseNamespace(m_link.profile().id, nameSpace);
+                if (kept) {
+                    kept = m_context.store.log().addActivity(
+                        m_context.actor(), m_link.profile().id, QStringLiteral("setting"),
+                        Text::tr("Maintenance lease moved from the namespace %2 to %1")
+                            .arg(nameSpace, present));
+                }
+                if (!kept) {
+                    out.resolve(fail(std::move(kept).error()));
+                    return;
+                }
+                m_link.adoptLeaseNamespace();
+                out.resolve(true);
+            });
     return out.future();
 }
 

@@ -49,6 +49,7 @@ public:
     {
         return m_link.setEnvironment(environment);
     }
+    [[nodiscard]] Result<void> rename(const QString& name) override { return m_link.rename(name); }
     [[nodiscard]] Result<void> confirmVoters(const QStringList& names) override
     {
         return recordVoters(m_context, *m_status->snapshot, names);

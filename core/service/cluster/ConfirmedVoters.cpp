@@ -5,11 +5,19 @@
 #include "core/domain/ControlPlane.h"
 #include "core/service/Context.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
+
 namespace quorate::service {
 namespace {
 
 /// Its value is the mark, a space, and the text of VoterList::confirmed.
 QString votersKey(const ClusterId& cluster) { return QStringLiteral("voters/") + cluster.value; }
+/// The same text, for translation (Text::toJson).
+QString votersTextKey(const ClusterId& cluster)
+{
+    return QStringLiteral("voters-text/") + cluster.value;
+}
 
 QString votersMarkOf(const Observation& seen)
 {
@@ -18,7 +26,7 @@ QString votersMarkOf(const Observation& seen)
 }
 
 Result<void> keepVoters(Context& context, const ClusterId& cluster, const QString& value,
-                        const QString& activity)
+                        const Text& activity)
 {
     return context.store.setSetting(votersKey(cluster), value).and_then([&] {
         return context.store.log().addActivity(context.actor(), cluster, QStringLiteral("setting"),
@@ -42,7 +50,7 @@ VoterList assumedVoters(const ClusterSnapshot& snapshot)
         if (isProved || mark.isEmpty() || (!out.mark.isEmpty() && out.mark != mark)) {
             return {};
         }
-        out = {.mark = mark, .confirmed = confirmed != nullptr ? confirmed->text : QString()};
+        out = {.mark = mark, .confirmed = confirmed != nullptr ? confirmed->text : Text()};
         for (const PeerView& member : seen.cluster.members) {
             if (member.voter) {
                 out.names.append(member.name);
@@ -64,8 +72,8 @@ Result<void> recordVoters(Context& context, const ClusterSnapshot& snapshot,
     const VoterList assumed = assumedVoters(snapshot);
     if (assumed.names.isEmpty()) {
         return fail(ErrorKind::Precondition, QStringLiteral("nothing-to-confirm"),
-                    Text::tr("There is no list of voters to confirm: either the cluster "
-                                   "reports its voters itself, or it is not responding normally"),
+                    Text::tr("There are no voters to confirm: the cluster either reports its "
+                             "voters itself or is not responding normally"),
                     Text::tr("Check the cluster's status"));
     }
     QStringList given = names;
@@ -76,14 +84,19 @@ Result<void> recordVoters(Context& context, const ClusterSnapshot& snapshot,
         return fail(ErrorKind::Validation, QStringLiteral("other-voters"),
                     Text::tr("The nodes marked as voters are %1, not %2")
                         .arg(list, given.join(QStringLiteral(", "))),
-                    Text::tr("Name exactly these nodes. If etcd has other members, connect "
-                                   "with etcd's client certificate instead"));
+                    Text::tr("Specify exactly these nodes. If etcd has other members, connect with "
+                             "the etcd client certificate instead"));
     }
-    const QString confirmed =
-        Text::tr("the voters were confirmed by %1 on %2, not read from etcd")
-            .arg(context.actor(), toIso(context.clock->now()).left(10));
-    return keepVoters(context, cluster, assumed.mark + QLatin1Char(' ') + confirmed,
-                      Text::tr("Confirmed that these are all the voters: %1").arg(list));
+    const Text confirmed = Text::tr("the voters were confirmed by %1 on %2, not read from etcd")
+                               .arg(context.actor(), toIso(context.clock->now()).left(10));
+    const QByteArray stored =
+        QJsonDocument(confirmed.toJson().toObject()).toJson(QJsonDocument::Compact);
+    return context.store.setSetting(votersTextKey(cluster), QString::fromUtf8(stored))
+        .and_then([&] {
+            return keepVoters(context, cluster,
+                              assumed.mark + QLatin1Char(' ') + confirmed.english(),
+                              Text::tr("Confirmed that these are all the voters: %1").arg(list));
+        });
 }
 
 Result<void> forgetVoters(Context& context, const ClusterId& cluster)
@@ -101,15 +114,19 @@ void applyConfirmedVoters(Context& context, const ClusterId& cluster, Observatio
     const QString kept = context.store.setting(votersKey(cluster), {}).value_or(QString());
     if (kept.section(QLatin1Char(' '), 0, 0) == mark) {
         if (!seen.cluster.proofMissing.isEmpty()) {
-            seen.cluster.proofMissing.clear();
+            const QString stored =
+                context.store.setting(votersTextKey(cluster), {}).value_or(QString());
+            seen.cluster.proofMissing = {};
             seen.self.conditions.push_back(
-                {kVotersConfirmed, Severity::Info, kept.section(QLatin1Char(' '), 1)});
+                {kVotersConfirmed, Severity::Info,
+                 Text::fromJson(QJsonDocument::fromJson(stored.toUtf8()).object(),
+                                kept.section(QLatin1Char(' '), 1))});
         }
     } else if (!kept.isEmpty() && seen.cluster.majority.value_or(false)) {
         // For good: a node that joins and is deleted again may leave its etcd member behind.
         const auto voided = keepVoters(context, cluster, QStringLiteral(""),
-                                       Text::tr("The confirmation of the voters is void, "
-                                                      "because the control-plane nodes changed"));
+                                       Text::tr("The confirmation of the voters no longer applies, "
+                                                "because the control-plane nodes changed"));
         if (!voided) {
             log::failure(voided.error());
         }

@@ -14,7 +14,7 @@ struct Context;
 struct VoterList {
     QStringList names{}; ///< sorted; empty if there is nothing to confirm
     QString mark{};      ///< identifies exactly these nodes (kVotersMark)
-    QString confirmed{}; ///< by whom and when; empty if the list is not confirmed
+    Text confirmed{};    ///< by whom and when; empty if the list is not confirmed
     /// A single voter needs no confirmation, because it may never leave anyway.
     [[nodiscard]] bool needsConfirmation() const { return names.size() > 1 && confirmed.isEmpty(); }
 };

@@ -179,9 +179,10 @@ void ConnectFlow::addPin(const store::PinnedCertificate& pin)
 void ConnectFlow::reachAll()
 {
     if (++m_rounds > kRoundsMax) {
-        finish(fail(ErrorKind::Tls, QStringLiteral("certificate-unstable"),
-                    Text::tr("A node shows a different certificate on every request"),
-                    Text::tr("Check what stands between this computer and the node")));
+        finish(fail(
+            ErrorKind::Tls, QStringLiteral("certificate-unstable"),
+            Text::tr("A node presents a different certificate on every request"),
+            Text::tr("Check for a proxy or load balancer between this computer and the node")));
         return;
     }
     const std::size_t count = m_connected.file.nodes.size();
@@ -375,11 +376,14 @@ void ConnectFlow::lookUp()
 {
     deliver(m_context.lookUp(platformRequest()), this, [this](Result<ClusterFile> file) {
         if (file && file->nodes.size() >= 1) {
+            if (file->caPem.isEmpty()) {
+                file->caPem = m_connected.file.caPem;
+            }
             m_connected.file = *std::move(file);
             begin(); // the other nodes have their own certificates
         } else if (file) {
             finish(fail(ErrorKind::Protocol, QStringLiteral("no-members"),
-                        Text::tr("The node names no members of its cluster")));
+                        Text::tr("The node did not report any cluster members")));
         } else if (file.error().kind == ErrorKind::Unauthorized) {
             needPassword(file.error());
         } else {
@@ -394,7 +398,7 @@ void ConnectFlow::signIn()
     if (!m_platform) {
         finish(fail(ErrorKind::Unauthorized, QStringLiteral("needs-access-data"),
                     Text::tr("%1 does not allow password sign-in").arg(m_connected.file.name),
-                    Text::tr("Connect with its kubeconfig again")));
+                    Text::tr("Reconnect with its kubeconfig")));
         return;
     }
     m_connected.account.etcd = etcd();

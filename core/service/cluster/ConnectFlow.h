@@ -14,7 +14,7 @@ struct Connected {
     ClusterFile file{};
     Account account{};
     std::vector<store::PinnedCertificate> pins{};
-    QStringList trustNotes{}; ///< changes of trust, for the activity log
+    TextList trustNotes{}; ///< changes of trust, for the activity log
     QByteArray trustMark{};
     QString leaseNamespace{};            ///< as requested, or the platform's default
     QString server{};                    ///< the bare address we started from; empty: a full file

@@ -10,16 +10,16 @@ const std::vector<Environment>& environmentChoices()
     return choices;
 }
 
-QString displayName(Environment environment)
+Text displayName(Environment environment)
 {
     switch (environment) {
-    case Environment::Production: return QStringLiteral("Production");
-    case Environment::Staging: return QStringLiteral("Staging");
-    case Environment::Test: return QStringLiteral("Test");
-    case Environment::Practice: return QStringLiteral("Practice");
+    case Environment::Production: return Text::tr("Production");
+    case Environment::Staging: return Text::tr("Staging");
+    case Environment::Test: return Text::tr("Test");
+    case Environment::Practice: return Text::tr("Practice");
     case Environment::Untagged: break;
     }
-    return Text::tr("Not said yet");
+    return Text::tr("Not set");
 }
 
 bool countsAsProduction(Environment environment)

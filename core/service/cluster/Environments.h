@@ -9,7 +9,7 @@ namespace quorate::service {
 
 /// The environments that an operator can choose, in display order.
 const std::vector<Environment>& environmentChoices();
-QString displayName(Environment environment); ///< "Production"
+Text displayName(Environment environment); ///< "Production"
 /// A cluster counts as production until its environment is set.
 bool countsAsProduction(Environment environment);
 

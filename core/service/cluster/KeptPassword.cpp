@@ -66,9 +66,10 @@ Async<bool> keptInTime(Async<bool> written, QObject* context)
     detail::onAnswer<bool>(std::move(written),
                            [out](Result<bool> result) { out.resolve(std::move(result)); });
     QTimer::singleShot(kPatience, context, [out] {
-        out.resolve(fail(ErrorKind::Storage, QStringLiteral("keychain-slow"),
-                         Text::tr("The keychain has not answered yet"),
-                         Text::tr("Unless it does, the password is asked for again")));
+        out.resolve(
+            fail(ErrorKind::Storage, QStringLiteral("keychain-slow"),
+                 Text::tr("The keychain has not responded yet"),
+                 Text::tr("If it does not save the password, you will be asked for it again")));
     });
     return out.future();
 }

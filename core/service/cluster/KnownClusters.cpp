@@ -139,11 +139,12 @@ Result<const ClusterProfile*> called(const std::vector<ClusterProfile>& known,
         }
     }
     if (choices.size() > 1) {
-        return fail(ErrorKind::Validation, QStringLiteral("several-clusters"),
-                    Text::tr("%1 clusters are called \"%2\": %3")
-                        .arg(choices.size())
-                        .arg(reference, choices.join(QStringLiteral("; "))),
-                    Text::tr("Name the one that you mean by its id, the first word of each"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("several-clusters"),
+            Text::tr("%1 clusters are named \"%2\": %3")
+                .arg(choices.size())
+                .arg(reference, choices.join(QStringLiteral("; "))),
+            Text::tr("Specify the cluster by its id, which is the first word of each entry"));
     }
     return only;
 }

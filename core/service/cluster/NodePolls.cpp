@@ -21,10 +21,10 @@ constexpr int kLimitParts = 5;
 Error noAnswerError(const NodeRecord& record, Millis limit)
 {
     Error error = makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                            Text::tr("%1 gave no answer within %2 s")
+                            Text::tr("%1 did not respond within %2 s")
                                 .arg(record.name)
-                                .arg(double(limit.count()) / 1000.0),
-                            Text::tr("Check the node and the route to it"));
+                                .arg(QString::number(double(limit.count()) / 1000.0)),
+                            Text::tr("Check the node and the network connection to it"));
     error.endpoint = record.address;
     return error;
 }

@@ -11,8 +11,8 @@ namespace {
 Error notSignedInError()
 {
     return makeError(ErrorKind::Unauthorized, QStringLiteral("password-needed"),
-                     Text::tr("Nobody is signed in to this cluster"),
-                     Text::tr("Sign in with the user and password of its nodes"));
+                     Text::tr("You are not signed in to this cluster"),
+                     Text::tr("Sign in with the user name and password for its nodes"));
 }
 
 template <typename T>
@@ -90,9 +90,9 @@ Result<bool> PlatformHandle::compareCluster()
     if (!answers.isEmpty() && answers != m_clusterId) {
         m_refusal = makeError(
             ErrorKind::Tls, QStringLiteral("another-cluster"),
-            Text::tr("Another cluster answers where this one was"),
+            Text::tr("A different cluster now responds at this address"),
             Text::tr(
-                "Connect it again: it is kept alongside this one, with its own settings"));
+                "Connect to it as a new cluster. It is saved separately, with its own settings"));
     }
     return m_refusal ? Result<bool>(fail(*m_refusal)) : Result<bool>(true);
 }

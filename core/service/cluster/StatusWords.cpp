@@ -27,8 +27,8 @@ Result<net::TrustPolicy> trustPolicyOf(store::Store& store, const ClusterFile& f
         policy.authorities = QSslCertificate::fromData(file.caPem, QSsl::Pem);
         if (policy.authorities.isEmpty()) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
-                        Text::tr("The CA of the cluster file cannot be read"),
-                        Text::tr("Give it as PEM text in the field \"ca\""));
+                        Text::tr("The CA certificate in the cluster file cannot be read"),
+                        Text::tr("Provide it as PEM text in the field \"ca\""));
         }
     }
     auto pins = store.clusters().pins();
@@ -44,8 +44,8 @@ Result<net::TrustPolicy> trustPolicyOf(store::Store& store, const ClusterFile& f
 Error readOnlyError()
 {
     return makeError(ErrorKind::Precondition, QStringLiteral("read-only"),
-                     Text::tr("This cluster is read-only here"),
-                     Text::tr("Switch read-only mode off first"));
+                     Text::tr("This cluster is in read-only mode"),
+                     Text::tr("Turn off read-only mode first"));
 }
 
 Result<NodeId> nodeCalled(const ClusterSnapshot& snapshot, const QString& text)
@@ -62,9 +62,9 @@ Result<NodeId> nodeCalled(const ClusterSnapshot& snapshot, const QString& text)
     if (found.size() > 1) {
         return fail(
             ErrorKind::Validation, QStringLiteral("several-nodes"),
-            Text::tr("%1 nodes are called \"%2\": %3")
+            Text::tr("%1 nodes are named \"%2\": %3")
                 .arg(QString::number(found.size()), text, choices.join(QStringLiteral("; "))),
-            Text::tr("Name the one that you mean by its id"));
+            Text::tr("Specify the node by its id"));
     }
     return found.empty() ? NodeId{text} : found.front();
 }
@@ -117,7 +117,7 @@ std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records)
     return std::nullopt;
 }
 
-QString silenceText(const ClusterStatus& status)
+Text silenceText(const ClusterStatus& status)
 {
     QStringList names;
     for (const NodeRecord& node : status.snapshot->nodes) {
@@ -125,9 +125,9 @@ QString silenceText(const ClusterStatus& status)
             names.append(node.name.isEmpty() ? node.id.value : node.name);
         }
     }
-    return names.isEmpty() ? QString()
-                           : Text::tr("No answer from %1, so this list is incomplete")
-                                 .arg(names.join(QStringLiteral(", ")));
+    return names.isEmpty()
+               ? Text()
+               : Text::tr("No response from %1, so this list is incomplete").arg(Text::list(names));
 }
 
 } // namespace quorate::service

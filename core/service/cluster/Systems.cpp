@@ -30,10 +30,10 @@ Result<systems::DefinitionPtr> readNamed(const QString& id, const QString& folde
 {
     auto definition = systems::readDefinition(folder);
     if (definition && (*definition)->id != id) {
-        return fail(ErrorKind::Validation, QStringLiteral("bad-system"),
-                    Text::tr("%1/system.yaml: id: must be \"%2\", the name of its folder")
-                        .arg(folder, id),
-                    Text::tr("Correct the file at this place"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("bad-system"),
+            Text::tr("%1/system.yaml: id: must be \"%2\", the name of its folder").arg(folder, id),
+            Text::tr("Correct the file at this position"));
     }
     return definition;
 }
@@ -55,10 +55,10 @@ Result<QJsonObject> nodeOfHost(const QString& typed)
     }
     if (!match.hasMatch() || !address.isValid() || address.host().isEmpty()
         || address.port() == 0) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("bad-address"),
-            Text::tr("\"%1\" is not an SSH host").arg(withoutPassword(typed).left(80)),
-            Text::tr("Write it as host, user@host or host:port"));
+        return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
+                    Text::tr("\"%1\" is not a valid SSH host")
+                        .arg(quorate::withoutPassword(typed).left(80)),
+                    Text::tr("Use the form host, user@host or host:port"));
     }
     return QJsonObject{{QStringLiteral("id"), match.captured(2)},
                        {QStringLiteral("address"), address.toString(QUrl::FullyEncoded)}};
@@ -89,35 +89,17 @@ Result<QJsonArray> nodesOfHosts(const QStringList& hosts, const systems::Definit
         if (names.contains(name, Qt::CaseInsensitive)) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
                         Text::tr("%1 is listed twice").arg(name),
-                        Text::tr("List each host once. Hosts that differ only by their port "
-                                       "need aliases in your SSH configuration"));
+                        Text::tr("List each host once. If hosts differ only by port, give them "
+                                 "aliases in your SSH configuration"));
         }
         names.append(name);
         nodes.append(*node);
     }
     if (nodes.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("no-nodes"),
-                    Text::tr("No host is listed"),
-                    Text::tr("List every host of the cluster"));
+                    Text::tr("No hosts are listed"), Text::tr("List every host of the cluster"));
     }
     return nodes;
-}
-
-/// The certificates in the file, and nothing else of it. Empty without a file.
-Result<QByteArray> authoritiesIn(const QString& path)
-{
-    constexpr qint64 kCaBytesMax = 48LL * 1024;
-    const auto text = path.isEmpty() ? QByteArray() : readPlainFile(path, kCaBytesMax);
-    QByteArray pem;
-    for (const QSslCertificate& each : QSslCertificate::fromData(text.value_or(QByteArray()))) {
-        pem += each.toPem();
-    }
-    if (text && pem.isEmpty() && !path.isEmpty()) {
-        return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
-                    Text::tr("%1 contains no certificate").arg(path),
-                    Text::tr("Choose a PEM file with the certificate of the CA"));
-    }
-    return text.map([&pem](const QByteArray&) { return pem; });
 }
 
 Result<void> checkSecrets(const systems::Definition& definition, const HostList& list)
@@ -135,13 +117,28 @@ Result<void> checkSecrets(const systems::Definition& definition, const HostList&
 
 } // namespace
 
-QString standInNotice(const systems::Definition& definition)
+Result<QByteArray> authoritiesIn(const QString& path)
 {
-    return definition.isTestedOnStandIns
-               ? Text::tr("The definition of %1 was tested only against stand-ins, never "
-                                "against the product itself.")
-                     .arg(definition.title)
-               : QString();
+    constexpr qint64 kCaBytesMax = 48LL * 1024;
+    const auto text = path.isEmpty() ? QByteArray() : readPlainFile(path, kCaBytesMax);
+    QByteArray pem;
+    for (const QSslCertificate& each : QSslCertificate::fromData(text.value_or(QByteArray()))) {
+        pem += each.toPem();
+    }
+    if (text && pem.isEmpty() && !path.isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
+                    Text::tr("%1 contains no certificate").arg(path),
+                    Text::tr("Choose a PEM file that contains the CA certificate"));
+    }
+    return text.map([&pem](const QByteArray&) { return pem; });
+}
+
+Text standInNotice(const systems::Definition& definition)
+{
+    return definition.isTestedOnStandIns ? Text::tr("The definition of %1 was tested only against "
+                                                    "a simulation, not against the real product.")
+                                               .arg(definition.title)
+                                         : Text();
 }
 
 Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const HostList& list)
@@ -205,9 +202,9 @@ Result<systems::DefinitionPtr> Systems::find(const QString& id) const
         known.append(each);
     }
     return fail(ErrorKind::Validation, QStringLiteral("system-unknown"),
-                Text::tr("There is no system \"%1\"; the systems are %2")
+                Text::tr("There is no system \"%1\". Available systems: %2")
                     .arg(id, known.join(QStringLiteral(", "))),
-                Text::tr("Your own definition belongs in %1")
+                Text::tr("To add your own definition, put it in %1")
                     .arg(m_context.home + QLatin1String("/systems/") + id));
 }
 
@@ -236,7 +233,7 @@ Result<void> Systems::checkAccepted(const systems::Definition& definition) const
                 (isNew ? Text::tr(
                      "The definition of %1 has not been accepted, so none of its commands were run")
                        : Text::tr("The definition of %1 has changed since it was accepted, "
-                                        "so none of its commands were run"))
+                                  "so none of its commands were run"))
                     .arg(definition.id),
                 Text::tr("Review its commands and accept them"));
 }
@@ -248,9 +245,9 @@ Result<void> Systems::accept(const systems::Definition& definition)
     }
     const QString sha256 = hashOfDefinition(definition);
     return m_context.store.log()
-        .addActivity(m_context.actor(), ClusterId{}, QStringLiteral("trust"),
-                     Text::tr("Accepted the system definition %1: SHA-256 %2")
-                         .arg(definition.id, sha256))
+        .addActivity(
+            m_context.actor(), ClusterId{}, QStringLiteral("trust"),
+            Text::tr("Accepted the system definition %1: SHA-256 %2").arg(definition.id, sha256))
         .and_then([&] { return m_context.store.setSetting(acceptanceKey(definition), sha256); });
 }
 

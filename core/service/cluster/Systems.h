@@ -23,7 +23,10 @@ struct HostList {
 };
 
 /// What the Connect dialog and the command line say about Definition::isTestedOnStandIns.
-[[nodiscard]] QString standInNotice(const systems::Definition& definition);
+[[nodiscard]] Text standInNotice(const systems::Definition& definition);
+
+/// The certificates in the file, and nothing else of it. Empty without a file.
+[[nodiscard]] Result<QByteArray> authoritiesIn(const QString& path);
 
 /// The result of Systems::openWithTrust.
 struct Tryout {

@@ -11,10 +11,10 @@ namespace quorate::service {
 struct TrustChange {
     struct Addition {
         net::CertificateInfo certificate{};
-        QString role{}; ///< "new authority of lab"
+        Text role{}; ///< "new CA of lab"
     };
     std::vector<Addition> added{}; ///< a person has to accept each of them
-    QStringList notes{};           ///< for the activity log, one sentence per difference
+    TextList notes{};              ///< for the activity log, one sentence per difference
 };
 /// Fills in what `file` omits from `known`, and returns the differences.
 TrustChange adoptTrust(const ClusterFile& known, ClusterFile& file, TimePoint now);

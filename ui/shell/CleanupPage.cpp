@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/CleanupPage.h"
+
+#include "ui/cluster/StateWords.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
+
+#include <QVBoxLayout>
+
+namespace quorate::ui {
+
+std::vector<CleanupTask> cleanupTasks(const UiContext& context)
+{
+    std::vector<CleanupTask> tasks;
+    const auto runs = context.runs.runs();
+    for (const ClusterId& id : context.clusters.clusters()) {
+        TextList open = service::openObligations(runs, id);
+        for (const auto& view : runs) {
+            for (const Text& title :
+                 view->cluster.id == id ? service::openTitles(*view) : TextList()) {
+                if (open.removeOne(title)) {
+                    tasks.push_back({id, view->id, title});
+                }
+            }
+        }
+    }
+    return tasks;
+}
+
+CleanupPage::CleanupPage(const UiContext& context, QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+{
+    setObjectName(QStringLiteral("cleanupPage"));
+    const Theme& theme = context.theme;
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
+    column->setSpacing(theme.px(12));
+    column->addWidget(new TextLabel(theme, TextStyle::Title, tr("Pending cleanup"), this));
+    auto* tasks = new Card(theme, {}, this, Card::Padding::Bare);
+    m_list = new AttentionList(theme, tasks);
+    tasks->add(m_list);
+    tasks->content()->addStretch(1);
+    m_card = makeScrollingCard(theme, tasks, this);
+    column->addWidget(m_card, 1);
+    m_empty = new EmptyState(theme, this);
+    m_empty->setText(tr("No cleanup tasks are pending"),
+                     tr("Temporary changes that a run makes, such as starting SSH on a node, are "
+                        "listed here until they are reverted."));
+    column->addWidget(m_empty, 1);
+    connect(m_list, &AttentionList::actionChosen, this,
+            [this](const QString& id) { Q_EMIT runChosen(RunId{id.section(u' ', 1)}); });
+    connect(&context.runs, &service::RunService::runsChanged, this, &CleanupPage::refresh);
+    connect(&context.runs, &service::RunService::runChanged, this, &CleanupPage::refresh);
+    connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
+            &CleanupPage::refresh);
+    refresh();
+}
+
+void CleanupPage::refresh()
+{
+    std::vector<AttentionItem> items;
+    for (const CleanupTask& task : cleanupTasks(m_context)) {
+        const QString name = clusterName(
+            m_context.clusters, m_context.clusters.service(task.cluster)->status()->identity);
+        items.push_back({.id = QString::number(items.size()) + u' ' + task.run.value,
+                         .glyph = Glyph::Flag,
+                         .text = Text::layout("%1: %2").arg(name, task.title).translated(),
+                         .action = tr("Open run")});
+    }
+    m_list->setItems(items);
+    m_card->setVisible(!items.empty());
+    m_empty->setVisible(items.empty());
+}
+
+} // namespace quorate::ui
