@@ -174,7 +174,7 @@ CertificateInfo describeCertificate(const QSslCertificate& certificate, const QS
         info.problems.append(Text::tr("Expired %1 ago").arg(toDurationText(now - end)));
     }
     if (begin > now) {
-        info.problems.append(Text::tr("Not valid for another %1").arg(toDurationText(begin - now)));
+        info.problems.append(Text::tr("Becomes valid in %1").arg(toDurationText(begin - now)));
     }
     if (!host.isEmpty() && !certificateNamesHost(certificate, host)) {
         info.problems.append(Text::tr("Not valid for %1").arg(host));

@@ -49,7 +49,7 @@ WebServerDialog::WebServerDialog(const UiContext& context, service::ClusterServi
     m_address->setAccessibleName(tr("Web server address"));
     m_address->setPlaceholderText(tr("https://web.example.com, or empty for direct access"));
     row->addWidget(m_address, 1);
-    m_check = new QPushButton(tr("Check"), this);
+    m_check = new QPushButton(tr("Check address"), this);
     m_check->setObjectName(QStringLiteral("checkFrontButton"));
     m_check->setDefault(true);
     row->addWidget(m_check);
