@@ -54,6 +54,11 @@ Result<UsageUndo::Rows> undoableRows(UsageDatabase& database)
     return rows;
 }
 
+bool isPoolSpan(const UsageUndo::Rows::value_type& row)
+{
+    return row.first.second.front().startsWith(QLatin1String("covers/"));
+}
+
 /// Either row may be empty.
 Result<void> replaceRow(UsageDatabase& database, const UndoTable& table, const QVariantList& old,
                         const QVariantList& row)
@@ -122,8 +127,10 @@ Result<void> undoImport(UsageDatabase& database, const UsageUndo& undo)
                         : done;
         }
         UsageNames names(database);
-        const auto spans = done ? PoolSpans(database).all() : fail(done.error());
-        done = spans ? UsageSources(database, names).setSpans(*spans) : fail(spans.error());
+        if (done && std::ranges::any_of(undo.after, isPoolSpan)) {
+            done = PoolSpans(database).all().and_then(
+                [&](const auto& spans) { return UsageSources(database, names).setSpans(spans); });
+        }
         return done ? names.forgetNames(undo.pools, undo.products) : done;
     });
 }

@@ -55,6 +55,39 @@ protected:
         Q_EMIT menu->aboutToShow();
         menu->actions().at(at)->trigger();
     }
+    /// Opens the preview of a file.
+    void preview(const char* name, const QByteArray& bytes)
+    {
+        ASSERT_TRUE(test::waitUntil([this] {
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            return importDialog() == nullptr;
+        }));
+        dialogs.fileAnswers.push_back(home.write(text(name), bytes));
+        find<QAbstractButton>("importUsageButton").click();
+        ASSERT_TRUE(test::waitUntil([this] {
+            return importDialog() != nullptr && importDialog()->controller().preview();
+        }));
+    }
+    ImportDialog* importDialog() { return pane->findChild<ImportDialog*>(); }
+    /// Confirms the preview and waits for this many sessions in all.
+    void confirmImport(std::size_t sessions)
+    {
+        ASSERT_TRUE(
+            test::waitUntil([this] { return find<QAbstractButton>("importButton").isEnabled(); }));
+        find<QAbstractButton>("importButton").click();
+        ASSERT_TRUE(test::waitUntil([&] {
+            return pane->controller().data()
+                   && pane->controller().data()->sessions.sessions().size() == sessions;
+        }));
+        settle();
+    }
+    void pick(const char* name, int at)
+    {
+        auto& combo = find<QComboBox>(name);
+        combo.setCurrentIndex(at);
+        Q_EMIT combo.activated(at);
+        Q_EMIT combo.textActivated(combo.currentText());
+    }
     /// Three at once in February, two in March, four from the first moment of April on.
     void openThreeMonths()
     {
@@ -110,8 +143,9 @@ protected:
 TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
 {
     open({.days = 6, .peak = 115, .until = clock.now()});
-    EXPECT_TRUE(headline().startsWith(text("Critical: licences ran out. Terminal emulator, "
-                                           "production: peak 100 of 100 licences (full). ")))
+    EXPECT_TRUE(
+        headline().startsWith(text("Critical: licences ran out. Terminal emulator, production was "
+                                   "full, with a peak of 100 of 100 licences. ")))
         << headline().toStdString();
     EXPECT_EQ(pane->controller().board().facts.available, 0) << "two pools are not added up";
     EXPECT_GT(pane->controller().board().facts.verdict.trueDenials, 0);
@@ -122,7 +156,7 @@ TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
     question.only[metering::field::Pool] = {text("CAD")};
     pane->controller().ask(question);
     settle();
-    EXPECT_TRUE(headline().startsWith(text("There were enough licences. Peak 2")))
+    EXPECT_TRUE(headline().startsWith(text("There were enough licences. Usage peaked at 2")))
         << headline().toStdString();
     EXPECT_EQ(find<TableView>("refusalTable").proxy()->rowCount(), 0);
 }
@@ -171,11 +205,13 @@ TEST_F(Metering, AsksForTheLicencesOfOnePoolAndTakesOnlyANumber)
     }
     find<QLineEdit>("poolLicencesEdit").setText(text("2"));
     EXPECT_TRUE(set.isEnabled());
-    ASSERT_TRUE(test::waitUntil([&] {
-        return meaning().contains(text("would have been refused, on"));
-    })) << meaning().toStdString();
+    ASSERT_TRUE(test::waitUntil([&] { return meaning().contains(text("would have been denied")); }))
+        << meaning().toStdString();
     find<QLineEdit>("poolLicencesEdit").setText(text("900"));
-    ASSERT_TRUE(test::waitUntil([&] { return meaning().contains(text("Nobody would")); }));
+    ASSERT_TRUE(test::waitUntil([&] {
+        return meaning().contains(
+            text("With 900 licences, no requests would have been denied. Warning threshold: 720."));
+    }));
 }
 
 TEST_F(Metering, TakesFilesInAndKeepsThem)
@@ -183,36 +219,59 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     context.home = home.path();
     open({.days = 0});
     EXPECT_EQ(pane->findChild<PageStack*>()->currentIndex(), 0) << "there is nothing yet";
-    const QString file = home.write(text("usage.csv"), "user,product,start,end\n"
-                                                       "a,P,2026-03-01 09:00,2026-03-01 10:00\n"
-                                                       "b,P,soon,\n");
-    dialogs.fileAnswers.push_back(file);
-    find<QAbstractButton>("importUsageButton").click();
-    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 1; }));
+    preview("usage.csv", "user;product;start;end;Department\na;P;2026-03-01 09:00;2026-03-01 "
+                         "10:00;x\nb;P;soon;;x\nc;P\n");
+    EXPECT_TRUE(
+        find<NoticeBar>("importNotice")
+            .text()
+            .startsWith(text(
+                "1 row can be imported. 2 rows will be rejected. The file has no time zone, so")));
+    EXPECT_EQ(find<TableView>("importRejected").proxy()->rowCount(), 2);
+    EXPECT_FALSE(pane->controller().hasData()) << "a preview stores nothing";
+    pick("importZoneCombo", find<QComboBox>("importZoneCombo").findText(text("Asia/Tokyo")));
+    confirmImport(1);
+    EXPECT_EQ(pane->controller().data()->sessions.sessions().start(0) % metering::kDayMs, 0)
+        << "09:00 in Tokyo";
     EXPECT_EQ(pane->controller().board().facts.peak, 1U);
-    const QString said = find<NoticeBar>("meteringNotice").text();
-    EXPECT_TRUE(said.contains(text("1 added")) && said.contains(text("line 3")))
-        << said.toStdString();
-    EXPECT_FALSE(said.contains(text("--"))) << "no flags of the command line";
-    EXPECT_TRUE(headline().contains(text("could not be imported: 1 (from usage.csv)")));
+    EXPECT_EQ(find<NoticeBar>("meteringNotice").text(),
+              text("1 record was added. The file has no time zone, so Asia/Tokyo was assumed. The "
+                   "Department column was skipped."));
+    EXPECT_TRUE(headline().contains(text("2 rows of usage.csv could not be imported")));
+    Q_EMIT find<NoticeBar>("rejectedNotice").actionChosen();
+    ASSERT_EQ(dialogs.messages.size(), 1U);
+    ASSERT_EQ(dialogs.messages[0].table.rows.size(), 2U);
+    EXPECT_EQ(dialogs.messages[0].table.rows[1].front(), text("4"));
 
-    dialogs.fileAnswers.push_back(home.write(text("open.csv"), "user,product,start,end\n"
-                                                               "c,P,02/03/2026,03/03/2026\n"));
-    dialogs.chooseAnswers.push_back(0);
-    find<QAbstractButton>("importUsageButton").click();
-    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 2; }));
-    EXPECT_EQ(dialogs.choices.size(), 1U) << "which of the numbers is the day?";
+    preview("open.csv", "user,product,start,end\nc,P,02/03/2026,03/03/2026\n");
+    EXPECT_FALSE(find<QAbstractButton>("importButton").isEnabled()) << "which number is the day?";
+    pick("importDatesCombo", 1);
+    confirmImport(2);
+    EXPECT_FALSE(find<NoticeBar>("rejectedNotice").isVisible());
     EXPECT_EQ(dialogs.unexpected, 0);
+}
+
+TEST_F(Metering, UndoesTheLastImport)
+{
+    openThreeMonths();
+    preview("more.csv", "user,product,start,end\nx,P,2025-04-01 01:00,2025-04-01 02:00\n");
+    confirmImport(11);
+    EXPECT_EQ(pane->controller().board().facts.peak, 5U);
+    auto& notice = find<NoticeBar>("meteringNotice");
+    EXPECT_EQ(notice.findChild<QPushButton*>()->text(), text("Undo import"));
+    notice.findChild<QPushButton*>()->click();
+    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.peak == 4; }));
+    EXPECT_EQ(notice.text(), text("The import was undone."));
+    EXPECT_FALSE(pane->controller().canUndoImport());
 }
 
 TEST_F(Metering, AsksForTheDateOfALogThatHasNone)
 {
     context.home = home.path();
     open({.days = 0});
-    dialogs.fileAnswers.push_back(home.write(text("u.log"), "9:00:00 (v) OUT: \"P\" a@m\n"));
-    dialogs.textAnswers.push_back(text("2026-03-01"));
-    find<QAbstractButton>("importUsageButton").click();
-    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 1; }));
+    preview("u.log", "9:00:00 (v) OUT: \"P\" a@m\n");
+    EXPECT_TRUE(find<QLineEdit>("importFirstDayEdit").isVisible());
+    find<QLineEdit>("importFirstDayEdit").setText(text("2026-03-01"));
+    confirmImport(1);
     EXPECT_EQ(dialogs.unexpected, 0);
 }
 
@@ -220,12 +279,9 @@ TEST_F(Metering, ShowsCodesInsteadOfNamesEverywhere)
 {
     context.home = home.path();
     open({.days = 0});
-    dialogs.fileAnswers.push_back(home.write(text("u.csv"), "user,machine,product,start,end\n"
-                                                            "anna,ws1,P,2026-03-01 09:00,\n"
-                                                            "bert,ws2,P,2026-03-01 09:00,\n"));
-    find<QAbstractButton>("importUsageButton").click();
-    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 2; }));
-    settle();
+    preview("u.csv", "user,machine,product,start,end\nanna,ws1,P,2026-03-01 "
+                     "09:00,\nbert,ws2,P,2026-03-01 09:00,\n");
+    confirmImport(2);
     choose("peopleButton", 0);
     settle();
     find<QTabBar>("usageTabs").setCurrentIndex(2);
@@ -255,19 +311,19 @@ TEST_F(Metering, SaysSinceWhenThereAreOnlySums)
 {
     context.home = home.path();
     open({.days = 0});
-    dialogs.fileAnswers.push_back(home.write(text("u.csv"),
-                                             "user,product,start,end\n"
-                                             "anna,P,2020-03-01 09:00,2020-03-01 10:00\n"
-                                             "bert,P,2020-03-01 09:00,2020-03-01 10:00\n"));
-    find<QAbstractButton>("importUsageButton").click();
-    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 2; }));
-    settle();
+    preview("u.csv", "user,product,start,end\nanna,P,2020-03-01 09:00,2020-03-01 "
+                     "10:00\nbert,P,2020-03-01 09:00,2020-03-01 10:00\n");
+    confirmImport(2);
     EXPECT_FALSE(find<QWidget>("deletedUsage").isVisible());
-    choose("peopleButton", 3); // after the codes, their head and "for ever"
+    QMenu* privacy = find<QPushButton>("peopleButton").menu();
+    Q_EMIT privacy->aboutToShow();
+    const auto* retention = privacy->findChild<QMenu*>();
+    EXPECT_EQ(retention->title(), text("Keep detailed records for"));
+    retention->actions().at(1)->trigger();
     EXPECT_EQ(dialogs.confirmations.size(), 1U);
     EXPECT_EQ(pane->controller().data()->keptDays, 0) << "not without a yes";
     dialogs.confirmAnswers.push_back(true);
-    choose("peopleButton", 3);
+    retention->actions().at(1)->trigger();
     ASSERT_TRUE(test::waitUntil([&] { return pane->controller().data()->keptDays == 90; }));
     settle();
     EXPECT_TRUE(find<QWidget>("deletedUsage").isVisible());
@@ -286,9 +342,9 @@ TEST_F(Metering, SaysWhatOtherLicencesWouldHaveMeant)
     choose("reportsButton", 1);
     auto& notice = find<NoticeBar>("meteringNotice");
     ASSERT_TRUE(test::waitUntil([&] { return !notice.text().isEmpty(); }));
-    EXPECT_TRUE(notice.text().contains(text("with 80 instead of 100 licences: ")))
-        << notice.text().toStdString();
-    EXPECT_FALSE(notice.text().contains(text(": 0 denials")));
+    EXPECT_TRUE(notice.text().contains(text("With 80 licences, "))) << notice.text().toStdString();
+    EXPECT_TRUE(notice.text().contains(text("Actual denials with a limit of 100: ")));
+    EXPECT_FALSE(notice.text().contains(text("no requests")));
 }
 
 TEST_F(Metering, AsksForColumnsOnce)
@@ -296,11 +352,7 @@ TEST_F(Metering, AsksForColumnsOnce)
     context.home = home.path();
     open({.days = 0});
     const QByteArray head = "Wer,Los,Schluss\n";
-    dialogs.fileAnswers.push_back(
-        home.write(text("may.csv"), head + "a,2026-05-01 09:00,2026-05-01 10:00\nb,soon,\n"));
-    find<QAbstractButton>("importUsageButton").click();
-    const auto dialog = [this] { return pane->findChild<ImportDialog*>(); };
-    ASSERT_TRUE(test::waitUntil([&] { return dialog() && dialog()->controller().preview(); }));
+    preview("may.csv", head + "a,2026-05-01 09:00,2026-05-01 10:00\nb,soon,\n");
     EXPECT_FALSE(find<QAbstractButton>("importButton").isEnabled());
     const auto say = [&](int column, const char* meaning) {
         auto& combo = find<QComboBox>(qPrintable(text("columnCombo%1").arg(column)));
@@ -309,18 +361,14 @@ TEST_F(Metering, AsksForColumnsOnce)
     };
     say(1, "start");
     ASSERT_TRUE(test::waitUntil(
-        [&] { return dialog()->controller().preview()->meanings[1] == text("start"); }));
+        [&] { return importDialog()->controller().preview()->meanings[1] == text("start"); }));
     say(2, "end");
     ASSERT_TRUE(test::waitUntil([&] { return find<QAbstractButton>("importButton").isEnabled(); }));
     EXPECT_EQ(find<TableView>("importPreview").proxy()->rowCount(), 1);
-    EXPECT_TRUE(find<NoticeBar>("importNotice").text().contains(text("Line 3")));
-    find<QAbstractButton>("importButton").click();
-    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 1; }));
-    dialogs.fileAnswers.push_back(
-        home.write(text("june.csv"), head + "a,2026-06-01 09:00,2026-06-01 10:00\n"));
-    find<QAbstractButton>("importUsageButton").click();
-    ASSERT_TRUE(test::waitUntil(
-        [&] { return pane->controller().data()->sessions.sessions().size() == 2; }));
+    EXPECT_EQ(find<TableView>("importRejected").proxy()->index(0, 0).data().toString(), text("3"));
+    confirmImport(1);
+    preview("june.csv", head + "a,2026-06-01 09:00,2026-06-01 10:00\n");
+    confirmImport(2);
     EXPECT_EQ(dialogs.unexpected, 0);
 }
 
@@ -332,7 +380,7 @@ TEST_F(Metering, AnswersForLastMarchAndForNothingBesideIt)
     ranges->findChild<QMenu*>()->actions().at(1)->trigger();
     settle();
     EXPECT_EQ(find<QPushButton>("rangeButton").text(), text("March 2025"));
-    EXPECT_TRUE(headline().contains(text("Peak 2 on Monday 31 March 2025")))
+    EXPECT_TRUE(headline().contains(text("Usage peaked at 2 on Monday 31 March 2025")))
         << headline().toStdString();
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
     EXPECT_EQ(pane->controller().board().facts.pools.at(0).peak, 2);
@@ -358,8 +406,8 @@ TEST_F(Metering, TakesAnyDatesAndSaysWhenThereAreNoData)
     find<QLineEdit>("lastDayEdit").setText(text("2030-01-05"));
     find<QAbstractButton>("showDatesButton").click();
     settle();
-    EXPECT_EQ(headline(), text("This data cannot show whether there were enough licences. There is "
-                               "no usage data for this period."));
+    EXPECT_EQ(headline(), text("The data does not show whether there were enough licences. There "
+                               "is no usage data for this period."));
 }
 
 TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
@@ -372,12 +420,12 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     ASSERT_TRUE(test::waitUntil([&] {
         return controller.isWhole() && controller.board().facts.pools.at(0).licences == 9;
     }));
-    EXPECT_TRUE(headline().contains(text("Peak 4 of 4"))) << headline().toStdString();
+    EXPECT_TRUE(headline().contains(text("peaked at 4 of 4"))) << headline().toStdString();
     controller.filterBy(metering::field::User, text("u0"));
     settle();
     EXPECT_EQ(controller.board().facts.pools.at(0).peak, 4)
         << "one user does not make a pool enough";
-    EXPECT_TRUE(headline().endsWith(text("lets through is counted.")));
+    EXPECT_TRUE(headline().endsWith(text("matches the filter is counted.")));
 }
 
 TEST_F(Metering, ASharedDatabaseThatCannotBeReachedShowsNothingOfThisComputer)

@@ -61,10 +61,9 @@ TEST_F(MeterCommand, TakesAnOrdinaryFileAndSaysThePeaks)
     EXPECT_EQ(list[1][text("peak")], 2) << "anna's ended as the third began";
 
     const auto table = run("meter sessions --csv --zone Europe/Berlin --where user==cmd");
-    EXPECT_EQ(
-        table.output.split('\n').value(1),
-        "'=cmd,ws-03,,,CAD,,CAD,2024-03-01T11:00:00+01:00,,Usage may be higher than shown. Lines "
-        "that could not be imported: 1 (from usage.csv)");
+    EXPECT_EQ(table.output.split('\n').value(1),
+              "'=cmd,ws-03,,,CAD,,CAD,2024-03-01T11:00:00+01:00,,\"Usage may be higher than shown, "
+              "because 1 row of usage.csv could not be imported\"");
     EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 3);
     EXPECT_TRUE(folder.read(text("report.pdf")).startsWith("%PDF"));
     EXPECT_TRUE(run("meter report --pdf").output.startsWith("%PDF"));
@@ -86,9 +85,24 @@ TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
     EXPECT_EQ(report[text("pools")][0][text("state")], text("exceeded"));
     EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 0);
     const QByteArray said = run("meter report").output;
-    EXPECT_TRUE(said.contains("Term: peak 26 of 20 licences (exceeded)")) << said.toStdString();
+    EXPECT_TRUE(said.contains("Term exceeded its limit, with a peak of 26 for 20 licences"))
+        << said.toStdString();
     EXPECT_FALSE(said.contains("of 60"));
     EXPECT_TRUE(run("meter peaks --csv").output.contains("26,20,exceeded"));
+    const QByteArray pdf =
+        test::runProgram(text("pdftotext"),
+                         {text("-layout"), folder.path(text("report.pdf")), text("-")})
+            .output.simplified();
+    qsizetype at = 0;
+    for (const char* part :
+         {"Created 20", "Critical: licences ran out", "Summary by pool", "Term 26 20 130 Exceeded",
+          "Draw 9 40 22 Within limit", "1 May 08:00", "26.00"}) {
+        at = pdf.indexOf(part, at);
+        ASSERT_GE(at, 0) << part << " in " << pdf.toStdString();
+    }
+    for (const char* absent : {"Denials", "Host", "quoratectl", "--"}) {
+        EXPECT_FALSE(pdf.contains(absent)) << absent;
+    }
 }
 
 TEST_F(MeterCommand, RemembersWhichColumnHasWhat)
@@ -115,7 +129,7 @@ TEST_F(MeterCommand, KeepsSumsOfWhatIsOld)
     EXPECT_FALSE(said[text("sumsUntil")].isNull());
     EXPECT_EQ(run("meter peaks --by hour --json").output, before);
     EXPECT_EQ(json(run("meter sessions --json"))[text("sessions")].toArray().size(), 0);
-    EXPECT_TRUE(run("meter peaks").output.contains("2 sessions and 0 denials were deleted"));
+    EXPECT_TRUE(run("meter peaks").output.contains("deleted: 2 sessions and 0 denials"));
     EXPECT_EQ(json(run("meter import old.csv --json"))[text("late")], 2);
 }
 
@@ -126,6 +140,7 @@ TEST_F(MeterCommand, RefusesWhatItCannotTell)
     const auto asked = run("meter import open.csv --json");
     EXPECT_EQ(asked.exitCode, 1);
     EXPECT_EQ(json(asked)[text("error")][text("code")], text("ambiguous-dates"));
+    EXPECT_TRUE(asked.errors.contains("--dates"));
     EXPECT_EQ(run("meter import open.csv --dates dmy").exitCode, 0);
     EXPECT_EQ(run("meter import nowhere.csv").exitCode, 1);
     EXPECT_EQ(run("meter peaks --by moon").exitCode, 2);

@@ -58,7 +58,7 @@ const QByteArray kLog =
 TEST(LicenceLogs, GiveSessionsAndDenials)
 {
     const auto reading = readText(kLog);
-    ASSERT_TRUE(reading) << describe(reading.error()).toStdString();
+    ASSERT_TRUE(reading) << describe(reading.error()).english().toStdString();
     EXPECT_EQ(linesOf(reading->names, reading->sessions),
               "jdoe@ws12 MATLAB 15 09:00:01-\n"
               "jdoe@ws12 MATLAB 15 09:00:01-15 23:59:59\n"
@@ -69,7 +69,7 @@ TEST(LicenceLogs, GiveSessionsAndDenials)
     const Sessions& denied = reading->denials.begin()->second;
     EXPECT_TRUE(reading->names.text(field::Reason, denied.name(field::Reason, 0))
                     .startsWith(text("Licensed number of users already reached")));
-    EXPECT_TRUE(reading->notes.first().contains(text("1 licences were returned")));
+    EXPECT_TRUE(reading->notes.first().english().contains(text("1 licence was returned")));
 }
 
 TEST(LicenceLogs, EndWhereTheServerStartsAnewAndNeedADate)
@@ -98,7 +98,7 @@ TEST(Lmstat, ListsWhoIsInNow)
                  "    jdoe ws12 /dev/pts/3 (v39) (lic1/27000 1101), start Tue 1/2 9:12\n"
                  "    Jo Doe ws13 ws13 (v39) (lic1/27000 202), start Fri 12/29 9:40, 2 licenses\n"
                  "Users of Idle:  (Total of 1 license issued;  Total of 0 licenses in use)\n");
-    ASSERT_TRUE(reading) << describe(reading.error()).toStdString();
+    ASSERT_TRUE(reading) << describe(reading.error()).english().toStdString();
     EXPECT_EQ(linesOf(reading->names, settled({}, reading->marks, reading->names, 0)),
               "Jo Doe@ws13 MATLAB*2 29 09:40:00-\njdoe@ws12 MATLAB 02 09:12:00-");
     constexpr qint64 kListedAt = 1'704'191'580'000;

@@ -38,11 +38,19 @@ TEST(Previews, ShowWhatEachColumnIsTakenForBeforeAnythingIsKept)
                                                       {text("end"), text("Schluss")},
                                                       {QString(), text("Host")}}});
     EXPECT_EQ(said.meanings, QStringList({text("site"), text("start"), text("end"), QString()}));
-    ASSERT_FALSE(said.error) << describe(*said.error).toStdString();
+    ASSERT_FALSE(said.error) << describe(*said.error).english().toStdString();
     EXPECT_EQ(said.reading.rows, 2);
     ASSERT_EQ(said.reading.troubles.size(), 1U);
     EXPECT_EQ(said.reading.troubles[0].line, 4);
     EXPECT_EQ(said.reading.names.tables[field::Host].size(), 1U) << "it is not to be kept";
+}
+TEST(Previews, OfALogHaveSessionsButNoColumns)
+{
+    const QByteArray log = "9:00:00 (v) OUT: \"P\" a@m\n";
+    EXPECT_EQ(previewOf(log, {}).error, undatedLog());
+    const Preview dated = previewOf(log, {.zone = Zone(), .firstDay = 19'797});
+    EXPECT_TRUE(dated.columns.isEmpty());
+    EXPECT_EQ(dated.reading.sessions.size(), 1U);
 }
 
 } // namespace

@@ -127,21 +127,22 @@ TEST_F(ServerFiles, WhatLmstatSaysIsPassedOn)
                             "Error getting status: Cannot connect to license server. (-15,570)\n";
     const ImportedFile failed = take(down);
     EXPECT_EQ(failed.outcome, Outcome::Nothing);
-    EXPECT_TRUE(failed.reading.troubles.at(0).text.contains(text("Cannot connect")));
+    EXPECT_TRUE(failed.reading.troubles.at(0).text.english().contains(text("Cannot connect")));
     EXPECT_TRUE(usage->spans()->empty());
 
     const ImportedFile cut = take(listAt("09:00", feature("Mesh", 5, 3) + kIda) + down + "noise\n");
     EXPECT_EQ(cut.outcome, Outcome::Partial);
     EXPECT_EQ(cut.reading.unreadable, 3);
-    EXPECT_EQ(cut.reading.troubles.at(0).text,
-              text("lmstat counts 3 licences of Mesh in use, but lists users for 1"));
+    EXPECT_EQ(
+        cut.reading.troubles.at(0).text,
+        text("lmstat reports 3 licences of Mesh in use, but its list of users accounts for 1"));
 
     startOver();
     const ImportedFile full = take(listAt(
         "09:00", feature("Mesh", 5, 5) + kIda + "\t4 RESERVATIONs for GROUP cad (lic1/27000)\n"
                      + "    jon pc2 /dev/tty (v1) (lic1/27000 9) queued for 1 license\n"));
     EXPECT_EQ(full.outcome, Outcome::Complete);
-    EXPECT_TRUE(mentions(full.reading.notes, "4 reserved licences and 1 queued"));
+    EXPECT_TRUE(mentions(full.reading.notes, "reserved licences (4) and queued requests (1)"));
     EXPECT_EQ(peaks(), "Mesh 1/5");
     EXPECT_EQ(verdict().level, report::UsageVerdict::Level::Unknown);
 }
@@ -174,7 +175,7 @@ TEST_F(ServerFiles, ARestartEndsOnlyThatDaemonsCheckouts)
                                      "9:30:00 (acme) IN: \"Mesh\" ida@pc1\n");
     EXPECT_EQ(rows(), "ida@pc1 Mesh 03 08:10-03 09:00; ida@pc1 Mesh 03 09:02-03 09:30; "
                       "jon@pc2 Draw 03 08:11-");
-    EXPECT_FALSE(mentions(file.reading.notes, "Unknown server messages"));
+    EXPECT_FALSE(mentions(file.reading.notes, "unknown server message"));
 }
 
 TEST_F(ServerFiles, RotatedLogsGiveTheSameSessionsInAnyOrder)
@@ -244,7 +245,7 @@ TEST_F(ServerFiles, NoLogLineIsSkippedUnseen)
                                      "8:06:00 (acme) Something else happened\n");
     EXPECT_EQ(file.outcome, Outcome::Partial);
     ASSERT_EQ(file.reading.unreadable, 5);
-    EXPECT_TRUE(file.reading.troubles[2].text.endsWith(text("from 1 to 100000000")));
+    EXPECT_TRUE(file.reading.troubles[2].text.english().endsWith(text("(1 to 100000000)")));
     EXPECT_TRUE(mentions(file.reading.notes, "line 8: \"Something else happened\""));
     EXPECT_EQ(take(startOn("8:00:00", "3")).outcome, Outcome::Nothing);
 }

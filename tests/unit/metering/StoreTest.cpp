@@ -26,7 +26,7 @@ metering::Reading readingOf(QByteArray bytes,
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::ReadOnly);
     auto reading = metering::readUsage(buffer, options);
-    EXPECT_TRUE(reading) << (reading ? "" : describe(reading.error()).toStdString());
+    EXPECT_TRUE(reading) << (reading ? "" : describe(reading.error()).english().toStdString());
     return reading ? *std::move(reading) : metering::Reading();
 }
 
@@ -35,7 +35,7 @@ std::string rowsOf(UsageStore& store, std::optional<qint64> from = {},
 {
     const auto usage = store.load(UsageStore::Kind::Sessions, from, until);
     if (!usage) {
-        return describe(usage.error()).toStdString();
+        return describe(usage.error()).english().toStdString();
     }
     const report::Sheet sheet = report::sessionsSheet({*usage}, false).value();
     QStringList all{report::csvHead(sheet)};
@@ -68,7 +68,7 @@ void reduceStore(UsageStore& store)
     EXPECT_EQ(store.reduce(kThirdOfMarch)->until, 0) << "they are kept for ever unless told";
     ASSERT_TRUE(store.setKeptDays(1));
     const auto deleted = store.reduce(kThirdOfMarch + 5);
-    ASSERT_TRUE(deleted) << describe(deleted.error()).toStdString();
+    ASSERT_TRUE(deleted) << describe(deleted.error()).english().toStdString();
     EXPECT_EQ(*deleted,
               (metering::Deleted{.until = kThirdOfMarch - metering::kDayMs, .sessions = 1}));
     EXPECT_EQ(store.reduce(kThirdOfMarch + 5).value(), *deleted) << "once";
@@ -104,7 +104,8 @@ void rememberColumns(UsageStore& store)
     EXPECT_EQ(known.at(text("Wer\nLos\nSchluss\nWas")), columns);
     const auto next = readingOf(QByteArray(file).replace("ida", "jan"),
                                 {.zone = metering::Zone(), .columnsOf = known});
-    EXPECT_TRUE(next.notes.join(QLatin1Char(' ')).contains(text("start=Los"))) << "it says so";
+    EXPECT_TRUE(english(next.notes).join(QLatin1Char(' ')).contains(text("start=Los")))
+        << "it says so";
     EXPECT_EQ(store.add(next)->sessions.added, 1);
     EXPECT_EQ(store.columnsOf().value(), known);
     EXPECT_NE(rowsOf(store).find("jan,,,,CAM"), std::string::npos);
@@ -123,6 +124,10 @@ void useStore(const QString& place)
     const auto added = store->add(
         readingOf(second, {.zone = metering::Zone(), .columns = {{text("site"), text("site")}}}));
     EXPECT_EQ(added->sessions, (metering::MergeCounts{.added = 1, .ended = 1}));
+    UsageUndo undo;
+    ASSERT_TRUE(
+        store->add(readingOf("user,product,start,end\nx,Y,2024-03-01 08:00,\nx,Y,soon,\n"), &undo));
+    ASSERT_TRUE(store->undo(undo));
 
     auto again = UsageStore::open(place).value();
     EXPECT_EQ(rowsOf(*again),
@@ -269,7 +274,7 @@ void shareWithColleague(const QString& address)
 
     ASSERT_TRUE(owner.run(text("GRANT SELECT ON ALL TABLES IN SCHEMA public TO colleague")));
     const auto reader = UsageStore::open(theirs);
-    ASSERT_TRUE(reader) << describe(reader.error()).toStdString();
+    ASSERT_TRUE(reader) << describe(reader.error()).english().toStdString();
     UsageStore& store = **reader;
     EXPECT_NE(rowsOf(store).find("jan,"), std::string::npos);
     EXPECT_EQ(store.pseudonymKey().value(),
@@ -346,11 +351,11 @@ TEST(Summaries, SayWhatMattersAndWhatIsNotKnown)
     const auto facts = report::usageFacts({usage}, {}).value();
     const auto cover = report::summary({usage}, facts, metering::Usage(), 1).value();
     EXPECT_EQ(
-        cover.lines.join(QLatin1Char('\n')),
-        text("The data covers 0 full weeks; a forecast needs eight\n2024-03-01 to 2024-03-01, "
-             "UTC; 2 sessions\nPeak 1 of 2 licences, on 2024-03-01 09:00\n1 sessions have "
-             "no end; they count as in use up to the end of the data\nWith 1 licences: 0 "
-             "denials on 0 days"));
+        english(cover.lines).join(QLatin1Char('\n')),
+        text("A forecast needs 8 full weeks of data, but 0 are available\nUsage peaked at 1 of 2 "
+             "licences on 2024-03-01 09:00\nThe data from 2024-03-01 to 2024-03-01 (UTC) contains "
+             "2 sessions\n1 session has no end time and counts as in use until the end of the "
+             "data\nWith 1 licence, no requests would have been denied"));
     const auto sheet = report::peaksSheet({usage}, metering::Period::Hour).value();
     const QByteArray pdf = report::toPdf(cover, {sheet}, metering::Zone()).value();
     EXPECT_TRUE(pdf.startsWith("%PDF-") && pdf.endsWith("%%EOF\n"));

@@ -21,7 +21,7 @@ protected:
     QString refusalOf(const QByteArray& bytes)
     {
         const auto file = tryImport(bytes);
-        return file ? QString() : file.error().code + u' ' + file.error().message;
+        return file ? QString() : file.error().code + u' ' + file.error().message.english();
     }
 };
 
@@ -85,10 +85,10 @@ TEST_F(TableFiles, TellRepeatedRowsFromSessionsThatLookAlike)
     const QByteArray rest = ",a,P,2024-06-03 08:00,2024-06-03 09:00\n";
     const ImportedFile file = take("id,user,product,start,end\n1" + rest + '2' + rest + '2' + rest);
     EXPECT_EQ(peaks(), "P 2/0");
-    EXPECT_TRUE(mentions(file.reading.notes, "not counted again: 1"));
+    EXPECT_TRUE(mentions(file.reading.notes, "1 duplicate row was ignored"));
     EXPECT_TRUE(
         mentions(take("id,user,product,start,end\n1" + rest + '2' + rest.toLower()).reading.notes,
-                 "nearly identical spelling"));
+                 "differ only slightly"));
 }
 
 TEST_F(TableFiles, ReadOurOwnExportBack)
@@ -168,7 +168,7 @@ TEST_F(TableFiles, ReadEverySheetOfAWorkbook)
         take(workbookOf({"<row><c><v>1</v></c></row>", sheet("45447.5"), sheet("12")}));
     EXPECT_EQ(file.added.sessions.added, 1);
     ASSERT_EQ(file.reading.troubles.size(), 2U);
-    EXPECT_TRUE(file.reading.troubles[0].text.startsWith(text("Sheet s0: ")));
+    EXPECT_TRUE(file.reading.troubles[0].text.english().startsWith(text("Sheet s0: ")));
     EXPECT_EQ(file.reading.troubles[1].line, 5);
     EXPECT_TRUE(refusalOf(workbookOf({sheet("1") + "<row>"})).startsWith(text("damaged-file")));
     EXPECT_TRUE(refusalOf(workbookOf({sheet("1")}).chopped(40)).startsWith(text("damaged-file")));

@@ -105,8 +105,8 @@ TEST(Tables, TellOfEachRowThatCannotBeRead)
     std::vector<qint64> lines;
     std::ranges::transform(reading->troubles, std::back_inserter(lines), &Trouble::line);
     EXPECT_EQ(lines, (std::vector<qint64>{2, 3, 4, 5, 6}));
-    EXPECT_EQ(reading->troubles[1].text, text("\"soon\" is not a readable time"));
-    EXPECT_EQ(reading->troubles[4].text, text("A quote is never closed"));
+    EXPECT_EQ(reading->troubles[1].text, text("\"soon\" is not a valid time"));
+    EXPECT_EQ(reading->troubles[4].text, text("The row has an unclosed quote"));
 }
 
 TEST(Tables, TakeNoYearsThatNobodyCanCount)
@@ -127,7 +127,7 @@ TEST(Tables, AskWhereADateCanBeTwoDays)
     const auto asked = readBytes(open);
     ASSERT_FALSE(asked);
     EXPECT_EQ(asked.error().code, text("ambiguous-dates"));
-    EXPECT_TRUE(asked.error().message.contains(text("line 2")));
+    EXPECT_TRUE(asked.error().message.english().contains(text("line 2")));
     EXPECT_EQ(sessionsOf(readBytes(open, {.zone = Zone(), .dates = DayFirst})), "a  P 540-600");
     const auto settled = readBytes(open + "b,P,13/03/2024 09:00,13/03/2024 10:00\n");
     EXPECT_EQ(sessionsOf(settled), "a  P 540-600; b  P 17820-17880")

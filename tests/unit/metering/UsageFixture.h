@@ -26,7 +26,7 @@ protected:
     store::ImportedFile take(const QByteArray& bytes, const char* name = "usage.txt")
     {
         auto file = tryImport(bytes, name);
-        EXPECT_TRUE(file) << (file ? QString() : describe(file.error())).toStdString();
+        EXPECT_TRUE(file) << (file ? QString() : describe(file.error()).english()).toStdString();
         return file ? *std::move(file) : store::ImportedFile();
     }
     metering::Usage load(store::UsageKind kind = store::UsageKind::Sessions)
@@ -75,9 +75,9 @@ protected:
             .verdict;
     }
 
-    static bool mentions(const QStringList& lines, const char* words)
+    static bool mentions(const TextList& lines, const char* words)
     {
-        return lines.join(u'\n').contains(text(words));
+        return english(lines).join(u'\n').contains(text(words));
     }
 
     TempDir folder;

@@ -28,7 +28,7 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
     take(kCountedHead + use("Term", 26) + use("Draw", 9));
     size("Draw", 40);
     EXPECT_EQ(verdict().level, Level::Unknown);
-    EXPECT_EQ(verdict().findings, QStringList(text("The number of licences is unknown for Term")));
+    EXPECT_EQ(verdict().findings, TextList({text("The number of licences is unknown for Term")}));
     for (const auto& [licences, level] : {std::pair(33, Level::Good),
                                           {32, Level::Warning},
                                           {26, Level::Critical},
@@ -36,20 +36,27 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
         size("Term", licences);
         EXPECT_EQ(verdict().level, level) << licences;
     }
-    EXPECT_EQ(verdict().findings, QStringList(text("Term: peak 26 of 20 licences (exceeded)")));
+    EXPECT_EQ(verdict().findings,
+              TextList({text("Term exceeded its limit, with a peak of 26 for 20 licences")}));
     EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Draw")}}}}).level, Level::Good);
     EXPECT_EQ(verdict({.only = {{metering::field::User, {text("a")}}}}).level, Level::Critical);
 
     const metering::Usage all = load();
     const UsageFacts facts = usageFacts({all}, {}).value();
     const Cover cover = summary({all}, facts, {}, 25).value();
-    EXPECT_EQ(cover.limit, 0) << "20 and 40 are not 60";
+    const std::vector<UsageChart> charts = illustrated(cover, {all}, facts).charts;
+    ASSERT_EQ(charts.size(), 2U) << "20 and 40 are not 60";
+    EXPECT_EQ(charts[0].bars.at(0).licences, 20);
+    EXPECT_EQ(charts[0].bars.at(0).severity, Severity::Critical);
+    EXPECT_EQ(charts[1].bars.at(0).peak, 9);
+    EXPECT_EQ(charts[1].bars.at(0).licences, 40);
     EXPECT_EQ(cover.headline, text("Critical: licences ran out"));
-    EXPECT_EQ(cover.lines,
-              facts.verdict.findings
-                  + QStringList({text("2024-06-03 to 2024-06-03, UTC; 2 sessions"),
-                                 text("Term: With 25 licences: 1 denials on 1 days"),
-                                 text("Draw: With 25 licences: 0 denials on 0 days")}));
+    EXPECT_EQ(
+        cover.lines,
+        facts.verdict.findings
+            + TextList({text("The data from 2024-06-03 to 2024-06-03 (UTC) contains 2 sessions"),
+                        text("Term: With 25 licences, 1 request would have been denied"),
+                        text("Draw: With 25 licences, no requests would have been denied")}));
     EXPECT_EQ(whatIf({all}, {}, 25).error().code, text("several-pools"));
 }
 
@@ -58,7 +65,8 @@ TEST_F(UsageVerdicts, RememberAnOverrunFromBeforeThePoolGrew)
     take(kCountedHead + use("Term", 26) + use("Term", 30, "06-05"));
     size("Term", 20);
     size("Term", 100, kThirdOfJune + metering::kDayMs);
-    EXPECT_EQ(verdict().findings.value(0), text("Term: peak 26 of 20 licences (exceeded)"));
+    EXPECT_EQ(verdict().findings.value(0),
+              text("Term exceeded its limit, with a peak of 26 for 20 licences"));
     EXPECT_EQ(verdict({.from = kThirdOfJune + metering::kDayMs}).level, Level::Good);
 }
 
@@ -69,7 +77,7 @@ TEST_F(UsageVerdicts, AreNotGoodUntilTheLogWithTheCheckoutsIsImportedToo)
          "9:30:00 (acme) IN: \"CAD\" b@w  (9 licenses)\n10:00:00 (acme) IN: \"CAD\" a@w\n",
          "new.log");
     EXPECT_EQ(verdict().level, Level::Unknown);
-    EXPECT_TRUE(mentions(verdict().findings, "already in use when the log starts"));
+    EXPECT_TRUE(mentions(verdict().findings, "already in use at the start of the log"));
     take("8:00:00 (lmgrd) TIMESTAMP 6/3/2024\n9:00:00 (acme) OUT: \"CAD\" b@w  (9 licenses)\n",
          "old.log");
     EXPECT_EQ(verdict().level, Level::Good);
@@ -85,8 +93,8 @@ TEST_F(UsageVerdicts, DoNotLetOnePoolsFileVouchForAnother)
     take("8:00:00 (lmgrd) TIMESTAMP 6/4/2024\n9:00:00 (acme) OUT: \"CAD\" a@w\n"
          "9:30:00 (acme) IN: \"CAD\" b@w\n",
          "new.log");
-    EXPECT_TRUE(mentions(verdict(cad).findings, "already in use when the log starts"));
-    EXPECT_TRUE(mentions(verdict().findings, "The data on CAD does not cover this whole period"));
+    EXPECT_TRUE(mentions(verdict(cad).findings, "already in use at the start of the log"));
+    EXPECT_TRUE(mentions(verdict().findings, "The data for CAD does not cover the whole period"));
     const qint64 later = kThirdOfJune + 10 * metering::kDayMs;
     EXPECT_TRUE(verdict({.from = later, .only = cad.only}).coverage.isIncomplete)
         << "a session without an end is no data";
@@ -139,7 +147,7 @@ TEST_F(UsageVerdicts, NameAPoolThatHasLicencesButNoData)
     size("Draw", 20);
     take(kCountedHead + use("Term", 1));
     EXPECT_EQ(verdict().level, Level::Unknown);
-    EXPECT_TRUE(mentions(verdict().findings, "The data on Draw"));
+    EXPECT_TRUE(mentions(verdict().findings, "The data for Draw"));
 }
 
 TEST_F(UsageVerdicts, NeverCallAPoolEnoughThatDeniedSomeone)
@@ -156,7 +164,7 @@ TEST_F(UsageVerdicts, AreNotGoodWhileAnythingIsMissing)
     size("Term", 20);
     take(kCountedHead + use("Term", 1) + "b,Term,soon,,1\n", "june.csv");
     EXPECT_EQ(verdict().level, Level::Unknown);
-    EXPECT_TRUE(mentions(verdict().findings, "could not be imported: 1 (from june.csv)"));
+    EXPECT_TRUE(mentions(verdict().findings, "1 row of june.csv could not be imported"));
     EXPECT_EQ(verdict().pools.at(0).state(), PoolState::Unknown);
     take(kCountedHead + use("Term", 1), "other.csv");
     EXPECT_TRUE(verdict().coverage.isIncomplete);

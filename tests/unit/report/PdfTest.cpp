@@ -22,8 +22,12 @@ protected:
                           .row = [&users](std::size_t row) {
                               return QVariantList{users.at(qsizetype(row)), moment(86'400'000)};
                           }};
+        writeSheets({sheet}, cover);
+    }
+    void writeSheets(const std::vector<Sheet>& sheets, const Cover& cover = {})
+    {
         m_file = m_folder.write(test::text("report.pdf"),
-                                toPdf(cover, {sheet}, metering::Zone()).value());
+                                toPdf(cover, sheets, metering::Zone()).value());
     }
     /// What a reader finds when it searches or copies.
     std::string copiedText()
@@ -88,7 +92,7 @@ TEST_F(Pdf, LongTextStaysOnThePageAndLeavesOtherColumnsWhole)
     write({endless}, {.lines = {QString(300, u'щ')}});
     const std::string copied = copiedText();
     EXPECT_THAT(copied, HasSubstr("ж…"));
-    EXPECT_THAT(copied, HasSubstr("1970-01-02 00:00"));
+    EXPECT_THAT(copied, HasSubstr("1970-01-02"));
     EXPECT_EQ(QString::fromStdString(copied).count(u'щ'), 300);
 }
 
@@ -98,7 +102,23 @@ TEST_F(Pdf, EveryPageHasTheHeadingsAndItsNumber)
     const QString copied = QString::fromStdString(copiedText());
     EXPECT_EQ(copied.count(test::text("anna")), 150);
     EXPECT_EQ(copied.count(test::text("User")), 3);
-    EXPECT_TRUE(QString(copied).remove(u' ').contains(test::text("3/3")));
+    EXPECT_TRUE(QString(copied).remove(u' ').contains(test::text("Page3of3")));
+}
+TEST_F(Pdf, OmitsEmptyTablesAndColumnsAndAlignsNumbers)
+{
+    const Sheet hours{
+        .heads = {test::text("User"), test::text("Cluster"), test::text("Hours")},
+        .count = 2,
+        .row = [](std::size_t row) {
+            return QVariantList{test::text("anna"), QString(), row == 0 ? 1234.5 : 7.0};
+        }};
+    writeSheets({hours, {.title = test::text("Denials"), .heads = {test::text("Reason")}}});
+    const QString copied = QString::fromStdString(copiedText());
+    EXPECT_THAT(copied.toStdString(), Not(testing::ContainsRegex("Cluster|Denials|Reason")));
+    const QStringList rows = copied.split(u'\n').filter(test::text("anna"));
+    ASSERT_EQ(rows.size(), 2);
+    EXPECT_TRUE(rows[0].endsWith(test::text(" 1,234.50")) && rows[1].endsWith(test::text(" 7.00")));
+    EXPECT_LT(rows[0].lastIndexOf(u' '), rows[1].lastIndexOf(u' ')) << "right-aligned";
 }
 
 } // namespace

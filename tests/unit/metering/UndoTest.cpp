@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/unit/metering/UsageFixture.h"
+
+#include <QBuffer>
+
+namespace quorate::store {
+namespace {
+
+using test::text;
+
+const QByteArray kUndoHead = "user,product,start,end\n";
+
+class UndoneImports : public test::UsageFixture {
+protected:
+    UsageUndo takeUndoably(const QByteArray& bytes)
+    {
+        UsageUndo undo;
+        EXPECT_TRUE(importFile(*usage, folder.write(text("new.txt"), bytes), options, &undo));
+        return undo;
+    }
+    void takeFromCluster(const QByteArray& row, bool isPractice = false)
+    {
+        QByteArray bytes = kUndoHead + row;
+        QBuffer buffer(&bytes);
+        buffer.open(QIODevice::ReadOnly);
+        metering::Reading reading = metering::readUsage(buffer, options).value();
+        reading.cluster = reading.clusterName = text("prod");
+        reading.isPractice = isPractice;
+        ASSERT_TRUE(usage->add(reading));
+    }
+};
+
+TEST_F(UndoneImports, LeaveNoSessionsWarningsMappingsOrNames)
+{
+    take(kUndoHead + "ida,CAD,2024-06-03 08:00,\n");
+    ASSERT_TRUE(usage->setPool({text("CAD"), 0, 20}));
+    const std::string before = rows();
+    const auto spans = usage->spans().value();
+    const TextList findings = verdict().findings;
+
+    options.columns = {{text("start"), text("start")}};
+    const UsageUndo undo = takeUndoably(kUndoHead
+                                        + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n"
+                                          "jon,Draw,2024-07-20 08:00,\nkai,CAD,soon,\n");
+    EXPECT_NE(rows(), before);
+    ASSERT_TRUE(usage->undo(undo));
+    EXPECT_EQ(rows(), before) << "the session is open again";
+    EXPECT_EQ(usage->spans().value(), spans);
+    EXPECT_EQ(verdict().findings, findings);
+    EXPECT_TRUE(usage->columnsOf()->empty());
+    EXPECT_EQ(usage->names()->text(metering::field::User, 2), QString());
+    EXPECT_TRUE(usage->names()->poolsCalled(text("Draw")).isEmpty());
+    EXPECT_EQ(take(kUndoHead + "jon,Draw,2024-07-20 08:00,\n").added.sessions.added, 1);
+}
+
+TEST_F(UndoneImports, RemoveThePoolSizesThatLmstatGave)
+{
+    const UsageUndo undo =
+        takeUndoably("Flexible License Manager status on Mon 6/3/2024 10:00\n"
+                     "Users of CAD:  (Total of 5 licenses issued;  Total of 1 license in use)\n"
+                     "    eve ws9 ws9 (v1) (lic1/27000 101), start Mon 6/3 9:12\n");
+    EXPECT_EQ(peaks(), "CAD 1/5");
+    ASSERT_TRUE(usage->undo(undo));
+    EXPECT_EQ(peaks(), "");
+    EXPECT_TRUE(usage->spans()->empty());
+}
+
+TEST_F(UndoneImports, KeepWhatAClusterReportedMeanwhile)
+{
+    takeFromCluster("nobody,Toy,2024-05-01 08:00,\n", true);
+    const UsageUndo undo = takeUndoably(kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n");
+    takeFromCluster("jon,Term,2024-06-04 08:00,2024-06-04 09:00\n");
+    ASSERT_TRUE(usage->undo(undo));
+    EXPECT_EQ(rows(), "jon@ Term 04 08:00-04 09:00");
+    const metering::Span span = usage->spans()->at(0);
+    EXPECT_EQ(span.until - span.from, metering::kHourMs);
+    take(kUndoHead + "kai,CAD,2024-06-05 08:00,\n");
+    EXPECT_EQ(load().sessions().size(), 2U) << "real usage is not taken for practice data";
+}
+
+TEST_F(UndoneImports, AreRefusedIfTheSameDaysChangedMeanwhile)
+{
+    const UsageUndo undo = takeUndoably(kUndoHead + "ida,CAD,2024-06-03 08:00,\n");
+    take(kUndoHead + "jon,CAD,2024-06-03 09:00,\n");
+    const std::string before = rows();
+    EXPECT_EQ(usage->undo(undo).error().code, text("undo-outdated"));
+    EXPECT_EQ(rows(), before);
+}
+
+} // namespace
+} // namespace quorate::store
