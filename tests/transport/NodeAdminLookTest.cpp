@@ -71,7 +71,7 @@ TEST_F(NodeAdminLook, IsOneQuestion)
 {
     answer(",\"node\":" + kNode);
     const auto seen = look();
-    ASSERT_TRUE(seen.has_value()) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen.has_value()) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->self.version.toString(), QStringLiteral("14.1.0"));
     EXPECT_EQ(seen->cluster.leader, NodeId{QStringLiteral("node-1")});
     EXPECT_EQ(asked(), QByteArrayList({"/session", "/cluster?include=node"}));
@@ -81,7 +81,7 @@ TEST_F(NodeAdminLook, AsksTwiceWhereTheNodeIsLeftOut)
 {
     answer({});
     const auto seen = look();
-    ASSERT_TRUE(seen.has_value()) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen.has_value()) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->self.version.toString(), QStringLiteral("14.1.0"));
     EXPECT_EQ(asked(), QByteArrayList({"/session", "/cluster?include=node", "/node"}));
 }
@@ -98,7 +98,7 @@ TEST_F(NodeAdminLook, ALeaseEndsByOurClockWhateverTheNodesSays)
     const TimePoint before = SystemClock().now();
     const auto asked = platform();
     const auto lease = test::waitFor(asked->readLease({}));
-    ASSERT_TRUE(lease.has_value()) << describe(lease.error()).toStdString();
+    ASSERT_TRUE(lease.has_value()) << describe(lease.error()).english().toStdString();
     ASSERT_TRUE(lease->has_value()) << "the node has one";
     EXPECT_GE((*lease)->expiresAt, before + Seconds(120));
     EXPECT_LE((*lease)->expiresAt, SystemClock().now() + Seconds(120));
@@ -122,7 +122,7 @@ TEST_F(NodeAdminLook, TheLogOfANodeIsThatOfItsServicesByTime)
     const auto log = test::waitFor(askOffered<Properties>(*asked, [](Properties& of) {
         return of.nodeLog(NodeId{QStringLiteral("node-1")}, std::chrono::minutes(15), {});
     }));
-    ASSERT_TRUE(log.has_value()) << describe(log.error()).toStdString();
+    ASSERT_TRUE(log.has_value()) << describe(log.error()).english().toStdString();
     QStringList lines;
     for (const product::LogLine& line : *log) {
         lines.append(line.source + QLatin1Char(' ') + line.text);

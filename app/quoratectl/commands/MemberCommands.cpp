@@ -123,6 +123,10 @@ void change(Session& session, const QString& leaving, const QString& joining)
             service::checkNewcomer(cluster, wish.newcomer->id,
                                    service::activationFolder(session.services().home())),
             [&session, &cluster, wish](const service::NewcomerCheck& check) {
+                if (!check.fix.steps.empty() && !session.arguments().json()) {
+                    print(Text::tr("To sync its products, run \"quoratectl member sync %1\".")
+                              .arg(check.newcomer.id.value));
+                }
                 previewOrChange(session, cluster, {wish.leaving, check.newcomer});
             });
     });
@@ -175,6 +179,28 @@ void listMembers(Session& session)
     });
 }
 
+void syncNewcomer(Session& session)
+{
+    session.withFreshStatus([&session](service::ClusterService& cluster,
+                                       const service::StatusPtr&) {
+        session.whenReady<service::NewcomerCheck>(
+            service::checkNewcomer(cluster, NodeId{session.arguments().positional(0)},
+                                   service::activationFolder(session.services().home())),
+            [&session, &cluster](const service::NewcomerCheck& check) {
+                const quorum::Candidate& node = check.newcomer;
+                if (check.fix.steps.empty()) {
+                    session.endWith(makeError(
+                        ErrorKind::Precondition, QStringLiteral("no-change"),
+                        node.difference.isEmpty()
+                            ? Text::tr("There are no activation files to sync to %1").arg(node.name)
+                            : Text::tr("%1 cannot join: %2").arg(node.name, node.difference)));
+                } else {
+                    carryOut(session, cluster, check.fix);
+                }
+            });
+    });
+}
+
 void joinMember(Session& session) { change(session, {}, session.arguments().positional(0)); }
 
 void removeMember(Session& session) { change(session, session.arguments().positional(0), {}); }
@@ -199,6 +225,11 @@ Commands memberCommands()
          Text::tr("Add a node to the cluster; its own data is erased"),
          {kYesOption, kDryRunOption, kConfirmOption},
          inSession(joinMember)},
+        {"member sync",
+         "NODE",
+         Text::tr("Give a node the members' activation files, so that it can join"),
+         {kYesOption, kConfirmOption},
+         inSession(syncNewcomer)},
         {"member remove",
          "NODE",
          Text::tr("Remove a member, even if it is unreachable"),

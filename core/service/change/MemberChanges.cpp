@@ -167,7 +167,7 @@ Async<NewcomerCheck> checkNewcomer(ClusterService& cluster, const NodeId& newcom
             if (found == now.end()) {
                 return ready<NewcomerCheck>(
                     fail(ErrorKind::NotFound, QStringLiteral("node-unknown"),
-                         Text::tr("%1 is no longer available to join").arg(newcomer.value)));
+                         Text::tr("%1 is not available to join").arg(newcomer.value)));
             }
             return compareNewcomer(*alive, *found, keepIn);
         });

@@ -79,7 +79,7 @@ TEST(CtlBackup, ADamagedCopyIsNotCompleteAndASilentNodeIsNamed)
     copy.close();
     EXPECT_FALSE(list().value(u"backups")[0][u"complete"].toBool(true));
     cluster.power(3, "off");
-    EXPECT_TRUE(list().value(u"sentence").toString().contains(u"No answer from node-3"));
+    EXPECT_TRUE(list().value(u"sentence").toString().contains(u"No response from node-3"));
 }
 
 TEST(CtlMember, OneThatWasRemovedIsNotCountedThoughItStillAnswers)
@@ -95,6 +95,36 @@ TEST(CtlMember, OneThatWasRemovedIsNotCountedThoughItStillAnswers)
                    .toInt()
                == 2;
     }));
+}
+
+TEST(CtlMember, ANewcomersMissingProductIsNamedAndCopiedBeforeItReplacesAMember)
+{
+    PracticeCluster cluster(test::text("mss"), 3, 600, 1);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const auto run = [&ctl](const char* words) { return ctl.run(test::text(words).split(u' ')); };
+    const auto made = cluster.run(
+        test::text("activation --product host_access_for_the_cloud --version 14.2.0 -o").split(u' ')
+        << cluster.temporary().path());
+    ASSERT_EQ(made.exitCode, 0);
+    ASSERT_EQ(ctl.run({test::text("product"), test::text("add"),
+                       QString::fromUtf8(made.output).trimmed(), test::text("--yes")})
+                  .exitCode,
+              0);
+    ASSERT_EQ(run("product parity --mend --yes").exitCode, 0) << "14.1.0 is now only on node-4";
+    const auto tried = [&] { return run("member replace node-3 node-4 --dry-run"); };
+    ASSERT_TRUE(sandboxtest::eventually([&] {
+        return tried().output.contains("node-4 cannot join: it is missing");
+    })) << tried().output.toStdString();
+    const Said refused = run("member replace node-3 node-4 --yes");
+    EXPECT_EQ(refused.exitCode, 1);
+    EXPECT_TRUE(refused.error("message").contains(test::text("14.2.0, and it has")));
+    EXPECT_EQ(voters(ctl), 3);
+
+    const Said synced = run("member sync node-4 --yes");
+    EXPECT_EQ(synced.last().value(u"steps").toInt(), 2) << synced.output.toStdString();
+    ASSERT_TRUE(sandboxtest::eventually([&] { return tried().exitCode == 0; }));
+    EXPECT_EQ(run("member replace node-3 node-4 --yes").exitCode, 0);
 }
 
 } // namespace

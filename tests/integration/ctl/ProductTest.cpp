@@ -86,7 +86,7 @@ TEST_F(CtlProduct, WhatOneNodeLacksIsCopiedFromAnother)
         QStringList{test::text("product"), test::text("remove"), file} + ctl.options();
     words.removeAll(test::text("--json"));
     EXPECT_TRUE(test::runProgram(Ctl::program(), words)
-                    .output.contains("stops on node-1, node-2, node-3."));
+                    .output.contains("will stop on node-1, node-2 and node-3."));
     cluster.power(3, "off");
     EXPECT_EQ(run("product list").exitCode, 1) << "nobody knows whether they are alike";
 }
@@ -154,7 +154,7 @@ TEST_F(CtlProduct, APropertyHoldsForAllNodesAndIsReadAfterTheRedeploy)
         run("service set", {test::text("session-server"), timeout, test::text("--yes")}).exitCode,
         0);
     const auto outdated = [this] {
-        return run("service list").output.contains("keep the old properties");
+        return run("service list").output.contains("use the old properties");
     };
     EXPECT_TRUE(outdated());
     EXPECT_EQ(run("service redeploy", {test::text("session-server"), test::text("--yes")})
@@ -163,8 +163,8 @@ TEST_F(CtlProduct, APropertyHoldsForAllNodesAndIsReadAfterTheRedeploy)
                   .toInt(),
               3);
     EXPECT_FALSE(outdated());
-    EXPECT_TRUE(
-        run("service logs", {test::text("session-server")}).output.contains("started anew"));
+    EXPECT_TRUE(run("service logs", {test::text("session-server")})
+                    .output.contains("restarted with the current properties"));
 }
 
 TEST_F(CtlProduct, TheLogsOfOneNodeAreClearedAfterAYes)

@@ -200,7 +200,7 @@ TEST_F(SandboxTest, LeaseNamesTheOtherOwner)
     const auto refused = waitFor(other->acquireLease(QStringLiteral("ops2@there"), {}, {}));
     ASSERT_FALSE(refused.has_value());
     EXPECT_EQ(refused.error().kind, ErrorKind::Conflict);
-    EXPECT_THAT(refused.error().message.toStdString(), testing::HasSubstr("ops1@here"));
+    EXPECT_THAT(refused.error().message.english().toStdString(), testing::HasSubstr("ops1@here"));
     EXPECT_TRUE(waitFor(m_platform->renewLease(QStringLiteral("ops1@here"), {})).has_value());
     EXPECT_TRUE(waitFor(m_platform->releaseLease(QStringLiteral("ops1@here"), {})).has_value());
     const auto free = waitFor(m_platform->readLease({}));
@@ -227,7 +227,7 @@ TEST_F(SandboxTest, FaultsBecomeTheirErrors)
         ASSERT_FALSE(seen.has_value()) << c.fault;
         EXPECT_EQ(seen.error().kind, c.kind)
             << c.fault << ": " << testing::PrintToString(seen.error());
-        EXPECT_THAT(describe(seen.error()).toStdString(), testing::HasSubstr("node-2"));
+        EXPECT_THAT(describe(seen.error()).english().toStdString(), testing::HasSubstr("node-2"));
     }
 }
 

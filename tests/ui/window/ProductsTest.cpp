@@ -11,9 +11,12 @@
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
 
+#include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QTabBar>
 #include <QTableWidget>
+#include <QTest>
 
 namespace quorate::ui {
 namespace {
@@ -30,14 +33,44 @@ protected:
                 product::node("n", isLast ? onNode3 : QList<const char*>{"host 14.1.0"})
                     .activations;
         }
+        showPage("Products");
+        ASSERT_TRUE(test::waitUntil([&] { return rows() == 2; }));
+    }
+    void showPage(const char* title)
+    {
         window->showPane(test::text("productsPane"));
         auto* tabs = find<QTabBar>("productTabs");
         for (int index = 0; index < tabs->count(); ++index) {
-            if (tabs->tabText(index) == test::text("Products")) {
+            if (tabs->tabText(index) == test::text(title)) {
                 tabs->setCurrentIndex(index);
             }
         }
-        ASSERT_TRUE(test::waitUntil([&] { return rows() == 2; }));
+    }
+    /// The members have host 14.1.0. Returns the ID of the leader.
+    QString openMembers(const QList<const char*>& onNode4)
+    {
+        openProducts({"host 14.1.0"});
+        const auto status = clusters->at(0).status();
+        auto& platform = clusters->at(0).offline();
+        const NodeId id{test::text("node-4")};
+        platform.nodeActivations[id] = product::node("node-4", onNode4).activations;
+        platform.couldJoin = {{.id = id,
+                               .name = id.value,
+                               .version = status->snapshot->nodes.front().last->self.version,
+                               .ready = true,
+                               .sameProducts = !onNode4.isEmpty()}};
+        readAgain();
+        showPage("Members");
+        EXPECT_TRUE(test::waitUntil(
+            [&] { return find<TableView>("memberTable")->proxy()->rowCount() == 4; }));
+        return status->assessment.leader.value_or(NodeId{}).value;
+    }
+    /// Selects the row.
+    QString memberRow(const QString& id)
+    {
+        auto* table = find<TableView>("memberTable");
+        table->selectId(id);
+        return table->chosenId() == id ? table->selectionAsText() : QString();
     }
     int rows() { return find<TableView>("productTable")->proxy()->rowCount(); }
     void readAgain()
@@ -71,10 +104,13 @@ TEST_F(ProductsWindow, FilesAreReadAndShownBeforeTheyAreSent)
     find<ActivationsPage>("activationsPage")->install(paths);
     test::drainEvents();
     ASSERT_EQ(dialogs.confirmations.size(), 1U);
-    const QString shown = dialogs.confirmations[0].consequence;
-    EXPECT_TRUE(shown.contains(test::text("14.2.0 (base, until 2027-03-31)")))
-        << shown.toStdString();
-    EXPECT_TRUE(shown.contains(test::text("is damaged"))) << shown.toStdString();
+    const Confirmation& shown = dialogs.confirmations[0];
+    ASSERT_EQ(shown.table.rows.size(), 2U);
+    EXPECT_EQ(shown.table.rows[0].join(u'|'),
+              test::text("Host 14.2.0|Base product|2027-03-31|Will be installed on 3 nodes."));
+    EXPECT_TRUE(shown.table.rows[1].last().contains(test::text("is damaged")));
+    EXPECT_EQ(shown.risks, QStringList{test::text(
+                               "Remove Host 14.1.0 afterwards, or users may be disconnected.")});
     EXPECT_EQ(clusters->at(0).changes[0].steps.size(), 3U);
 }
 
@@ -106,7 +142,7 @@ TEST_F(ProductsWindow, WhatSomebodyElseChangedIsSeenBeforeItIsOverwritten)
     auto* notice = dialog.findChild<NoticeBar*>(test::text("propertyNotice"));
     ASSERT_TRUE(
         test::waitUntil([&] { return notice->text().contains(test::text("+ limit = 60")); }));
-    EXPECT_TRUE(notice->text().contains(test::text("You would overwrite limit")));
+    EXPECT_TRUE(notice->text().contains(test::text("would overwrite limit")));
     EXPECT_TRUE(clusters->at(0).changes.empty());
     dialogs.confirmAnswers = {true};
     apply->click();
@@ -145,6 +181,126 @@ TEST_F(ProductsWindow, AWebServerIsCheckedBeforeTheServicesKnowItsAddress)
     ASSERT_TRUE(test::waitUntil([&] { return clusters->at(0).changes.size() == 1; }));
     EXPECT_TRUE(dialogs.confirmations[0].whatIsSent.contains(
         test::text("- management.server.iis.url = https://web.example.com")));
+}
+
+TEST_F(ProductsWindow, AFileIsRemovedByChoosingItsVersionAndThenTheNodes)
+{
+    openProducts({"host 14.1.0", "host 14.0.0"});
+    find<TableView>("productTable")->selectId(test::text("product host"));
+    dialogs.chooseAnswers = {0};
+    dialogs.severalChoices = {{0, 2}};
+    dialogs.confirmAnswers = {true};
+    ASSERT_TRUE(press("removeProductButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return clusters->at(0).changes.size() == 1; }));
+    EXPECT_EQ(dialogs.choices.at(0).options.join(u'|'),
+              test::text("host 14.1.0|host 14.0.0 (obsolete)"));
+    EXPECT_FALSE(dialogs.choices.at(0).action.isEmpty()) << "a list, not a row of buttons";
+    EXPECT_EQ(dialogs.confirmations[0].title,
+              test::text("Remove activation.host-14.1.0.jaw from node-1 and node-3"));
+    EXPECT_EQ(dialogs.confirmations[0].risks.size(), 1);
+}
+
+TEST_F(ProductsWindow, IdenticalNodesWithAnObsoleteFileAreNotCalledOutOfSync)
+{
+    openProducts({"host 14.1.0"});
+    for (auto& [node, activations] : clusters->at(0).offline().nodeActivations) {
+        activations = product::node("n", {"host 14.1.0", "host 14.0.0"}).activations;
+    }
+    readAgain();
+    EXPECT_TRUE(test::waitUntil([&] {
+        return find<QAbstractButton>("mendButton")->text() == test::text("Remove obsolete files…");
+    }));
+}
+
+TEST_F(ProductsWindow, WhatANewcomerIsMissingIsNamedAndInstalledBeforeAMemberIsRemoved)
+{
+    memberRow(openMembers({}));
+    dialogs.chooseAnswers = {0};
+    dialogs.confirmAnswers = {true, true};
+    ASSERT_TRUE(press("replaceMemberButton"));
+    const auto& changes = clusters->at(0).changes;
+    auto* notice = find<NoticeBar>("membersNotice");
+    ASSERT_TRUE(
+        test::waitUntil([&] { return notice->text().contains(test::text("were synced")); }));
+    EXPECT_TRUE(dialogs.confirmations[0].consequence.startsWith(
+        test::text("node-4 cannot join: it is missing host 14.1.0.")));
+    ASSERT_EQ(changes.size(), 1U);
+    ASSERT_EQ(changes[0].steps.size(), 1U);
+    EXPECT_EQ(changes[0].steps[0].target.node, NodeId{test::text("node-4")});
+
+    clusters->at(0).offline().couldJoin[0].sameProducts = true;
+    notice->findChild<QPushButton*>()->click();
+    ASSERT_TRUE(test::waitUntil([&] { return changes.size() == 2; }));
+    EXPECT_TRUE(dialogs.confirmations[1].title.endsWith(test::text("with node-4")));
+}
+
+TEST_F(ProductsWindow, ReplacingTheLeaderSaysSoAndSetsTheLossOfDataApart)
+{
+    EXPECT_TRUE(memberRow(openMembers({"host 14.1.0"})).contains(test::text("Leader")));
+    dialogs.chooseAnswers = {0};
+    dialogs.confirmAnswers = {false};
+    ASSERT_TRUE(press("replaceMemberButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
+    const Confirmation& asked = dialogs.confirmations[0];
+    EXPECT_TRUE(asked.consequence.contains(test::text("is the leader")));
+    EXPECT_FALSE(asked.consequence.contains(test::text("voters ready")));
+    EXPECT_TRUE(asked.risks.value(0).contains(test::text("will be lost")));
+    EXPECT_EQ(asked.table.rows.size(), 3U);
+}
+
+TEST_F(ProductsWindow, AJoiningNodeStaysListedAndARemovedOneIsNotCalledReady)
+{
+    const QString leader = openMembers({"host 14.1.0"});
+    auto status = *clusters->at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        node.last->cluster.members.push_back({.id = NodeId{test::text("node-4")}, .learner = true});
+    }
+    status.snapshot = snapshot;
+    auto& verdicts = status.assessment.verdicts;
+    const auto removed =
+        std::ranges::find_if(verdicts, [&](const auto& each) { return each.node.value != leader; });
+    const NodeId id = removed->node;
+    verdicts.erase(removed);
+    clusters->at(0).offline().couldJoin = {{.id = id, .name = id.value, .ready = true}};
+    clusters->at(0).setStatus(status);
+    readAgain();
+    ASSERT_TRUE(
+        test::waitUntil([&] { return memberRow(id.value).contains(test::text("Removed")); }));
+    EXPECT_TRUE(memberRow(test::text("node-4")).contains(test::text("Joining")));
+}
+
+TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy)
+{
+    open(fixtures::gatewayProd());
+    clusters->at(0).offline().sets = {{.id = test::text("properties"),
+                                       .properties = {{.key = test::text("limit"),
+                                                       .value = test::text("30"),
+                                                       .type = product::PropertyType::Number}}}};
+    PropertyDialog dialog(*context, clusters->at(0), {test::text("service"), {}, test::text("web")},
+                          nullptr);
+    auto* table = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
+    ASSERT_TRUE(test::waitUntil([&] { return table->rowCount() == 1; }));
+    table->editItem(table->item(0, 1));
+    auto* field = table->findChild<QLineEdit*>();
+    ASSERT_NE(field, nullptr);
+    QTest::keyClicks(field, test::text("x"));
+    EXPECT_TRUE(dialog.findChild<QLabel*>(test::text("propertyDiff"))
+                    ->text()
+                    .contains(test::text("whole number")));
+    QTest::keyClick(field, Qt::Key_Escape);
+
+    table->item(0, 1)->setText(test::text("45"));
+    test::drainEvents();
+    dialogs.confirmAnswers = {true, true};
+    dialog.findChild<QAbstractButton*>(test::text("applyPropertiesButton"))->click();
+    auto* pending = dialog.findChild<NoticeBar*>(test::text("redeployNotice"));
+    ASSERT_TRUE(test::waitUntil(
+        [&] { return pending->text().startsWith(test::text("Redeploy web to activate")); }));
+    EXPECT_EQ(dialog.focusWidget(), table);
+    pending->findChild<QPushButton*>()->click();
+    ASSERT_TRUE(test::waitUntil([&] { return pending->isHidden(); }));
+    EXPECT_EQ(clusters->at(0).changes.back().title, test::text("Redeploy web"));
 }
 
 } // namespace

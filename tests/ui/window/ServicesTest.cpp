@@ -163,5 +163,35 @@ TEST_F(Services, WhatWasDoneFromHereStandsAmongTheEvents)
     EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Drained cp-2")));
 }
 
+TEST_F(Services, AFinishedStepIsListedOnceAmongTheEvents)
+{
+    openShop();
+    const ClusterId id = clusters->clusters().front();
+    log = {{.sequence = 3, .at = clock.now(), .cluster = id, .text = QStringLiteral("Two: sent")},
+           {.sequence = 2, .at = clock.now(), .cluster = id, .text = QStringLiteral("One: done")},
+           {.sequence = 1, .at = clock.now(), .cluster = id, .text = QStringLiteral("One: sent")}};
+    readAgain();
+    ASSERT_TRUE(test::waitUntil([&] { return rows("eventTable") == 5; }));
+    EXPECT_FALSE(table("eventTable").selectionAsText().contains(QStringLiteral("One: sent")));
+}
+
+TEST_F(Services, APendingRedeployAndAStoppedServiceAreSaidInWords)
+{
+    openShop();
+    const QString kind = QStringLiteral("service");
+    platform().nextInventory =
+        Inventory{.workloads = {{.kind = kind, .name = QStringLiteral("ssh")},
+                                {.kind = kind,
+                                 .name = QStringLiteral("web"),
+                                 .wanted = 3,
+                                 .ready = 3,
+                                 .progress = QStringLiteral("old properties")}}};
+    readAgain();
+    ASSERT_TRUE(test::waitUntil([&] { return rows("workloadTable") == 2; }));
+    EXPECT_TRUE(line("workloadTable", "service /ssh").contains(QStringLiteral("Not running")));
+    EXPECT_TRUE(
+        line("workloadTable", "service /web").contains(QStringLiteral("3 of 3, redeploy needed")));
+}
+
 } // namespace
 } // namespace quorate::ui

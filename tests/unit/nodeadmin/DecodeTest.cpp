@@ -109,7 +109,8 @@ TEST(Decode, EveryFieldOfAnotherTypeIsRefusedByItsName)
                 ++tried;
                 ASSERT_TRUE(error.has_value()) << kind.name << "." << field.toStdString();
                 EXPECT_EQ(error->kind, ErrorKind::Protocol);
-                EXPECT_TRUE(error->message.contains(field)) << error->message.toStdString();
+                EXPECT_TRUE(error->message.english().contains(field))
+                    << error->message.english().toStdString();
             }
         }
     }
@@ -129,7 +130,8 @@ TEST(Decode, EveryMissingFieldIsRefusedByItsName)
             bad.remove(field);
             const auto error = kind.decode(bad);
             ASSERT_TRUE(error.has_value()) << kind.name << "." << field.toStdString();
-            EXPECT_TRUE(error->message.contains(field)) << error->message.toStdString();
+            EXPECT_TRUE(error->message.english().contains(field))
+                << error->message.english().toStdString();
         }
     }
 }
@@ -150,7 +152,7 @@ TEST(Decode, ImpossibleValuesOfANodeAreRefused)
         bad.insert(QLatin1String(wrong.field), wrong.value);
         const auto result = decodeNode(bad);
         ASSERT_FALSE(result.has_value()) << wrong.field;
-        EXPECT_TRUE(result.error().message.contains(QLatin1String(wrong.field)));
+        EXPECT_TRUE(result.error().message.english().contains(QLatin1String(wrong.field)));
     }
 }
 
@@ -169,7 +171,7 @@ TEST(Decode, ListsAreBoundedAndMembersAreUnique)
     many.insert(QStringLiteral("members"), members);
     const auto result = decodeCluster(many);
     ASSERT_FALSE(result.has_value());
-    EXPECT_TRUE(result.error().message.contains(QStringLiteral("at most")));
+    EXPECT_TRUE(result.error().message.english().contains(QStringLiteral("at most")));
 }
 
 TEST(Decode, UnknownWordsStayVisible)

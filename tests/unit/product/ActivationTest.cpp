@@ -21,7 +21,7 @@ QString codeOf(const QString& name, const QByteArray& content)
 TEST(Activation, AFileThatDescribesItselfIsReadAsAWhole)
 {
     const auto file = read(fileName("host", "14.2.0"), fileText("host", "14.2.0", "add-on"));
-    ASSERT_TRUE(file) << describe(file.error()).toStdString();
+    ASSERT_TRUE(file) << describe(file.error()).english().toStdString();
     EXPECT_EQ(file->what.product, text("host"));
     EXPECT_EQ(file->what.version, (Version{14, 2, 0, 0}));
     EXPECT_EQ(file->what.kind, ProductKind::AddOn);
@@ -84,7 +84,7 @@ TEST_F(Judging, ANewerOneGoesToAllAndSaysWhatBecomesObsolete)
     const auto choice = judge({text("host 14.2.0")});
     EXPECT_EQ(choice.refusal, QString());
     EXPECT_EQ(choice.files[0].goesTo.size(), 3U);
-    EXPECT_TRUE(choice.files[0].text.contains(text("Newer than 14.1.0")));
+    EXPECT_TRUE(choice.files[0].text.english().contains(text("Remove 14.1.0 afterwards")));
 }
 
 TEST_F(Judging, OnlyNodesThatLackItGetIt)
@@ -102,27 +102,33 @@ TEST_F(Judging, DuplicateOlderForeignExpiredAndTwiceAreToldApart)
         EXPECT_TRUE(choice.files.back().goesTo.empty());
         return choice.files.back().text;
     };
-    EXPECT_TRUE(textOf({text("host 14.1.0")}).contains(text("has it already")));
-    EXPECT_TRUE(textOf({text("host 14.0.0")}).contains(text("older than 14.1.0")));
-    EXPECT_TRUE(
-        textOf({text("host 14.2.0")}, SystemKind::Cm).contains(text("a system other than")));
-    EXPECT_TRUE(textOf({text("host 14.2.0"), text("host 14.2.0")}).contains(text("chosen twice")));
+    EXPECT_TRUE(textOf({text("host 14.1.0")}).english().contains(text("Already installed")));
+    EXPECT_TRUE(textOf({text("host 14.0.0")}).english().contains(text("the newer version 14.1.0")));
+    EXPECT_TRUE(textOf({text("host 14.2.0")}, SystemKind::Cm)
+                    .english()
+                    .contains(text("This file is not for")));
+    EXPECT_TRUE(textOf({text("host 14.2.0"), text("host 14.2.0")})
+                    .english()
+                    .contains(text("more than once")));
     now = fromIso(text("2028-01-01T00:00:00.000Z")).value();
-    EXPECT_TRUE(textOf({text("host 14.2.0")}).contains(text("expired on 2027-03-31")));
+    EXPECT_TRUE(textOf({text("host 14.2.0")}).english().contains(text("Expired on 2027-03-31")));
 }
 
 TEST_F(Judging, AddOnsAloneNeedABaseProduct)
 {
     nodes[1] = node("node-2", {});
-    EXPECT_TRUE(judge({text("extra 14.1.0 add-on")}).refusal.contains(text("node-2 has no base")));
+    EXPECT_TRUE(judge({text("extra 14.1.0 add-on")})
+                    .refusal.english()
+                    .contains(text("node-2 has no base")));
     EXPECT_EQ(judge({text("extra 14.1.0 add-on"), text("host 14.1.0")}).refusal, QString());
 }
 
 TEST_F(Judging, NothingIsSentWhileANodeIsNotKnown)
 {
     nodes[1].error = makeError(ErrorKind::Timeout, text("t"), text("no answer"));
-    EXPECT_TRUE(
-        judge({text("host 14.2.0")}).refusal.contains(text("What node-2 has is not known")));
+    EXPECT_TRUE(judge({text("host 14.2.0")})
+                    .refusal.english()
+                    .contains(text("The products on node-2 are unknown")));
 }
 
 } // namespace

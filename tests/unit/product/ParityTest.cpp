@@ -41,7 +41,7 @@ TEST_F(Nodes, WhatIsMissingComesInOneRequestFromTheNodeThatHasMostOfIt)
     ASSERT_EQ(parity.mends.size(), 2U);
     EXPECT_EQ(
         parity.mends[0].text,
-        text("Copy activation.extra-14.1.0.jaw, activation.more-1.0.jaw from node-2 to node-1"));
+        text("Copy activation.extra-14.1.0.jaw and activation.more-1.0.jaw from node-2 to node-1"));
     EXPECT_EQ(parity.mends[1].from, NodeId{text("node-2")});
     EXPECT_EQ(parity.mends[1].files.size(), 3);
 }
@@ -60,7 +60,7 @@ TEST_F(Nodes, AnotherVersionIsMendedByAPlanAndSaidOnce)
 {
     snapshot.nodes[1].last->self.version = Version{14, 0, 0, 0};
     const Parity parity = parityOf(snapshot, products);
-    EXPECT_EQ(parity.differences, QStringList(text("node-2 runs 14.0.0, most others do not")));
+    EXPECT_EQ(parity.differences, TextList{text("node-2 runs 14.0.0, unlike most other nodes")});
     ASSERT_EQ(parity.mends.size(), 1U);
     EXPECT_EQ(parity.mends[0].kind, Mend::Kind::ByHand);
 }
@@ -86,12 +86,13 @@ TEST_F(Nodes, WhomOneTrustsAllTrustAndWhatHasEndedIsNotMissed)
     products[1].trusted = std::vector<TrustedCertificate>{two}; // the third does not say
     const Parity parity = parityOf(snapshot, products);
     EXPECT_EQ(parity.differences,
-              (QStringList{text("node-1 does not trust Two CA, and others do"),
-                           text("node-2 does not trust One CA, and others do")}));
+              (TextList{text("node-1 does not trust Two CA, but other nodes do"),
+                        text("node-2 does not trust One CA, but other nodes do")}));
     ASSERT_EQ(parity.mends.size(), 2U);
     EXPECT_EQ(parity.mends[1].kind, Mend::Kind::Trust);
     EXPECT_EQ(parity.mends[1].certificates, std::vector{one});
-    EXPECT_EQ(parity.mends[1].text, text("Let node-2 trust One CA (SHA-256 BB)"));
+    EXPECT_EQ(parity.mends[1].text,
+              text("Add One CA (SHA-256 BB) to the trusted certificates of node-2"));
     EXPECT_EQ(productMatrix(snapshot, products, {}).rows[0].cells[2].text, text("?"));
 }
 
@@ -120,6 +121,19 @@ TEST_F(Nodes, InAnEvenSplitTheOlderVersionIsTheOddOne)
     const Matrix matrix = productMatrix(snapshot, products, {});
     EXPECT_TRUE(matrix.rows.at(0).cells[0].differs);
     EXPECT_FALSE(matrix.rows.at(0).cells[1].differs);
+}
+
+TEST_F(Nodes, IdenticalNodesWithObsoleteFilesAreNotOutOfSync)
+{
+    EXPECT_FALSE(parityOf(snapshot, products).isOnlyObsolete);
+    products = {node("node-1", {"host 14.1.0", "host 14.2.0"}),
+                node("node-2", {"host 14.1.0", "host 14.2.0"})};
+    const Parity parity = parityOf(snapshot, products);
+    EXPECT_TRUE(parity.isOnlyObsolete);
+    EXPECT_EQ(parity.differences.at(0),
+              text("node-1 has an obsolete activation file: host 14.1.0"));
+    products[1] = node("node-2", {"host 14.1.0"});
+    EXPECT_FALSE(parityOf(snapshot, products).isOnlyObsolete);
 }
 
 } // namespace

@@ -45,7 +45,8 @@ TEST(Properties, RemovingOneWithItsUsualValueChangesNothing)
 TEST(Properties, ValuesAreJudgedByTheirType)
 {
     const PropertySet set = sample();
-    EXPECT_TRUE(problemOf(set.properties[1], text("many")).contains(text("whole number")));
+    EXPECT_TRUE(
+        problemOf(set.properties[1], text("many")).english().contains(text("whole number")));
     EXPECT_EQ(problemOf(set.properties[1], text("12")), QString());
     EXPECT_FALSE(problemOf(set.properties[0], text("yes")).isEmpty());
     const Property url{.key = text("u"), .type = PropertyType::Url};
@@ -67,7 +68,8 @@ TEST(Properties, TheSecondSeesWhatTheFirstChangedAndWhereTheyClash)
 
 TEST(Properties, SecretsAreNotWrittenOut)
 {
-    const QString diff = diffText({{text("DB_PASSWORD"), text("hunter2"), text("hunter3")}});
+    const QString diff =
+        diffText({{text("DB_PASSWORD"), text("hunter2"), text("hunter3")}}).english();
     EXPECT_FALSE(diff.contains(text("hunter"))) << diff.toStdString();
     for (const char* key : {"db.pwd", "ldap.pass", "sshPassphrase", "AWS_ACCESS_KEY", "tls.key"}) {
         EXPECT_TRUE(isSecret(text(key), text("x"))) << key;

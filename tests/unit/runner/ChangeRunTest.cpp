@@ -68,7 +68,8 @@ TEST_F(ChangeRunTest, AFailureEndsItAndSaysWhatStays)
     const auto ended = carryOut();
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("older"));
-    EXPECT_TRUE(ended.error().cure.contains(text("1 of 3 steps were done")));
+    EXPECT_TRUE(ended.error().cure.english().contains(
+        text("1 of 3 steps completed and was not rolled back")));
     EXPECT_EQ(keys.size(), 2);
     EXPECT_EQ(notes.last(), text("two: failed: a newer one is there"));
 }
@@ -98,7 +99,7 @@ TEST_F(ChangeRunTest, StoppedItEndsAfterTheStepThatIsUnderWay)
     addStep("one", {OperationStatus{.id = OperationId{text("op")}, .message = text("at work")}});
     addStep("two", {done()});
     platform.step = 0.5;
-    stopAt = platform.status.message;
+    stopAt = platform.status.message.english();
     const auto ended = carryOut();
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("change-stopped"));
@@ -108,7 +109,7 @@ TEST_F(ChangeRunTest, StoppedItEndsAfterTheStepThatIsUnderWay)
 TEST_F(ChangeRunTest, StoppedBeforeAStepIsSentItEndsAtOnceAndSendsNothing)
 {
     addStep("one", {done()});
-    stopAt = text("Taking the right to change this cluster");
+    stopAt = text("Acquiring the maintenance lease");
     const auto ended = carryOut();
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("change-stopped"));

@@ -135,7 +135,7 @@ protected:
         act = std::make_unique<ChangeRun>(environment(),
                                           Change{.title = step.title, .steps = {step}}, nullptr);
         QObject::connect(act.get(), &ChangeRun::changed, act.get(), [this] {
-            said.append(act->progress().message);
+            said.append(act->progress().message.english());
             if (stopAtOnce) {
                 act->stop();
             }
@@ -157,8 +157,8 @@ protected:
                         return ready<std::optional<Error>>(isFirst ? refusal : laterRefusal);
                     },
                 .lastObservation = [](const NodeId&) { return std::optional<Observation>(); },
-                .note = [this](const QString& line) -> Result<void> {
-                    notes.append(line);
+                .note = [this](const Text& line) -> Result<void> {
+                    notes.append(line.english());
                     return {};
                 },
                 .keep = [this](const store::OpenAct& sent) -> Result<void> {

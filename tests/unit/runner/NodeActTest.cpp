@@ -15,7 +15,7 @@ TEST_F(NodeActTest, WhatIsDoneByHandIsWatchedAndSaysWhatToDo)
     platform.status.state = State::Succeeded;
     EXPECT_TRUE(end());
     EXPECT_EQ(platform.released, 1);
-    EXPECT_EQ(notes, (QStringList{text("Reboot node-2: to be done by hand; watching"),
+    EXPECT_EQ(notes, (QStringList{text("Reboot node-2: waiting for the operator to do it manually"),
                                   text("Reboot node-2: done")}));
 }
 
@@ -27,7 +27,7 @@ TEST_F(NodeActTest, WaitingCanBeStoppedAndGivesTheLeaseBack)
     const auto ended = end();
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().kind, ErrorKind::Cancelled);
-    EXPECT_TRUE(ended.error().cure.contains(text("nothing has to be undone")));
+    EXPECT_TRUE(ended.error().cure.english().contains(text("nothing to undo")));
     EXPECT_TRUE(platform.stopped.stop_requested()) << "the platform watches no longer";
     EXPECT_EQ(platform.released, 1);
     EXPECT_TRUE(notes.last().contains(text("nothing was sent"))) << notes.last().toStdString();
@@ -136,7 +136,9 @@ TEST_F(NodeActTest, ALaterRefusalEndsItAndSaysThatSomethingWasSent)
     EXPECT_EQ(ended.error().code, text("gate-refused"));
     EXPECT_EQ(ended.error().message, text("node-3 has stopped meanwhile"));
     EXPECT_NE(ended.error().kind, ErrorKind::Precondition) << "that means that nothing was sent";
-    EXPECT_TRUE(ended.error().cure.contains(text("was sent"))) << ended.error().cure.toStdString();
+    EXPECT_TRUE(
+        ended.error().cure.english().contains(text("An earlier request got no clear response")))
+        << ended.error().cure.english().toStdString();
     EXPECT_FALSE(notes.last().contains(text("nothing was sent"))) << notes.last().toStdString();
     EXPECT_EQ(platform.released, 1);
 }
@@ -371,8 +373,8 @@ TEST_F(NodeActTest, ARolloutThatStandsStillEndsWithItsLimit)
     const auto ended = end();
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("limit-passed"));
-    EXPECT_TRUE(ended.error().message.contains(text("no progress")))
-        << ended.error().message.toStdString();
+    EXPECT_TRUE(ended.error().message.english().contains(text("no progress")))
+        << ended.error().message.english().toStdString();
 }
 
 TEST_F(NodeActTest, ADrainThatThePlatformStopsCanBeStopped)
@@ -389,8 +391,9 @@ TEST_F(NodeActTest, ADrainThatThePlatformStopsCanBeStopped)
     EXPECT_EQ(ended.error().kind, ErrorKind::Cancelled);
     EXPECT_EQ(ended.error().code, text("drain-stopped"));
     EXPECT_EQ(ended.error().message, text("You stopped draining node-2"));
-    EXPECT_EQ(ended.error().cure, text("Pods that have moved stay where they are, and node-2 takes "
-                                       "no new work until it is resumed"));
+    EXPECT_EQ(ended.error().cure,
+              text("Pods that have already moved stay where they are. node-2 accepts "
+                   "no new work until you return it to service"));
     EXPECT_TRUE(platform.stopped.stop_requested());
     EXPECT_EQ(platform.released, 1);
     EXPECT_EQ(notes.last(), text("Drain node-2: stopped: You stopped draining node-2"));
@@ -407,7 +410,7 @@ TEST_F(NodeActTest, ADrainThatIsStoppedBeforeItIsSentSaysSo)
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("drain-stopped"));
     EXPECT_EQ(platform.released, 1);
-    EXPECT_TRUE(ended.error().cure.startsWith(text("Nothing was sent")));
+    EXPECT_TRUE(ended.error().cure.english().startsWith(text("Nothing was sent")));
     EXPECT_EQ(platform.performed, 0);
 }
 
@@ -424,14 +427,14 @@ TEST(ActTimesTest, TheOperatorsOwnLimitOfADrainComesFirst)
 
 TEST(ByHandWords, TellWhoDoesItAndWhatToDoFirst)
 {
-    const QString reboot = byHandConsequenceOf(text("node-2"), act::Reboot{}, false);
-    EXPECT_TRUE(reboot.contains(text("you reboot node-2 by hand"))) << reboot.toStdString();
-    EXPECT_TRUE(reboot.contains(text("drain it first")));
+    const QString reboot = byHandConsequenceOf(text("node-2"), act::Reboot{}, false).english();
+    EXPECT_TRUE(reboot.contains(text("Reboot node-2 manually"))) << reboot.toStdString();
+    EXPECT_TRUE(reboot.contains(text("Drain it first")));
     EXPECT_TRUE(reboot.contains(text("nothing to undo")));
-    const QString off = byHandConsequenceOf(text("node-2"), act::Shutdown{}, true);
-    EXPECT_TRUE(off.contains(text("you shut node-2 down by hand"))) << off.toStdString();
-    EXPECT_TRUE(off.contains(text("if it is not drained yet")));
-    EXPECT_TRUE(off.contains(text("does not come back by itself")));
+    const QString off = byHandConsequenceOf(text("node-2"), act::Shutdown{}, true).english();
+    EXPECT_TRUE(off.contains(text("Shut down node-2 manually"))) << off.toStdString();
+    EXPECT_TRUE(off.contains(text("If it has not been drained yet")));
+    EXPECT_TRUE(off.contains(text("stays offline until you start it")));
 }
 
 } // namespace
