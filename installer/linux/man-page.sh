@@ -10,7 +10,7 @@ verbatim() { # heading command…
   printf '%s\n.nf\n' "$1"
   shift
   text=$("$@")
-  printf '%s\n.fi\n' "$(printf '%s\n' "$text" | grep -v '^Options of every command: ' | fold -s -w 110 |
+  printf '%s\n.fi\n' "$(printf '%s\n' "$text" | grep -v '^For global options, ' | fold -s -w 110 |
     sed 's/\\/\\e/g; s/-/\\-/g; s/^/\\\&/')"
 }
 

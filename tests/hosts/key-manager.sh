@@ -104,7 +104,7 @@ case_no_second_way() {
   mv plan.yaml console.yaml
   plan key-manager-upgrade --package "$package" --backup-folder backups
   operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
-  expect_stop '.*' 'No second SSH port'
+  expect_stop '.*' 'No fallback SSH port'
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
   ctl run cancel || true
 

@@ -153,7 +153,7 @@ readonly lab_names=(--connect-to host-1::10.78.0.11: --connect-to host-2::10.78.
 # Connects to a product's stand-in. Such a cluster starts read-only.
 connect_stand_in() { # system [options…]
   connect "$@"
-  expect_output 'only against stand-ins'
+  expect_output 'only against a simulation'
   expect_output 'The cluster is read-only'
   ctl cluster read-only off
 }

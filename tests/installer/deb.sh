@@ -40,10 +40,10 @@ inside quser '
   quoratectl system new mine
   quoratectl system check .local/share/quorate/systems/mine # this needs quorate-helper
   source /usr/share/bash-completion/completions/quoratectl
-  COMP_WORDS=(quoratectl cert bo) COMP_CWORD=2
+  COMP_WORDS=(quoratectl cert li) COMP_CWORD=2
   _quoratectl quoratectl
-  test "${COMPREPLY[*]}" = board
-  zcat /usr/share/man/man1/quoratectl.1.gz | grep -c "^\.SS cert board"
+  test "${COMPREPLY[*]}" = list
+  zcat /usr/share/man/man1/quoratectl.1.gz | grep -c "^\.SS cert list"
   quorate-sandbox down --dir cluster
 ' || fail "the installed programs did not work"
 [[ -z $pictures ]] || cp -r "$(find "$root" -xdev -type d -path '*/quser/pictures')" "$pictures"

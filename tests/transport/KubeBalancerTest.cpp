@@ -61,9 +61,10 @@ TEST_F(KubeBalancerTest, NodesThatOnlyTheBalancerReachesAreUnknownNotLostAndItIs
         const auto seen = look(node.id.value.toLatin1().constData());
         ASSERT_FALSE(seen);
         EXPECT_EQ(seen.error().kind, ErrorKind::Transport);
-        EXPECT_TRUE(seen.error().cure.contains(QStringLiteral("load balancer")))
-            << seen.error().cure.toStdString();
-        EXPECT_TRUE(seen.error().cure.contains(QStringLiteral("reach 127.0.0.1 port 1 directly")));
+        EXPECT_TRUE(seen.error().cure.english().contains(QStringLiteral("load balancer")))
+            << seen.error().cure.english().toStdString();
+        EXPECT_TRUE(seen.error().cure.english().contains(
+            QStringLiteral("reach 127.0.0.1 on port 1 directly")));
         NodeRecord record;
         record.id = node.id;
         record.name = node.name;
@@ -78,8 +79,9 @@ TEST_F(KubeBalancerTest, NodesThatOnlyTheBalancerReachesAreUnknownNotLostAndItIs
     EXPECT_EQ(assessment.state, quorum::ClusterState::Unknown);
     EXPECT_EQ(assessment.unknown, 3);
     EXPECT_EQ(assessment.down, 0);
-    EXPECT_EQ(assessment.sentence.text(),
-              QStringLiteral("Quorate cannot reach any node. It is not known how the cluster is."));
+    EXPECT_EQ(
+        assessment.sentence.text(),
+        QStringLiteral("Quorate cannot reach any node. The state of the cluster is unknown."));
     quorum::GateRequest leaving;
     leaving.leaving = NodeId{QStringLiteral("node-2")};
     EXPECT_NE(quorum::decideLeave(snapshot, options.clock->now(), leaving, {}).verdict,
@@ -92,8 +94,8 @@ TEST_F(KubeBalancerTest, AnAddressOfANodesOwnIsNoBalancer)
     add("node-1", nowhere());
     const auto seen = look("node-1");
     ASSERT_FALSE(seen);
-    EXPECT_FALSE(seen.error().cure.contains(QStringLiteral("load balancer")))
-        << seen.error().cure.toStdString();
+    EXPECT_FALSE(seen.error().cure.english().contains(QStringLiteral("load balancer")))
+        << seen.error().cure.english().toStdString();
 }
 
 TEST_F(KubeBalancerTest, AProxyThatIsGoneIsNamedWithItsOwnCure)
@@ -103,8 +105,9 @@ TEST_F(KubeBalancerTest, AProxyThatIsGoneIsNamedWithItsOwnCure)
     const auto seen = look("node-1");
     ASSERT_FALSE(seen);
     EXPECT_EQ(seen.error().code, QStringLiteral("proxy-unreachable"));
-    EXPECT_TRUE(seen.error().cure.contains(QStringLiteral("the proxy is up")))
-        << seen.error().cure.toStdString();
+    EXPECT_TRUE(
+        seen.error().cure.english().contains(QStringLiteral("the proxy or SSH tunnel is running")))
+        << seen.error().cure.english().toStdString();
 }
 
 TEST_F(KubeBalancerTest, ANodeThatDidAnswerIsSilentForAnotherReason)
@@ -119,12 +122,12 @@ TEST_F(KubeBalancerTest, ANodeThatDidAnswerIsSilentForAnotherReason)
     });
     add("node-1", own.url(QString()));
     const auto first = look("node-1");
-    ASSERT_TRUE(first) << describe(first.error()).toStdString();
+    ASSERT_TRUE(first) << describe(first.error()).english().toStdString();
     isUp = false;
     const auto silent = look("node-1");
     ASSERT_FALSE(silent);
-    EXPECT_FALSE(silent.error().cure.contains(QStringLiteral("load balancer")))
-        << silent.error().cure.toStdString();
+    EXPECT_FALSE(silent.error().cure.english().contains(QStringLiteral("load balancer")))
+        << silent.error().cure.english().toStdString();
 }
 
 } // namespace

@@ -42,7 +42,7 @@ protected:
         const auto id =
             test::waitFor(platform().perform(ActTarget{NodeId{QString::fromLatin1(node)}}, act,
                                              {QStringLiteral("k")}, std::move(stop)));
-        EXPECT_TRUE(id) << describe(id.error()).toStdString();
+        EXPECT_TRUE(id) << describe(id.error()).english().toStdString();
         return id.value_or(OperationId{});
     }
     OperationStatus status(const OperationId& id)
@@ -51,7 +51,8 @@ protected:
     }
     bool comesToSay(const OperationId& id, const char* words)
     {
-        return waitUntil([&] { return status(id).message.contains(QLatin1String(words)); });
+        return waitUntil(
+            [&] { return status(id).message.english().contains(QLatin1String(words)); });
     }
 
     std::shared_ptr<ManualClock> clock = std::make_shared<ManualClock>(SystemClock().now());
@@ -95,7 +96,7 @@ private:
 TEST_F(KubeByHandTest, ARestartIsSeenByItsBootIdAndNothingIsSent)
 {
     const OperationId id = begin(act::Reboot{});
-    EXPECT_TRUE(comesToSay(id, "Reboot worker-1 yourself now"));
+    EXPECT_TRUE(comesToSay(id, "Reboot worker-1 manually now"));
     EXPECT_EQ(begin(act::Reboot{}), id) << "the same intent is the same watch";
     const auto probe = [&] {
         return test::waitFor(platform().probe(ActTarget{NodeId{QStringLiteral("worker-1")}},
@@ -114,11 +115,11 @@ TEST_F(KubeByHandTest, ABootIdOfSeveralNodesTellsNoMachine)
     otherBootId = bootId;
     const OperationId id = begin(act::Reboot{});
     isReady = "Unknown";
-    EXPECT_TRUE(comesToSay(id, "worker-1 is gone"));
+    EXPECT_TRUE(comesToSay(id, "worker-1 is down"));
     isReady = "True";
     renewed = "2026-11-21T10:01:00.000000Z";
     EXPECT_TRUE(waitUntil([&] { return status(id).state == State::Succeeded; }))
-        << status(id).message.toStdString();
+        << status(id).message.english().toStdString();
     EXPECT_TRUE(asked.contains(QStringLiteral("/api/v1/nodes")));
 }
 
@@ -126,7 +127,7 @@ TEST_F(KubeByHandTest, ABootIdOfItsOwnThatStaysIsNoRestart)
 {
     const OperationId id = begin(act::Reboot{});
     isReady = "Unknown";
-    EXPECT_TRUE(comesToSay(id, "worker-1 is gone"));
+    EXPECT_TRUE(comesToSay(id, "worker-1 is down"));
     isReady = "True";
     renewed = "2026-11-21T10:01:00.000000Z";
     EXPECT_TRUE(comesToSay(id, "did not restart"));
@@ -141,7 +142,7 @@ TEST_F(KubeByHandTest, ItsOwnApiServerKeepsANodeFromBeingCalledOff)
     clock->advance(Seconds(60)); // its kubelet has not renewed its lease since
     const auto looks = asked.count(QStringLiteral("/readyz"));
     EXPECT_TRUE(waitUntil([&] { return asked.count(QStringLiteral("/readyz")) >= looks + 3; }));
-    EXPECT_EQ(status(id).state, State::Running) << status(id).message.toStdString();
+    EXPECT_EQ(status(id).state, State::Running) << status(id).message.english().toStdString();
 }
 
 TEST_F(KubeByHandTest, AWorkerWhoseLeaseStaysOldIsOff)
@@ -153,7 +154,7 @@ TEST_F(KubeByHandTest, AWorkerWhoseLeaseStaysOldIsOff)
     EXPECT_EQ(status(id).state, State::Running);
     clock->advance(Seconds(60));
     EXPECT_TRUE(waitUntil([&] { return status(id).state == State::Succeeded; }))
-        << status(id).message.toStdString();
+        << status(id).message.english().toStdString();
 }
 
 TEST_F(KubeByHandTest, WhoStopsWaitingEndsTheQuestionsToo)

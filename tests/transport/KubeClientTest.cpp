@@ -136,7 +136,7 @@ TEST_F(KubeClientTest, StatusesBecomeErrorsWithTheNodesName)
     ASSERT_FALSE(result.has_value());
     EXPECT_EQ(result.error().code, QStringLiteral("not-found"));
     EXPECT_EQ(result.error().message, QStringLiteral("nodes \"x\" not found"));
-    EXPECT_EQ(result.error().context, QStringList({QStringLiteral("node-1")}));
+    EXPECT_EQ(result.error().context, TextList({QStringLiteral("node-1")}));
 }
 
 TEST_F(KubeClientTest, AFailingReadyzCanBeRead)
@@ -190,8 +190,8 @@ TEST_F(KubeClientTest, AnExpiredCertificateExplainsARefusal)
     answerAll(401, statusBody(401, "Unauthorized", "Unauthorized"));
     const auto refused = get(kNodes);
     ASSERT_FALSE(refused.has_value());
-    EXPECT_TRUE(refused.error().cure.contains(QStringLiteral("expired on")))
-        << refused.error().cure.toStdString();
+    EXPECT_TRUE(refused.error().cure.english().contains(QStringLiteral("expired on")))
+        << refused.error().cure.english().toStdString();
 }
 
 TEST_F(KubeClientTest, RepeatsWhatIsSafeAfter429AndNothingElse)
@@ -220,7 +220,8 @@ TEST_F(KubeClientTest, WhoHasALimitOfItsOwnHearsOfABusyServerWithinIt)
     request.limits = options.limits;
     request.limits->total = Seconds(29);
     const auto answer = waitFor(client().send(std::move(request), {}));
-    ASSERT_TRUE(answer.has_value()) << "no silence: " << describe(answer.error()).toStdString();
+    ASSERT_TRUE(answer.has_value())
+        << "no silence: " << describe(answer.error()).english().toStdString();
     EXPECT_EQ(answer->status, 429);
     EXPECT_EQ(server.requests().size(), 1U);
 }
@@ -242,7 +243,7 @@ TEST_F(KubeClientTest, WhoIsBusyAndThenSilentIsBusyWithinTheCallersLimit)
     request.limits = options.limits;
     request.limits->total = kLimit;
     const auto answer = waitFor(client().send(std::move(request), {}));
-    ASSERT_TRUE(answer.has_value()) << describe(answer.error()).toStdString();
+    ASSERT_TRUE(answer.has_value()) << describe(answer.error()).english().toStdString();
     EXPECT_EQ(answer->status, 429);
     EXPECT_TRUE(test::waitUntil([&answers] { return answers == 2; }));
 }

@@ -57,7 +57,7 @@ protected:
 TEST_F(KubeDiscoverTest, AClusterWithoutItsMajorityIsFoundAsItsServerRemembersIt)
 {
     const auto found = discover();
-    ASSERT_TRUE(found) << describe(found.error()).toStdString();
+    ASSERT_TRUE(found) << describe(found.error()).english().toStdString();
     ASSERT_EQ(found->nodes.size(), 1U);
     EXPECT_EQ(found->nodes.front().id, NodeId{QStringLiteral("node-1")});
     EXPECT_EQ(asked,
@@ -69,7 +69,7 @@ TEST_F(KubeDiscoverTest, AListThatDoesNotComeIsNotWaitedFor)
 {
     listHangs = true;
     const auto found = discover();
-    ASSERT_TRUE(found) << describe(found.error()).toStdString();
+    ASSERT_TRUE(found) << describe(found.error()).english().toStdString();
     EXPECT_EQ(found->nodes.size(), 1U);
 }
 

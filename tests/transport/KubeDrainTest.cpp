@@ -39,7 +39,7 @@ protected:
         const auto id =
             test::waitFor(platform().perform(ActTarget{NodeId{QStringLiteral("worker-1")}},
                                              act::Drain{}, {QStringLiteral("k")}, std::move(stop)));
-        EXPECT_TRUE(id) << describe(id.error()).toStdString();
+        EXPECT_TRUE(id) << describe(id.error()).english().toStdString();
         return id.value_or(OperationId{});
     }
     OperationStatus status(const OperationId& id, std::stop_token stop = {})
@@ -190,7 +190,7 @@ TEST_F(KubeDrainTest, ItEndsWhenSomebodyLetsTheNodeTakeWorkAgain)
     isCordoned = false;
     isGone = true; // it got away after all: the node may have new ones by now
     EXPECT_TRUE(endsWith(id, "drain-abandoned"));
-    EXPECT_TRUE(status(id).message.contains(QStringLiteral("takes work again")));
+    EXPECT_TRUE(status(id).message.english().contains(QStringLiteral("accepts new pods again")));
 }
 
 TEST_F(KubeDrainTest, AWebhooksReasonIsShownAndItTriesAgain)
@@ -198,14 +198,15 @@ TEST_F(KubeDrainTest, AWebhooksReasonIsShownAndItTriesAgain)
     why =
         R"("message":"admission webhook \"cleaner\" denied the request: it rolls the pod itself")";
     const OperationId id = begin({});
-    EXPECT_TRUE(waitUntil(
-        [&] { return status(id).heldUpBy.endsWith(QStringLiteral("it rolls the pod itself")); }));
+    EXPECT_TRUE(waitUntil([&] {
+        return status(id).heldUpBy.english().endsWith(QStringLiteral("it rolls the pod itself"));
+    }));
     clock->advance(Drainer::kBlockedPause + Seconds(1));
     EXPECT_TRUE(waitUntil([&] { return evictions == 2; }));
     clock->advance(Drainer::kLimit);
     EXPECT_TRUE(endsWith(id, "drain-held-up"));
-    EXPECT_TRUE(status(id).message.contains(QStringLiteral("it rolls the pod itself")));
-    EXPECT_TRUE(status(id).message.endsWith(QStringLiteral("worker-1 stays cordoned")));
+    EXPECT_TRUE(status(id).message.english().contains(QStringLiteral("it rolls the pod itself")));
+    EXPECT_TRUE(status(id).message.english().endsWith(QStringLiteral("worker-1 remains cordoned")));
 }
 
 TEST_F(KubeDrainTest, ANamespaceThatIsGoingIsWaitedFor)
@@ -215,9 +216,8 @@ TEST_F(KubeDrainTest, ANamespaceThatIsGoingIsWaitedFor)
         R"("reason":"Forbidden","message":"pods \"web-1\" is forbidden: unable to create new content",
 "details":{"causes":[{"reason":"NamespaceTerminating"}]})";
     const OperationId id = begin({});
-    EXPECT_TRUE(waitUntil([&] {
-        return status(id).heldUpBy == QStringLiteral("the namespace shop is being deleted");
-    }));
+    EXPECT_TRUE(waitUntil(
+        [&] { return status(id).heldUpBy == QStringLiteral("Namespace shop is being deleted"); }));
     EXPECT_EQ(status(id).state, State::Running);
     isGone = true;
     EXPECT_TRUE(waitUntil([&] { return status(id).state == State::Succeeded; }));
@@ -231,15 +231,18 @@ TEST_F(KubeDrainTest, ARefusalForGoodSaysThatTheNodeStaysCordoned)
         R"("reason":"Forbidden","message":"admission webhook \"guard\" denied the request: never")";
     const OperationId id = begin({});
     EXPECT_TRUE(endsWith(id, "forbidden"));
-    EXPECT_TRUE(status(id).message.endsWith(QStringLiteral("never; worker-1 stays cordoned")));
-    EXPECT_FALSE(status(id).error->cure.contains(QStringLiteral("RBAC"))) << "no right is missing";
+    EXPECT_TRUE(
+        status(id).message.english().endsWith(QStringLiteral("never. worker-1 remains cordoned")));
+    EXPECT_FALSE(status(id).error->cure.english().contains(QStringLiteral("RBAC")))
+        << "no right is missing";
 }
 
 TEST_F(KubeDrainTest, ADeadKubeletIsTheReason)
 {
     kubelet = "Unknown";
     const OperationId id = begin({});
-    EXPECT_TRUE(waitUntil([&] { return status(id).heldUpBy.contains(QStringLiteral("kubelet")); }));
+    EXPECT_TRUE(waitUntil(
+        [&] { return status(id).heldUpBy.english().contains(QStringLiteral("kubelet")); }));
     clock->advance(Drainer::kLimit + Seconds(1));
     EXPECT_TRUE(endsWith(id, "kubelet-silent"));
 }
@@ -257,7 +260,8 @@ TEST_F(KubeDrainTest, AReplacementThatToleratesTheCordonIsNamedAndNotEvictedAgai
     EXPECT_TRUE(waitUntil([&] { return evictions >= 1; }));
     uid = "u2";
     EXPECT_TRUE(waitUntil([&] { return status(id).state == State::Succeeded; }));
-    EXPECT_TRUE(status(id).message.endsWith(QStringLiteral("run there again: shop/web-1")));
+    EXPECT_TRUE(status(id).message.english().endsWith(
+        QStringLiteral("runs on the node again: shop/web-1")));
     EXPECT_FALSE(server.received().contains(R"("uid":"u2")"));
     EXPECT_EQ(test::waitFor(platform().probe(ActTarget{NodeId{QStringLiteral("worker-1")}},
                                              act::Drain{}, {id.value}, {}, {})),

@@ -65,7 +65,7 @@ TEST_F(KubeGatewayTest, ItsTokenStaysWithItAndItCannotTellOfTheNodesEtcd)
     for (const QByteArray& node : nodes) {
         const NodeId id{QString::fromLatin1(node)};
         const auto seen = test::waitFor(platform->observe(id, {}), kLookMax);
-        ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+        ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
         EXPECT_EQ(seen->self.stateText, QStringLiteral("Ready"));
         EXPECT_EQ(seen->cluster.majority, std::nullopt);
         NodeRecord record;
@@ -90,7 +90,7 @@ TEST_F(KubeGatewayTest, NodesThatTookThePlaceOfTheKnownOnesAreFoundAtTheSameAddr
         makeKubernetesPlatform(with(QString(), QUrl(QStringLiteral("https://127.0.0.1:1"))));
     nodes = {"new-1", "new-2"};
     const auto found = test::waitFor(platform->findNodes({}), kLookMax);
-    ASSERT_TRUE(found) << describe(found.error()).toStdString();
+    ASSERT_TRUE(found) << describe(found.error()).english().toStdString();
     ASSERT_EQ(found->size(), 2U);
     EXPECT_EQ(found->front().id, NodeId{QStringLiteral("new-1")});
 }

@@ -129,7 +129,7 @@ const PeerView* worker(const Result<Observation>& seen)
 TEST_F(KubeObserveTest, OneLookTakesTwoConnectionsAtMostAndOneForTheWatch)
 {
     const auto seen = look();
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->cluster.majority, std::optional(true));
     ASSERT_NE(worker(seen), nullptr);
     EXPECT_EQ(worker(seen)->state, PeerState::Ready);
@@ -177,7 +177,7 @@ TEST_F(KubeObserveTest, OfAFewNodesTheLeasesAreOneQuestion)
     answers[kLeases] = {200, R"({"items":[)" + lease("node-1") + ',' + lease("node-2") + "]}"};
     for (int round = 0; round < 2; ++round) {
         const auto seen = look();
-        ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+        ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
         EXPECT_TRUE(seen->viewOf(NodeId{QStringLiteral("node-2")})->lastContactAt);
     }
     EXPECT_EQ(asked.count(kLeases), 2);
@@ -192,7 +192,7 @@ TEST_F(KubeObserveTest, LeasesThatMayNotBeListedAreReadOneByOne)
     answers[kLeases + QStringLiteral("/node-2")] = {200, lease("node-2")};
     for (int round = 0; round < 2; ++round) {
         const auto seen = look();
-        ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+        ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
         EXPECT_TRUE(seen->viewOf(NodeId{QStringLiteral("node-2")})
                         ->lastContactAt); // also in the first look
     }
@@ -231,7 +231,7 @@ TEST_F(KubeObserveTest, WithoutMarksTheAddressesOfTheApiServersTell)
         404, R"({"kind":"Status","code":404,"reason":"NotFound"})"};
     answers[kEndpoints] = {200, R"({"subsets":[{"addresses":[{"ip":"10.9.0.1"}]}]})"};
     const auto seen = look();
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_TRUE(seen->self.voter);
     EXPECT_FALSE(worker(seen)->voter);
     ASSERT_TRUE(look());
@@ -251,12 +251,12 @@ TEST_F(KubeObserveTest, WithoutAMajorityTheRememberedListIsAskedAndNothingIsCall
     silent = {QStringLiteral("/api/v1/nodes/node-1"), QStringLiteral("list")};
     answers[QStringLiteral("list version=0")] = {200, page({node("node-1"), node("worker-1")}, 7)};
     const auto slow = look();
-    ASSERT_TRUE(slow) << describe(slow.error()).toStdString();
+    ASSERT_TRUE(slow) << describe(slow.error()).english().toStdString();
     EXPECT_EQ(slow->cluster.majority, std::nullopt) << "readyz is well, so the server is only busy";
     EXPECT_EQ(slow->self.state, NodeState::Ready);
     answers[QStringLiteral("/readyz")] = {500, "[-]etcd failed: reason withheld\n"};
     const auto seen = look();
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->cluster.majority, std::optional(false));
     ASSERT_NE(worker(seen), nullptr);
     EXPECT_EQ(worker(seen)->state, PeerState::Unknown);
@@ -272,7 +272,7 @@ TEST_F(KubeObserveTest, WithoutAMajorityAndAnyListItStillSaysWhatIsWrong)
               QStringLiteral("list version=0")};
     answers[QStringLiteral("/readyz")] = {500, "[-]etcd failed: reason withheld\n"};
     const auto seen = look();
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->cluster.majority, std::optional(false));
     EXPECT_TRUE(seen->cluster.members.empty());
     EXPECT_EQ(seen->self.state, NodeState::NotReady);
@@ -295,7 +295,7 @@ TEST_F(KubeObserveTest, AStoppedEtcdIsToldWithoutAListToo)
         answers[QLatin1String(word)] = down("dial tcp 127.0.0.1:2379: connect: connection refused");
     }
     const auto seen = look();
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->cluster.majority, std::nullopt);
     EXPECT_EQ(seen->self.state, NodeState::NotReady);
 }
@@ -307,7 +307,7 @@ TEST_F(KubeObserveTest, AReadyzThatHangsHoldsUpNothingElse)
         QStringLiteral("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1");
     expectAskedMeanwhile({lease, QStringLiteral("/version")});
     const auto seen = look();
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->cluster.majority, std::optional(true));
 }
 
@@ -325,7 +325,7 @@ TEST_F(KubeObserveTest, AConnectionThatLeadsNowhereIsNotTakenForALostMajority)
     ASSERT_TRUE(look());
     dead = speakers; // as after a tunnel was set up anew: what is sent there is never heard of
     const auto seen = look();
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->cluster.majority, std::optional(true));
     EXPECT_EQ(seen->self.state, NodeState::Ready);
 }

@@ -42,14 +42,14 @@ TEST_F(KubeProxyTest, AProxyThatIsNotThereIsNamedAndNotTheNode)
         const auto result = get(kNodes);
         ASSERT_FALSE(result.has_value());
         EXPECT_EQ(result.error().code, QStringLiteral("proxy-unreachable"));
-        EXPECT_EQ(
-            result.error().message,
-            QStringLiteral("The proxy %1 on the way to the node refuses connections").arg(nobody));
+        EXPECT_EQ(result.error().message,
+                  QStringLiteral("The proxy %1 refused the connection").arg(nobody));
     }
     options.proxy = QUrl(QStringLiteral("socks5://proxy.invalid:1080"));
     restart();
-    const QString unresolved = get(kNodes).error().message;
-    EXPECT_TRUE(unresolved.startsWith(QStringLiteral("The proxy proxy.invalid:1080")))
+    const QString unresolved = get(kNodes).error().message.english();
+    EXPECT_TRUE(
+        unresolved.startsWith(QStringLiteral("The host name of the proxy proxy.invalid:1080")))
         << unresolved.toStdString();
 }
 
@@ -63,9 +63,9 @@ TEST_F(KubeProxyTest, ASilentProxyIsNamedBesideTheNode)
     const auto result = get(kNodes);
     ASSERT_FALSE(result.has_value());
     EXPECT_EQ(result.error().kind, ErrorKind::Timeout);
-    EXPECT_TRUE(result.error().message.contains(
+    EXPECT_TRUE(result.error().message.english().contains(
         QStringLiteral("through the proxy 127.0.0.1:%1").arg(silent.serverPort())))
-        << result.error().message.toStdString();
+        << result.error().message.english().toStdString();
 }
 
 TEST_F(KubeProxyTest, AProxyThatRefusesIsAnError)
@@ -110,7 +110,7 @@ TEST_F(KubeProxyTest, AProxyMayBeReachedOverTlsIfItsCertificateIsTrusted)
     EXPECT_EQ(refused.error().code, QStringLiteral("proxy-certificate"));
     front.setIdentity(authority().issue());
     const auto result = get(kNodes);
-    EXPECT_TRUE(result.has_value()) << describe(result.error()).toStdString();
+    EXPECT_TRUE(result.has_value()) << describe(result.error()).english().toStdString();
     EXPECT_EQ(proxy.requests().size(), 1);
 }
 

@@ -5,6 +5,6 @@
 
 namespace quorate::platform::described {
 
-inline constexpr PlatformFacts kFacts{.server = "host", .usesSsh = true};
+inline constexpr PlatformFacts kFacts{.server = QT_TRANSLATE_NOOP("Text", "host"), .usesSsh = true};
 
 } // namespace quorate::platform::described

@@ -45,7 +45,7 @@ std::optional<Error> HostLeases::refusalIn(const QByteArray& output) const
         return makeError(
             ErrorKind::Conflict, QStringLiteral("lease-expired"),
             Text::tr("The maintenance lease expired on the node, so nothing was started"),
-            Text::tr("Try again"));
+            Text::tr("Repeat the action"));
     }
     const auto lease = leaseIn(output);
     return lease ? std::optional(heldBy(*lease, m_hosts.now())) : std::nullopt;

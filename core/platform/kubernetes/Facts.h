@@ -5,7 +5,7 @@
 
 namespace quorate::platform::kubernetes {
 
-inline constexpr PlatformFacts kFacts{.server = "API server",
+inline constexpr PlatformFacts kFacts{.server = QT_TRANSLATE_NOOP("Text", "API server"),
                                       .title = "Kubernetes",
                                       .tellsItsId = true,
                                       .isReadOnlyAtFirst = true,

@@ -49,12 +49,12 @@ protected:
 TEST_F(LabByHand, ARestartIsFollowedUntilTheNodeIsReadyAgain)
 {
     const auto reboot = ctl.begin(words("reboot", 3));
-    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-3 yourself now"), kSettled));
+    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-3 manually now"), kSettled));
     const auto other = ctl.call(words("cordon", 2));
     EXPECT_EQ(other.exitCode, kRefused) << "whoever restarts a node coordinates the cluster";
     EXPECT_TRUE(other.errors.contains("Reboot node-3")) << other.errors.toStdString();
     lab().off(3);
-    ASSERT_TRUE(reboot->waitForOutput(saying("node-3 is gone"), kSettled));
+    ASSERT_TRUE(reboot->waitForOutput(saying("node-3 is down"), kSettled));
     EXPECT_TRUE(reboot->isRunning());
     lab().on(3);
     EXPECT_EQ(reboot->waitForEnd(kSettled), 0)
@@ -67,14 +67,14 @@ TEST_F(LabByHand, ARestartIsFollowedUntilTheNodeIsReadyAgain)
 TEST_F(LabByHand, ANodeThatIsSwitchedOffIsSeenAndTheNextIsRefused)
 {
     const auto shutdown = ctl.begin(words("shutdown", 3));
-    ASSERT_TRUE(shutdown->waitForOutput(saying("Shut node-3 down yourself now"), kSettled));
+    ASSERT_TRUE(shutdown->waitForOutput(saying("Shut down node-3 manually now"), kSettled));
     lab().off(3);
     EXPECT_EQ(shutdown->waitForEnd(kSettled), 0)
         << shutdown->output().toStdString() << shutdown->errors().toStdString();
     const auto next = ctl.call(words("reboot", 2));
     EXPECT_EQ(next.exitCode, kRefused);
-    EXPECT_TRUE(next.errors.contains("Nothing was sent")) << next.errors.toStdString();
-    EXPECT_FALSE(next.output.contains("Reboot node-2 yourself now")) << next.output.toStdString();
+    EXPECT_TRUE(next.errors.contains("No changes were made")) << next.errors.toStdString();
+    EXPECT_FALSE(next.output.contains("Reboot node-2 manually now")) << next.output.toStdString();
     lab().on(3);
     EXPECT_TRUE(isWholeAgain());
 }
@@ -82,11 +82,10 @@ TEST_F(LabByHand, ANodeThatIsSwitchedOffIsSeenAndTheNextIsRefused)
 TEST_F(LabByHand, WhoStopsWaitingLeavesNothingBehind)
 {
     const auto reboot = ctl.begin(words("reboot", 2));
-    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-2 yourself now"), kSettled));
+    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-2 manually now"), kSettled));
     reboot->terminate();
     EXPECT_EQ(reboot->waitForEnd(kSettled), kCouldNotTell) << reboot->output().toStdString();
-    EXPECT_TRUE(reboot->errors().contains("nothing has to be undone"))
-        << reboot->errors().toStdString();
+    EXPECT_TRUE(reboot->errors().contains("nothing to undo")) << reboot->errors().toStdString();
     ctl.expectDone(words("cordon", 2));
     ctl.expectDone(words("uncordon", 2));
 }

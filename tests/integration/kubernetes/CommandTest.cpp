@@ -110,7 +110,8 @@ TEST_F(LabCommand, AViewerIsToldWhichRightIsMissing)
                                QStringLiteral("--yes")},
                               viewer);
     EXPECT_EQ(refused.exitCode, 1);
-    EXPECT_TRUE(refused.errors.contains("may not")) << refused.errors.toStdString();
+    EXPECT_TRUE(refused.errors.contains("lacks the permission \"patch nodes\""))
+        << refused.errors.toStdString();
 }
 
 } // namespace

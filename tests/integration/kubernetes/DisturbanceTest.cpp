@@ -42,9 +42,10 @@ protected:
     }
     void expectNothingIsKnown(const char* because) const
     {
-        EXPECT_TRUE(assess().sentence.text().contains(QLatin1String(because)))
-            << assess().sentence.text().toStdString();
-        EXPECT_EQ(assess().state, ClusterState::Unknown) << assess().sentence.text().toStdString();
+        EXPECT_TRUE(assess().sentence.text().english().contains(QLatin1String(because)))
+            << assess().sentence.text().english().toStdString();
+        EXPECT_EQ(assess().state, ClusterState::Unknown)
+            << assess().sentence.text().english().toStdString();
         EXPECT_EQ(assess().ready, 0);
         EXPECT_EQ(assess().unknown, 3);
         EXPECT_NE(gate(1).verdict, quorum::Verdict::Yes);
@@ -80,14 +81,15 @@ TEST_F(Disturbance, ApiServersRestartedDuringADrain)
     drain.limitSeconds = 120;
     const auto id = test::waitFor(
         platform().perform(ActTarget{nodeId(node)}, drain, {QStringLiteral("d")}, {}), Seconds(20));
-    ASSERT_TRUE(id) << describe(id.error()).toStdString();
+    ASSERT_TRUE(id) << describe(id.error()).english().toStdString();
     ASSERT_TRUE(test::waitUntil([&] { return web.leaving(node) > 0; }, kSettled));
     for (const int each : {1, 2, 3}) {
         lab().restart(each, LabProcess::Api); // none of them answers for some seconds
         test::drainEvents();                  // a console that stood still for 5 s would begin anew
     }
     const OperationStatus status = toEnd(*id);
-    EXPECT_EQ(status.state, OperationStatus::State::Succeeded) << status.message.toStdString();
+    EXPECT_EQ(status.state, OperationStatus::State::Succeeded)
+        << status.message.english().toStdString();
     ASSERT_TRUE(lookUntil(isWhole));
     EXPECT_EQ(web.podsOn(node), 0);
     EXPECT_TRUE(test::waitFor(
@@ -146,7 +148,8 @@ TEST_F(Disturbance, AServerThatIsTooBusyIsNotCalledLost)
         }
         look();
         stop.request_stop();
-        EXPECT_NE(verdict(3).state, quorum::VoterState::Down) << verdict(3).text.toStdString();
+        EXPECT_NE(verdict(3).state, quorum::VoterState::Down)
+            << verdict(3).text.english().toStdString();
         EXPECT_NE(verdict(3).reason, quorum::VoterReason::NoMajority);
         refused = refused || hasRefused();
     }
@@ -184,7 +187,7 @@ TEST_F(Disturbance, AnExpiredTokenIsNotAccepted)
     use(QStringLiteral("short"));
     ASSERT_TRUE(lookUntil(isWhole, Seconds(20)));
     ASSERT_TRUE(lookUntilAllFailWith(ErrorKind::Unauthorized));
-    expectNothingIsKnown("No node accepts our credentials since");
+    expectNothingIsKnown("No node accepts your credentials. No status has been received since");
 }
 
 TEST_F(Disturbance, ARevokedTokenIsNotAccepted)
@@ -198,7 +201,7 @@ TEST_F(Disturbance, ARevokedTokenIsNotAccepted)
         [&] { return ctl.call(status, QStringLiteral("admin-token")).exitCode == 0; }, kSettled));
     lab().act({QStringLiteral("revoke"), QStringLiteral("static-admin")});
     ASSERT_TRUE(lookUntilAllFailWith(ErrorKind::Unauthorized));
-    expectNothingIsKnown("No node accepts our credentials since");
+    expectNothingIsKnown("No node accepts your credentials. No status has been received since");
     EXPECT_FALSE(seen().nodes[0].error->cure.isEmpty());
     const auto told = ctl.call(status, QStringLiteral("admin-token"));
     EXPECT_EQ(told.exitCode, 3) << "cannot be told";
@@ -213,10 +216,11 @@ TEST_F(Disturbance, ANewAuthorityIsExplained)
 {
     lab().act({QStringLiteral("new-ca")});
     ASSERT_TRUE(lookUntilAllFailWith(ErrorKind::Tls));
-    expectNothingIsKnown("No node shows a certificate that is trusted since");
+    expectNothingIsKnown(
+        "No node presents a trusted certificate. No status has been received since");
     const Error error = *seen().nodes[0].error;
-    EXPECT_TRUE(error.message.contains(QStringLiteral("vouches for the certificate")))
-        << describe(error).toStdString();
+    EXPECT_TRUE(error.message.english().contains(QStringLiteral("was not issued by a trusted CA")))
+        << describe(error).english().toStdString();
     use(QStringLiteral("admin")); // the kubeconfig was written anew
     EXPECT_TRUE(lookUntil(isWhole));
 }

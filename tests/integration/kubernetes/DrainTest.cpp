@@ -44,7 +44,7 @@ TEST_F(LabActs, CordonAndBack)
 {
     EXPECT_EQ(probe(2, act::Cordon{}, key("c")), ProbeOutcome::NotDone);
     const auto id = perform(2, act::Cordon{}, key("c"));
-    ASSERT_TRUE(id) << describe(id.error()).toStdString();
+    ASSERT_TRUE(id) << describe(id.error()).english().toStdString();
     EXPECT_EQ(toEnd(*id).state, State::Succeeded);
     EXPECT_EQ(probe(2, act::Cordon{}, key("c")), ProbeOutcome::Done);
     look();
@@ -63,7 +63,7 @@ TEST_F(LabActs, ADrainNeverGoesBelowTheBudget)
     }
     ASSERT_LE(node, 4);
     const auto id = perform(node, act::Drain{}, key("d"));
-    ASSERT_TRUE(id) << describe(id.error()).toStdString();
+    ASSERT_TRUE(id) << describe(id.error()).english().toStdString();
     int least = 4;
     OperationStatus status;
     EXPECT_TRUE(test::waitUntil(
@@ -73,7 +73,7 @@ TEST_F(LabActs, ADrainNeverGoesBelowTheBudget)
             return status.state != State::Running;
         },
         kSettled));
-    EXPECT_EQ(status.state, State::Succeeded) << status.message.toStdString();
+    EXPECT_EQ(status.state, State::Succeeded) << status.message.english().toStdString();
     EXPECT_GE(least, 3);
     EXPECT_EQ(podsOn(node), 0);
     EXPECT_EQ(probe(node, act::Drain{}, key("d")), ProbeOutcome::Done);
@@ -95,8 +95,9 @@ TEST_F(LabActs, ABudgetThatAllowsNothingIsNamed)
     EXPECT_EQ(status.state, State::Failed);
     ASSERT_TRUE(status.error);
     EXPECT_EQ(status.error->code, QStringLiteral("disruption-budget"));
-    EXPECT_TRUE(status.error->message.contains(QStringLiteral("budget default/web")))
-        << status.error->message.toStdString();
+    EXPECT_TRUE(
+        status.error->message.english().contains(QStringLiteral("Disruption budget default/web")))
+        << status.error->message.english().toStdString();
     EXPECT_GT(podsOn(node), 0);
     EXPECT_EQ(available(), 2);
 }
@@ -112,7 +113,7 @@ TEST_F(LabActs, AnUnmanagedPodNeedsConsent)
     const auto refused = perform(4, act::Drain{}, key("u1"));
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().code, QStringLiteral("consent-needed"));
-    EXPECT_TRUE(refused.error().message.contains(QStringLiteral("default/alone")));
+    EXPECT_TRUE(refused.error().message.english().contains(QStringLiteral("default/alone")));
     EXPECT_EQ(probe(4, act::Cordon{}, key("u0")), ProbeOutcome::NotDone) << "nothing was changed";
     const auto agreed = perform(4, act::Drain{true, false, {}, 60}, key("u2"));
     ASSERT_TRUE(agreed);
@@ -137,7 +138,7 @@ TEST_F(LabActs, ARedeployIsFollowedAndNotRepeated)
                              Millis(20'000));
     };
     const auto id = send();
-    ASSERT_TRUE(id) << describe(id.error()).toStdString();
+    ASSERT_TRUE(id) << describe(id.error()).english().toStdString();
     ASSERT_TRUE(send());
     EXPECT_EQ(generation(), before + 1) << "the same intent acts once";
     EXPECT_EQ(toEnd(*id).state, State::Succeeded);
@@ -157,13 +158,14 @@ TEST_F(LabActs, OneOwnerOfTheLease)
     auto other = platformFor(QStringLiteral("admin-2"));
     const auto taken =
         test::waitFor(platform().acquireLease(me, QStringLiteral("patching"), {}), Millis(20'000));
-    ASSERT_TRUE(taken) << describe(taken.error()).toStdString();
+    ASSERT_TRUE(taken) << describe(taken.error()).english().toStdString();
     EXPECT_TRUE(taken->ours);
     const auto refused = test::waitFor(other->acquireLease(you, {}, {}), Millis(20'000));
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().kind, ErrorKind::Conflict);
-    EXPECT_TRUE(refused.error().message.contains(me)) << refused.error().message.toStdString();
-    EXPECT_TRUE(refused.error().message.contains(QStringLiteral("patching")));
+    EXPECT_TRUE(refused.error().message.english().contains(me))
+        << refused.error().message.english().toStdString();
+    EXPECT_TRUE(refused.error().message.english().contains(QStringLiteral("patching")));
     EXPECT_TRUE(test::waitFor(platform().renewLease(me, {}), Millis(20'000)));
     EXPECT_FALSE(test::waitFor(other->renewLease(you, {}), Millis(20'000)));
     EXPECT_FALSE(*test::waitFor(other->releaseLease(you, {}), Millis(20'000)));
@@ -191,6 +193,7 @@ TEST_F(LabActs, WhatRulesForbidIsAbsentWithItsReason)
     EXPECT_FALSE(some.can(act::Drain{}));
     EXPECT_FALSE(some.lease);
     EXPECT_TRUE(some.forbidden.at(QStringLiteral("drain"))
+                    .english()
                     .contains(QStringLiteral("create pods/eviction")));
     const auto refused =
         test::waitFor(viewer->perform(ActTarget{nodeId(1)}, act::Cordon{}, {}, {}), Millis(20'000));

@@ -63,13 +63,13 @@ void LabPlatform::SetUp()
     ASSERT_TRUE(s_lab && s_lab->isUp());
     KubernetesOptions options = optionsFor(QStringLiteral("admin"));
     auto found = test::waitFor(discoverKubernetes(options, {}), Millis(20'000));
-    ASSERT_TRUE(found) << describe(found.error()).toStdString();
+    ASSERT_TRUE(found) << describe(found.error()).english().toStdString();
     m_nodes = found->nodes;
     ASSERT_EQ(m_nodes.size(), static_cast<std::size_t>(s_nodes));
     use(QStringLiteral("admin"));
     ASSERT_TRUE(lookUntil([](const quorum::Assessment& a) { return a.ready == s_nodes; }))
-        << assess().sentence.text().toStdString()
-        << assess().reasons.join(QLatin1Char('\n')).toStdString();
+        << assess().sentence.text().english().toStdString()
+        << english(assess().reasons).join(QLatin1Char('\n')).toStdString();
 }
 
 void LabPlatform::use(const QString& kubeconfig)
@@ -171,8 +171,8 @@ bool LabPlatform::lookUntil(const std::function<bool(const quorum::Assessment&)>
         const TimePoint looked = now(); // the console asks each 2 s; we are a little more eager
         (void)test::waitUntil([this, looked] { return now() - looked > Millis(300); });
     }
-    ADD_FAILURE() << assess().sentence.text().toStdString() << "\n"
-                  << assess().reasons.join(QLatin1Char('\n')).toStdString();
+    ADD_FAILURE() << assess().sentence.text().english().toStdString() << "\n"
+                  << english(assess().reasons).join(QLatin1Char('\n')).toStdString();
     return false;
 }
 
@@ -202,7 +202,6 @@ quorum::GateVerdict LabPlatform::gate(int leaving) const
 {
     quorum::GateRequest request;
     request.leaving = nodeId(leaving);
-    request.verb = QStringLiteral("is drained");
     return quorum::decideLeave(m_snapshot, now(), request);
 }
 
@@ -215,7 +214,7 @@ OperationStatus LabPlatform::toEnd(const OperationId& id, Millis limit)
             return answer && answer->state != OperationStatus::State::Running;
         },
         limit);
-    EXPECT_TRUE(answer) << describe(answer.error()).toStdString();
+    EXPECT_TRUE(answer) << describe(answer.error()).english().toStdString();
     return answer.value_or(OperationStatus{});
 }
 

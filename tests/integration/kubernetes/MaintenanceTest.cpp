@@ -18,8 +18,8 @@ constexpr Millis kStepLimit =
 /// An eviction that was cut off counts as a pod that is away for two minutes (DeletionTimeout of
 /// Kubernetes' disruption controller); until then a budget may allow no other.
 constexpr Millis kCutEvictionLimit = kStepLimit + Seconds(120);
-constexpr const char* kDrain = "Move its pods to other nodes";
-constexpr const char* kWork = "Do your work on the node";
+constexpr const char* kDrain = "Drain the node";
+constexpr const char* kWork = "Perform the maintenance work";
 
 int numberOf(const QString& node) { return node.section(QLatin1Char('-'), -1).toInt(); }
 
@@ -33,7 +33,8 @@ QRegularExpression drains(const QString& node)
 QRegularExpression asks(const QString& node)
 {
     return QRegularExpression(
-        QStringLiteral(R"("node":"%1"[^}]*"title":"%2","waitingFor":"a person to say)")
+        QStringLiteral(
+            R"("node":"%1"[^}]*"title":"%2","waitingFor":"Waiting for an operator to mark)")
             .arg(node, QLatin1String(kWork)));
 }
 

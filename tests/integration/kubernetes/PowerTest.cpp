@@ -38,8 +38,8 @@ TEST_F(LabPlatform, AllWell)
     const Assessment a = assess();
     EXPECT_EQ(a.state, ClusterState::Quorate);
     EXPECT_EQ(a.margin, 1);
-    EXPECT_TRUE(a.disagreements.empty()) << a.disagreements[0].text.toStdString();
-    EXPECT_EQ(gate(2).verdict, quorum::Verdict::Yes) << gate(2).refusal.toStdString();
+    EXPECT_TRUE(a.disagreements.empty()) << a.disagreements[0].text.english().toStdString();
+    EXPECT_EQ(gate(2).verdict, quorum::Verdict::Yes) << gate(2).refusal.english().toStdString();
 }
 
 TEST_F(LabPlatform, OneOfThreePoweredOff)
@@ -49,7 +49,7 @@ TEST_F(LabPlatform, OneOfThreePoweredOff)
     EXPECT_EQ(assess().state, ClusterState::AtRisk);
     EXPECT_EQ(assess().margin, 0);
     if (verdict(3).reason != VoterReason::PeersSayDown) {
-        EXPECT_TRUE(verdict(3).graceEndsAt.has_value()) << verdict(3).text.toStdString();
+        EXPECT_TRUE(verdict(3).graceEndsAt.has_value()) << verdict(3).text.english().toStdString();
     }
     EXPECT_NE(gate(1).verdict, quorum::Verdict::Yes);
     EXPECT_NE(gate(2).verdict, quorum::Verdict::Yes);
@@ -73,7 +73,8 @@ TEST_F(LabPlatform, TwoOfThreePoweredOffIsNotKnownThoughTheLastStillAnswers)
         return a.verdictOf(nodeId(1))->reason == VoterReason::NoMajority;
     }));
     EXPECT_TRUE(seen().nodes[0].isReachable()) << "it should still answer";
-    EXPECT_EQ(assess().state, ClusterState::Unknown) << assess().sentence.text().toStdString();
+    EXPECT_EQ(assess().state, ClusterState::Unknown)
+        << assess().sentence.text().english().toStdString();
     // Lists from its memory end a few seconds after the majority is gone; that it lives it goes on
     // saying.
     EXPECT_EQ(lab().get(1, QStringLiteral("/version")).status, 200)
@@ -103,7 +104,7 @@ TEST_F(LabPlatform, CutFromUsButNotFromItsPeers)
     ASSERT_TRUE(lookUntil([](const Assessment& a) {
         return a.ready == 2 && a.verdictOf(nodeId(3))->reason == VoterReason::CannotReach;
     }));
-    EXPECT_TRUE(verdict(3).text.contains(QStringLiteral("its peers")));
+    EXPECT_TRUE(verdict(3).text.english().contains(QStringLiteral("its peers")));
     lab().mend(3, LabCut::Console);
     EXPECT_TRUE(lookUntil(isWhole));
 }
@@ -139,7 +140,7 @@ TEST_F(LabPlatform, ALearnerIsNoVoter)
             return seen && seen->viewOf(learner) && seen->viewOf(learner)->learner;
         },
         kSettled))
-        << (seen ? std::string("no learner") : describe(seen.error()).toStdString());
+        << (seen ? std::string("no learner") : describe(seen.error()).english().toStdString());
     EXPECT_FALSE(seen->viewOf(learner)->voter);
     EXPECT_TRUE(seen->viewOf(nodeId(1))->voter);
     EXPECT_GT(seen->cluster.term, 0);
@@ -152,7 +153,7 @@ TEST_F(LabPlatform, ALearnerIsNoVoter)
         record.name = node.name;
         record.address = node.address.host();
         auto answer = test::waitFor(asked->observe(node.id, {}), Millis(20'000));
-        ASSERT_TRUE(answer) << describe(answer.error()).toStdString();
+        ASSERT_TRUE(answer) << describe(answer.error()).english().toStdString();
         record.last = *std::move(answer);
         snapshot.nodes.push_back(std::move(record));
     }

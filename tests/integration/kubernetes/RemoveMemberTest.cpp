@@ -113,7 +113,7 @@ protected:
         EXPECT_EQ(refused.error().code, QStringLiteral("majority-lost"));
         EXPECT_EQ(etcdMembers().size(), 3U);
         const auto removed = remove(3);
-        ASSERT_TRUE(removed) << describe(removed.error()).toStdString();
+        ASSERT_TRUE(removed) << describe(removed.error()).english().toStdString();
         EXPECT_EQ(etcdMembers().size(), 2U);
         EXPECT_EQ(lab().get(1, QStringLiteral("/api/v1/nodes/node-3")).status, 404);
         EXPECT_TRUE(remove(3)) << "once more: nothing to do";
@@ -132,7 +132,7 @@ protected:
         ASSERT_EQ(found->size(), 1U);
         EXPECT_TRUE(found->front().id.value.startsWith(nodeId(newcomer).value + u'-'));
         const auto joined = join(newcomer);
-        ASSERT_TRUE(joined) << describe(joined.error()).toStdString();
+        ASSERT_TRUE(joined) << describe(joined.error()).english().toStdString();
         EXPECT_EQ(toEnd(joined->id).state, OperationStatus::State::Succeeded);
         const auto members = etcdMembers();
         EXPECT_EQ(members.size(), 3U);

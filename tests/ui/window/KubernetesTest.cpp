@@ -33,7 +33,7 @@ protected:
         auto& able = clusters->at(0).offline().able;
         able.acts.erase(QString::fromLatin1(act));
         able.forbidden[QString::fromLatin1(act)] =
-            QStringLiteral("The cluster's rules forbid it: this user may not create pods/eviction");
+            QStringLiteral("This user lacks the permission \"create pods/eviction\"");
         clusters->at(0).setStatus(*clusters->at(0).status());
     }
 };
@@ -46,7 +46,7 @@ TEST_F(Kubernetes, ReadOnlyIsSaidOnTopAndDisablesEveryAct)
     for (const QAction* each : window->nodeActions().actions()) {
         EXPECT_FALSE(each->isEnabled()) << each->objectName().toStdString();
     }
-    EXPECT_TRUE(note().contains(QStringLiteral("read-only"))) << note().toStdString();
+    EXPECT_TRUE(note().contains(QStringLiteral("Read-only mode is on"))) << note().toStdString();
 }
 
 TEST_F(Kubernetes, TheLeaseCanBeKeptElsewhereFromTheMenu)
@@ -77,14 +77,14 @@ TEST_F(Kubernetes, TheOverviewShowsOwnerAgeAndPlaceOfTheLease)
     openShop();
     auto status = *clusters->at(0).status();
     status.leaseNamespace = QStringLiteral("ops");
-    EXPECT_EQ(leaseText(status, clock.now()), QStringLiteral("nobody holds it · namespace ops"));
+    EXPECT_EQ(leaseText(status, clock.now()), QStringLiteral("not held · namespace ops"));
     platform::Lease lease;
     lease.owner = QStringLiteral("ops2@desk, run 7f3a");
     lease.acquiredAt = clock.now() - Seconds(240);
     lease.expiresAt = clock.now() + Seconds(100);
     status.lease = lease;
     clusters->at(0).setStatus(status);
-    const QString wanted = QStringLiteral("ops2@desk, run 7f3a, for 4 min · namespace ops");
+    const QString wanted = QStringLiteral("held by ops2@desk, run 7f3a for 4 min · namespace ops");
     EXPECT_EQ(leaseText(status, clock.now()), wanted);
     window->showPane(QStringLiteral("overviewPane"));
     test::drainEvents();
@@ -123,7 +123,7 @@ TEST_F(Kubernetes, WhatTheRulesForbidIsDisabledAndSaysSo)
     EXPECT_TRUE(action("drainAction")->toolTip().contains(QStringLiteral("pods/eviction")));
     EXPECT_TRUE(action("cordonAction")->isEnabled());
     EXPECT_FALSE(find<QPushButton>("drainButton")->isEnabled());
-    EXPECT_TRUE(note().startsWith(QStringLiteral("Drain: The cluster's rules forbid it")))
+    EXPECT_TRUE(note().startsWith(QStringLiteral("Drain: This user lacks the permission")))
         << note().toStdString();
 }
 
@@ -133,7 +133,8 @@ TEST_F(Kubernetes, WithoutTheRightToALeaseEveryActIsDisabledAndNamesItsNamespace
     auto& able = clusters->at(0).offline().able;
     able.lease = false;
     able.leaseNamespace = QStringLiteral("ops");
-    able.forbidden[QStringLiteral("lease")] = QStringLiteral("this user may not create leases");
+    able.forbidden[QStringLiteral("lease")] =
+        QStringLiteral("This user lacks the permission \"create leases\"");
     clusters->at(0).setStatus(*clusters->at(0).status());
     for (const char* act : {"drainAction", "cordonAction", "resumeAction"}) {
         EXPECT_FALSE(action(act)->isEnabled()) << act;
@@ -180,9 +181,9 @@ TEST_F(Kubernetes, ARebootIsDoneByHandAndWatched)
     const Confirmation& asked = dialogs.confirmations[0];
     EXPECT_TRUE(asked.quorumSentence.contains(QStringLiteral("cp-2")))
         << asked.quorumSentence.toStdString();
-    EXPECT_TRUE(asked.consequence.contains(QStringLiteral("you reboot cp-2 by hand")))
+    EXPECT_TRUE(asked.consequence.contains(QStringLiteral("Reboot cp-2 manually")))
         << asked.consequence.toStdString();
-    EXPECT_TRUE(asked.consequence.contains(QStringLiteral("drain it first")));
+    EXPECT_TRUE(asked.consequence.contains(QStringLiteral("Drain it first")));
     EXPECT_TRUE(asked.whatIsSent.startsWith(QStringLiteral("Nothing")))
         << asked.whatIsSent.toStdString();
 
@@ -208,11 +209,12 @@ TEST_F(Kubernetes, ADrainUnderWayCanBeStopped)
     auto& cluster = clusters->at(0);
     dialogs.confirmAnswers = {true};
     action("drainAction")->trigger();
-    cluster.setProgress(QStringLiteral("1 of 4 pods have gone"));
+    cluster.setProgress(QStringLiteral("1 of 4 pods evicted"));
     const auto* button = find<QPushButton>("stopWaitingButton");
     EXPECT_TRUE(button->isVisible());
-    EXPECT_EQ(button->text(), QStringLiteral("Stop the drain"));
-    EXPECT_TRUE(button->toolTip().contains(QStringLiteral("takes no new work until it is resumed")))
+    EXPECT_EQ(button->text(), QStringLiteral("Stop draining"));
+    EXPECT_TRUE(button->toolTip().contains(
+        QStringLiteral("accepts no new work until you return it to service")))
         << button->toolTip().toStdString();
     EXPECT_TRUE(press("stopWaitingButton"));
     test::drainEvents();
@@ -274,12 +276,12 @@ TEST_F(Kubernetes, APodThatNeedsAConsentIsNamed)
     openShop();
     clusters->at(0).performError =
         makeError(ErrorKind::Conflict, QStringLiteral("consent-needed"),
-                  QStringLiteral("cp-2 cannot be drained without your consent: nothing recreates "
-                                 "shop/once again elsewhere"));
+                  QStringLiteral("Draining cp-2 requires your consent. This pod has no controller "
+                                 "and will not be recreated: shop/once"));
     dialogs.confirmAnswers = {true};
     action("drainAction")->trigger();
     ASSERT_TRUE(test::waitUntil([&] { return dialogs.errors.size() == 1; }));
-    EXPECT_TRUE(dialogs.errors[0].message.contains(QStringLiteral("shop/once")));
+    EXPECT_TRUE(dialogs.errors[0].message.english().contains(QStringLiteral("shop/once")));
 }
 
 TEST_F(Kubernetes, OtherActsAndOtherPlatformsHaveNoConsents)

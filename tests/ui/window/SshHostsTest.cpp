@@ -177,7 +177,7 @@ TEST_F(SshHosts, ADeniedLoginIsShownAndRetriedWithoutAskingForAnAccount)
     clusters->nextOutcome = fail(denied);
     window->links().followLink(QStringLiteral("sign-in"));
     test::drainEvents();
-    EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(denied.message));
+    EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(denied.message.english()));
     EXPECT_FALSE(find<QLineEdit>("passwordEdit")->isVisible());
     ASSERT_TRUE(press("nextButton"));
     EXPECT_EQ(clusters->requests.size(), 2U);

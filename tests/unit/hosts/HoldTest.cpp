@@ -31,7 +31,8 @@ TEST_F(HeldHosts, RunJobsAndDownloadBackupsAfterTheServerHasStopped)
     ASSERT_TRUE(test::waitFor(platform->observe(a, {})));
     stopServer("a/refusal");
     const OperationStatus status = carryOut(*platform, act::TakeBackup{path("copies")});
-    ASSERT_EQ(status.state, OperationStatus::State::Succeeded) << status.message.toStdString();
+    ASSERT_EQ(status.state, OperationStatus::State::Succeeded)
+        << status.message.english().toStdString();
     EXPECT_TRUE(read("copies/a-run-1-data") == data);
     EXPECT_EQ(read("a/logins"), "login\n");
 }

@@ -61,7 +61,7 @@ protected:
         const auto seen = test::waitFor(platform.observe(node, {}));
         return (!seen                                  ? seen.error().code
                 : seen->self.state == NodeState::Ready ? u"ready"_qs
-                                                       : seen->self.conditions.at(0).text)
+                                                       : seen->self.conditions.at(0).text.english())
             .toStdString();
     }
 
@@ -78,7 +78,7 @@ TEST_F(ObservedHosts, ArePolledThroughTheApiAndChangedOverSsh)
     static_cast<void>(
         stateOf(*platform, a)); // on a busy machine, the first TLS handshake times out
     const auto seen = test::waitFor(platform->observe(a, {}));
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(stateOf(*platform, a), "ready");
     EXPECT_EQ(seen->self.version, (Version{1, 30, 2}));
     EXPECT_EQ(seen->cluster.voters, 1);
@@ -93,7 +93,7 @@ TEST_F(ObservedHosts, ArePolledThroughTheApiAndChangedOverSsh)
 
     isDown = true;
     const auto down = test::waitFor(platform->observe(a, {}));
-    ASSERT_TRUE(down) << describe(down.error()).toStdString();
+    ASSERT_TRUE(down) << describe(down.error()).english().toStdString();
     EXPECT_EQ(down->self.state, NodeState::NotReady);
 }
 
@@ -119,7 +119,7 @@ TEST_F(ObservedHosts, CanBeJudgedByAPollWhileSshIsSwitchedOff)
         "a: {request: {url: '" + server.url(u"/ping"_qs).toEncoded() + "'}}");
     const auto platform = open(yaml, {{u"kubeconfig"_qs, path("config")}});
     const auto seen = test::waitFor(platform->observe(a, {}));
-    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    ASSERT_TRUE(seen) << describe(seen.error()).english().toStdString();
     EXPECT_EQ(seen->self.state, NodeState::Ready);
     EXPECT_EQ(seen->self.bootId.toUtf8(), bootId);
     EXPECT_EQ(seen->self.facts, (Variables{{u"pinged"_qs, u"false"_qs}}));

@@ -75,7 +75,8 @@ TEST_F(HostPanes, MergeEqualLicencesAndNameTheNodeThatCannotBeRead)
     write("b/expiry", "soon");
     const product::LicenceList partial = listed();
     EXPECT_EQ(partial.licences.size(), 1U);
-    EXPECT_TRUE(partial.problems.value(0).startsWith(u"The licences of b"_qs));
+    EXPECT_TRUE(
+        partial.problems.value(0).english().startsWith(u"Cannot read the licences on b"_qs));
 }
 
 TEST_F(HostPanes, MergeLogsByTimeAndKeepTheEndOfALongOne)
@@ -107,8 +108,8 @@ TEST_F(HostPanes, MergeLogsByTimeAndKeepTheEndOfALongOne)
 
     const auto failed = logOf(u"other"_qs);
     ASSERT_FALSE(failed);
-    EXPECT_TRUE(failed.error().message.endsWith(u"no such unit"_qs))
-        << describe(failed.error()).toStdString();
+    EXPECT_TRUE(failed.error().message.english().endsWith(u"no such unit"_qs))
+        << describe(failed.error()).english().toStdString();
 }
 
 TEST_F(HostPanes, ListTlsEndpointsOfEveryNode)

@@ -157,7 +157,8 @@ TEST_F(WebHosts, PassAnswersOnToAnotherNodeAndPrintOnlyWhatIsAskedFor)
     act::Command join = platform->capabilities().definition->actions.at(u"join"_qs);
     join.bind(platform->capabilities().variables);
     const OperationStatus status = carryOut(*platform, join);
-    ASSERT_EQ(status.state, OperationStatus::State::Succeeded) << status.message.toStdString();
+    ASSERT_EQ(status.state, OperationStatus::State::Succeeded)
+        << status.message.english().toStdString();
     EXPECT_EQ(status.output, u"7"_qs);
     EXPECT_EQ(second.requests().back().body, "\"line\\u000a\\\"two\\\"\"");
     EXPECT_FALSE(first.received().contains("/never"));
@@ -175,7 +176,7 @@ TEST_F(WebHosts, KeepABackupOnlyTogetherWithItsKey)
     const OperationStatus failed = carryOut(*platform, take);
     EXPECT_EQ(
         failed.message,
-        u"The request POST /key failed with HTTP status 400. Its last output: *** is too short"_qs);
+        u"The request POST /key failed with HTTP status 400. Last output: *** is too short"_qs);
     EXPECT_TRUE(QDir(take.folder).isEmpty());
 
     ASSERT_EQ(carryOut(*platform, take, u"2"_qs).state, OperationStatus::State::Succeeded);
@@ -203,7 +204,7 @@ TEST_F(WebHosts, ListSessionsFromEveryPageOfOneServer)
     const auto platform = openAppliance();
     Metering& metering = **platform->offered<Metering>();
     const auto sessions = waitFor(metering.sessionsNow({}));
-    ASSERT_TRUE(sessions) << describe(sessions.error()).toStdString();
+    ASSERT_TRUE(sessions) << describe(sessions.error()).english().toStdString();
     ASSERT_EQ(sessions->size(), 3U);
     EXPECT_EQ(sessions->back().user, u"z"_qs);
     EXPECT_EQ(sessions->back().since, TimePoint(Seconds(1'700'000'000)));

@@ -68,7 +68,7 @@ protected:
     }
     [[nodiscard]] bool says(const char* words) const
     {
-        return watch->text().contains(QLatin1String(words));
+        return watch->text().english().contains(QLatin1String(words));
     }
 
     NodeObject node;
@@ -86,24 +86,25 @@ protected:
 TEST_F(ByHand, AnotherBootIdAndReadyIsARestart)
 {
     begin(true);
-    EXPECT_TRUE(says("Reboot node-2 yourself now"));
+    EXPECT_TRUE(says("Reboot node-2 manually now"));
     pass(Seconds(30));
     EXPECT_EQ(watch->state(), State::Running);
-    EXPECT_TRUE(says("Reboot node-2 yourself now")) << watch->text().toStdString();
+    EXPECT_TRUE(says("Reboot node-2 manually now")) << watch->text().english().toStdString();
     powerOff();
     pass(Seconds(5));
-    EXPECT_TRUE(says("not overdue yet")) << watch->text().toStdString();
+    EXPECT_TRUE(says("not overdue yet")) << watch->text().english().toStdString();
     pass(Seconds(25));
-    EXPECT_TRUE(says("node-2 is gone")) << watch->text().toStdString();
+    EXPECT_TRUE(says("node-2 is down")) << watch->text().english().toStdString();
     EXPECT_GT(watch->progress(), 0);
     powerOn("boot-2");
     setReady(false);
     own = Own::Silent;
     pass(Seconds(1));
-    EXPECT_TRUE(says("waiting until it is Ready")) << watch->text().toStdString();
+    EXPECT_TRUE(says("Waiting for it to become Ready")) << watch->text().english().toStdString();
     setReady(true);
     pass(Seconds(1));
-    EXPECT_TRUE(says("until its API server is ready")) << watch->text().toStdString();
+    EXPECT_TRUE(says("for its API server to become ready"))
+        << watch->text().english().toStdString();
     own = Own::Ill;
     pass(Seconds(1));
     EXPECT_EQ(watch->state(), State::Running) << "an API server that is not ready is no voter yet";
@@ -119,7 +120,7 @@ TEST_F(ByHand, AQuickRestartNeedsNotBeSeenGone)
     pass(Seconds(3));
     node.bootId = QStringLiteral("boot-2");
     pass(Seconds(1));
-    EXPECT_EQ(watch->state(), State::Succeeded) << watch->text().toStdString();
+    EXPECT_EQ(watch->state(), State::Succeeded) << watch->text().english().toStdString();
 }
 
 TEST_F(ByHand, SilenceThatEndsWithTheSameBootIdIsNoRestart)
@@ -127,15 +128,15 @@ TEST_F(ByHand, SilenceThatEndsWithTheSameBootIdIsNoRestart)
     begin(true);
     powerOff();
     pass(Seconds(30));
-    ASSERT_TRUE(says("node-2 is gone"));
+    ASSERT_TRUE(says("node-2 is down"));
     powerOn("boot-1");
     pass(Seconds(15));
     EXPECT_EQ(watch->state(), State::Running);
     EXPECT_TRUE(watch->needsBootIds());
-    EXPECT_TRUE(says("did not restart")) << watch->text().toStdString();
+    EXPECT_TRUE(says("did not restart")) << watch->text().english().toStdString();
     powerOff();
     pass(Seconds(30));
-    EXPECT_TRUE(says("node-2 is gone")) << "again";
+    EXPECT_TRUE(says("node-2 is down")) << "again";
     powerOn("boot-2");
     pass(Seconds(1));
     EXPECT_EQ(watch->state(), State::Succeeded);
@@ -149,11 +150,11 @@ TEST_F(ByHand, WhereTheBootIdTellsNothingGoneAndHeardAnewCounts)
     EXPECT_EQ(watch->state(), State::Running) << "it was never gone";
     powerOff();
     pass(Seconds(30));
-    ASSERT_TRUE(says("node-2 is gone"));
+    ASSERT_TRUE(says("node-2 is down"));
     own =
         Own::Well; // its API server is back before its kubelet: Ready is what the cluster remembers
     pass(Seconds(5));
-    EXPECT_EQ(watch->state(), State::Running) << watch->text().toStdString();
+    EXPECT_EQ(watch->state(), State::Running) << watch->text().english().toStdString();
     powerOn("boot-1");
     pass(Seconds(1));
     EXPECT_EQ(watch->state(), State::Succeeded);
@@ -174,11 +175,11 @@ TEST_F(ByHand, AnApiServerThatRestartsIsNoNodeThatIsGone)
 TEST_F(ByHand, OffIsANodeThatNobodyHears)
 {
     begin(false);
-    EXPECT_TRUE(says("Shut node-2 down yourself now"));
+    EXPECT_TRUE(says("Shut down node-2 manually now"));
     powerOff();
     pass(Seconds(30));
     EXPECT_EQ(watch->state(), State::Succeeded);
-    EXPECT_TRUE(says("is off")) << watch->text().toStdString();
+    EXPECT_TRUE(says("node-2 is down")) << watch->text().english().toStdString();
 }
 
 TEST_F(ByHand, AWorkerIsGoneAfterItsGraceOrWhenTheClusterSaysSo)
@@ -211,7 +212,8 @@ TEST_F(ByHand, WhatNobodyCanTellIsNotSilence)
     powerOff();
     pass(Seconds(60));
     EXPECT_EQ(watch->state(), State::Running);
-    EXPECT_TRUE(says("No API server can tell")) << watch->text().toStdString();
+    EXPECT_TRUE(says("Waiting for an API server that can report"))
+        << watch->text().english().toStdString();
     told = true;
     pass(Seconds(10));
     EXPECT_EQ(watch->state(), State::Running)
@@ -226,7 +228,7 @@ TEST_F(ByHand, ANodeThatIsNotListedAnyMoreIsGone)
     begin(true);
     listed = false;
     pass(Seconds(1));
-    EXPECT_TRUE(says("does not list it")) << watch->text().toStdString();
+    EXPECT_TRUE(says("no longer lists it")) << watch->text().english().toStdString();
     listed = true;
     node.bootId = QStringLiteral("boot-2");
     pass(Seconds(1));
@@ -241,7 +243,7 @@ TEST_F(ByHand, LimitsEndInAnErrorThatSaysWhatWasSeen)
     pass(Seconds(1));
     ASSERT_EQ(watch->state(), State::Failed);
     EXPECT_EQ(watch->error()->code, QStringLiteral("not-gone"));
-    EXPECT_TRUE(watch->error()->cure.contains(QStringLiteral("nothing to undo")));
+    EXPECT_TRUE(watch->error()->cure.english().contains(QStringLiteral("No changes were made")));
 
     begin(true);
     pass(Seconds(300));
@@ -252,8 +254,8 @@ TEST_F(ByHand, LimitsEndInAnErrorThatSaysWhatWasSeen)
     pass(Seconds(40));
     ASSERT_EQ(watch->state(), State::Failed);
     EXPECT_EQ(watch->error()->code, QStringLiteral("not-back"));
-    EXPECT_TRUE(watch->error()->message.contains(QStringLiteral("node-2 is gone")))
-        << watch->error()->message.toStdString();
+    EXPECT_TRUE(watch->error()->message.english().contains(QStringLiteral("node-2 is down")))
+        << watch->error()->message.english().toStdString();
 }
 
 TEST(ByHandRights, ReadingNodesIsEnoughToWatch)

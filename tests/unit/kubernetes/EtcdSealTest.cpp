@@ -41,7 +41,7 @@ TEST_F(EtcdSeal, ComesBackWhole)
         const test::Identity client = issue(rsa);
         const auto access =
             kept(client.certificate.toPem(), client.key.toPem(), authority.certificate().toPem());
-        ASSERT_TRUE(access) << describe(access.error()).toStdString();
+        ASSERT_TRUE(access) << describe(access.error()).english().toStdString();
         EXPECT_EQ(access->identity.chain, QList<QSslCertificate>{client.certificate});
         EXPECT_EQ(access->identity.key->reveal(), client.key.toPem());
         EXPECT_EQ(access->trust.authorities, QList<QSslCertificate>{authority.certificate()});
@@ -76,11 +76,13 @@ TEST_F(EtcdSeal, AFileThatIsMissingOrTooLargeIsNamed)
     const auto absent = readEtcdPems(here, missing, here);
     ASSERT_FALSE(absent);
     EXPECT_EQ(absent.error().code, QStringLiteral("etcd-file"));
-    EXPECT_TRUE(absent.error().message.contains(missing)) << absent.error().message.toStdString();
+    EXPECT_TRUE(absent.error().message.english().contains(missing))
+        << absent.error().message.english().toStdString();
     const QString large = write("large", QByteArray(1024 * 1024 + 1, 'x'));
     const auto tooLarge = readEtcdPems(here, here, large);
     ASSERT_FALSE(tooLarge);
-    EXPECT_TRUE(tooLarge.error().message.contains(large)) << tooLarge.error().message.toStdString();
+    EXPECT_TRUE(tooLarge.error().message.english().contains(large))
+        << tooLarge.error().message.english().toStdString();
 }
 
 TEST_F(EtcdSeal, WhatIsNoSealIsRefused)

@@ -124,7 +124,7 @@ TEST_F(ExecPlugin, ComplaintIsShownWithoutSecrets)
     ASSERT_FALSE(result.has_value());
     EXPECT_EQ(result.error().code, QStringLiteral("exec-plugin-failed"));
     EXPECT_EQ(result.error().message,
-              QStringLiteral("The credential plug-in login ended with code 3: Session over. Sign "
+              QStringLiteral("The credential plug-in login exited with code 3: Session over. Sign "
                              "in: login --sso (token=***, key ***) ***"));
 }
 
@@ -196,7 +196,7 @@ TEST_F(ExecPlugin, KeyIsThatOfAllThatIsShown)
     EXPECT_NE(key(), before);
     const auto command = describeExec(spec, environment);
     EXPECT_EQ(command->program, folder.path(QStringLiteral("bin/login"))) << "its own name";
-    EXPECT_EQ(command->text(), QStringLiteral("%1 ab (a link to %2)").arg(command->program, other));
+    EXPECT_EQ(command->text(), QStringLiteral("%1 ab (%1 → %2)").arg(command->program, other));
 }
 
 struct Answer {
@@ -212,28 +212,27 @@ TEST_P(ExecAnswer, IsRefused)
     const auto result = readExecCredential(GetParam().text, kV1);
     ASSERT_FALSE(result.has_value());
     EXPECT_EQ(result.error().code, QStringLiteral("exec-plugin-answer"));
-    EXPECT_EQ(result.error().message.toStdString(),
-              std::string("What the credential plug-in printed cannot be used: ")
-                  + GetParam().says);
+    EXPECT_EQ(result.error().message.english().toStdString(),
+              std::string("The output of the credential plug-in is not valid: ") + GetParam().says);
 }
 
 INSTANTIATE_TEST_SUITE_P(
     Forms, ExecAnswer,
-    testing::Values(
-        Answer{"nothing", "", "it is not one JSON object"},
-        Answer{"words_before", "hello " + credential(R"({"token":"t"})"),
-               "it is not one JSON object"},
-        Answer{"another_kind", R"({"kind":"Status"})", "it is not an ExecCredential"},
-        Answer{"another_version", credential(R"({"token":"t"})", "v1beta1"),
-               "its apiVersion is \"client.authentication.k8s.io/v1beta1\", the kubeconfig says "
-               "client.authentication.k8s.io/v1"},
-        Answer{"no_credential", credential("{}"), "it holds no token and no certificate"},
-        Answer{"token_with_line_break", credential(R"({"token":"good-token\n"})"),
-               "its token has a line break or another control character in it"},
-        Answer{"half_a_certificate", credential(R"({"clientCertificateData":"c"})"),
-               "the certificate or its key is missing"},
-        Answer{"bad_time", credential(R"({"token":"t","expirationTimestamp":"soon"})"),
-               "its expirationTimestamp is not a time"}),
+    testing::Values(Answer{"nothing", "", "it is not a single JSON object"},
+                    Answer{"words_before", "hello " + credential(R"({"token":"t"})"),
+                           "it is not a single JSON object"},
+                    Answer{"another_kind", R"({"kind":"Status"})", "it is not an ExecCredential"},
+                    Answer{"another_version", credential(R"({"token":"t"})", "v1beta1"),
+                           "its apiVersion is \"client.authentication.k8s.io/v1beta1\", but the "
+                           "kubeconfig specifies client.authentication.k8s.io/v1"},
+                    Answer{"no_credential", credential("{}"),
+                           "it contains neither a token nor a certificate"},
+                    Answer{"token_with_line_break", credential(R"({"token":"good-token\n"})"),
+                           "the token contains a line break or another control character"},
+                    Answer{"half_a_certificate", credential(R"({"clientCertificateData":"c"})"),
+                           "the certificate or its key is missing"},
+                    Answer{"bad_time", credential(R"({"token":"t","expirationTimestamp":"soon"})"),
+                           "its expirationTimestamp is not a valid time"}),
     [](const auto& given) { return std::string(given.param.name); });
 
 } // namespace

@@ -299,8 +299,8 @@ TEST_F(KubeCredentialsTest, ASlowPluginIsNamedWhileItIsWaitedFor)
     install("while [ ! -e " + go.toUtf8() + " ]; do /bin/sleep 0.01; done\n");
     QStringList told;
     options.slowAfter = Millis(1);
-    options.onSlow = [&](const QString& what) {
-        told.append(what);
+    options.onSlow = [&](const Text& what) {
+        told.append(what.english());
         folder.write(QStringLiteral("go"), {});
     };
     EXPECT_FALSE(made().isSigningIn());
@@ -308,7 +308,7 @@ TEST_F(KubeCredentialsTest, ASlowPluginIsNamedWhileItIsWaitedFor)
     EXPECT_TRUE(made().isSigningIn());
     EXPECT_EQ(test::waitFor(std::move(waiting))->bearer->reveal(), "run-1");
     EXPECT_FALSE(made().isSigningIn());
-    EXPECT_EQ(told, QStringList({QStringLiteral("Waiting for %1, which signs in; it has 60 s")
+    EXPECT_EQ(told, QStringList({QStringLiteral("Waiting up to 60 s for %1 to sign in")
                                      .arg(folder.path(QStringLiteral("login"))),
                                  QString()}));
 }
@@ -319,7 +319,7 @@ TEST_F(KubeCredentialsTest, ADeviceCodeIsShownWhileThePluginWaitsForIt)
             + folder.path(QStringLiteral("go")).toUtf8() + " ]; do /bin/sleep 0.01; done\n");
     QString told;
     options.slowAfter = Millis(1);
-    options.onSlow = [&told](const QString& what) { told = what; };
+    options.onSlow = [&told](const Text& what) { told = what.english(); };
     const auto waiting = made().current({});
     EXPECT_TRUE(test::waitUntil([&told] { return told.contains(QStringLiteral("code F7QK2")); }));
     EXPECT_FALSE(told.contains(QStringLiteral("hush")));
@@ -333,8 +333,9 @@ TEST_F(KubeCredentialsTest, ATokenFileOfSeveralLinesIsRefused)
     writeToken("good\nX-Injected: yes\n");
     const auto refused = current();
     ASSERT_FALSE(refused.has_value());
-    EXPECT_TRUE(refused.error().message.contains(QStringLiteral("the token has a line break")))
-        << refused.error().message.toStdString();
+    EXPECT_TRUE(refused.error().message.english().contains(
+        QStringLiteral("the token contains a line break")))
+        << refused.error().message.english().toStdString();
 }
 
 TEST_F(KubeCredentialsTest, TokenOfTheFileComesBeforeThePlugin)

@@ -38,7 +38,7 @@ TEST(KubeSeal, KeepsTheWayToTheServer)
     const auto back = kept("token: abc", "    tls-server-name: kubernetes\n"
                                          "    proxy-url: http://ops:s3cret@proxy:3128\n"
                                          "    insecure-skip-tls-verify: true\n");
-    ASSERT_TRUE(back.has_value()) << describe(back.error()).toStdString();
+    ASSERT_TRUE(back.has_value()) << describe(back.error()).english().toStdString();
     EXPECT_EQ(back->context.server, QUrl(QStringLiteral("https://10.0.0.1:6443")));
     EXPECT_EQ(back->context.tlsServerName, QStringLiteral("kubernetes"));
     EXPECT_EQ(back->context.proxy.password(), QStringLiteral("s3cret"));
@@ -50,7 +50,7 @@ TEST(KubeSeal, KeepsTheWayToTheServer)
 TEST(KubeSeal, KeepsTokensThatNeedEscaping)
 {
     const auto back = kept(R"(token: "a\"b\\c")");
-    ASSERT_TRUE(back.has_value()) << describe(back.error()).toStdString();
+    ASSERT_TRUE(back.has_value()) << describe(back.error()).english().toStdString();
     EXPECT_EQ(bytesOf(back->context.identity.token), QByteArray("a\"b\\c"));
 }
 
@@ -60,7 +60,7 @@ TEST(KubeSeal, NamesATokenFileInsteadOfReadingIt)
     const QString token = folder.write(QStringLiteral("token"), "first");
     const auto back =
         kept("tokenFile: " + token.toUtf8() + "\n    as: root\n    as-groups: [a, b]");
-    ASSERT_TRUE(back.has_value()) << describe(back.error()).toStdString();
+    ASSERT_TRUE(back.has_value()) << describe(back.error()).english().toStdString();
     EXPECT_EQ(back->context.identity.tokenFile, token);
     EXPECT_FALSE(back->context.identity.token);
     EXPECT_EQ(back->context.identity.impersonation.user, QStringLiteral("root"));
@@ -79,12 +79,12 @@ TEST(KubeSeal, TakesCertificatesAndKeysIn)
     const QString key = folder.write(QStringLiteral("k.pem"), client.key.toPem());
     const auto context = contextOf("client-certificate: " + certificate.toUtf8()
                                    + "\n    client-key: " + key.toUtf8());
-    ASSERT_TRUE(context.has_value()) << describe(context.error()).toStdString();
+    ASSERT_TRUE(context.has_value()) << describe(context.error()).english().toStdString();
     const auto sealed = sealContext({*context, {}});
-    ASSERT_TRUE(sealed.has_value()) << describe(sealed.error()).toStdString();
+    ASSERT_TRUE(sealed.has_value()) << describe(sealed.error()).english().toStdString();
     ASSERT_TRUE(QFile::remove(key)); // what was kept stands on its own
     const auto back = openSealed(*sealed);
-    ASSERT_TRUE(back.has_value()) << describe(back.error()).toStdString();
+    ASSERT_TRUE(back.has_value()) << describe(back.error()).english().toStdString();
     EXPECT_EQ(bytesOf(back->context.identity.key.data), client.key.toPem());
     EXPECT_EQ(bytesOf(back->context.identity.certificate.data), client.certificate.toPem());
 }
@@ -95,7 +95,7 @@ TEST(KubeSeal, KeepsAPluginWithItsEnvironment)
                            "      command: get-token\n      args: [--cluster, \"one two\"]\n"
                            "      env: [{name: PROFILE, value: 'p\"1'}]\n"
                            "      interactiveMode: Never\n      provideClusterInfo: true");
-    ASSERT_TRUE(back.has_value()) << describe(back.error()).toStdString();
+    ASSERT_TRUE(back.has_value()) << describe(back.error()).english().toStdString();
     ASSERT_TRUE(back->context.identity.exec);
     const ExecSpec& exec = *back->context.identity.exec;
     EXPECT_EQ(exec.command, QStringLiteral("get-token"));

@@ -77,7 +77,7 @@ TEST(Kubeconfig, ReadsWhatAContextNeeds)
     EXPECT_TRUE(made->trust.authorities.isEmpty());
     EXPECT_FALSE(made->trust.pinNeeded);
     ASSERT_EQ(made->warnings.size(), 1);
-    EXPECT_TRUE(made->warnings.front().contains(QStringLiteral("a gateway")));
+    EXPECT_TRUE(made->warnings.front().english().contains(QStringLiteral("a gateway")));
 }
 
 TEST(Kubeconfig, ReadsJsonAlsoWithTabs)
@@ -150,10 +150,10 @@ TEST(Kubeconfig, UnknownFieldsAreNotedWithTheirPlaces)
     const auto read = Kubeconfig::parse(config(kServer + "\n    colour: blue", "token: t"),
                                         QStringLiteral("/etc/k/conf"));
     ASSERT_TRUE(read.has_value());
-    const QStringList notes{QStringLiteral("/etc/k/conf:8:5: the field clusters[0].cluster.colour "
-                                           "is not known and not used")};
-    EXPECT_EQ(read->notes(), notes);
-    EXPECT_EQ(read->resolve()->warnings, notes) << "it may be a misspelt authority";
+    const QStringList notes{
+        QStringLiteral("/etc/k/conf:8:5: the unknown field clusters[0].cluster.colour is ignored")};
+    EXPECT_EQ(english(read->notes()), notes);
+    EXPECT_EQ(english(read->resolve()->warnings), notes) << "it may be a misspelt authority";
 }
 
 TEST(Kubeconfig, AnEmptyFileIsAConfigurationOfNothing)
@@ -161,7 +161,7 @@ TEST(Kubeconfig, AnEmptyFileIsAConfigurationOfNothing)
     const auto read = Kubeconfig::parse(" \n", QStringLiteral("f"));
     ASSERT_TRUE(read.has_value());
     EXPECT_TRUE(read->contexts().empty());
-    EXPECT_EQ(read->resolve().error().message, QStringLiteral("f: it names no current context"));
+    EXPECT_EQ(read->resolve().error().message, QStringLiteral("f: no current context is set"));
 }
 
 TEST(Kubeconfig, NamesWithoutSchemeAreHttps)
@@ -226,8 +226,8 @@ TEST(Kubeconfig, OfAListTheFirstWinsWhole)
     EXPECT_EQ(made->tlsServerName, QString());
     EXPECT_EQ(made->identity.token, nullptr);
     EXPECT_EQ(read->resolve(QStringLiteral("x"))->nameSpace, QStringLiteral("default"));
-    EXPECT_EQ(read->notes(),
-              QStringList({absent + QStringLiteral(" does not exist and was left out")}));
+    EXPECT_EQ(english(read->notes()),
+              QStringList({absent + QStringLiteral(" does not exist and was skipped")}));
 }
 
 TEST(Kubeconfig, DefaultFilesAreTheListOrTheOneAtHome)
@@ -295,8 +295,9 @@ TEST(Kubeconfig, AKeyOfAnotherCertificateIsRefused)
                             + "\n    client-key-data: " + client(false).key.toPem().toBase64()));
     ASSERT_FALSE(made.has_value());
     EXPECT_EQ(made.error().code, QStringLiteral("client-key-mismatch"));
-    EXPECT_TRUE(made.error().message.startsWith(QStringLiteral("/etc/k/conf:11:30: user u: ")))
-        << made.error().message.toStdString();
+    EXPECT_TRUE(
+        made.error().message.english().startsWith(QStringLiteral("/etc/k/conf:11:30: user u: ")))
+        << made.error().message.english().toStdString();
 }
 
 TEST(Kubeconfig, BoundsHold)
@@ -305,7 +306,8 @@ TEST(Kubeconfig, BoundsHold)
     deep += QByteArray(40, '[') + QByteArray(40, ']');
     EXPECT_TRUE(Kubeconfig::parse(deep, QStringLiteral("f"))
                     .error()
-                    .message.contains(QStringLiteral("nested deeper")));
+                    .message.english()
+                    .contains(QStringLiteral("nested deeper")));
     // Each line stands for ten of the line before: a gigabyte if nobody counted.
     QByteArray bomb = "a0: &a0 [x,x,x,x,x,x,x,x,x,x]\n";
     for (int at = 1; at < 9; ++at) {
@@ -315,11 +317,13 @@ TEST(Kubeconfig, BoundsHold)
     }
     EXPECT_TRUE(Kubeconfig::parse(bomb, QStringLiteral("f"))
                     .error()
-                    .message.contains(QStringLiteral("more than 200000 values")));
+                    .message.english()
+                    .contains(QStringLiteral("more than 200000 values")));
     const QByteArray large(KubeconfigLimits::kBytesMax + 1, ' ');
     EXPECT_TRUE(Kubeconfig::parse("a: b" + large, QStringLiteral("f"))
                     .error()
-                    .message.contains(QStringLiteral("larger than")));
+                    .message.english()
+                    .contains(QStringLiteral("larger than")));
 }
 
 TEST(Kubeconfig, AThousandClustersAreRead)

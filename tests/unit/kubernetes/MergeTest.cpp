@@ -101,7 +101,7 @@ TEST(KubeMerge, AServerThatAnswersWithoutAMajorityIsNotReady)
     EXPECT_EQ(seen.cluster.majority, std::optional(false));
     // What it remembers of the others is no news.
     EXPECT_EQ(seen.cluster.members[1].state, PeerState::Unknown);
-    EXPECT_EQ(seen.cluster.members[1].stateText, text("Ready (remembered)"));
+    EXPECT_EQ(seen.cluster.members[1].stateText, text("Ready (cached)"));
 }
 
 TEST(KubeMerge, ItsEtcdStoppedIsAnotherTrouble)
@@ -137,7 +137,7 @@ TEST(KubeMerge, ReadyzBesideEtcd)
     answers.readyz = readHealth(500, "[+]etcd ok\n[-]shutdown failed: reason withheld");
     Observation seen = merge(answers);
     EXPECT_EQ(seen.self.state, NodeState::NotReady);
-    EXPECT_TRUE(seen.self.conditions[0].text.contains(text("shutting down")));
+    EXPECT_TRUE(seen.self.conditions[0].text.english().contains(text("shutting down")));
     // A kept result of the check lags behind the read that has just shown the opposite.
     answers.readyz = readHealth(500, "[-]etcd failed: reason withheld");
     EXPECT_EQ(merge(answers).self.state, NodeState::Ready);
@@ -179,7 +179,8 @@ TEST(KubeMerge, ACordonedNodeStillVotes)
     request.leaving = NodeId{text("node-2")};
     const auto gate = quorum::decideLeave(snapshot, kNow, request);
     EXPECT_EQ(gate.verdict, quorum::Verdict::No);
-    EXPECT_TRUE(gate.refusal.contains(text("node-1 is cordoned"))) << gate.refusal.toStdString();
+    EXPECT_TRUE(gate.refusal.english().contains(text("node-1 is cordoned")))
+        << gate.refusal.english().toStdString();
     request.leaving = NodeId{text("node-1")};
     EXPECT_EQ(quorum::decideLeave(snapshot, kNow, request).verdict, quorum::Verdict::Yes);
 }
@@ -224,7 +225,7 @@ TEST(Merge, TellsWhenEtcdItselfCannotBeAsked)
     ASSERT_EQ(conditionIds(seen.self.conditions), QStringList{text("etcd-not-asked")});
     EXPECT_EQ(seen.self.conditions[0].severity, Severity::Info)
         << "its API server says that it works";
-    EXPECT_TRUE(seen.self.conditions[0].text.contains(text("Connection refused")));
+    EXPECT_TRUE(seen.self.conditions[0].text.english().contains(text("Connection refused")));
     EXPECT_EQ(seen.self.state, NodeState::Ready);
     answers.etcdTrouble->kind = ErrorKind::Tls;
     EXPECT_EQ(merge(answers).self.conditions[0].severity, Severity::Warning)
@@ -325,8 +326,8 @@ TEST(KubeMerge, OneOfThreePoweredOff)
     const auto* gone = a.verdictOf(NodeId{text("node-3")});
     EXPECT_EQ(gone->reason, quorum::VoterReason::CannotReach);
     EXPECT_EQ(gone->graceEndsAt, std::optional(kNow + Seconds(37)));
-    EXPECT_TRUE(gone->text.endsWith(text("its peers wait until 10:00:37 UTC")))
-        << gone->text.toStdString();
+    EXPECT_TRUE(gone->text.english().endsWith(text("its peers will wait until 10:00:37 UTC)")))
+        << gone->text.english().toStdString();
     quorum::GateRequest request;
     request.leaving = NodeId{text("node-1")};
     EXPECT_NE(quorum::decideLeave(snapshotOf({from(1), from(2)}), kNow, request).verdict,
@@ -342,8 +343,8 @@ TEST(KubeMerge, OneOfThreeWithoutAMajoritySaysNothingOfTheOthers)
     EXPECT_EQ(a.state, quorum::ClusterState::Unknown);
     EXPECT_EQ(a.verdictOf(NodeId{text("node-1")})->reason, quorum::VoterReason::NoMajority);
     EXPECT_EQ(a.verdictOf(NodeId{text("node-2")})->reason, quorum::VoterReason::CannotReach);
-    EXPECT_TRUE(a.sentence.text().contains(text("may serve elsewhere")))
-        << a.sentence.text().toStdString();
+    EXPECT_TRUE(a.sentence.text().english().contains(text("may still be serving other clients")))
+        << a.sentence.text().english().toStdString();
     ServerAnswers second = alone;
     second.node = text("node-2");
     EXPECT_EQ(quorum::assess(snapshotOf({alone, second}), kNow).state, quorum::ClusterState::Lost)
@@ -383,8 +384,8 @@ TEST(KubeMerge, OneAnswerThatProvesTheMajorityIsEnoughToKnow)
     const auto a = quorum::assess(snapshotOf({from(2)}), kNow);
     EXPECT_EQ(a.state, quorum::ClusterState::AtRisk);
     EXPECT_EQ(a.ready, 1);
-    EXPECT_TRUE(a.sentence.text().contains(text("node-2 has contact with a majority")))
-        << a.sentence.text().toStdString();
+    EXPECT_TRUE(a.sentence.text().english().contains(text("node-2 has contact with a majority")))
+        << a.sentence.text().english().toStdString();
     quorum::GateRequest request;
     request.leaving = NodeId{text("node-2")};
     EXPECT_EQ(quorum::decideLeave(snapshotOf({from(2)}), kNow, request).verdict,
@@ -423,7 +424,7 @@ TEST(KubeMerge, WithoutEtcdsOwnListNobodyMayBeTakenAway)
     const auto a = quorum::assess(snapshotOf(all), kNow);
     EXPECT_EQ(a.state, quorum::ClusterState::AtRisk);
     EXPECT_EQ(a.margin, 0);
-    EXPECT_TRUE(a.sentence.text().contains(text("etcd's client certificate")));
+    EXPECT_TRUE(a.sentence.text().english().contains(text("an etcd client certificate")));
     quorum::GateRequest request;
     request.leaving = NodeId{text("node-1")};
     EXPECT_EQ(quorum::decideLeave(snapshotOf(all), kNow, request).verdict, quorum::Verdict::No);

@@ -25,8 +25,8 @@ TEST(Names, WhatIsNoneIsToldWithTheRule)
         ASSERT_FALSE(checked) << name.toStdString();
         EXPECT_EQ(checked.error().code, QStringLiteral("bad-namespace"));
         EXPECT_EQ(checked.error().kind, ErrorKind::Validation);
-        EXPECT_TRUE(checked.error().cure.contains(QStringLiteral("63")))
-            << checked.error().cure.toStdString();
+        EXPECT_TRUE(checked.error().cure.english().contains(QStringLiteral("63")))
+            << checked.error().cure.english().toStdString();
     }
 }
 

@@ -31,7 +31,7 @@ TEST(TlsSecret, KeysAreTakenOutBeforeAnythingIsParsed)
     test::Canary canary;
     canary.watch(text("the key"), kKey);
     const auto secret = takeTlsSecret(body);
-    ASSERT_TRUE(secret) << describe(secret.error()).toStdString();
+    ASSERT_TRUE(secret) << describe(secret.error()).english().toStdString();
     EXPECT_EQ(secret->keyPem->reveal(), kKey);
     EXPECT_EQ(secret->chainPem, "a chain");
     EXPECT_EQ(secret->version, text("7"));

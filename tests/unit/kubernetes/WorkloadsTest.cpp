@@ -88,7 +88,7 @@ TEST(KubeWorkload, WhatADrainMovesAndWhatItLeaves)
     const auto refusal = plan.refusal(text("node-1"));
     ASSERT_TRUE(refusal);
     EXPECT_EQ(refusal->code, text("consent-needed"));
-    EXPECT_TRUE(refusal->message.contains(text("shop/web-1")));
+    EXPECT_TRUE(refusal->message.english().contains(text("shop/web-1")));
     EXPECT_EQ(plan.left.size(), 1);
     EXPECT_FALSE(planDrain({pod(), pod(daemon)}, plain).refusal(text("node-1")));
 }
@@ -133,8 +133,10 @@ TEST(KubeWorkload, BudgetsAreNamedWhenTheyBlock)
         R"({"metadata":{"name":"web","namespace":"shop"},"spec":{"minAvailable":2,"selector":{"matchLabels":{"app":"web"}}},
         "status":{"disruptionsAllowed":0,"currentHealthy":2,"desiredHealthy":2,"expectedPods":2}})"));
     ASSERT_TRUE(budget);
-    EXPECT_EQ(blockers(pod(), {*budget}),
-              QStringList{text("budget shop/web: 2 of 2 must stay healthy, 2 are")});
+    EXPECT_EQ(
+        blockers(pod(), {*budget}),
+        TextList{text(
+            "Disruption budget shop/web requires 2 of 2 pods to stay healthy (healthy now: 2)")});
     EXPECT_TRUE(
         blockers(pod([](PodObject& p) { p.meta.nameSpace = text("other"); }), {*budget}).isEmpty());
     EXPECT_TRUE(blockers(pod([](PodObject& p) { p.labels.clear(); }), {*budget}).isEmpty());
@@ -161,12 +163,12 @@ TEST(KubeWorkload, ARolloutIsFollowedToItsEnd)
         deployment(
             R"({"observedGeneration":2,"replicas":4,"updatedReplicas":3,"availableReplicas":3})")
             .text,
-        text("1 old instances terminating"));
+        text("1 old instance terminating"));
     EXPECT_EQ(
         deployment(
             R"({"observedGeneration":2,"replicas":3,"updatedReplicas":3,"availableReplicas":2})")
             .text,
-        text("2 of 3 new instances are available"));
+        text("2 of 3 new instances available"));
     EXPECT_EQ(
         deployment(
             R"({"observedGeneration":2,"replicas":3,"updatedReplicas":3,"availableReplicas":3})")

@@ -185,7 +185,7 @@ Async<Lease> MaintenanceLease::write(const Found& found, const QString& note, st
                         ErrorKind::Conflict, QStringLiteral("lease-contended"),
                         Text::tr(
                             "The maintenance lease was changed by another client at the same time"),
-                        Text::tr("Try again"));
+                        Text::tr("Repeat the action"));
                 });
             }
             if (!answer.isOk()) {
