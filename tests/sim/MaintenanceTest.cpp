@@ -15,6 +15,7 @@ using quorate::procedure::Plan;
 using quorate::procedure::PlanStep;
 using quorate::procedure::StepKind;
 using quorate::test::describeOutcome;
+using quorate::test::kAll;
 using quorate::test::SimTally;
 
 namespace {
@@ -52,7 +53,7 @@ Plan maintenancePlan(int nodes)
     procedure::PlanOptions options;
     options.capabilities = {procedure::actWords().begin(), procedure::actWords().end()};
     const auto plan = makePlan(*found, kubernetes(nodes), std::nullopt, options);
-    EXPECT_TRUE(plan) << describe(plan.error()).toStdString();
+    EXPECT_TRUE(plan) << describe(plan.error()).english().toStdString();
     return plan.value_or(Plan{});
 }
 

@@ -103,7 +103,7 @@ template <typename T>
 T required(Result<T> result)
 {
     if (!result) {
-        qFatal("%s", qUtf8Printable(describe(result.error())));
+        qFatal("%s", qUtf8Printable(describe(result.error()).english()));
     }
     return *std::move(result);
 }

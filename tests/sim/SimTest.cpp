@@ -205,9 +205,9 @@ TEST(Simulator, SummaryCountsAndNamesTheMargin)
     EXPECT_GT(summary.succeeded, 0);
     EXPECT_GT(summary.waitedForPerson, 0);
     EXPECT_GT(summary.durationExpected, std::chrono::minutes(5));
-    EXPECT_EQ(
-        summary.sentence,
-        QStringLiteral("60 runs with faults: 0 violations. Lowest margin 0 while a node is out."));
+    EXPECT_EQ(summary.sentence,
+              QStringLiteral("Simulated 60 runs with injected faults. No safety violations were "
+                             "found. Lowest fault tolerance: 0, while a node is out of service."));
     std::stop_source stopped;
     stopped.request_stop();
     EXPECT_EQ(simulate::simulate(mssPlan(3), {.runs = 60}, stopped.get_token()).runs, 0);
@@ -253,7 +253,7 @@ TEST(Simulator, TheProceduresThatComeWithQuorateAreSafe)
             }
             const Result<procedure::Plan> plan =
                 procedure::makePlan(each, snapshot, package, options);
-            ASSERT_TRUE(plan.has_value()) << describe(plan.error()).toStdString();
+            ASSERT_TRUE(plan.has_value()) << describe(plan.error()).english().toStdString();
             const Outcome plain = traced(*plan, {});
             EXPECT_EQ(run::toString(plain.phase), QStringLiteral("succeeded")) << text(plain);
             const Summary summary = simulate::simulate(*plan, {.runs = 24, .seed = 3});

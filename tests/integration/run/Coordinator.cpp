@@ -56,7 +56,7 @@ public:
             }
             m_id = view->id;
             if (auto taken = m_services.runs().command(view->id, run::RunCommand::Resume); !taken) {
-                end(QStringLiteral("not-resumed"), describe(taken.error()));
+                end(QStringLiteral("not-resumed"), describe(taken.error()).english());
             }
             return;
         }
@@ -68,7 +68,7 @@ private:
     {
         auto file = ClusterFile::read(m_clusterFile);
         if (!file) {
-            end(QStringLiteral("no-cluster"), describe(file.error()));
+            end(QStringLiteral("no-cluster"), describe(file.error()).english());
             return;
         }
         service::ConnectRequest request;
@@ -77,7 +77,7 @@ private:
                 [this](const Result<service::ConnectOutcome>& outcome) {
                     if (!outcome || !outcome->cluster) {
                         end(QStringLiteral("not-connected"),
-                            outcome ? QString() : describe(outcome.error()));
+                            outcome ? QString() : describe(outcome.error()).english());
                     } else {
                         start();
                     }
@@ -93,7 +93,7 @@ private:
                         : Result<procedure::Plan>(fail(
                             ErrorKind::Storage, QStringLiteral("cannot-read"), file.errorString()));
         if (!plan) {
-            end(QStringLiteral("no-plan"), describe(plan.error()));
+            end(QStringLiteral("no-plan"), describe(plan.error()).english());
             return;
         }
         for (const procedure::PlanWarning& warning : plan->warnings) {
@@ -107,7 +107,7 @@ private:
                 m_id = *id;
                 look();
             } else {
-                end(QStringLiteral("not-started"), describe(id.error()));
+                end(QStringLiteral("not-started"), describe(id.error()).english());
             }
         });
     }
@@ -124,12 +124,13 @@ private:
         if (run::isEnded(view->phase)) {
             if (!std::exchange(m_leaving, true)) {
                 deliver(m_services.runs().leave(*m_id), this, [this, view](const Result<bool>&) {
-                    end(run::toString(view->phase), view->sentence);
+                    end(run::toString(view->phase), view->sentence.english());
                 });
             }
         } else if (m_underWay && view->phase == run::RunPhase::Paused) {
             end(run::toString(view->phase),
-                (view->attention ? view->attention->code + u' ' : QString()) + view->sentence);
+                (view->attention ? view->attention->code + u' ' : QString())
+                    + view->sentence.english());
         }
     }
 
@@ -193,7 +194,7 @@ int live(int argc, char** argv, const QCommandLineParser& parser)
     };
     auto services = service::Services::open(options);
     if (!services) {
-        std::puts(qPrintable(describe(services.error())));
+        std::puts(qPrintable(describe(services.error()).english()));
         return 1;
     }
     journal->setWhere(

@@ -133,7 +133,7 @@ def upgrade(reader, package):
     reader.hear("text: Package file")
     run("xdotool", "type", package)
     enter()
-    for button in ("Choose the method", "Run the checks", "Make the plan"):
+    for button in ("Next: Method", "Next: Checks", "Next: Plan"):
         # It is one button that changes its name, and it is disabled while a page is busy.
         wait_until(f"the button {button}", lambda: reader.heard().endswith("button: " + button)
                    and reader.has(Atspi.StateType.ENABLED) and reader.has(Atspi.StateType.FOCUSED))
@@ -144,12 +144,11 @@ def upgrade(reader, package):
         run("xdotool", "key", "space")
         wait_until("the tick", lambda: reader.has(Atspi.StateType.CHECKED))
         reader.tab()
-    run("xdotool", "type", reader.tab_to(r"text: .*[Tt]ype (.+) to agree")[1])
-    for button in ("Go to staging", "Stage now"):
-        reader.tab_to("button: " + button)
-        enter()
-    reader.hear("Every node holds the package")
-    reader.tab_to("button: Start the upgrade of 3 nodes")
+    run("xdotool", "type", reader.tab_to(r"text: .*[Tt]ype (.+) to confirm")[1])
+    reader.tab_to("button: Next: Staging")
+    enter()
+    reader.hear("The package is staged and verified")
+    reader.tab_to("button: Start upgrade of 3 nodes")
     enter()
     reader.read("Save.* report", RUN_SECONDS)
     reader.tab_to("button: Save.* report")

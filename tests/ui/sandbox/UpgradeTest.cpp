@@ -57,7 +57,7 @@ protected:
         leave(Page::Checks);
         consent();
         leave(Page::Plan);
-        ASSERT_TRUE(press(QStringLiteral("stagingButton")));
+
         leave(Page::Staging);
         ASSERT_TRUE(test::waitUntil([this] { return run() != nullptr && run()->stepNumber > 0; },
                                     kStepLimit));
@@ -66,8 +66,8 @@ protected:
     {
         const bool reached = test::waitUntil([&] { return run()->phase == phase; }, limit);
         EXPECT_TRUE(reached)
-            << run()->sentence.toStdString()
-            << (run()->attention ? run()->attention->title : QString()).toStdString();
+            << run()->sentence.english().toStdString()
+            << (run()->attention ? run()->attention->title.english() : QString()).toStdString();
         return reached;
     }
     bool takesSteps(int count)
@@ -88,7 +88,8 @@ protected:
     {
         window().showPane(QStringLiteral("upgradePane"));
         ASSERT_EQ(window().upgradePane().runPage().run(), id);
-        EXPECT_TRUE(spoken(window()).contains(run()->title)) << spoken(window()).toStdString();
+        EXPECT_TRUE(spoken(window()).contains(run()->title.english()))
+            << spoken(window()).toStdString();
         EXPECT_NE(visible(QStringLiteral("offer-pause")), nullptr);
     }
     void pauseAndResume()
@@ -110,15 +111,15 @@ protected:
         dialog->setDirectory(folder);
         static_cast<QDialog*>(dialog)->done(QDialog::Accepted);
         ASSERT_TRUE(test::waitUntil(
-            [this] { return visible(QStringLiteral("messageDialog")) != nullptr; }, kStepLimit));
-        const QString said = spoken(*visible(QStringLiteral("messageDialog")));
-        EXPECT_TRUE(said.contains(QStringLiteral("not signed here"))) << said.toStdString();
-        ASSERT_TRUE(press(QStringLiteral("closeButton")));
+            [this] { return visible(QStringLiteral("confirmDialog")) != nullptr; }, kStepLimit));
+        const QString said = spoken(*visible(QStringLiteral("confirmDialog")));
+        EXPECT_TRUE(said.contains(QStringLiteral("is not signed"))) << said.toStdString();
+        ASSERT_TRUE(press(QStringLiteral("cancelButton")));
         const auto verdict = report::verifyEvidence(folder + QStringLiteral("/evidence.zip"), {});
-        ASSERT_TRUE(verdict) << describe(verdict.error()).toStdString();
+        ASSERT_TRUE(verdict) << describe(verdict.error()).english().toStdString();
         // There is no keychain: a key of this process alone would vouch for nothing.
         EXPECT_EQ(verdict->standing(), report::Standing::Unsigned)
-            << verdict->sentence().toStdString();
+            << verdict->sentence().english().toStdString();
         EXPECT_EQ(verdict->run, run()->id);
     }
 };

@@ -57,7 +57,11 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
     procedure::CheckResult passed;
     passed.id = QStringLiteral("all-nodes-ready");
     passed.outcome = procedure::CheckOutcome::Passed;
-    upgrades.nextChecks = {passed};
+    procedure::CheckResult snapshot;
+    snapshot.id = QStringLiteral("snapshot-taken");
+    snapshot.severity = Severity::Warning;
+    snapshot.outcome = procedure::CheckOutcome::Unknown;
+    upgrades.nextChecks = {passed, snapshot};
     open(fixtures::gatewayProd());
     QApplication::setActiveWindow(window.get());
     key(Qt::Key_U, Qt::ControlModifier);
@@ -65,7 +69,7 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
     EXPECT_EQ(heard(), QStringLiteral("Package file")) << "the focus is where the work is";
     QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("/nowhere/p.qpkg"));
     key(Qt::Key_Return);
-    for (const char* next : {"Choose the method", "Run the checks", "Make the plan"}) {
+    for (const char* next : {"Next: Method", "Next: Checks", "Next: Plan"}) {
         ASSERT_TRUE(test::waitUntil([&] { return heard() == QString::fromLatin1(next); }))
             << "heard: " << heard().toStdString();
         key(Qt::Key_Return);
@@ -74,31 +78,31 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
     ASSERT_TRUE(test::waitUntil([&] { return controller.simulation().has_value(); }));
     const auto warnings = controller.warnings();
     ASSERT_FALSE(warnings.empty());
-    EXPECT_TRUE(heard().contains(warnings[0].text))
+    EXPECT_TRUE(heard().contains(warnings[0].text.english()))
         << "what is to be decided comes first, not: " << heard().toStdString();
     for (const auto& warning : warnings) {
-        ASSERT_TRUE(tabTo(warning.text.toUtf8().constData(), QAccessible::CheckBox));
+        ASSERT_TRUE(tabTo(warning.text.english().toUtf8().constData(), QAccessible::CheckBox));
         EXPECT_FALSE(focused()->state().checked);
         key(Qt::Key_Space);
         EXPECT_TRUE(focused()->state().checked);
     }
-    ASSERT_TRUE(tabTo("to agree", QAccessible::EditableText));
+    ASSERT_TRUE(tabTo("to confirm", QAccessible::EditableText));
     QTest::keyClicks(QApplication::focusWidget(), controller.consentWord());
-    ASSERT_TRUE(tabTo("Go to staging", QAccessible::Button));
+    ASSERT_TRUE(tabTo("Next: Staging", QAccessible::Button));
     key(Qt::Key_Return);
-    ASSERT_TRUE(tabTo("Stage now", QAccessible::Button));
+    ASSERT_TRUE(tabTo("Stage package", QAccessible::Button));
     key(Qt::Key_Return);
     ASSERT_TRUE(test::waitUntil([&] { return controller.isStaged(); }));
-    EXPECT_FALSE(heard().startsWith(QStringLiteral("Start the upgrade")))
+    EXPECT_FALSE(heard().startsWith(QStringLiteral("Start upgrade")))
         << "one more Enter must not start it";
-    EXPECT_TRUE(heard().startsWith(QStringLiteral("Every node holds the package")))
+    EXPECT_TRUE(heard().startsWith(QStringLiteral("The package is staged and verified")))
         << heard().toStdString();
     runs.add(fixtures::runAtNodeTwo());
-    ASSERT_TRUE(tabTo("Start the upgrade of 3 nodes", QAccessible::Button));
+    ASSERT_TRUE(tabTo("Start upgrade of 3 nodes", QAccessible::Button));
     key(Qt::Key_Return);
     ASSERT_EQ(runs.started.size(), 1U);
     EXPECT_TRUE(runs.started[0].consented);
-    EXPECT_EQ(runs.started[0].acceptedWarnings.size(), warnings.size());
+    EXPECT_EQ(runs.started[0].acceptedWarnings.size(), warnings.size() + 1) << "with the typed one";
 }
 
 TEST_F(ByKeyboard, EnterOpensANodeAndPressesWhatHasTheFocus)

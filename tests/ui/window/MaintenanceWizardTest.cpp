@@ -30,7 +30,8 @@ protected:
                     procedure::makePlan(method, *status.snapshot, std::nullopt, options);
             }
         }
-        ASSERT_TRUE(upgrades.nextPlan) << describe(upgrades.nextPlan.error()).toStdString();
+        ASSERT_TRUE(upgrades.nextPlan)
+            << describe(upgrades.nextPlan.error()).english().toStdString();
         openKubernetes();
         window->showPane(QStringLiteral("upgradePane"));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
+#include "ui/common/table/TableView.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/PlanFacts.h"
@@ -11,7 +12,7 @@
 #include <QApplication>
 #include <QCloseEvent>
 #include <QKeyEvent>
-#include <QScrollArea>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <utility>
@@ -60,7 +61,7 @@ TEST_F(RunPageTest, PauseIsSentAtOnceAndCancelAsksFirst)
 TEST_F(RunPageTest, OverrulingAFailureAsksFirst)
 {
     run::RunView view = fixtures::runPausedWrongVersion();
-    view.offers = {{run::RunCommand::ConfirmDone, QStringLiteral("It was done"), {}}};
+    view.offers = {{run::RunCommand::ConfirmDone, QStringLiteral("Mark as done"), {}}};
     openRun(view);
     dialogs.confirmAnswers = {false};
     ASSERT_TRUE(press("offer-confirm-done"));
@@ -78,11 +79,10 @@ TEST_F(RunPageTest, ThePausedRunSaysWhatHappenedWhatIsUnharmedAndWhatToDo)
         spoken += label->text() + QLatin1Char('\n');
     }
     const auto attention = *fixtures::runPausedWrongVersion().attention;
-    EXPECT_TRUE(spoken.contains(attention.title));
-    EXPECT_TRUE(spoken.contains(attention.unharmed));
-    EXPECT_TRUE(spoken.contains(attention.next));
-    dialogs.confirmAnswers = {true};
-    ASSERT_TRUE(press("offer-retry-step"));
+    EXPECT_TRUE(spoken.contains(attention.title.english()));
+    EXPECT_TRUE(spoken.contains(attention.unharmed.english()));
+    EXPECT_TRUE(spoken.contains(attention.next.english()));
+    ASSERT_TRUE(press("offer-resume"));
     ASSERT_EQ(runs.commands.size(), 1U);
 }
 
@@ -110,7 +110,8 @@ TEST_F(RunPageTest, AGuidedStepShowsItsInstructionsAndAsksForItsValue)
     for (const KeyValueItem& item : find<KeyValueList>("guidedStepText")->items()) {
         shown.append(item.value);
     }
-    EXPECT_EQ(shown, QStringList({step.instructions, step.link, step.lookFor, step.question}));
+    EXPECT_EQ(shown, QStringList({step.instructions.english(), step.link, step.lookFor.english(),
+                                  step.question.english()}));
     EXPECT_TRUE(find<QWidget>("guidedStepLinkButton")->isVisible());
     EXPECT_EQ(find<KeyValueList>("runValues")->items().at(0).value, QStringLiteral("12"));
 
@@ -145,8 +146,10 @@ TEST_F(RunPageTest, AnEndedRunOffersItsReportAndNothingElse)
     window->upgradePane().showRun(fixtures::runSucceeded().id);
     EXPECT_TRUE(find<QAbstractButton>("saveReportButton")->isVisible());
     dialogs.fileAnswers = {QStringLiteral("/nowhere")};
+    dialogs.confirmAnswers = {false};
     ASSERT_TRUE(press("saveReportButton"));
-    ASSERT_TRUE(test::waitUntil([&] { return !dialogs.messages.empty(); }));
+    ASSERT_TRUE(test::waitUntil([&] { return !dialogs.confirmations.empty(); }));
+    EXPECT_EQ(dialogs.confirmations[0].action, u"Open report");
 }
 
 TEST_F(RunPageTest, AnObligationThatACancelledRunLeftOpenStaysInTheHeader)
@@ -155,31 +158,31 @@ TEST_F(RunPageTest, AnObligationThatACancelledRunLeftOpenStaysInTheHeader)
     openRun(view);
     const auto* header = find<NoticeBar>("clusterNotice");
     const auto* choices = find<QLabel>("runChoices");
-    EXPECT_TRUE(header->text().contains(QStringLiteral("SSH started on node-1")));
+    EXPECT_TRUE(header->text().contains(QStringLiteral("SSH is running on a node (node-1)")));
     view.phase = run::RunPhase::Cancelling;
     view.offers.clear();
     runs.update(view);
-    EXPECT_FALSE(choices->text().contains(QStringLiteral("Nothing is left to undo")));
-    EXPECT_EQ(obligationState(), QStringLiteral("closes at step 22"));
+    EXPECT_FALSE(choices->text().contains(QStringLiteral("No cleanup is needed")));
+    EXPECT_EQ(obligationState(), QStringLiteral("Planned for step 22"));
     view.phase = run::RunPhase::Cancelled;
     view.endedAt = fixtures::sceneTime();
     view.obligations[0].closedAt = view.endedAt;
     runs.update(view);
-    EXPECT_FALSE(choices->text().contains(QStringLiteral("Nothing is left to undo")));
-    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("open since")));
-    EXPECT_TRUE(header->text().contains(QStringLiteral("SSH started on node-1")));
-    EXPECT_FALSE(header->text().contains(QStringLiteral("Users are cut off")));
+    EXPECT_FALSE(choices->text().contains(QStringLiteral("No cleanup is needed")));
+    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Pending since")));
+    EXPECT_TRUE(header->text().contains(QStringLiteral("SSH is running on a node (node-1)")));
+    EXPECT_FALSE(header->text().contains(QStringLiteral("Users are disconnected")));
     auto status = fixtures::gatewayProd();
     status.readOnly = true;
     clusters->at(0).setStatus(status);
-    EXPECT_TRUE(header->text().contains(QStringLiteral("SSH started on node-1")));
+    EXPECT_TRUE(header->text().contains(QStringLiteral("SSH is running on a node (node-1)")));
     EXPECT_TRUE(header->text().contains(QStringLiteral("Read-only")));
     view.obligations[1].closedAt = view.endedAt;
     runs.update(view);
-    EXPECT_TRUE(choices->text().contains(QStringLiteral("See to it that node-2 comes back")));
+    EXPECT_TRUE(choices->text().contains(QStringLiteral("Make sure that node-2 returns")));
     view.nodeOut.reset();
     runs.update(view);
-    EXPECT_TRUE(choices->text().contains(QStringLiteral("Nothing is left to undo")));
+    EXPECT_TRUE(choices->text().contains(QStringLiteral("No cleanup is needed")));
     status.readOnly = false;
     clusters->at(0).setStatus(status);
     EXPECT_FALSE(header->text().contains(QStringLiteral("SSH")));
@@ -203,12 +206,12 @@ TEST_F(RunPageTest, WhatAnEndedRunLeftOpenIsSaidToBeRestored)
     EXPECT_TRUE(runs.restored.empty());
     ASSERT_EQ(dialogs.confirmations.size(), 1U);
     const QString asked = dialogs.confirmations[0].consequence;
-    EXPECT_TRUE(asked.contains(QStringLiteral("SSH started on node-1")));
-    EXPECT_FALSE(asked.contains(QStringLiteral("Users are cut off"))) << "that is closed";
+    EXPECT_TRUE(asked.contains(QStringLiteral("SSH is running on a node (node-1)")));
+    EXPECT_FALSE(asked.contains(QStringLiteral("Users are disconnected"))) << "that is closed";
     ASSERT_TRUE(press("restoredButton"));
     EXPECT_EQ(runs.restored, std::vector{view.id});
     EXPECT_FALSE(button->isVisible());
-    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("closed")));
+    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Completed")));
     EXPECT_FALSE(header->text().contains(QStringLiteral("SSH")));
 }
 
@@ -275,7 +278,7 @@ TEST_F(RunPageTest, AnActAloneIsAskedAboutBeforeTheProgramEnds)
     find<QAction>("quitAction")->trigger();
     test::drainEvents();
     ASSERT_EQ(dialogs.confirmations.size(), 1U);
-    EXPECT_EQ(dialogs.confirmations[0].title, QStringLiteral("An action is under way"));
+    EXPECT_EQ(dialogs.confirmations[0].title, QStringLiteral("An action is in progress"));
     EXPECT_FALSE(dialogs.confirmations[0].consequence.contains(QStringLiteral("resume")));
     test::ValueSpy<> hidden(window.get(), &MainWindow::hiddenWhileRunning);
     window->close();
@@ -290,7 +293,7 @@ TEST_F(RunPageTest, ClosingTheWindowDuringARunSaysThatItGoesOn)
     EXPECT_EQ(hidden.count(), 1);
 }
 
-/// The side scrolls up and down only, and what it says changes all the time.
+/// What the side says changes all the time.
 TEST_F(RunPageTest, NothingAtItsSideIsCutOff)
 {
     auto view = fixtures::runAtNodeTwo();
@@ -300,18 +303,56 @@ TEST_F(RunPageTest, NothingAtItsSideIsCutOff)
     window->resize(1280, 800);
     const auto* now = find<QLabel>("runNow");
     const auto* choices = find<QLabel>("runChoices");
-    const auto* scroll =
-        qobject_cast<QScrollArea*>(now->parentWidget()->parentWidget()->parentWidget());
-    ASSERT_NE(scroll, nullptr);
+    view.attention = run::Attention{};
     for (int words = 1; words < 40; words += 3) {
-        view.sentence = QStringLiteral("wait ").repeated(words);
+        view.offers.front().consequence = QStringLiteral("wait ").repeated(words);
+        view.steps[size_t(view.stepNumber - 1)].title = view.offers.front().consequence;
         runs.update(view);
         test::drainEvents();
         for (const auto* label : {now, choices}) {
             EXPECT_GE(label->height(), label->heightForWidth(label->width())) << words;
         }
-        EXPECT_LE(scroll->widget()->width(), scroll->viewport()->width()) << words;
+        EXPECT_TRUE(choices->parentWidget()->rect().contains(choices->geometry())) << words;
     }
+}
+
+TEST_F(RunPageTest, TheStepsFitBesideACommandsOutput)
+{
+    const run::RunView view = fixtures::runWithFailedCommand();
+    runs.add(view);
+    open(fixtures::proxyPair());
+    window->resize(1280, 800);
+    window->showRun(view.id);
+    test::drainEvents();
+    ASSERT_TRUE(find<QWidget>("stepOutput")->isVisible());
+    EXPECT_EQ(find<TableView>("stepTable")->horizontalScrollBar()->maximum(), 0);
+    EXPECT_TRUE(
+        find<QLabel>("stepDetail")->text().startsWith(run::currentStep(view)->result.english()));
+}
+
+TEST_F(RunPageTest, TheTimelineMarksNoLeaderThatHasHadItsTurn)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    openRun(view);
+    const auto isMarked = [this] {
+        return std::ranges::any_of(find<LaneChart>("runLanes")->data().lanes, &Lane::leader);
+    };
+    EXPECT_TRUE(isMarked());
+    std::ranges::reverse(view.order);
+    runs.update(view);
+    EXPECT_FALSE(isMarked());
+}
+
+TEST_F(RunPageTest, TheTitleHasNoSelectionBar)
+{
+    theme.install(*qApp);
+    openRun(fixtures::runAtNodeTwo());
+    QApplication::setActiveWindow(window.get());
+    auto* title = find<QLabel>("runTitle");
+    const QImage plain = title->grab().toImage();
+    title->setFocus();
+    test::drainEvents();
+    EXPECT_EQ(title->grab().toImage(), plain);
 }
 
 TEST_F(RunPageTest, LanesShowDoneRunningAndPlannedAndTheForecast)
@@ -371,9 +412,9 @@ TEST_F(RunPageTest, OnlyWhatNeedsAPersonSaysThatItWaitsForOne)
     using procedure::StepKind;
     using run::RunPhase;
     using run::StepState;
-    const Shown forYou{QStringLiteral("waits for you"), SegmentState::Waiting};
-    const Shown forTheNode{QStringLiteral("waiting"), SegmentState::Running};
-    const Shown atWork{QStringLiteral("running"), SegmentState::Running};
+    const Shown forYou{QStringLiteral("Needs attention"), SegmentState::Waiting};
+    const Shown forTheNode{QStringLiteral("Waiting"), SegmentState::Running};
+    const Shown atWork{QStringLiteral("Running"), SegmentState::Running};
     EXPECT_EQ(shown(RunPhase::Running, StepKind::WaitBack, StepState::Waiting), forTheNode);
     EXPECT_EQ(shown(RunPhase::Running, StepKind::WaitAllReady, StepState::Waiting), forTheNode);
     EXPECT_EQ(shown(RunPhase::Pausing, StepKind::WaitBack, StepState::Waiting), forTheNode);

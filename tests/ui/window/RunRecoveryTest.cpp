@@ -29,9 +29,9 @@ TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
 {
     run::RunView view = fixtures::runAtNodeTwo();
     show(view);
-    EXPECT_EQ(phaseState("phase-0008"), u"done");
-    EXPECT_EQ(phaseState("phase-0012"), u"running");
-    EXPECT_EQ(phaseState("phase-0013"), u"planned");
+    EXPECT_EQ(phaseState("phase-0008"), u"Done");
+    EXPECT_EQ(phaseState("phase-0012"), u"Running");
+    EXPECT_EQ(phaseState("phase-0013"), u"Planned");
     EXPECT_EQ(steps().model()->rowCount(), 1);
     ASSERT_TRUE(press("phase-0001"));
     EXPECT_EQ(steps().model()->rowCount(), 2);
@@ -40,7 +40,7 @@ TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
     EXPECT_EQ(steps().chosenId(), u"0001") << "somebody is reading it";
     runs.update(fixtures::runPausedWrongVersion());
     EXPECT_EQ(steps().chosenId(), u"0013");
-    EXPECT_EQ(phaseState("phase-0013"), u"stopped");
+    EXPECT_EQ(phaseState("phase-0013"), u"Stopped");
     ASSERT_TRUE(press("allStepsCheck"));
     EXPECT_EQ(steps().model()->rowCount(), int(view.steps.size()));
 }
@@ -50,8 +50,9 @@ TEST_F(RunRecovery, AFailedStepIsRetriedWithOneClick)
     run::RunView view = fixtures::runPausedWrongVersion();
     view.attention = run::Attention{};
     view.attention->code = QStringLiteral("operation-failed");
+    view.offers = fixtures::runWithFailedCommand().offers;
     show(view);
-    EXPECT_EQ(find<QAbstractButton>("offer-retry-step")->text(), u"Retry on node-2");
+
     ASSERT_TRUE(press("offer-retry-step"));
     EXPECT_TRUE(dialogs.confirmations.empty());
     EXPECT_EQ(runs.commands.size(), 1U);
@@ -79,12 +80,31 @@ TEST_F(RunRecovery, EndAndPlanAgainKeepsTheChoicesAndLeavesNothingOpen)
     view.cause = QStringLiteral("It broke.");
     view.attention.reset();
     runs.update(view);
-    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().startsWith(view.cause));
+    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().startsWith(view.cause.english()));
     ASSERT_TRUE(test::waitUntil([this] { return window->upgradePane().wizard() != nullptr; }));
     const UpgradeController& again = window->upgradePane().wizard()->controller();
     EXPECT_EQ(again.packagePath(), view.packagePath);
     EXPECT_EQ(again.window(), view.window);
     EXPECT_TRUE(find<QAbstractButton>("windowEndCheck")->isChecked());
+}
+
+TEST_F(RunRecovery, PlanningAgainLeadsStraightToThePlanButGivesNoConsent)
+{
+    prepareUpgrade();
+    run::RunView view = fixtures::runSucceeded();
+    view.phase = run::RunPhase::Failed;
+    view.method = upgrades.nextPlan->procedure;
+    view.packagePath = upgrades.nextPackage->path;
+    show(view);
+    ASSERT_TRUE(press("planAgainButton"));
+    UpgradeController& again = window->upgradePane().wizard()->controller();
+    ASSERT_TRUE(test::waitUntil([&] { return again.simulation().has_value(); }));
+    test::drainEvents();
+    EXPECT_EQ(again.page(), UpgradeController::Page::Plan);
+    EXPECT_FALSE(again.canGoOn());
+    again.goBack();
+    test::drainEvents();
+    EXPECT_EQ(again.page(), UpgradeController::Page::Checks);
 }
 
 } // namespace

@@ -24,7 +24,11 @@ protected:
         procedure::CheckResult passed;
         passed.id = QStringLiteral("all-nodes-ready");
         passed.outcome = procedure::CheckOutcome::Passed;
-        upgrades.nextChecks = {passed};
+        procedure::CheckResult snapshot;
+        snapshot.id = QStringLiteral("snapshot-taken");
+        snapshot.severity = Severity::Warning;
+        snapshot.outcome = procedure::CheckOutcome::Unknown;
+        upgrades.nextChecks = {passed, snapshot};
         open(fixtures::gatewayProd());
         window->showPane(QStringLiteral("upgradePane"));
         window->upgradePane().startWizard();
@@ -99,15 +103,16 @@ TEST_F(Wizard, TheMethodsAreComparedAndOneThatDoesNotFitSaysWhy)
     choose();
     ASSERT_TRUE(next());
     EXPECT_TRUE(test::waitUntil([&] { return !traits().isEmpty(); }));
-    EXPECT_EQ(traits(),
-              QStringLiteral(
-                  "Users are cut off · Rebuilds the cluster · Can skip versions · About 40 min"));
+    EXPECT_EQ(
+        traits(),
+        QStringLiteral(
+            "Users are disconnected · Rebuilds the cluster · Can skip versions · About 40 min"));
     upgrades.comparison[0].refusal =
         makeError(ErrorKind::Validation, QStringLiteral("wrong-cluster"),
                   QStringLiteral("It is for a single node"));
     controller().compareMethods();
     EXPECT_TRUE(test::waitUntil([&] {
-        return traits().startsWith(QLatin1String("Does not fit: It is for a single node"));
+        return traits().startsWith(QLatin1String("Not applicable: It is for a single node"));
     }));
 }
 
@@ -167,14 +172,14 @@ TEST_F(Wizard, AWarningIsShownInFullAndOneClickAway)
     old.outcome = procedure::CheckOutcome::Failed;
     old.text = QStringLiteral("the last one is nine days old");
     old.cure = QStringLiteral("Take a backup");
-    upgrades.nextChecks.push_back(old);
+    upgrades.nextChecks.back() = old;
     choose();
     ASSERT_TRUE(next());
     ASSERT_TRUE(next());
     ASSERT_EQ(controller().page(), Page::Checks);
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
     EXPECT_EQ(find<QLabel>("chosenCheck")->text(),
-              QStringLiteral("Check \"Backup\". the last one is nine days old. Take a backup."));
+              QStringLiteral("Backup: the last one is nine days old. Take a backup."));
     auto& table = *find<TableView>("checkTable");
     table.clearSelection();
     ASSERT_TRUE(press("firstProblemButton"));
@@ -193,6 +198,7 @@ TEST_F(Wizard, WhatKeepsOneFromGoingOnIsOneClickAway)
     auto* box = qobject_cast<QCheckBox*>(window->focusWidget());
     QTest::mouseClick(box->parentWidget()->findChild<QLabel*>(), Qt::LeftButton);
     EXPECT_TRUE(box->isChecked()) << "its words are part of it";
+    EXPECT_TRUE(box->parentWidget()->findChild<QLabel*>()->text().startsWith(u"I have taken"));
     acceptAll();
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     EXPECT_FALSE(find<QWidget>("wizardLeadButton")->isVisible());
@@ -226,10 +232,10 @@ TEST_F(Wizard, StagingStopsAndGoesOnAndThenTheRunStarts)
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     ASSERT_TRUE(next());
     upgrades.holdStaging = true;
-    EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("not started"));
+    EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("Not staged"));
     press("stagingButton");
     EXPECT_TRUE(controller().isStaging());
-    EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("waiting"));
+    EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), QStringLiteral("Waiting"));
     press("stagingButton");
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isStaging(); }));
     EXPECT_FALSE(controller().isStaged());
@@ -242,9 +248,47 @@ TEST_F(Wizard, StagingStopsAndGoesOnAndThenTheRunStarts)
     ASSERT_TRUE(press("wizardNextButton"));
     ASSERT_EQ(runs.started.size(), 1U);
     EXPECT_TRUE(runs.started[0].consented);
-    EXPECT_EQ(runs.started[0].acceptedWarnings.size(), upgrades.nextPlan->warnings.size() - 1)
-        << "one is only a note";
+    EXPECT_THAT(runs.started[0].acceptedWarnings,
+                testing::UnorderedElementsAre(QStringLiteral("snapshot-taken"),
+                                              QStringLiteral("users-cut-off")));
     ASSERT_TRUE(test::waitUntil([&] { return window->upgradePane().wizard() == nullptr; }));
+}
+
+TEST_F(Wizard, APracticeClusterNeedsOneTickAndStagesByItself)
+{
+    auto status = fixtures::gatewayProd();
+    status.practice = true;
+    clusters->at(0).setStatus(status);
+    toPlan();
+    EXPECT_EQ(controller().warnings().size(), 1U);
+    acceptAll();
+    find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
+    ASSERT_TRUE(next());
+    EXPECT_TRUE(test::waitUntil([&] { return controller().isStaged(); }));
+    EXPECT_TRUE(runs.started.empty());
+}
+
+TEST_F(Wizard, OnlyTheSamePackageOnEveryNodeNeedsNoStaging)
+{
+    toPlan();
+    acceptAll();
+    find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
+    const Package& package = *controller().package();
+    for (const bool isSame : {false, true}) {
+        auto status = fixtures::gatewayProd();
+        auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+        for (NodeRecord& node : snapshot->nodes) {
+            node.last->self.stagedPackages = {
+                {.id = package.id(), .sha256 = package.sha256, .verified = true}};
+        }
+        snapshot->nodes.back().last->self.stagedPackages[0].sha256.append(isSame ? "" : "x");
+        status.snapshot = snapshot;
+        clusters->at(0).setStatus(status);
+        ASSERT_TRUE(next());
+        EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), u"Staged and verified");
+        EXPECT_EQ(controller().canGoOn(), isSame);
+        controller().goBack();
+    }
 }
 
 TEST_F(Wizard, WhatIsToldOfStagingAfterItWasLeftReachesNobody)

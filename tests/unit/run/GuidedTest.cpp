@@ -91,7 +91,7 @@ TEST(Outage, ACancelAfterACrashRestoresTheServicesAndThenTheValue)
     EXPECT_EQ(bench.actions(), "read-2 stop-2 stop-3 start-2 start-3 has-limit-2");
     EXPECT_EQ(std::get<act::Command>(bench.acts.back().act).variables,
               (Variables{{QStringLiteral("max_jobs"), QStringLiteral("40")}}));
-    EXPECT_EQ(bench.view().sentence, QStringLiteral("Cancelled. It leaves nothing behind"));
+    EXPECT_EQ(bench.view().sentence, QStringLiteral("Cancelled. No cleanup is needed"));
 }
 
 TEST(Outage, DoesNotBeginWhileANodeIsSilent)
@@ -113,7 +113,7 @@ TEST(Outage, ALostConnectionShowsTheAdviceAndDoesNotKeepTheOthersDown)
     bench.node(2).answers = false;
     bench.look();
     EXPECT_EQ(bench.view().advice,
-              QStringLiteral("node-2 does not answer. Use the console of node-2."));
+              QStringLiteral("node-2 is not responding. Use the console of node-2."));
     EXPECT_EQ(bench.attention(), QString());
     bench.lookWith([&bench](NodeRecord& node) { node.failingSince = bench.now - minutes(1); });
     EXPECT_EQ(bench.attention(), QStringLiteral("connection-lost"));
@@ -184,7 +184,7 @@ TEST(GuidedStep, WarnsWhenAnotherNodeFailsAfterItsGate)
     EXPECT_EQ(bench.view().advice, QString());
     bench.node(3).state = NodeState::NotReady;
     bench.look();
-    EXPECT_TRUE(bench.view().advice.startsWith(QStringLiteral("node-3 is not ready")));
+    EXPECT_TRUE(bench.view().advice.english().startsWith(QStringLiteral("node-3 is not ready")));
 }
 
 TEST(Spread, WarnsWhenItsNodeBecomesActiveWhileTheStepWaits)
@@ -192,7 +192,8 @@ TEST(Spread, WarnsWhenItsNodeBecomesActiveWhileTheStepWaits)
     GuidedRun bench(test::appPlan(test::spreadProcedure()).value());
     bench.lookOn();
     bench.lookWith([](NodeRecord& node) { node.last->self.leader = node.id.value == u"node-2"; });
-    EXPECT_TRUE(bench.view().advice.startsWith(QStringLiteral("node-2 has the leading role")));
+    EXPECT_TRUE(
+        bench.view().advice.english().startsWith(QStringLiteral("node-2 has the leading role")));
 }
 
 TEST(Spread, PeersThatLeaveAreFollowedUntilAllRunTheTarget)
@@ -211,7 +212,7 @@ TEST(Spread, PeersThatLeaveAreFollowedUntilAllRunTheTarget)
     bench.lookOn();
     EXPECT_EQ(bench.view().sentence, QStringLiteral("Finished: 3 nodes on 14.2.0"));
     bench.plan.warnings.push_back({QStringLiteral("version-unverified"), Severity::Warning, {}});
-    EXPECT_TRUE(bench.view().sentence.contains(QStringLiteral("has not verified")));
+    EXPECT_TRUE(bench.view().sentence.english().contains(QStringLiteral("has not verified")));
 }
 
 TEST(MissingFact, PausesInsteadOfSkippingTheReboot)

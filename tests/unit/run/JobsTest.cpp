@@ -144,7 +144,8 @@ TEST(Jobs, ARetryThatWaitsForAnotherNodeSaysSo)
     const StepView step =
         viewOf(bench.plan, bench.state, bench.now).steps.at(std::size_t(bench.state.current));
     EXPECT_EQ(step.state, StepState::Waiting);
-    EXPECT_TRUE(step.waitingFor.contains(QLatin1String("node-2"))) << step.waitingFor.toStdString();
+    EXPECT_TRUE(step.waitingFor.english().contains(QLatin1String("node-2")))
+        << step.waitingFor.english().toStdString();
 }
 
 TEST(Jobs, AnAcceptedJobThatTheNodeForgetsIsLost)
@@ -190,9 +191,8 @@ TEST(Jobs, ACancelledRunNamesTheInstallationThatFailed)
     failJob(bench, "command-failed");
     EXPECT_TRUE(decide(bench, RunCommand::Cancel));
     runToEnd(bench);
-    const QString sentence = viewOf(bench.plan, bench.state, bench.now).sentence;
-    EXPECT_TRUE(
-        sentence.contains(QStringLiteral("an installation on node-3 that may be incomplete")))
+    const QString sentence = viewOf(bench.plan, bench.state, bench.now).sentence.english();
+    EXPECT_TRUE(sentence.contains(QStringLiteral("The installation on node-3 may be incomplete")))
         << sentence.toStdString();
 }
 
@@ -245,7 +245,7 @@ TEST(Jobs, OutputIsShownLiveAndKeptInTheJournal)
             recordsFor(records.empty() ? nullptr : &records.back(), each, {}).front());
     }
     const auto replayed = replay(bench.plan, bench.state.id, records);
-    ASSERT_TRUE(replayed) << describe(replayed.error()).toStdString();
+    ASSERT_TRUE(replayed) << describe(replayed.error()).english().toStdString();
     EXPECT_TRUE(sameProgress(*replayed, bench.state));
     EXPECT_EQ(shown(*replayed).output, QStringLiteral("last words"));
 }
@@ -262,7 +262,7 @@ TEST(Jobs, TheJournalKeepsRulesRolesAndVendorVersions)
     snapshot->nodes[1].last->self.version = {};
     const RunEvent observed{snapshot->takenAt, event::Observed{snapshot}, Memory{}};
     const auto read = eventFromJson(toJson(observed));
-    ASSERT_TRUE(read) << describe(read.error()).toStdString();
+    ASSERT_TRUE(read) << describe(read.error()).english().toStdString();
     EXPECT_TRUE(*read == observed);
 }
 

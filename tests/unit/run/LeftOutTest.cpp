@@ -49,7 +49,7 @@ void finish(RunBench& bench)
 
 QString sentence(const RunBench& bench)
 {
-    return viewOf(bench.plan, bench.state, bench.now).sentence;
+    return viewOf(bench.plan, bench.state, bench.now).sentence.english();
 }
 
 /// Takes a backup first, and asks for it before each node.
@@ -82,7 +82,8 @@ TEST(LeftOut, ARunWithANodeThatWasSkippedHasFailed)
     leaveOut(bench, QStringLiteral("Install"));
     finish(bench);
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("failed"));
-    EXPECT_TRUE(sentence(bench).startsWith(QStringLiteral("Ended with node-3 not upgraded")))
+    EXPECT_TRUE(sentence(bench).startsWith(
+        QStringLiteral("The run is incomplete: node-3 was not upgraded")))
         << sentence(bench).toStdString();
     EXPECT_TRUE(sentence(bench).contains(QStringLiteral("mixed versions")));
     EXPECT_TRUE(std::holds_alternative<effect::ReleaseLease>(bench.effects.back()));
@@ -101,7 +102,8 @@ TEST(LeftOut, ARunThatDidNotWaitForEveryNodeHasFailed)
     ASSERT_TRUE(command(bench, RunCommand::SkipStep));
     finish(bench);
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("failed"));
-    EXPECT_TRUE(sentence(bench).startsWith(QStringLiteral("Ended with \"All ready\" left out")))
+    EXPECT_TRUE(sentence(bench).startsWith(
+        QStringLiteral("The run is incomplete: \"All ready\" was skipped")))
         << sentence(bench).toStdString();
 }
 
@@ -111,7 +113,8 @@ TEST(LeftOut, ARunWithoutTheScalingHasFailed)
     leaveOut(bench, QStringLiteral("Scale"));
     finish(bench);
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("failed"));
-    EXPECT_TRUE(sentence(bench).startsWith(QStringLiteral("Ended with \"Scale\" left out. ")))
+    EXPECT_TRUE(sentence(bench).startsWith(
+        QStringLiteral("The run is incomplete: \"Scale\" was skipped. ")))
         << sentence(bench).toStdString();
 }
 
@@ -123,7 +126,7 @@ TEST(LeftOut, ARunWithoutTheUpdatesOfANodeHasFailed)
     finish(bench);
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("failed"));
     EXPECT_TRUE(sentence(bench).startsWith(
-        QStringLiteral("Ended with \"Install updates\" left out on node-3. ")))
+        QStringLiteral("The run is incomplete: \"Install updates\" was skipped on node-3. ")))
         << sentence(bench).toStdString();
 }
 
@@ -132,11 +135,11 @@ TEST(LeftOut, ANodeThatWasNotAskedForItsUpdatesHasNotBeenUpdated)
     RunBench bench(mssPlan(3));
     leaveOut(bench, QStringLiteral("Look for updates"));
     finish(bench);
-    EXPECT_EQ(bench.progress(4).result, QStringLiteral("nobody has looked for updates"));
-    EXPECT_EQ(bench.progress(14).result, QStringLiteral("no updates are offered"));
+    EXPECT_EQ(bench.progress(4).result, QStringLiteral("The check for updates was skipped"));
+    EXPECT_EQ(bench.progress(14).result, QStringLiteral("No updates are available"));
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("failed"));
     EXPECT_TRUE(sentence(bench).startsWith(
-        QStringLiteral("Ended with \"Look for updates\" left out on node-3. ")))
+        QStringLiteral("The run is incomplete: \"Look for updates\" was skipped on node-3. ")))
         << sentence(bench).toStdString();
 }
 
@@ -152,7 +155,7 @@ TEST(LeftOut, UpdatesThatALaterRoundHasLookedForAreNotLeftOut)
     RunBench bench(plan);
     leaveOut(bench, QStringLiteral("Look for updates"));
     finish(bench);
-    EXPECT_EQ(bench.progress(5).result, QStringLiteral("no updates are offered"));
+    EXPECT_EQ(bench.progress(5).result, QStringLiteral("No updates are available"));
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("succeeded"))
         << sentence(bench).toStdString();
 }
@@ -233,5 +236,5 @@ TEST(LeftOut, ABackupThatTheChecksInsistOnCannotBeSkipped)
     bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Done});
     bench.lookOn();
     EXPECT_EQ(bench.progress(1).state, StepState::Done);
-    EXPECT_EQ(bench.progress(1).result, QStringLiteral("all checks passed"));
+    EXPECT_EQ(bench.progress(1).result, QStringLiteral("All checks passed"));
 }

@@ -19,7 +19,7 @@ TEST(MachineGate, WhoLeadsByNowLeavesAfterTheOthers)
     bench.leader = NodeId{QStringLiteral("node-2")}; // its turn is next
     for (int steps = 0; !isEnded(bench.state.phase) && steps < 100; ++steps) {
         ASSERT_NE(bench.state.phase, RunPhase::Paused)
-            << bench.state.attention->title.toStdString();
+            << bench.state.attention->title.english().toStdString();
         bench.step();
     }
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("succeeded"));
@@ -54,7 +54,7 @@ TEST(MachineGate, AClusterThatElectsWhoseTurnItIsDoesNotStopTheRun)
             planOf(bench.plan, bench.state).steps[static_cast<std::size_t>(bench.state.current)];
         bench.leader = next.node.value_or(bench.leader);
         ASSERT_NE(bench.state.phase, RunPhase::Paused)
-            << bench.state.attention->title.toStdString();
+            << bench.state.attention->title.english().toStdString();
         bench.step();
     }
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("succeeded"));
@@ -132,14 +132,14 @@ TEST(MachineGate, AGateBeforeADrainIsNoGateForWhatComesAfterTheNextOne)
 {
     procedure::Plan plan = mssPlan(3);
     const auto at = [&plan](const char* title) {
-        const auto found =
-            std::ranges::find(plan.steps, QLatin1String(title), &procedure::PlanStep::title);
+        const auto found = std::ranges::find(plan.steps, Text(QString::fromLatin1(title)),
+                                             &procedure::PlanStep::title);
         return static_cast<int>(found - plan.steps.begin());
     };
     const int gate = at("Gate");
     EXPECT_FALSE(run::detail::drainsOnly(plan, gate)) << "an installation follows";
     std::erase_if(plan.steps, [](const procedure::PlanStep& step) {
-        return step.title.startsWith(QStringLiteral("Install"));
+        return step.title.english().startsWith(QStringLiteral("Install"));
     });
     EXPECT_TRUE(run::detail::drainsOnly(plan, gate));
     EXPECT_TRUE(run::detail::drainsOnly(plan, at("Drain")));

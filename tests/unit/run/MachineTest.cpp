@@ -52,7 +52,7 @@ TEST(Machine, CarriesOutAWholePlanOnAHealthyCluster)
     EXPECT_TRUE(bench.state.obligations.front().closedAt.has_value());
     EXPECT_TRUE(std::holds_alternative<effect::ReleaseLease>(bench.effects.back()));
     EXPECT_EQ(bench.progress(4).state, StepState::Skipped);
-    EXPECT_EQ(bench.progress(4).result, QStringLiteral("no updates are offered"));
+    EXPECT_EQ(bench.progress(4).result, QStringLiteral("No updates are available"));
 }
 
 TEST(Machine, AsksForTheLeaseFirstAndSaysWhoHoldsIt)
@@ -67,7 +67,7 @@ TEST(Machine, AsksForTheLeaseFirstAndSaysWhoHoldsIt)
         event::LeaseAnswered{false, fail(makeError(ErrorKind::Conflict, QStringLiteral("held"),
                                                    QStringLiteral("ops2 holds it, 40 s old")))});
     EXPECT_EQ(bench.attention(), QStringLiteral("lease-held"));
-    EXPECT_TRUE(bench.state.attention->title.contains(QStringLiteral("ops2")));
+    EXPECT_TRUE(bench.state.attention->title.english().contains(QStringLiteral("ops2")));
     bench.feed(event::Commanded{RunCommand::Resume, QStringLiteral("ops")});
     EXPECT_TRUE(std::holds_alternative<effect::AcquireLease>(bench.effects.front()));
     bench.feed(event::LeaseAnswered{false, std::optional(bench.now + Seconds(180))});
@@ -99,7 +99,7 @@ TEST(Machine, ChecksPauseWithWhatFails)
     bench.start();
     bench.look();
     EXPECT_EQ(bench.attention(), QStringLiteral("checks-failed"));
-    EXPECT_TRUE(bench.state.attention->title.contains(QStringLiteral("node-2")));
+    EXPECT_TRUE(bench.state.attention->title.english().contains(QStringLiteral("node-2")));
     EXPECT_FALSE(isOffered(bench, RunCommand::SkipStep));
 }
 
@@ -112,14 +112,14 @@ TEST(Machine, WarningsNeedANameThatWasAccepted)
     accepted.start({QStringLiteral("all-nodes-ready")});
     accepted.look();
     EXPECT_EQ(accepted.state.current, 1);
-    EXPECT_TRUE(accepted.progress(0).result.contains(QStringLiteral("all-nodes-ready")));
+    EXPECT_TRUE(accepted.progress(0).result.english().contains(QStringLiteral("all-nodes-ready")));
     RunBench bench(plan);
     bench.node(2).state = NodeState::NotReady;
     bench.start();
     bench.look();
     EXPECT_EQ(bench.attention(), QStringLiteral("warnings-not-accepted"));
     bench.feed(event::Commanded{RunCommand::SkipStep, QStringLiteral("ops")});
-    EXPECT_EQ(bench.progress(0).result, QStringLiteral("warnings accepted by ops"));
+    EXPECT_EQ(bench.progress(0).result, QStringLiteral("Warnings accepted by ops"));
 }
 
 TEST(Machine, InstallNeedsThePlannedPackageOnTheNode)
@@ -164,7 +164,7 @@ TEST(Machine, AnUnknownOutcomeEndsInAPause)
     EXPECT_EQ(bench.attention(), QStringLiteral("outcome-unknown"));
     EXPECT_FALSE(isOffered(bench, RunCommand::SkipStep));
     bench.feed(event::Commanded{RunCommand::ConfirmDone, QStringLiteral("ops")});
-    EXPECT_EQ(bench.progress(1).result, QStringLiteral("confirmed by ops"));
+    EXPECT_EQ(bench.progress(1).result, QStringLiteral("Confirmed by ops"));
 }
 
 TEST(Machine, AFailedInstallIsNotRepeatedByItself)
@@ -241,12 +241,12 @@ TEST(Machine, CancelSpeaksOfMixedVersionsAndRestartsOnlyWhereTheyAre)
     const auto consequence = [](const RunBench& bench) {
         const auto offers = offersOf(bench.plan, bench.state);
         const auto cancel = std::ranges::find(offers, RunCommand::Cancel, &CommandOffer::command);
-        return cancel != offers.end() ? cancel->consequence : QString();
+        return cancel != offers.end() ? cancel->consequence.english() : QString();
     };
-    const QString mixed = QStringLiteral("versions are mixed");
+    const QString mixed = QStringLiteral("mixed versions");
     RunBench bench(cmPlan(3));
     bench.start();
-    const QString restarted = QStringLiteral("is restarted, even if");
+    const QString restarted = QStringLiteral("be restarted, even if");
     EXPECT_FALSE(consequence(bench).contains(restarted));
     RunBench installing(cmPlan(3));
     installing.start();
@@ -330,7 +330,7 @@ TEST(Machine, CancelBringsTheNodeBackAndClosesWhatIsOpen)
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("cancelled"));
     EXPECT_FALSE(bench.state.nodeOut);
     EXPECT_EQ(bench.sent(), QStringLiteral("resume node-3"));
-    const QString sentence = viewOf(bench.plan, bench.state, bench.now).sentence;
+    const QString sentence = viewOf(bench.plan, bench.state, bench.now).sentence.english();
     EXPECT_TRUE(sentence.contains(QStringLiteral("mixed versions")));
 }
 
@@ -380,13 +380,13 @@ TEST(Machine, ARunEndedAfterAProblemHasFailed)
     EXPECT_EQ(backByCancel(bench), std::nullopt) << "to end now leaves it as it is";
     bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("ops")});
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("failed"));
-    const QString back = viewOf(bench.plan, bench.state, bench.now).sentence;
-    EXPECT_TRUE(back.contains(QStringLiteral("It leaves nothing behind")))
+    const QString back = viewOf(bench.plan, bench.state, bench.now).sentence.english();
+    EXPECT_TRUE(back.contains(QStringLiteral("No cleanup is needed")))
         << "node-3 is ready, on its old version: " << back.toStdString();
     bench.state.live.snapshot.reset();
     const RunView view = viewOf(bench.plan, bench.state, bench.now);
-    EXPECT_TRUE(view.sentence.contains(
-        QStringLiteral("It leaves behind node-3, which was not seen to come back")));
+    EXPECT_TRUE(view.sentence.english().contains(
+        QStringLiteral("node-3 was not confirmed to be back in service")));
     EXPECT_TRUE(view.nodeOut);
 }
 
@@ -480,7 +480,7 @@ TEST(Machine, WhatHoldsAnActUpIsShownAlsoToWhoeverOnlyReadsTheJournal)
     };
     EXPECT_TRUE(heldUpBy("budget web: 2 are healthy"));
     EXPECT_EQ(shown().heldUpBy, QStringLiteral("budget web: 2 are healthy"));
-    EXPECT_TRUE(shown().waitingFor.startsWith(shown().heldUpBy));
+    EXPECT_TRUE(shown().waitingFor.english().startsWith(shown().heldUpBy.english()));
     EXPECT_FALSE(heldUpBy("budget web: 3 are healthy")) << "a count is no news";
     EXPECT_FALSE(heldUpBy("budget web: 2 are healthy"));
     EXPECT_TRUE(heldUpBy(""));
@@ -489,5 +489,5 @@ TEST(Machine, WhatHoldsAnActUpIsShownAlsoToWhoeverOnlyReadsTheJournal)
     bench.wait(std::chrono::hours(2));
     bench.feed(event::Woke{});
     EXPECT_EQ(bench.attention(), QStringLiteral("limit-passed"));
-    EXPECT_TRUE(bench.state.attention->title.contains(QStringLiteral("budget web")));
+    EXPECT_TRUE(bench.state.attention->title.english().contains(QStringLiteral("budget web")));
 }

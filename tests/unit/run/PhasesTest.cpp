@@ -35,7 +35,7 @@ TEST(Phases, ACancelDoesNotThreatenARestartAfterTheNodeHasRestarted)
     ASSERT_TRUE(bench.state.installedInHold);
     const CommandOffer cancel = offersOf(bench.plan, bench.state).back();
     ASSERT_EQ(cancel.command, RunCommand::Cancel);
-    EXPECT_FALSE(cancel.consequence.contains(u"restarted"));
+    EXPECT_FALSE(cancel.consequence.english().contains(u"restarted"));
 }
 
 TEST(Phases, AFailedRunKeepsItsCause)

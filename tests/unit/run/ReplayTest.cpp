@@ -90,7 +90,7 @@ void answerAll(RunBench& bench, bool answers)
 void expectReplayed(const RunBench& bench)
 {
     const Result<RunState> state = replay(bench.plan, bench.state.id, journalOf(bench));
-    ASSERT_TRUE(state.has_value()) << describe(state.error()).toStdString();
+    ASSERT_TRUE(state.has_value()) << describe(state.error()).english().toStdString();
     EXPECT_EQ(state->votersSeen, bench.state.votersSeen);
     EXPECT_TRUE(sameProgress(*state, bench.state));
 }
@@ -120,7 +120,7 @@ TEST(EventJson, EveryEventComesBackAsItWas)
         const QByteArray text = QJsonDocument(toJson(value)).toJson(QJsonDocument::Compact);
         const Result<RunEvent> back = eventFromJson(QJsonDocument::fromJson(text).object());
         ASSERT_TRUE(back.has_value())
-            << eventName(value).toStdString() << describe(back.error()).toStdString();
+            << eventName(value).toStdString() << describe(back.error()).english().toStdString();
         EXPECT_TRUE(*back == value) << text.toStdString();
     }
     EXPECT_EQ(seen.size(), std::variant_size_v<EventBody>);
@@ -150,7 +150,7 @@ TEST(JournalChain, AnyChangeShows)
         std::vector<JournalRecord> records = good;
         tamper(records);
         const Result<void> verified = verifyChain(records);
-        return verified ? QString() : verified.error().message;
+        return verified ? QString() : verified.error().message.english();
     };
     const QString second = QStringLiteral("record 2 ");
     EXPECT_TRUE(brokenAt([](auto& r) {
@@ -196,7 +196,7 @@ TEST(Replay, FoldingTheJournalGivesTheSameStateAtEveryRecord)
         }
         folded = bench.journal.size();
         const Result<RunState> state = replay(bench.plan, bench.state.id, journalOf(bench));
-        ASSERT_TRUE(state.has_value()) << describe(state.error()).toStdString();
+        ASSERT_TRUE(state.has_value()) << describe(state.error()).english().toStdString();
         ASSERT_TRUE(sameProgress(*state, bench.state)) << folded;
     }
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("succeeded"));
@@ -289,7 +289,7 @@ TEST(Replay, WhatIsSeenWhileTheJournalCannotBeWrittenIsNotReplayed)
     bench.lookOn();
     bench.stepTo(QStringLiteral("Wait"));
     const Result<RunState> state = replay(bench.plan, bench.state.id, journalOf(bench));
-    ASSERT_TRUE(state.has_value()) << describe(state.error()).toStdString();
+    ASSERT_TRUE(state.has_value()) << describe(state.error()).english().toStdString();
     EXPECT_TRUE(sameProgress(*state, bench.state));
 }
 
@@ -405,7 +405,7 @@ TEST(Replay, AJournalThatWasBegunWithAnotherPlanIsRefused)
 {
     const procedure::Plan plan = cmPlan(3);
     procedure::Plan other = plan;
-    other.steps.front().title += QStringLiteral(" (edited)");
+    other.steps.front().title = QStringLiteral("Edited");
     const auto replayed = [&other](const QString& planHash) {
         const event::Started started{
             RunId{QStringLiteral("r")}, QStringLiteral("ops"), {}, planHash};
@@ -415,7 +415,7 @@ TEST(Replay, AJournalThatWasBegunWithAnotherPlanIsRefused)
     const Result<RunState> refused = replayed(procedure::planHash(plan));
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().code, QStringLiteral("journal-of-another-plan"));
-    EXPECT_TRUE(refused.error().message.contains(procedure::planHash(plan).left(12)));
+    EXPECT_TRUE(refused.error().message.english().contains(procedure::planHash(plan).left(12)));
     EXPECT_FALSE(refused.error().cure.isEmpty());
     EXPECT_TRUE(replayed(procedure::planHash(other)));
     EXPECT_TRUE(replayed(QString())) << "journals of older programs name none";

@@ -78,7 +78,8 @@ TEST(Retry, WhatWasUndoneIsSentAgainWithANewKeyBeforeTheRunGoesOn)
     bench.feed(event::Commanded{RunCommand::Resume, QStringLiteral("ops")});
     bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Undone});
     ASSERT_EQ(bench.attention(), QStringLiteral("operation-failed"));
-    EXPECT_TRUE(bench.state.attention->title.endsWith(QLatin1String("undone since")));
+    EXPECT_TRUE(
+        bench.state.attention->title.english().endsWith(QLatin1String("since been reverted")));
     EXPECT_TRUE(retry(bench));
     bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Undone});
     bench.lookOn();

@@ -72,8 +72,8 @@ TEST(TakeUp, AFailedInstallIsSentAgainOnlyWhenAPersonRetries)
         ASSERT_EQ(bench.acts.size(), 1u);
         EXPECT_EQ(bench.attention(), QStringLiteral("operation-failed"));
         ASSERT_TRUE(bench.state.attention);
-        EXPECT_TRUE(bench.state.attention->title.contains(QStringLiteral("it broke")));
-        const QString title = bench.state.attention->title;
+        EXPECT_TRUE(bench.state.attention->title.english().contains(QStringLiteral("it broke")));
+        const Text title = bench.state.attention->title;
         takeUpWithoutLease(bench, held); // and however often it is taken up
         bench.feed(event::Probed{bench.state.serial, ProbeOutcome::NotDone});
         ASSERT_TRUE(bench.state.attention);

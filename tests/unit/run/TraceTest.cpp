@@ -34,8 +34,8 @@ public:
         for (int turn = 0;
              turn < 2000 && !isEnded(bench.state.phase) && bench.state.current < steps; ++turn) {
             if (bench.state.phase == RunPhase::Paused) {
-                m_lines.append(
-                    QStringLiteral("waits for a person: %1").arg(bench.state.attention->title));
+                m_lines.append(QStringLiteral("waits for a person: %1")
+                                   .arg(bench.state.attention->title.english()));
                 break;
             }
             if (bench.current().title == down) {
@@ -43,8 +43,8 @@ public:
             }
             turnOnce(bench, lost);
         }
-        m_lines.append(
-            QStringLiteral("= %1").arg(viewOf(bench.plan, bench.state, bench.now).sentence));
+        m_lines.append(QStringLiteral("= %1").arg(
+            viewOf(bench.plan, bench.state, bench.now).sentence.english()));
         return m_lines.join(QLatin1Char('\n')) + QLatin1Char('\n');
     }
 
@@ -82,7 +82,7 @@ private:
         if (bench.state.current >= 0) {
             const auto& step = bench.current();
             where = QStringLiteral("%1 %2 %3, %4")
-                        .arg(step.id.value, step.title,
+                        .arg(step.id.value, step.title.english(),
                              step.node ? step.node->value : QStringLiteral("cluster"),
                              toString(transition.state.stage));
         }

@@ -219,8 +219,8 @@ TEST_F(RunnerTest, WhoMayNotHoldTheLeaseDoesNothingWithoutIt)
     EXPECT_TRUE(platform.performed.empty());
     EXPECT_EQ(run::toString(runner->view().phase), QStringLiteral("paused"));
     ASSERT_TRUE(runner->view().attention);
-    EXPECT_TRUE(runner->view().attention->title.contains(QStringLiteral("\"ops\"")))
-        << runner->view().attention->title.toStdString();
+    EXPECT_TRUE(runner->view().attention->title.english().contains(QStringLiteral("\"ops\"")))
+        << runner->view().attention->title.english().toStdString();
 }
 
 TEST_F(RunnerTest, WhoTakesARunUpAsksForTheLeaseBeforeItSaysThatThereIsNone)
@@ -253,7 +253,7 @@ TEST_F(RunnerTest, PauseAndCancelByCommand)
     ASSERT_TRUE(runner->command(RunCommand::Cancel, QStringLiteral("ops")));
     drive(*runner);
     EXPECT_EQ(run::toString(runner->view().phase), QStringLiteral("cancelled"));
-    EXPECT_TRUE(runner->view().sentence.contains(QStringLiteral("mixed versions")));
+    EXPECT_TRUE(runner->view().sentence.english().contains(QStringLiteral("mixed versions")));
 }
 
 TEST_F(RunnerTest, AJournalThatWasChangedIsNotResumed)
@@ -341,7 +341,7 @@ TEST_F(RunnerTest, ItsJournalNamesThePlanAndIsRefusedForAnother)
         EXPECT_EQ(journal.records.front().payload.value(QStringLiteral("planHash")).toString(),
                   runner->view().planHash);
     }
-    plan.steps.back().title += QStringLiteral(" (edited)");
+    plan.steps.back().title = QStringLiteral("Edited");
     const auto runner = make();
     const Result<void> resumed = runner->resume(QStringLiteral("ops"));
     ASSERT_FALSE(resumed);

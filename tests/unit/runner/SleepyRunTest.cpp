@@ -44,7 +44,8 @@ protected:
     {
         const auto& state = m_runner->state();
         return run::toString(state.phase)
-               + (state.attention ? QStringLiteral(": ") + state.attention->title : QString());
+               + (state.attention ? QStringLiteral(": ") + state.attention->title.english()
+                                  : QString());
     }
 
 private:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run starts only with a plan that its procedure gives for the cluster as it is at that moment.
+#include "core/procedure/Planner.h"
 #include "core/procedure/Words.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
 #include "core/service/run/RunServiceImpl.h"
@@ -82,7 +83,7 @@ protected:
         request.user = text("ops");
         request.password = std::make_shared<Secret>("sealed");
         const auto connected = test::waitFor(registry->connectCluster(std::move(request)));
-        ASSERT_TRUE(connected) << describe(connected.error()).toStdString();
+        ASSERT_TRUE(connected) << describe(connected.error()).english().toStdString();
         ASSERT_TRUE(connected->cluster);
         id = *connected->cluster;
     }
@@ -139,7 +140,7 @@ protected:
 TEST_F(PlanStart, OnlyWhatIsPlannedNowIsCarriedOut)
 {
     const auto good = plan();
-    ASSERT_TRUE(good) << describe(good.error()).toStdString();
+    ASSERT_TRUE(good) << describe(good.error()).english().toStdString();
     procedure::Plan bad = *good;
     bad.stabilisation = Millis(0);
     EXPECT_EQ(startOf(bad), text("plan-outdated"));
@@ -149,6 +150,18 @@ TEST_F(PlanStart, OnlyWhatIsPlannedNowIsCarriedOut)
     writeProcedure(QByteArray(kProcedure).replace("limit: 5 min", "limit: 6 min"));
     EXPECT_EQ(startOf(*good), text("procedure-changed"));
     EXPECT_EQ(startOf(plan().value_or(*good)), text("started")) << "made of the file as it is now";
+}
+
+TEST_F(PlanStart, AReopenedRunCanBeTranslated)
+{
+    const auto made = plan();
+    ASSERT_TRUE(made);
+    const auto fromFile = procedure::planFromYaml(procedure::toYaml(*made), text("plan.yaml"));
+    ASSERT_EQ(startOf(fromFile.value()), text("started"));
+    restart();
+    const RunViewPtr view = runs->view(runs->runs().front()->id);
+    ASSERT_NE(view, nullptr);
+    EXPECT_TRUE(view->steps.front().title.toJson().isObject());
 }
 
 TEST_F(PlanStart, WhatIsReadOnlyIsNotChangedByARunEither)

@@ -84,9 +84,9 @@ protected:
     void resume()
     {
         const Result<void> taken = runs->command(kRun, RunCommand::Resume);
-        ASSERT_TRUE(taken) << describe(taken.error()).toStdString();
+        ASSERT_TRUE(taken) << describe(taken.error()).english().toStdString();
         ASSERT_TRUE(test::waitUntil([this] { return phase() == RunPhase::Running; }))
-            << runs->view(kRun)->sentence.toStdString();
+            << runs->view(kRun)->sentence.english().toStdString();
     }
     [[nodiscard]] RunPhase phase() const { return runs->view(kRun)->phase; }
     [[nodiscard]] bool isOffered(RunCommand command) const
@@ -126,8 +126,8 @@ protected:
         QStringList lines;
         const auto entries = store->log().activity(100);
         for (const store::ActivityEntry& entry : *entries) {
-            if (entry.text.contains(text("not carried out"))) {
-                lines.append(entry.text);
+            if (entry.text.english().contains(text("was ignored"))) {
+                lines.append(entry.text.english());
             }
         }
         return lines.join(QLatin1Char('\n'));
@@ -172,7 +172,7 @@ TEST_F(RunWishes, AClusterSetReadOnlyPausesItsRun)
     resume();
     ASSERT_TRUE(registry->service(plan.cluster.id)->setReadOnly(true));
     EXPECT_TRUE(test::waitUntil([this] { return phase() == RunPhase::Pausing; }))
-        << runs->view(kRun)->sentence.toStdString();
+        << runs->view(kRun)->sentence.english().toStdString();
 }
 
 TEST_F(RunWishes, OfWhoeverDroveTheRunBeforeAreNotCarriedOut)
@@ -192,7 +192,7 @@ TEST_F(RunWishes, TheOneForWhichARunIsTakenUpIsCarriedOut)
     ask(RunCommand::Resume);
     ASSERT_TRUE(runs->command(kRun, RunCommand::Cancel));
     EXPECT_TRUE(test::waitUntil([this] { return run::isEnded(phase()); }))
-        << runs->view(kRun)->sentence.toStdString();
+        << runs->view(kRun)->sentence.english().toStdString();
     EXPECT_EQ(phase(), RunPhase::Cancelled);
 }
 
@@ -255,7 +255,7 @@ TEST_F(RunWishesByHand, AnAnswerToAnEarlierQuestionDoesNotAnswerTheNext)
     ASSERT_TRUE(taken());
     EXPECT_EQ(runs->view(kRun)->stepNumber, 3);
     EXPECT_EQ(phase(), RunPhase::Running);
-    EXPECT_EQ(refusals().count(text("the run was at another step by then")), 2)
+    EXPECT_EQ(refusals().count(text("the run had moved on to another step")), 2)
         << refusals().toStdString();
     askAt(first, RunCommand::Pause);
     ASSERT_TRUE(taken());
@@ -274,7 +274,8 @@ TEST_F(RunWishesByHand, AnAnswerToAnEarlierQuestionDoesNotTakeTheRunOver)
     ASSERT_NE(asked, next) << "no event was handled since: it is not told yet";
     const auto taken = other.command(kRun, RunCommand::ConfirmDone);
     ASSERT_FALSE(taken);
-    EXPECT_EQ(taken.error().code, text("other-step")) << describe(taken.error()).toStdString();
+    EXPECT_EQ(taken.error().code, text("other-step"))
+        << describe(taken.error()).english().toStdString();
     ASSERT_TRUE(other.command(kRun, RunCommand::Resume)) << "that is meant for any step";
     EXPECT_EQ(run::currentStepId(*other.view(kRun)), next);
 }

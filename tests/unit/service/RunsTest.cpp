@@ -229,7 +229,7 @@ protected:
     QString newestActivity()
     {
         const auto lines = store->log().activity(1);
-        return lines && !lines->empty() ? lines->front().text : QString();
+        return lines && !lines->empty() ? lines->front().text.english() : QString();
     }
 
     const RunId id{QStringLiteral("r1")};
@@ -242,18 +242,18 @@ TEST_F(RestoredRuns, WhatWasRestoredByHandIsShownClosedFromThenOn)
     RunServiceImpl runs(*context, *registry, pool, store->journal());
     const RunServiceImpl other(*context, *registry, pool,
                                store->journal()); // as another program has it
-    ASSERT_NE(runs.view(id), nullptr) << runs.problemOf(id)->message.toStdString();
-    ASSERT_EQ(openObligations(runs.runs(), cluster), QStringList(text("SSH is running (node-1)")));
+    ASSERT_NE(runs.view(id), nullptr) << runs.problemOf(id)->message.english().toStdString();
+    ASSERT_EQ(openObligations(runs.runs(), cluster), TextList{text("SSH is running (node-1)")});
     test::ValueSpy<RunId> changed(&runs, &RunService::runChanged);
     const auto done = runs.confirmRestored(id);
-    ASSERT_TRUE(done) << describe(done.error()).toStdString();
+    ASSERT_TRUE(done) << describe(done.error()).english().toStdString();
     EXPECT_EQ(changed.count(), 1);
     EXPECT_TRUE(openObligations(runs.runs(), cluster).isEmpty());
     const run::ObligationView& ssh = runs.view(id)->obligations.front();
     EXPECT_EQ(ssh.closedAt, clock->now());
-    EXPECT_TRUE(runs.view(id)->sentence.contains(text("ops1@here says")));
+    EXPECT_TRUE(runs.view(id)->sentence.english().contains(text("ops1@here confirmed")));
     EXPECT_TRUE(newestActivity().contains(text("SSH is running")));
-    EXPECT_TRUE(newestActivity().startsWith(text("ops1@here says")));
+    EXPECT_TRUE(newestActivity().startsWith(text("ops1@here confirmed")));
     EXPECT_TRUE(test::waitUntil([&] { return openObligations(other.runs(), cluster).isEmpty(); }));
     const RunServiceImpl later(*context, *registry, pool, store->journal());
     EXPECT_EQ(*later.view(id), *runs.view(id));
@@ -264,7 +264,7 @@ TEST_F(RestoredRuns, OnlyAnEndedRunWithSomethingOpenCanBeRestored)
     RunServiceImpl runs(*context, *registry, pool, store->journal());
     RunServiceImpl other(*context, *registry, pool, store->journal());
     const auto code = [](const Result<void>& done) { return done ? QString() : done.error().code; };
-    ASSERT_NE(runs.view(begun), nullptr) << runs.problemOf(begun)->message.toStdString();
+    ASSERT_NE(runs.view(begun), nullptr) << runs.problemOf(begun)->message.english().toStdString();
     EXPECT_EQ(code(runs.confirmRestored(begun)), text("not-ended"));
     EXPECT_EQ(code(runs.confirmRestored(RunId{text("none")})), text("run-unknown"));
     ASSERT_TRUE(other.confirmRestored(id));
@@ -376,14 +376,22 @@ TEST(OpenObligations, OfEndedRunsTooUntilTheSameWasOpenedAndClosedAgain)
     std::vector<RunSummaryPtr> runs{runOf("c1", run::RunPhase::Running, {back}),
                                     runOf("c2", run::RunPhase::Succeeded, {closed(late)}),
                                     runOf("c1", run::RunPhase::Failed, {back, late})};
-    EXPECT_EQ(openObligations(runs, kCluster), QStringList({back.title, late.title}));
+    EXPECT_EQ(openObligations(runs, kCluster), TextList({back.title, late.title}));
     EXPECT_TRUE(openObligations(runs, ClusterId{text("c2")}).isEmpty());
     runs.insert(runs.begin() + 1, runOf("c1", run::RunPhase::Succeeded, {}));
     EXPECT_EQ(openObligations(runs, kCluster).size(), 2) << "success alone restores nothing";
     runs.insert(runs.begin() + 1, runOf("c1", run::RunPhase::Succeeded, {closed(late)}));
-    EXPECT_EQ(openObligations(runs, kCluster), QStringList(back.title));
+    EXPECT_EQ(openObligations(runs, kCluster), TextList{back.title});
     runs.push_back(runOf("c1", run::RunPhase::Cancelled, {opened("monitor", "another title")}));
-    EXPECT_EQ(openObligations(runs, kCluster), QStringList({back.title, text("another title")}));
+    EXPECT_EQ(openObligations(runs, kCluster), TextList({back.title, text("another title")}));
+}
+
+TEST(RunTitle, ItsShortFormStaysTranslatable)
+{
+    const procedure::Plan plan = test::cmPlan(1);
+    const Text title = run::viewOf(plan, run::initialState(plan, {}), {}).title;
+    EXPECT_EQ(shortTitle(title).toJson(), Text::tr("Upgrade to %1").arg(text("14.2.0")).toJson());
+    EXPECT_EQ(shortTitle(title.english()).english(), text("Upgrade to 14.2.0"));
 }
 
 TEST(OpenObligations, AnOlderRunThatClosedItSettlesNothing)
@@ -392,7 +400,7 @@ TEST(OpenObligations, AnOlderRunThatClosedItSettlesNothing)
     EXPECT_EQ(openObligations({runOf("c1", run::RunPhase::Cancelled, {rule}),
                                runOf("c1", run::RunPhase::Succeeded, {closed(rule)})},
                               kCluster),
-              QStringList(rule.title));
+              TextList{rule.title});
 }
 
 TEST(OpenObligations, OfOneNodeAreNotSettledOnAnother)
@@ -401,8 +409,7 @@ TEST(OpenObligations, OfOneNodeAreNotSettledOnAnother)
     const auto other = opened("ssh", "SSH is running on a node", "node-y");
     std::vector<RunSummaryPtr> runs{runOf("c1", run::RunPhase::Succeeded, {closed(other)}),
                                     runOf("c1", run::RunPhase::Cancelled, {left})};
-    EXPECT_EQ(openObligations(runs, kCluster),
-              QStringList(text("SSH is running on a node (node-x)")));
+    EXPECT_EQ(openObligations(runs, kCluster), TextList{text("SSH is running on a node (node-x)")});
     runs.insert(runs.begin(), runOf("c1", run::RunPhase::Succeeded, {closed(left)}));
     EXPECT_TRUE(openObligations(runs, kCluster).isEmpty());
 }
@@ -413,8 +420,8 @@ TEST_F(Runs, ProceduresOfTheOperatorStandBesideOurs)
     const UpgradeServiceImpl upgrades(*context, *registry, pool);
     EXPECT_FALSE(upgrades.procedures(SystemKind::Mss).empty());
     ASSERT_EQ(upgrades.procedureErrors().size(), 1U);
-    EXPECT_TRUE(upgrades.procedureErrors().front().message.contains(text("broken.yaml")))
-        << upgrades.procedureErrors().front().message.toStdString();
+    EXPECT_TRUE(upgrades.procedureErrors().front().message.english().contains(text("broken.yaml")))
+        << upgrades.procedureErrors().front().message.english().toStdString();
 }
 
 #ifdef Q_OS_UNIX
@@ -426,8 +433,8 @@ TEST_F(Runs, WhatIsNoFileAmongTheProceduresIsNamed)
     const UpgradeServiceImpl upgrades(*context, *registry, pool);
     const std::vector<Error> errors = upgrades.procedureErrors();
     ASSERT_EQ(errors.size(), 2U);
-    EXPECT_TRUE(errors[0].message.contains(text("folder.yaml")));
-    EXPECT_TRUE(errors[1].message.contains(text("pipe.yaml")));
+    EXPECT_TRUE(errors[0].message.english().contains(text("folder.yaml")));
+    EXPECT_TRUE(errors[1].message.english().contains(text("pipe.yaml")));
 }
 #endif
 
