@@ -82,7 +82,7 @@ Silence silenceOf(const std::optional<Error>& error)
                 QT_TRANSLATE_NOOP("Text", "No node presents a trusted certificate")};
     }
     return {{QT_TRANSLATE_NOOP("Text", "%1 cannot be reached"),
-             QT_TRANSLATE_NOOP("Text", "%1 cannot be reached")},
+             QT_TRANSLATE_NOOP("Text", "%1 are unreachable")},
             QT_TRANSLATE_NOOP("Text", "Quorate cannot reach any node")};
 }
 
@@ -117,7 +117,7 @@ Text toleranceText(int margin, bool isDegraded)
 Text displayName(ClusterState state)
 {
     switch (state) {
-    case ClusterState::Quorate: return Text::tr("Healthy");
+    case ClusterState::Quorate: return Text::tr("Operational");
     case ClusterState::AtRisk: return Text::tr("At risk");
     case ClusterState::Lost: return Text::tr("Quorum lost");
     case ClusterState::Unknown: break;

@@ -171,7 +171,8 @@ std::vector<NodeColumn> identityColumns()
              }});
     columns.push_back({.info = {.id = QStringLiteral("address"),
                                 .title = QObject::tr("Address"),
-                                .style = TextStyle::Fixed},
+                                .style = TextStyle::Fixed,
+                                .spare = 2},
                        .text = [](const NodeRow& row) { return row.address; }});
     return columns;
 }
@@ -179,7 +180,10 @@ std::vector<NodeColumn> identityColumns()
 void addFigureColumns(std::vector<NodeColumn>& columns)
 {
     columns.push_back(
-        {.info = {.id = QStringLiteral("disk"), .title = QObject::tr("Disk free"), .numeric = true},
+        {.info = {.id = QStringLiteral("disk"),
+                  .title = QObject::tr("Disk free"),
+                  .numeric = true,
+                  .spare = 1},
          .text =
              [](const NodeRow& row) {
                  return row.diskFreeBytes ? bytesText(*row.diskFreeBytes) : QString();
@@ -188,12 +192,15 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
          .tone = [](const NodeRow& row) { return row.diskLow ? Tone::Warn : Tone::Plain; },
          .glyph = [](const NodeRow& row) { return row.diskLow ? Glyph::Triangle : Glyph::None; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("load"), .title = QObject::tr("Load"), .numeric = true},
+        {.info = {.id = QStringLiteral("load"),
+                  .title = QObject::tr("Load"),
+                  .numeric = true,
+                  .spare = 4},
          .text =
              [](const NodeRow& row) { return row.load ? decimalText(*row.load, 2) : QString(); },
          .sortValue = [](const NodeRow& row) { return QVariant(row.load.value_or(-1)); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("peers"), .title = QObject::tr("Seen by peers")},
+        {.info = {.id = QStringLiteral("peers"), .title = QObject::tr("Seen by peers"), .spare = 3},
          .text =
              [](const NodeRow& row) {
                  return row.peers.asked == 0

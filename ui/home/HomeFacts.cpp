@@ -22,8 +22,11 @@ StateMark standing(const service::ClusterStatus& status)
     const int margin = status.assessment.margin;
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
-        mark.word = status.assessment.voters == 1
-                        ? QObject::tr("Healthy (single node)")
+        mark.word = status.assessment.voters == 1 ? QObject::tr("Healthy (single node)")
+                    : status.assessment.ready < status.assessment.voters
+                        ? Text::tr("Degraded (tolerates %n failures)",
+                                   "Degraded (tolerates %n failure)", margin)
+                              .translated()
                         : Text::tr("Healthy (tolerates %n failures)",
                                    "Healthy (tolerates %n failure)", margin)
                               .translated();
@@ -124,9 +127,10 @@ void addStateColumns(std::vector<Column<Row>>& columns)
 {
     columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& row) { return row.name; }});
-    columns.push_back({.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment")},
-                       .text = [](const Row& row) { return row.environment.word; },
-                       .tone = [](const Row& row) { return row.environment.tone; }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment"), .spare = 1},
+         .text = [](const Row& row) { return row.environment.word; },
+         .tone = [](const Row& row) { return row.environment.tone; }});
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
                        .text = [](const Row& row) { return row.state.word; },
                        .sortValue = [](const Row& row) { return QVariant(int(row.state.tone)); },
@@ -212,14 +216,17 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns;
     addStateColumns(columns);
-    columns.push_back({.info = {.id = QStringLiteral("voters"), .title = QObject::tr("Ready")},
-                       .text = [](const Row& row) { return row.voters; }});
-    columns.push_back({.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version")},
-                       .text = [](const Row& row) { return row.versions; }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("voters"), .title = QObject::tr("Ready"), .spare = 2},
+         .text = [](const Row& row) { return row.voters; }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version"), .spare = 3},
+         .text = [](const Row& row) { return row.versions; }});
     columns.push_back(dateColumn(QStringLiteral("certificates"), QObject::tr("Certificates expire"),
                                  &Row::certificates));
     columns.push_back(
         dateColumn(QStringLiteral("backup"), QObject::tr("Last backup"), &Row::backup));
+    columns.back().info.spare = 2;
     columns.push_back(
         {.info = {.id = QStringLiteral("work"), .title = QObject::tr("Work"), .stretch = true},
          .text = [](const Row& row) { return row.work.isEmpty() ? QObject::tr("none") : row.work; },

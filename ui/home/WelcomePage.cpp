@@ -49,7 +49,7 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
                         QStringLiteral("welcomePracticeButton"));
     m_practice->parentWidget()->setVisible(canPractise);
     connect(m_practice, &QPushButton::clicked, this, &WelcomePage::practiceRequested);
-    connect(addWay(column, tr("Open the manual"), tr("Press F1 for help at any time."),
+    connect(addWay(column, tr("Open the guide"), tr("Press F1 for help at any time."),
                    QStringLiteral("welcomeGuideButton")),
             &QPushButton::clicked, this, &WelcomePage::guideRequested);
     column->addStretch(2);

@@ -116,8 +116,10 @@ void printStatus(Session& session, const service::ClusterStatus& status)
     }
     const quorum::Sentence& sentence = status.assessment.sentence;
     printHead(Text::sentences({sentence.head}), Text::layout(" %1").arg(sentence.rest));
+    const bool isRuleBroken =
+        status.assessment.state == quorum::ClusterState::Lost && !status.assessment.rules.empty();
     print(Text::join({status.identity.name, displayName(status.identity.system),
-                      displayName(status.assessment.state),
+                      isRuleBroken ? Text::tr("Rule broken") : displayName(status.assessment.state),
                       status.practice ? Text::tr("practice cluster") : Text()},
                      " · "));
     const auto printNote = [](const Text& note) { print(Text::layout("  %1").arg(note)); };

@@ -35,18 +35,21 @@ QString show(const Assessment& a, bool withReasons)
             .arg(a.majority)
             .arg(a.margin)
             .arg(a.leader ? a.leader->value : QStringLiteral("none"));
-    text += a.sentence.head + QStringLiteral(" |") + a.sentence.tail + QLatin1Char('\n');
+    text += a.sentence.head.english() + QStringLiteral(" | ") + a.sentence.rest.english()
+            + QLatin1Char('\n');
     for (const VoterVerdict& verdict : a.verdicts) {
         if (verdict.state != VoterState::Ready) {
-            text += QStringLiteral("%1, %2: %3\n")
-                        .arg(toString(verdict.state), toString(verdict.reason), verdict.text);
+            text +=
+                QStringLiteral("%1, %2: %3\n")
+                    .arg(toString(verdict.state), toString(verdict.reason), verdict.text.english());
         }
     }
     for (const Disagreement& d : a.disagreements) {
-        text += QStringLiteral("%1, %2: %3\n").arg(toString(d.severity), toString(d.kind), d.text);
+        text += QStringLiteral("%1, %2: %3\n")
+                    .arg(toString(d.severity), toString(d.kind), d.text.english());
     }
-    for (const QString& reason : a.reasons) {
-        text += withReasons ? QStringLiteral("because %1\n").arg(reason) : QString();
+    for (const Text& reason : a.reasons) {
+        text += withReasons ? QStringLiteral("because %1\n").arg(reason.english()) : QString();
     }
     return text;
 }
@@ -139,13 +142,13 @@ QString runAssess(const Directive& d)
 QString show(const GateVerdict& gate)
 {
     QString text =
-        toString(gate.verdict) + QStringLiteral(": ") + gate.sentence + QLatin1Char('\n');
+        toString(gate.verdict) + QStringLiteral(": ") + gate.sentence.english() + QLatin1Char('\n');
     if (!gate.refusal.isEmpty()) {
-        text += gate.refusal + QLatin1Char('\n');
+        text += gate.refusal.english() + QLatin1Char('\n');
     }
     for (const GateReason& reason : gate.reasons) {
         text += QStringLiteral("  %1 %2: %3\n")
-                    .arg(toString(reason.rule), toString(reason.verdict), reason.text);
+                    .arg(toString(reason.rule), toString(reason.verdict), reason.text.english());
     }
     return text;
 }
@@ -186,7 +189,6 @@ QString runGate(const Directive& d)
     const auto text = [&](const char* key) { return d.text(QLatin1String(key)); };
     GateRequest request;
     request.leaving = NodeId{text("node")};
-    request.verb = d.text(QStringLiteral("verb"), QStringLiteral("restarts"));
     request.expected = std::chrono::minutes(d.number(QStringLiteral("minutes")));
     request.permanent = d.has(QStringLiteral("permanent"));
     request.drainOnly = d.has(QStringLiteral("drain"));
@@ -210,8 +212,8 @@ QString runBack(const Directive& d)
     QString text = reading.green ? QStringLiteral("green\n") : QStringLiteral("not yet\n");
     text += reading.wrongVersion ? QStringLiteral("wrong version\n") : QString();
     text += reading.failed ? QStringLiteral("failed\n") : QString();
-    for (const QString& missing : reading.missing) {
-        text += QStringLiteral("  ") + missing + QLatin1Char('\n');
+    for (const Text& missing : reading.missing) {
+        text += QStringLiteral("  ") + missing.english() + QLatin1Char('\n');
     }
     return text;
 }

@@ -70,7 +70,7 @@ PeerView viewOf(const Line& viewer, const Line& peer)
             view.stateText = pair.section(QLatin1Char(':'), 1);
         }
     }
-    view.state = peerStateFrom(view.stateText);
+    view.state = peerStateFrom(view.stateText.english());
     if (view.state == PeerState::Grace && peer.has("grace")) {
         view.graceEndsAt = kScriptNow + peer.seconds("grace");
     }

@@ -22,7 +22,7 @@ void expectRefused(const Said& said)
     EXPECT_EQ(said.error(), QStringLiteral("gate-refused"));
     EXPECT_TRUE(said.error("message").contains(QStringLiteral("node-3")))
         << "names who is missing: " << said.error("message").toStdString();
-    EXPECT_TRUE(said.errors.contains("Nothing was sent")) << said.errors.toStdString();
+    EXPECT_TRUE(said.errors.contains("No changes were made")) << said.errors.toStdString();
 }
 
 } // namespace

@@ -109,7 +109,7 @@ TEST(CtlStatus, hasAnExitCodeForEachState)
     EXPECT_EQ(quorumOf(nothing).value(QStringLiteral("down")).toInt(), 0)
         << "nobody is left who could say so";
     const QString sentence = quorumOf(nothing).value(QStringLiteral("sentence")).toString();
-    EXPECT_TRUE(sentence.contains(QStringLiteral("not known"))) << sentence.toStdString();
+    EXPECT_TRUE(sentence.contains(QStringLiteral("is unknown"))) << sentence.toStdString();
     EXPECT_FALSE(sentence.contains(QStringLiteral("quorate"), Qt::CaseSensitive))
         << sentence.toStdString(); // the program's own name has a capital
 }

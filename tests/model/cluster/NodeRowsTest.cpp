@@ -5,6 +5,7 @@
 
 #include "tests/support/ModelDump.h"
 #include "ui/cluster/NodeTable.h"
+#include "ui/common/Format.h"
 
 #include <algorithm>
 #include <random>
@@ -159,13 +160,13 @@ QString workerWord(const PeerView& view)
     case PeerState::Ready:
         return view.cordoned ? QStringLiteral("Ready, cordoned") : QStringLiteral("Ready");
     case PeerState::Busy: return QStringLiteral("Restarting");
-    case PeerState::Grace: return QStringLiteral("In grace");
+    case PeerState::Grace: return QStringLiteral("Overdue");
     case PeerState::Down: return QStringLiteral("Down");
     case PeerState::Joining: return QStringLiteral("Joining");
     case PeerState::Leaving: return QStringLiteral("Leaving");
     case PeerState::Unknown: break;
     }
-    return QStringLiteral("Not heard from lately");
+    return QStringLiteral("No recent status");
 }
 
 void compareRow(const service::ClusterStatus& status, const NodeRecord& node, TimePoint now,
@@ -188,7 +189,7 @@ void compareRow(const service::ClusterStatus& status, const NodeRecord& node, Ti
     } else {
         const quorum::VoterVerdict* verdict = status.assessment.verdictOf(node.id);
         ASSERT_EQ(row.state, markOf(node, verdict));
-        ASSERT_EQ(row.stateDetail, verdict ? verdict->text : QString());
+        ASSERT_EQ(row.stateDetail, verdict ? localTimes(verdict->text.english(), now) : QString());
         ASSERT_EQ(row.address, node.address);
         ASSERT_EQ(row.answeredAt, node.last ? std::optional(node.last->observedAt) : std::nullopt);
     }

@@ -46,9 +46,8 @@ TEST(NodeTable, KeepsTheThreeTruthsApart)
             .at(2)
             .section(QStringLiteral(" · "), 1, 1);
     };
-    EXPECT_EQ(stateOfThird(PeerState::Ready), QStringLiteral("Can't be reached"));
-    EXPECT_EQ(stateOfThird(PeerState::Grace),
-              QStringLiteral("Can't be reached, its peers still wait"));
+    EXPECT_EQ(stateOfThird(PeerState::Ready), QStringLiteral("Unreachable"));
+    EXPECT_EQ(stateOfThird(PeerState::Grace), QStringLiteral("Unreachable, peers waiting"));
     EXPECT_EQ(stateOfThird(PeerState::Down), QStringLiteral("Down"));
 }
 
@@ -81,7 +80,7 @@ TEST(NodeTable, ShowsWorkersAsTheClusterSeesThem)
     EXPECT_EQ(dump(withWorker(PeerState::Down)).at(3),
               QStringLiteral("worker-1 · Down · worker · 1.29.4"));
     EXPECT_EQ(dump(withWorker(PeerState::Unknown)).at(3),
-              QStringLiteral("worker-1 · Not heard from lately · worker · 1.29.4"));
+              QStringLiteral("worker-1 · No recent status · worker · 1.29.4"));
 }
 
 TEST(NodeTable, KnowsNothingOfWorkersWhenNothingAnswers)
@@ -92,7 +91,7 @@ TEST(NodeTable, KnowsNothingOfWorkersWhenNothingAnswers)
         record.error = makeError(ErrorKind::Timeout, QStringLiteral("no-answer"), QString());
     }
     status.snapshot = std::move(snapshot);
-    EXPECT_TRUE(dump(status).at(3).startsWith(QStringLiteral("worker-1 · Can't be reached")));
+    EXPECT_TRUE(dump(status).at(3).startsWith(QStringLiteral("worker-1 · Unreachable")));
 }
 
 TEST(NodeTable, NeverCallsANodeReadyWhenNothingAnswers)
@@ -102,12 +101,13 @@ TEST(NodeTable, NeverCallsANodeReadyWhenNothingAnswers)
     }
 }
 
-TEST(NodeTable, MarksTheVersionThatDiffersAndTheFullDisk)
+TEST(NodeTable, MarksTheNodesThatAreNotUpgradedYetAndTheFullDisk)
 {
     const auto rows = nodeRows(fixtures::gatewayProdUpgrading(), sceneTime());
     ASSERT_EQ(rows.size(), 3U);
-    EXPECT_FALSE(rows[0].versionDiffers);
-    EXPECT_TRUE(rows[2].versionDiffers);
+    EXPECT_TRUE(rows[0].versionDiffers);
+    EXPECT_FALSE(rows[2].versionDiffers) << "the only upgraded node";
+    EXPECT_FALSE(nodeRows(fixtures::gatewayProd(), sceneTime())[0].versionDiffers);
     EXPECT_TRUE(nodeRows(fixtures::gatewayProd(), sceneTime())[2].diskLow);
 }
 

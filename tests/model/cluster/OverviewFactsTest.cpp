@@ -14,7 +14,8 @@ using fixtures::sceneTime;
 TEST(Banner, IsLiveOnlyWhileNodesAnswer)
 {
     const auto live = bannerOf(fixtures::gatewayProd(), sceneTime());
-    EXPECT_EQ(live.head, QStringLiteral("3 of 3 voters ready"));
+    EXPECT_EQ(live.head, QStringLiteral("3 of 3 voters ready."));
+    EXPECT_EQ(live.rest, QStringLiteral(" Quorum needs 2. The cluster tolerates 1 failure."));
     EXPECT_EQ(live.tone, Tone::Ok);
     EXPECT_TRUE(live.age.startsWith(QStringLiteral("live")));
     const auto old = bannerOf(fixtures::gatewayProd(), sceneTime() + Seconds(40));
@@ -74,11 +75,13 @@ TEST(Attention, AnUpgradedNodeDoesNotLackThePackage)
     snapshot.nodes.front().last->self.version = target;
     status.snapshot = std::make_shared<const ClusterSnapshot>(std::move(snapshot));
     EXPECT_EQ(std::ranges::count(attentionOf(status, sceneTime()),
-                                 QStringLiteral("All nodes hold package p"), &AttentionItem::text),
+                                 QStringLiteral("Package p is staged on all nodes"),
+                                 &AttentionItem::text),
               1);
     status.assessment.unknown = 1;
     EXPECT_EQ(std::ranges::count(attentionOf(status, sceneTime()),
-                                 QStringLiteral("All nodes hold package p"), &AttentionItem::text),
+                                 QStringLiteral("Package p is staged on all nodes"),
+                                 &AttentionItem::text),
               0);
 }
 
@@ -88,7 +91,7 @@ TEST(RingCaption, ARoleIsNotCalledVacantWhileANodeIsSilent)
     status.assessment.rules.at(0).holders.clear();
     EXPECT_TRUE(ringCaption(status).contains(QLatin1String("none")));
     status.assessment.unknown = 1;
-    EXPECT_TRUE(ringCaption(status).endsWith(QLatin1String(": not known")));
+    EXPECT_TRUE(ringCaption(status).endsWith(QLatin1String(": unknown")));
 }
 
 TEST(Attention, SaysThatNoNodeAnswers)
@@ -98,6 +101,42 @@ TEST(Attention, SaysThatNoNodeAnswers)
         items, [](const auto& each) { return each.id == QLatin1String("refresh"); }));
 }
 
+TEST(Attention, DoesNotBlameTheNetworkForAStoppedPracticeCluster)
+{
+    service::ClusterStatus status = fixtures::gatewayProdCutOff();
+    const auto advice = [&status] {
+        const auto items = attentionOf(status, sceneTime());
+        return std::ranges::find(items, QStringLiteral("refresh"), &AttentionItem::id)
+            ->text.toStdString();
+    };
+    EXPECT_THAT(advice(), testing::HasSubstr("network"));
+    status.practice = true;
+    EXPECT_THAT(advice(), testing::HasSubstr("may have been stopped"));
+}
+
+TEST(Attention, NamesEachLicenceThatIsNotValidOnce)
+{
+    const product::Licence expired{
+        .name = QStringLiteral("CAD"), .isValid = true, .expires = sceneTime() - Seconds(1)};
+    const product::Licence valid{.name = QStringLiteral("CAM"), .isValid = true};
+    const auto items =
+        attentionOf(product::LicenceList{.licences = {expired, valid, expired}}, sceneTime());
+    ASSERT_EQ(items.size(), 1U);
+    EXPECT_EQ(items[0].text, QStringLiteral("The licence CAD has expired"));
+    EXPECT_EQ(items[0].tone, Tone::Bad);
+}
+
+TEST(Events, ListAFinishedStepOnce)
+{
+    const ClusterId cluster{QStringLiteral("c")};
+    const auto entry = [&cluster](const char* text) {
+        return store::ActivityEntry{.cluster = cluster, .text = QString::fromLatin1(text)};
+    };
+    const auto items =
+        eventsOf({entry("B: sent"), entry("A: done"), entry("A: sent")}, {}, cluster, sceneTime());
+    ASSERT_EQ(items.size(), 2U);
+    EXPECT_EQ(items[1].text, QStringLiteral("A: done"));
+}
 TEST(Ring, LinksOnlyWhatHearsEachOther)
 {
     const auto data = ringOf(fixtures::gatewayProdLost(), {});
@@ -132,17 +171,38 @@ TEST(History, SaysNothingOfTheTimeWhenNobodyCouldBeAsked)
     EXPECT_NE(historyOf(fixtures::gatewayProdLost(), sceneTime()).observed.back().value, kNotKnown);
 }
 
+TEST(History, CoversOnlyWhatWasRecorded)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    const auto spanAfter = [&status](Millis recorded) {
+        status.history = {{.at = sceneTime() - recorded}};
+        const StepChartData data = historyOf(status, sceneTime());
+        return std::chrono::floor<std::chrono::hours>(data.end - data.start).count();
+    };
+    EXPECT_EQ(spanAfter(std::chrono::hours(2)), 2);
+    EXPECT_EQ(spanAfter(std::chrono::hours(30)), 24);
+}
+
+TEST(History, DescribesAVeryShortDip)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    status.history = {{sceneTime() - Millis(300), 2, 3, QStringLiteral("at-risk")},
+                      {sceneTime(), 3, 3, QStringLiteral("quorate")}};
+    EXPECT_EQ(historyCaption(status, sceneTime()),
+              QStringLiteral("Degraded once, for less than a second."));
+}
 TEST(Versions, AreNamedByNode)
 {
-    EXPECT_EQ(versionsText(*fixtures::gatewayProd().snapshot), QStringLiteral("14.1.0 on all"));
+    EXPECT_EQ(versionsText(*fixtures::gatewayProd().snapshot),
+              QStringLiteral("14.1.0 on all nodes"));
     EXPECT_TRUE(versionsText(*fixtures::gatewayProdUpgrading().snapshot)
                     .contains(QStringLiteral("14.2.0 on node-3")));
 }
 
 TEST(Caption, TellsMarginOrWhy)
 {
-    EXPECT_EQ(captionOf(fixtures::gatewayProd(), sceneTime()), QStringLiteral("margin 1"));
-    EXPECT_EQ(captionOf(fixtures::gatewayProdLost(), sceneTime()), QStringLiteral("lost"));
+    EXPECT_EQ(captionOf(fixtures::gatewayProd(), sceneTime()), QStringLiteral("tolerates 1"));
+    EXPECT_EQ(captionOf(fixtures::gatewayProdLost(), sceneTime()), QStringLiteral("quorum lost"));
     EXPECT_TRUE(captionOf(fixtures::labStale(), sceneTime()).endsWith(QStringLiteral("old")));
 }
 

@@ -81,7 +81,7 @@ TEST_F(Watched, ANodeThatGoesDownAndComesBackIsOneOutageWithWitnesses)
     see(threeNodes(), Seconds(600));
     ASSERT_EQ(outages().size(), 1U);
     EXPECT_EQ(textOf(outages()[0], clock.now()),
-              text("node-2 was down for 10 min, as seen by node-1 and node-3"));
+              text("node-2 was down for 10 min (reported by node-1 and node-3)"));
 }
 
 TEST_F(Watched, WhatWeHadOrderedIsPlannedUntilTheNodeIsBack)
@@ -118,7 +118,7 @@ TEST_F(Watched, OnlyTheNodeThatARunHasOutIsPlannedAndNeverALostMajority)
     see(nodes);
     std::map<QString, QString> planned;
     for (const Outage& outage : outages()) {
-        planned[outage.name] = outage.plannedBy;
+        planned[outage.name] = outage.plannedBy.english();
     }
     ASSERT_EQ(planned.size(), 3U);
     EXPECT_EQ(planned[text("node-1")], shortTitle(run.title));
@@ -265,7 +265,7 @@ TEST_F(Needs, VersionsThatAnEndedRunLeftMixedAreOne)
     run.phase = run::RunPhase::Cancelled;
     runs.add(run);
     ASSERT_EQ(attention.needs().size(), 1U);
-    EXPECT_EQ(attention.needs()[0].title, text("An upgrade is unfinished"));
+    EXPECT_EQ(attention.needs()[0].title, text("Upgrade incomplete"));
     see(threeNodes());
     EXPECT_TRUE(attention.needs().empty());
 }
@@ -275,7 +275,7 @@ TEST_F(Needs, AnActThatACrashCutShortIsOne)
     clusters.at(0).leftBehind = {{.node = NodeId{text("node-2")}, .act = act::Drain{}}};
     attention.look();
     ASSERT_EQ(attention.needs().size(), 1U);
-    EXPECT_EQ(attention.needs()[0].title, text("Drain node-2 was cut short"));
+    EXPECT_EQ(attention.needs()[0].title, text("Action interrupted: Drain node-2"));
     EXPECT_EQ(attention.needs()[0].target, text("nodes"));
 }
 

@@ -81,7 +81,8 @@ TEST(QuorumPartition, WhatServesIsNeverCalledLost)
         const bool serves = 2 * std::max(leftSize, voters - leftSize) > voters;
         const Assessment a = assess(cutWorld(voters, left, reached, across), kWorldNow);
         ASSERT_TRUE(!serves || a.state != ClusterState::Lost)
-            << voters << ' ' << left << ' ' << reached << ' ' << a.sentence.text().toStdString();
+            << voters << ' ' << left << ' ' << reached << ' '
+            << a.sentence.text().english().toStdString();
     });
 }
 

@@ -103,7 +103,7 @@ void expectTheRule(const Case& c)
     for (int node = 0; node < 3; ++node) {
         ASSERT_EQ(a.verdicts[static_cast<std::size_t>(node)].state, expected(c, node))
             << "node " << node << ", reached " << c.reached << ": "
-            << a.verdicts[static_cast<std::size_t>(node)].text.toStdString();
+            << a.verdicts[static_cast<std::size_t>(node)].text.english().toStdString();
     }
 }
 

@@ -27,7 +27,7 @@ protected:
         const QString said = spoken(*visible(QStringLiteral("messageDialog")));
         EXPECT_TRUE(said.contains(QStringLiteral("node-3")))
             << "names who is missing: " << said.toStdString();
-        EXPECT_TRUE(said.contains(QStringLiteral("Nothing was sent"))) << said.toStdString();
+        EXPECT_TRUE(said.contains(QStringLiteral("No changes were made"))) << said.toStdString();
         ASSERT_TRUE(press(QStringLiteral("closeButton")));
         ASSERT_TRUE(test::waitUntil(
             [this] { return visible(QStringLiteral("messageDialog")) == nullptr; }));

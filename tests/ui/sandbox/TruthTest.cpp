@@ -71,7 +71,7 @@ TEST_F(LiveTruth, WithEveryNodeGoneNothingOnTheScreenSaysThatAllIsWell)
     ASSERT_TRUE(test::waitUntil([&] { return banner().text().tone == Tone::Unknown; }, kStepLimit));
     const QString shown = everyTextOf(window());
     EXPECT_FALSE(shown.contains(well)) << well.toStdString();
-    EXPECT_TRUE(banner().sentence().contains(QStringLiteral("nothing about the cluster")))
+    EXPECT_TRUE(banner().sentence().contains(QStringLiteral("The state of the cluster is unknown")))
         << banner().sentence().toStdString();
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
+#include "ui/cluster/EvidenceText.h"
 #include "ui/common/table/TableView.h"
 
-#include <QAction>
 #include <QCheckBox>
 
 namespace quorate::ui {
@@ -63,23 +63,13 @@ TEST_F(ActivityLog, OnlyThisClusterFollowsTheChosenOne)
     EXPECT_EQ(rows(), 1);
 }
 
-TEST_F(ActivityLog, TheAboutDialogNamesTheKeyThatSignsEvidence)
+TEST(EvidenceText, NamesTheSigningKeyOrWhyThereIsNone)
 {
-    open(fixtures::gatewayProd());
-    const auto ask = [this] {
-        dialogs.messages.clear();
-        find<QAction>("aboutAction")->trigger();
-        return test::waitUntil([this] { return !dialogs.messages.empty(); })
-                   ? dialogs.messages.back().text
-                   : QString();
-    };
-    evidence = service::EvidenceIdentity{.subject = QStringLiteral("CN=Quorate evidence, ops1"),
-                                         .sha256 = QByteArray::fromHex("0a0b0c"),
-                                         .reason = {}};
-    EXPECT_TRUE(ask().contains(QStringLiteral("0A:0B:0C")));
-    evidence = service::EvidenceIdentity{
-        .subject = {}, .sha256 = {}, .reason = QStringLiteral("No keychain")};
-    EXPECT_TRUE(ask().contains(QStringLiteral("not signed here. No keychain")));
+    EXPECT_TRUE(evidenceText({.subject = QStringLiteral("CN=Quorate evidence, ops1"),
+                              .sha256 = QByteArray::fromHex("0a0b0c")})
+                    .contains(QStringLiteral("0A:0B:0C")));
+    EXPECT_TRUE(evidenceText({.reason = QStringLiteral("No keychain")})
+                    .contains(QStringLiteral("not signed. No keychain")));
 }
 
 TEST_F(ActivityLog, ALogThatWasEditedSaysSo)

@@ -19,7 +19,7 @@ protected:
     void SetUp() override
     {
         auto opened = store::Store::open(folder.path(QStringLiteral("quorate.db")), clock);
-        ASSERT_TRUE(opened) << describe(opened.error()).toStdString();
+        ASSERT_TRUE(opened) << describe(opened.error()).english().toStdString();
         store = *std::move(opened);
         openUnpainted(fixtures::gatewayProd());
         alerts =
@@ -52,7 +52,7 @@ TEST_F(AlertsTest, AHiddenWindowNotifiesOnce)
     loseMajority();
     test::drainEvents();
     ASSERT_EQ(notified->count(), 1);
-    EXPECT_TRUE(notified->last().contains(QStringLiteral("Majority lost")));
+    EXPECT_TRUE(notified->last().contains(QStringLiteral("Quorum lost")));
 }
 
 TEST_F(AlertsTest, WhoWantsNoNotificationGetsNone)
@@ -70,7 +70,7 @@ TEST_F(AlertsTest, WhatDidNotArriveIsSaidOnThePageAndLeadsToTheSettings)
     loseMajority();
     const auto* bar = find<NoticeBar>("needBar");
     ASSERT_TRUE(test::waitUntil(
-        [bar] { return bar->text().contains(QStringLiteral("An alert was not sent")); }));
+        [bar] { return bar->text().contains(QStringLiteral("An alert could not be sent")); }));
     bar->findChild<QAbstractButton*>()->click();
     auto* dialog = find<AlertsDialog>("alertsDialog");
     ASSERT_NE(dialog, nullptr);
@@ -98,7 +98,7 @@ TEST_F(AlertsTest, WhatDidNotArriveIsSaidOnThePageAndLeadsToTheSettings)
     EXPECT_TRUE(press("alertSaveButton"));
     EXPECT_EQ(alerts->settings().command, QStringLiteral("true"));
     EXPECT_TRUE(alerts->settings().sound);
-    EXPECT_FALSE(bar->text().contains(QStringLiteral("An alert was not sent")));
+    EXPECT_FALSE(bar->text().contains(QStringLiteral("An alert could not be sent")));
 }
 
 TEST_F(AlertsTest, AKnownAddressChoosesItsWebhookFormat)

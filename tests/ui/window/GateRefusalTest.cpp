@@ -25,7 +25,7 @@ TEST_F(GateRefusal, WithOneOfThreeDownNothingElseMayLeave)
         dialogs.messages.clear();
         trigger("cm-2", act);
         ASSERT_EQ(dialogs.messages.size(), 1U) << actName(act).toStdString();
-        EXPECT_TRUE(dialogs.messages[0].text.contains(QStringLiteral("Nothing was sent")));
+        EXPECT_TRUE(dialogs.messages[0].text.contains(QStringLiteral("No changes were made")));
         EXPECT_FALSE(dialogs.messages[0].details.isEmpty());
     }
     EXPECT_TRUE(dialogs.confirmations.empty());
@@ -75,7 +75,7 @@ TEST_F(GateRefusal, ReadOnlyDisablesEveryActAndSaysSo)
     for (const QAction* action : window->nodeActions().actions()) {
         EXPECT_FALSE(action->isEnabled());
         EXPECT_TRUE(!action->isVisible()
-                    || action->toolTip().contains(QStringLiteral("read-only")));
+                    || action->toolTip().contains(QStringLiteral("Read-only")));
     }
 }
 

@@ -130,8 +130,8 @@ TEST_F(Home, SaysWhenCertificatesEndAndWhenTheLastBackupWasTaken)
         }
         return QVariant();
     };
-    EXPECT_EQ(cell(QStringLiteral("Certificates end")).toString(), QStringLiteral("6 d"));
-    EXPECT_EQ(cell(QStringLiteral("Certificates end"), ToneRole).toInt(), int(Tone::Warn));
+    EXPECT_EQ(cell(QStringLiteral("Certificates expire")).toString(), QStringLiteral("in 6 days"));
+    EXPECT_EQ(cell(QStringLiteral("Certificates expire"), ToneRole).toInt(), int(Tone::Warn));
     ASSERT_TRUE(test::waitUntil([&] {
         return cell(QStringLiteral("Last backup")).toString() == QStringLiteral("9 days ago");
     }));
@@ -227,9 +227,9 @@ TEST_F(Home, APackageForAnotherSystemIsRefusedAtOnceWithTheReason)
     EXPECT_FALSE(controller.package().has_value());
     EXPECT_FALSE(controller.canGoOn());
     const QString said = find<NoticeBar>("wizardNotice")->text();
-    EXPECT_TRUE(said.startsWith(QStringLiteral("This package can't be used")))
+    EXPECT_TRUE(said.startsWith(QStringLiteral("This package cannot be used")))
         << said.toStdString();
-    EXPECT_TRUE(said.contains(displayName(SystemKind::Cm))) << said.toStdString();
+    EXPECT_TRUE(said.contains(displayName(SystemKind::Cm).english())) << said.toStdString();
 }
 
 TEST_F(Home, AFirstStartIsAWelcomeAndNothingIsEnabledThatDoesNothing)

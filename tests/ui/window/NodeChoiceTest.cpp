@@ -36,7 +36,7 @@ protected:
         EXPECT_EQ(window->nodeActions().node(), text(node));
         EXPECT_EQ(askedAbout(), text(node));
         EXPECT_EQ(find<QAction>("nodeHeading")->text(),
-                  *node != '\0' ? text(node) : text("No node chosen"));
+                  *node != '\0' ? text(node) : text("No node selected"));
     }
     void dropNode(const char* node)
     {

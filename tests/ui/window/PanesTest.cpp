@@ -3,11 +3,13 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "tests/fixtures/FixtureClusters.h"
+#include "ui/cluster/Practice.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/shell/PracticeMenu.h"
+#include "ui/shell/StatusStrip.h"
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QHeaderView>
@@ -104,6 +106,51 @@ TEST_F(Panes, TheOverviewsTableIsAsHighAsItsRowsAtEveryTextSize)
     theme.setTextScale(1.0);
 }
 
+TEST_F(Panes, TablesDropSpareColumnsInsteadOfScrollingSideways)
+{
+    openUnpainted(fixtures::gatewayProd(), {fixtures::keysEmea()});
+    const auto expectFit = [this](const char* name) {
+        test::drainEvents();
+        const auto* table = find<TableView>(name);
+        EXPECT_LE(table->horizontalHeader()->length(), table->viewport()->width()) << name;
+    };
+    window->resize(1024, 700);
+    expectFit("overviewNodeTable");
+    window->showPane(QStringLiteral("nodesPane"));
+    expectFit("nodeTable");
+    window->showHome();
+    expectFit("clusterTable");
+    const QHeaderView* header = find<TableView>("clusterTable")->horizontalHeader();
+    EXPECT_GT(header->hiddenSectionCount(), 0);
+    window->resize(1600, 700);
+    expectFit("clusterTable");
+    EXPECT_EQ(header->hiddenSectionCount(), 0);
+}
+
+TEST_F(Panes, NoNodesAreCountedWhileConnecting)
+{
+    auto status = fixtures::gatewayProdCutOff();
+    status.connection = service::ConnectionState::Connecting;
+    open(status);
+    const auto labels = window->findChild<StatusStrip*>()->findChildren<QLabel*>();
+    EXPECT_EQ(std::ranges::count(labels, QStringLiteral("Connecting…"), &QLabel::text), 1);
+}
+
+TEST_F(Panes, APracticePackageNeedsTheVersionOfANode)
+{
+    auto status = fixtures::gatewayProdCutOff();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& record : snapshot->nodes) {
+        record.last.reset();
+    }
+    status.snapshot = snapshot;
+    openUnpainted(status);
+    for (const auto make : {makePracticePackage, makePracticeActivation}) {
+        const auto made = test::waitFor(make(clusters->at(0), window.get()));
+        ASSERT_FALSE(made);
+        EXPECT_EQ(made.error().code, QStringLiteral("practice-version-unknown"));
+    }
+}
 TEST_F(Panes, ARunThatCannotBeReadKeepsTheWizardClosedUntilItIsGivenUp)
 {
     const RunId id{QStringLiteral("bad1")};
@@ -210,7 +257,7 @@ TEST_F(Panes, EveryKnownPracticeClusterCanBeStartedAndStoppedFromTheMenu)
         }
     }
     EXPECT_EQ(texts.join(QLatin1Char('|')),
-              QStringLiteral("Start a &new one|Stop gateway-prod|Start off"))
+              QStringLiteral("&New practice cluster|Stop gateway-prod|Start off"))
         << texts.join(QLatin1Char('|')).toStdString();
 }
 

@@ -46,21 +46,22 @@ TEST_F(Membership, ReplacingOneOfThreeLeavesTheClusterWithoutASpareInBetween)
     EXPECT_EQ(all.refusal(), QString());
     ASSERT_EQ(all.moments.size(), 3U);
     EXPECT_EQ(all.moments[1].sentence,
-              text("2 of 2 voters ready, 2 needed. One failure stops the cluster."));
+              text("2 of 2 voters ready. Quorum needs 2. A single failure will stop the cluster."));
     EXPECT_EQ(all.moments[2].margin(), 1);
 }
 
 TEST_F(Membership, RemovingAReadyNodeBesideALostOneIsRefused)
 {
-    EXPECT_TRUE(forecast(3, 1, "node-2", false).refusal().contains(text("only 1 of 2")));
+    EXPECT_TRUE(forecast(3, 1, "node-2", false).refusal().english().contains(text("only 1 of 2")));
     EXPECT_EQ(forecast(5, 1, "node-2", false).refusal(), QString());
 }
 
 TEST_F(Membership, ANewcomerNeedsHealthyMembersAndTheSameProducts)
 {
-    EXPECT_TRUE(forecast(3, 1, "", true).refusal().contains(text("Not ready: node-3")));
+    EXPECT_TRUE(forecast(3, 1, "", true).refusal().english().contains(text("Not ready: node-3")));
     newcomer.sameProducts = false;
-    EXPECT_TRUE(forecast(3, 0, "", true).refusal().contains(text("other products")));
+    EXPECT_TRUE(
+        forecast(3, 0, "", true).refusal().english().contains(text("products or version differ")));
 }
 
 TEST_F(Membership, ALearnerHasNothingToLoseAndCountsOnlyAtTheEnd)
@@ -72,7 +73,7 @@ TEST_F(Membership, ALearnerHasNothingToLoseAndCountsOnlyAtTheEnd)
     EXPECT_EQ(all.moments[0].margin(), 0);
     EXPECT_EQ(all.moments[1].margin(), 1);
     for (const MemberCheck& check : all.checks) {
-        EXPECT_EQ(check.verdict, Verdict::Yes) << check.text.toStdString();
+        EXPECT_EQ(check.verdict, Verdict::Yes) << check.text.english().toStdString();
     }
 }
 
@@ -81,7 +82,7 @@ TEST_F(Membership, AnEvenNumberAtTheEndIsSaidButAllowed)
     const auto all = forecast(3, 0, "", true);
     EXPECT_EQ(all.refusal(), QString());
     EXPECT_EQ(all.checks.back().verdict, Verdict::Unknown);
-    EXPECT_TRUE(all.checks.back().text.contains(text("no safer than 3")));
+    EXPECT_TRUE(all.checks.back().text.english().contains(text("no more failures than 3")));
 }
 
 } // namespace

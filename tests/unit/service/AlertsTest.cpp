@@ -26,7 +26,7 @@ protected:
     void SetUp() override
     {
         auto opened = store::Store::open(folder.path(text("quorate.db")), clock);
-        ASSERT_TRUE(opened) << describe(opened.error()).toStdString();
+        ASSERT_TRUE(opened) << describe(opened.error()).english().toStdString();
         store = *std::move(opened);
         make();
     }
@@ -93,7 +93,7 @@ TEST_F(AlertsTest, ALostMajorityReachesCommandAndWebhookOnce)
     const QJsonObject facts = QJsonDocument::fromJson(request.body).object();
     EXPECT_EQ(facts[text("kind")].toString(), text("majority-lost"));
     EXPECT_EQ(facts[text("cluster")].toString(), fixtures::gatewayProd().identity.name);
-    EXPECT_TRUE(facts[text("text")].toString().contains(text("Majority lost")));
+    EXPECT_TRUE(facts[text("text")].toString().contains(text("Quorum lost")));
     EXPECT_TRUE(folder.read(text("environment")).contains("QUORATE_ALERT_KIND=majority-lost\n"));
     EXPECT_EQ(problem(), nullptr);
 }
@@ -108,7 +108,7 @@ TEST_F(AlertsTest, AWebhookMayHaveACertificateFromTheCompanysCa)
     const AlertSettings settings{.webhook = server.url(text("/hook")).toString()};
     const auto refused = test::waitFor(alerts->tryOut(settings));
     ASSERT_FALSE(refused);
-    EXPECT_TRUE(refused.error().cure.contains(text("Add a trusted CA")));
+    EXPECT_TRUE(refused.error().cure.english().contains(text("Add the CA")));
     ASSERT_TRUE(store->setSetting(text("certificates/authorities"),
                                   QString::fromLatin1(company.certificate().toPem())));
     EXPECT_TRUE(test::waitFor(alerts->tryOut(settings)));
@@ -130,7 +130,8 @@ TEST_F(AlertsTest, WhatDoesNotArriveNeedsAPersonUntilItDoes)
     ASSERT_TRUE(alerts->setSettings({.command = text("/nowhere/pager --loud")}));
     loseMajority();
     ASSERT_TRUE(test::waitUntil([this] { return problem() != nullptr; }));
-    EXPECT_TRUE(problem()->text.contains(text("/nowhere/pager"))) << problem()->text.toStdString();
+    EXPECT_TRUE(problem()->text.english().contains(text("/nowhere/pager")))
+        << problem()->text.english().toStdString();
     EXPECT_EQ(wanted->count(), 1) << "that it failed is no alert to send in turn";
     ASSERT_TRUE(alerts->setSettings({.command = text("true")}));
     EXPECT_EQ(problem(), nullptr);
@@ -144,16 +145,16 @@ TEST_F(AlertsTest, ATrialTellsWhatTheCommandAndTheServerSay)
     };
     const auto said = trial({.command = text("sh -c \"echo no such number; exit 3\"")});
     ASSERT_FALSE(said);
-    EXPECT_TRUE(said.error().message.contains(text("no such number")));
+    EXPECT_TRUE(said.error().message.english().contains(text("no such number")));
     test::FakeServer server(authority.issue());
     server.onRequest([](const test::FakeRequest&, QSslSocket* socket) {
         test::FakeServer::answer(socket, 404, {});
     });
     const auto refused = trial({.webhook = server.url(text("/hook/secret")).toString()});
     ASSERT_FALSE(refused);
-    EXPECT_TRUE(refused.error().message.contains(text("404")));
+    EXPECT_TRUE(refused.error().message.english().contains(text("404")));
     EXPECT_EQ(refused.error().endpoint, QString()) << "who knows the address can post";
-    EXPECT_FALSE(describe(refused.error()).contains(text("secret")));
+    EXPECT_FALSE(describe(refused.error()).english().contains(text("secret")));
     EXPECT_TRUE(folder.read(text("logs/quorate.log")).contains("[status 404"));
     EXPECT_FALSE(folder.read(text("logs/quorate.log")).contains("secret"));
     EXPECT_TRUE(trial({.command = text("true")}));

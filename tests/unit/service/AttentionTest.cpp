@@ -59,7 +59,7 @@ TEST_F(LeftOut, NeedsAPersonUntilItTakesWorkAgain)
     for (const bool cordoned : {true, false}) {
         showNode(cordoned ? NodeState::Ready : NodeState::Drained, cordoned);
         ASSERT_NE(need(), nullptr) << cordoned;
-        EXPECT_EQ(need()->title, text("node-2 takes no work"));
+        EXPECT_EQ(need()->title, text("node-2 is out of service"));
         showNode(NodeState::Ready, false);
         EXPECT_EQ(need(), nullptr) << cordoned;
     }

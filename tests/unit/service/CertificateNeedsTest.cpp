@@ -34,16 +34,14 @@ TEST(CertificateNeeds, AreToldOfOneClusterAndOnlyWhenTheEndIsNear)
     const auto needs = certificateNeeds(board, ClusterId{text("a")}, kToday);
     QStringList titles;
     for (const Need& need : needs) {
-        titles.append(need.title);
-        EXPECT_EQ(need.severity, need.title == text("A certificate has expired")
-                                     ? Severity::Error
-                                     : Severity::Warning);
+        titles.append(need.title.english());
+        EXPECT_EQ(need.severity,
+                  need.title == text("Certificate expired") ? Severity::Error : Severity::Warning);
         EXPECT_EQ(need.target, text("certificates")) << "where the window leads to";
     }
-    EXPECT_EQ(titles,
-              QStringList({text("A certificate has expired"), text("A certificate expires today"),
-                           text("A certificate expires tomorrow"),
-                           text("A certificate expires in 20 days")}));
+    EXPECT_EQ(titles, QStringList({text("Certificate expired"), text("Certificate expires today"),
+                                   text("Certificate expires tomorrow"),
+                                   text("Certificate expires in 20 days")}));
 }
 
 TEST(CertificateNeeds, IsOneForAllEndpointsAndAnotherAtEachReminder)
@@ -72,7 +70,7 @@ TEST(CertificateNeeds, TellOnceOfEachThatIsNotTrusted)
     const auto needs =
         certificateNeeds({.rows = {fine, stranger, stranger}}, ClusterId{text("a")}, kToday);
     ASSERT_EQ(needs.size(), 1U);
-    EXPECT_EQ(needs.front().title, text("A certificate is not trusted"));
+    EXPECT_EQ(needs.front().title, text("Certificate not trusted"));
     EXPECT_EQ(needs.front().text, text("node-2, served by node-2:443."));
 }
 
@@ -82,7 +80,7 @@ TEST(CertificateNeeds, NameTheAuthorityThatEndsFirst)
     row.endsFirst = text("Issuing CA");
     const auto needs = certificateNeeds({.rows = {row}}, ClusterId{text("a")}, kToday);
     ASSERT_EQ(needs.size(), 1U);
-    EXPECT_EQ(needs.front().text, text("Issuing CA, the authority of server."));
+    EXPECT_EQ(needs.front().text, text("Issuing CA, the CA of server."));
 }
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "tests/unit/store/StoreSupport.h"
 
 #include <QFile>
+#include <QJsonObject>
 
 namespace quorate::store {
 namespace {
@@ -30,8 +31,17 @@ public:
     QVariant value(const QString& statement)
     {
         auto query = detail::execute(m_database, statement);
-        EXPECT_TRUE(query) << (query ? std::string() : describe(query.error()).toStdString());
+        EXPECT_TRUE(query) << (query ? std::string()
+                                     : describe(query.error()).english().toStdString());
         return query && query->next() ? query->value(0) : QVariant();
+    }
+    /// Undoes migration 9.
+    void dropTextSources()
+    {
+        value(QStringLiteral("ALTER TABLE runs DROP COLUMN plan_sources"));
+        value(QStringLiteral("ALTER TABLE activity DROP COLUMN text_source"));
+        value(QStringLiteral("ALTER TABLE incidents DROP COLUMN seen_by_source"));
+        value(QStringLiteral("ALTER TABLE incidents DROP COLUMN planned_by_source"));
     }
 
 private:
@@ -55,7 +65,7 @@ TEST_F(StoreTest, NewerFileIsRefusedUntouched)
     const auto opened = Store::open(path(), m_clock);
     ASSERT_FALSE(opened);
     EXPECT_EQ(opened.error().code, QStringLiteral("store-newer"));
-    EXPECT_TRUE(opened.error().message.contains(path()));
+    EXPECT_TRUE(opened.error().message.english().contains(path()));
     Peek peek(path());
     EXPECT_EQ(peek.value(QStringLiteral("PRAGMA user_version")).toInt(),
               detail::schemaNewest() + 1);
@@ -78,7 +88,7 @@ TEST_F(StoreTest, ADamagedFileIsNamedWithItsRemedy)
     const QString damaged = m_folder.write(QStringLiteral("damaged.db"), QByteArray(4096, 'x'));
     const auto opened = Store::open(damaged, m_clock);
     ASSERT_FALSE(opened);
-    const std::string said = describe(opened.error()).toStdString();
+    const std::string said = describe(opened.error()).english().toStdString();
     EXPECT_THAT(said, testing::HasSubstr("is damaged"));
     EXPECT_THAT(said, testing::HasSubstr("from a backup"));
     EXPECT_THAT(said, testing::Not(testing::HasSubstr("PRAGMA")));
@@ -103,7 +113,7 @@ TEST_F(StoreTest, FileThatIsNoDatabaseIsRefused)
     const auto opened = Store::open(text, m_clock);
     ASSERT_FALSE(opened);
     EXPECT_EQ(opened.error().kind, ErrorKind::Storage);
-    EXPECT_TRUE(describe(opened.error()).contains(text));
+    EXPECT_TRUE(describe(opened.error()).english().contains(text));
 }
 
 TEST_F(StoreTest, FolderThatIsMissingIsNamed)
@@ -112,7 +122,7 @@ TEST_F(StoreTest, FolderThatIsMissingIsNamed)
     const auto opened = Store::open(missing, m_clock);
     ASSERT_FALSE(opened);
     EXPECT_EQ(opened.error().code, QStringLiteral("store-unavailable"));
-    EXPECT_TRUE(opened.error().message.contains(missing));
+    EXPECT_TRUE(opened.error().message.english().contains(missing));
 }
 
 TEST_F(StoreTest, FilesAreTheOwnersAlone)
@@ -150,6 +160,7 @@ TEST_F(StoreTest, AStoreOfTheFirstSchemaKeepsItsClusters)
     m_store.reset();
     {
         Peek peek(path()); // as the first schema was
+        peek.dropTextSources();
         for (const char* column : {"lease_namespace", "keeps_etcd"}) {
             peek.value(
                 QStringLiteral("ALTER TABLE profiles DROP COLUMN %1").arg(QLatin1String(column)));
@@ -164,7 +175,7 @@ TEST_F(StoreTest, AStoreOfTheFirstSchemaKeepsItsClusters)
     }
     reopen();
     const auto profiles = m_store->clusters().profiles();
-    ASSERT_TRUE(profiles) << describe(profiles.error()).toStdString();
+    ASSERT_TRUE(profiles) << describe(profiles.error()).english().toStdString();
     EXPECT_EQ(*profiles, std::vector<ClusterProfile>{before});
     ASSERT_TRUE(m_store->clusters().setLeaseNamespace(before.id, QStringLiteral("ops")));
     EXPECT_EQ(m_store->clusters().leaseNamespace(before.id).value(), QStringLiteral("ops"));
@@ -179,6 +190,7 @@ TEST_F(StoreTest, AStoreOfTheSecondSchemaKeepsItsWishes)
     m_store.reset();
     {
         Peek peek(path()); // as the second schema was
+        peek.dropTextSources();
         peek.value(QStringLiteral("ALTER TABLE run_commands DROP COLUMN step"));
         peek.value(QStringLiteral("DROP TABLE obligations_restored"));
         peek.value(QStringLiteral("DROP TABLE incidents"));
@@ -190,7 +202,7 @@ TEST_F(StoreTest, AStoreOfTheSecondSchemaKeepsItsWishes)
     const StepId step{QStringLiteral("0007")};
     ASSERT_TRUE(m_store->journal().addRunCommand(run, QStringLiteral("skip-step"), step, {}));
     const auto wishes = m_store->journal().takeRunCommands(run);
-    ASSERT_TRUE(wishes) << describe(wishes.error()).toStdString();
+    ASSERT_TRUE(wishes) << describe(wishes.error()).english().toStdString();
     ASSERT_EQ(wishes->size(), 2U);
     EXPECT_EQ((*wishes)[0].command, QStringLiteral("pause"));
     EXPECT_EQ((*wishes)[0].actor, QStringLiteral("ops"));
@@ -206,6 +218,7 @@ TEST_F(StoreTest, AStoreFromBeforeRestoredObligationsKeepsItsRuns)
     m_store.reset();
     {
         Peek peek(path()); // as the third schema was
+        peek.dropTextSources();
         peek.value(QStringLiteral("DROP TABLE obligations_restored"));
         peek.value(QStringLiteral("DROP TABLE incidents"));
         peek.value(QStringLiteral("DROP TABLE last_known"));
@@ -214,12 +227,53 @@ TEST_F(StoreTest, AStoreFromBeforeRestoredObligationsKeepsItsRuns)
     }
     reopen();
     const auto before = m_store->journal().run(id);
-    ASSERT_TRUE(before) << describe(before.error()).toStdString();
+    ASSERT_TRUE(before) << describe(before.error()).english().toStdString();
     EXPECT_EQ(before->outcome, QStringLiteral("cancelled"));
     EXPECT_EQ(before->restoredAt, std::nullopt);
     ASSERT_TRUE(m_store->journal().setRestored(id, QStringLiteral("ops1@here")));
     EXPECT_TRUE(m_store->journal().run(id)->restoredAt);
 }
 
+TEST_F(StoreTest, AStoreFromBeforeTextSourcesKeepsItsTextsAndItsHashChain)
+{
+    const Text text = Text::tr("%1 is ready").arg(QStringLiteral("node-1"));
+    const Incident incident{
+        .at = m_clock.now(), .seenBy = Text::tr("this computer"), .plannedBy = Text::tr("Reboot")};
+    const auto addBoth = [&] {
+        return m_store->log().addActivity({}, {}, QStringLiteral("act"), text)
+               && m_store->timeline().addIncident(incident);
+    };
+    ASSERT_TRUE(addBoth());
+    m_store.reset();
+    {
+        Peek peek(path());
+        peek.dropTextSources();
+        peek.value(QStringLiteral("PRAGMA user_version = 8"));
+    }
+    reopen();
+    ASSERT_TRUE(addBoth());
+    EXPECT_TRUE(m_store->log().verifyActivity());
+    const auto entries = m_store->log().activity(2).value();
+    EXPECT_EQ(entries.at(0).text.toJson(), text.toJson());
+    EXPECT_EQ(entries.at(1).text, text);
+    EXPECT_TRUE(entries.at(1).text.toJson().isUndefined()) << "shown as stored";
+    const auto incidents = m_store->timeline().incidents({}).value();
+    EXPECT_EQ(incidents, (std::vector{incident, incident}));
+    EXPECT_TRUE(incidents.at(0).seenBy.toJson().isUndefined());
+    EXPECT_EQ(incidents.at(1).seenBy.toJson(), incident.seenBy.toJson());
+    EXPECT_EQ(incidents.at(1).plannedBy.toJson(), incident.plannedBy.toJson());
+}
+
+TEST_F(StoreTest, AnEditedSourceCannotChangeAnActivityEntry)
+{
+    ASSERT_TRUE(m_store->log().addActivity({}, {}, QStringLiteral("act"), Text::tr("Reboot")));
+    for (const char* source : {R"({"text":"Drain"})", "{"}) {
+        Peek(path()).value(
+            QStringLiteral("UPDATE activity SET text_source = '%1'").arg(QLatin1String(source)));
+        EXPECT_EQ(m_store->log().activity(1).value().at(0).text.translated(),
+                  QStringLiteral("Reboot"));
+        EXPECT_TRUE(m_store->log().verifyActivity());
+    }
+}
 } // namespace
 } // namespace quorate::store

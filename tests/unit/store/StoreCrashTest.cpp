@@ -23,7 +23,7 @@ TEST(StoreCrash, KilledWriterLeavesOnlyCompleteBatches)
         const QList<QByteArray> lines = writer.output().trimmed().split('\n');
         const ManualClock clock;
         auto store = Store::open(path, clock);
-        ASSERT_TRUE(store) << describe(store.error()).toStdString();
+        ASSERT_TRUE(store) << describe(store.error()).english().toStdString();
         const auto records = (*store)->journal().read(RunId{QStringLiteral("r1")});
         ASSERT_TRUE(records);
         EXPECT_EQ(records->size() % 3, 0U);

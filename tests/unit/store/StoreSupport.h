@@ -40,7 +40,7 @@ protected:
     {
         m_store.reset();
         auto opened = Store::open(path(), m_clock);
-        ASSERT_TRUE(opened) << describe(opened.error()).toStdString();
+        ASSERT_TRUE(opened) << describe(opened.error()).english().toStdString();
         m_store = *std::move(opened);
     }
     void createRun(const QString& id)
@@ -53,7 +53,7 @@ protected:
                                           .planHash = QStringLiteral("abc"),
                                           .startedBy = QStringLiteral("ops1"),
                                           .createdAt = m_clock.now()});
-        ASSERT_TRUE(done) << describe(done.error()).toStdString();
+        ASSERT_TRUE(done) << describe(done.error()).english().toStdString();
     }
     [[nodiscard]] QString path() const { return m_folder.path(QStringLiteral("quorate.db")); }
 

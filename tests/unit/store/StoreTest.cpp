@@ -44,7 +44,7 @@ TEST_F(StoreTest, ProfilesComeBackInTheirOrder)
     ASSERT_TRUE(m_store->clusters().saveProfile(first)); // keeps its place
     reopen();
     const auto profiles = m_store->clusters().profiles();
-    ASSERT_TRUE(profiles) << describe(profiles.error()).toStdString();
+    ASSERT_TRUE(profiles) << describe(profiles.error()).english().toStdString();
     EXPECT_EQ(*profiles, (std::vector<ClusterProfile>{first, second}));
     ASSERT_TRUE(m_store->clusters().removeProfile(first.id));
     EXPECT_EQ(m_store->clusters().profiles()->size(), 1U);
@@ -137,7 +137,7 @@ TEST_F(StoreTest, TheEnvironmentIsWhatTheOperatorSaidLast)
         m_store->clusters().saveProfile(profile)); // of somebody who has not heard of it yet
     reopen();
     const auto known = m_store->clusters().profiles();
-    ASSERT_TRUE(known) << describe(known.error()).toStdString();
+    ASSERT_TRUE(known) << describe(known.error()).english().toStdString();
     EXPECT_EQ(known->front().file.environment, Environment::Production);
     EXPECT_EQ(m_store->clusters().environment(profile.id).value(), Environment::Production);
     ASSERT_TRUE(m_store->clusters().saveProfile(known->front()));
@@ -227,7 +227,7 @@ TEST_F(StoreTest, ActivityIsChainedAndTamperingShows)
     const auto changed = m_store->log().verifyActivity();
     ASSERT_FALSE(changed);
     EXPECT_EQ(changed.error().code, QStringLiteral("activity-broken"));
-    EXPECT_TRUE(changed.error().message.contains(QStringLiteral("entry 2")));
+    EXPECT_TRUE(changed.error().message.english().contains(QStringLiteral("entry 2")));
     tamper(QStringLiteral("UPDATE activity SET actor = 'ops1' WHERE sequence = 2"));
     EXPECT_TRUE(m_store->log().verifyActivity());
     tamper(QStringLiteral("DELETE FROM activity WHERE sequence = 2"));

@@ -149,9 +149,9 @@ QString StepChart::textAlternative() const
     return parts.join(QLatin1Char(' '));
 }
 
-QSize StepChart::sizeHint() const { return {theme().px(320), theme().px(56)}; }
+QSize StepChart::sizeHint() const { return {theme().px(320), theme().px(72)}; }
 
-QSize StepChart::minimumSizeHint() const { return {theme().px(140), theme().px(40)}; }
+QSize StepChart::minimumSizeHint() const { return {theme().px(140), theme().px(56)}; }
 
 void StepChart::paintSteps(QPainter& painter, const QRectF& area, const StepChartData& data,
                            const Theme& theme, bool mirrored)
@@ -190,9 +190,28 @@ void StepChart::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const double margin = theme().px(4);
-    paintSteps(painter, QRectF(rect()).adjusted(0, margin, 0, -margin), m_data, theme(),
-               isMirrored());
+    painter.setFont(theme().font(TextStyle::Caption));
+    const QFontMetricsF metrics(painter.font());
+    const double line = metrics.height();
+    const int top = std::max(m_data.voters, m_data.majority);
+    const double labels = metrics.horizontalAdvance(QString::number(top));
+    const QRectF area =
+        QRectF(rect()).adjusted(labels + theme().px(6), line / 2, 0, -line - line / 2);
+    const Scale scale{.area = area, .bottom = bottomOf(m_data), .top = top};
+    for (const int value : {top, m_data.majority, scale.bottom}) {
+        const double y = scale.y(value);
+        painter.setPen(QPen(theme().tokens().line, 1));
+        painter.drawLine(
+            QLineF(visual(area, rect()).left(), y + 0.5, visual(area, rect()).right(), y + 0.5));
+        painter.setPen(theme().color(Tone::Muted));
+        painter.drawText(visual(QRectF(0, y - line / 2, labels + 1, line), rect()),
+                         int(Qt::AlignCenter), QString::number(value));
+    }
+    const QRectF times = visual(QRectF(area.left(), height() - line, area.width(), line), rect());
+    painter.drawText(times, int(Qt::AlignLeading),
+                     tr("%1 ago").arg(durationText(m_data.end - m_data.start)));
+    painter.drawText(times, int(Qt::AlignTrailing), tr("now"));
+    paintSteps(painter, visual(area, rect()), m_data, theme(), isMirrored());
 }
 
 bool StepChart::event(QEvent* event)

@@ -31,6 +31,8 @@ struct ColumnInfo {
     bool ageing = false;  ///< its text changes by itself as time passes
     bool stretch = false; ///< takes the room that is left
     QString toolTip{};    ///< for the header
+    /// Above 0: hidden while the table is too narrow for all columns, the highest number first.
+    int spare = 0;
 };
 
 /// The half of SnapshotTableModel that does not depend on the row's type: columns, roles, and the

@@ -27,8 +27,9 @@ constexpr int kTitleHeight = 28;
 constexpr int kRowsLeast = 3;
 constexpr int kColumnMin = 40;
 constexpr int kColumnMax = 420;
-constexpr int kFitRowsMax = 200; // rows sampled to find a width
-constexpr int kStretchMin = 110; // a stretch column can shrink to this width
+constexpr int kFitRowsMax = 200;    // rows sampled to find a width
+constexpr int kStretchMin = 110;    // a stretch column can shrink to this width
+constexpr int kStretchWished = 200; // spare columns give way to this much of a stretch column
 
 /// Qt does not mirror header titles in right-to-left layouts.
 class TableHeader final : public QHeaderView {
@@ -224,12 +225,47 @@ int TableView::naturalWidth(int column, int firstRow, int lastRow) const
     return std::min(width + m_theme.px(8), m_theme.px(kColumnMax));
 }
 
+void TableView::dropSpareColumns()
+{
+    const auto& infos = m_model->columns();
+    const auto wished = [&](int column) {
+        const int natural = m_natural[size_t(column)];
+        return infos[size_t(column)].stretch ? std::min(natural, m_theme.px(kStretchWished))
+                                             : natural;
+    };
+    int excess = -viewport()->width();
+    std::vector<std::pair<int, int>> spares; // rank, column
+    for (int column = 0; column < int(infos.size()); ++column) {
+        if (isColumnHidden(column) && !m_dropped.contains(column)) {
+            continue;
+        }
+        excess += wished(column);
+        if (infos[size_t(column)].spare > 0 && !m_toggled.contains(column)) {
+            spares.emplace_back(infos[size_t(column)].spare, column);
+        }
+    }
+    std::ranges::sort(spares, std::ranges::greater());
+    const bool wasFitting = std::exchange(m_isFitting, true);
+    m_dropped.clear();
+    for (const auto& [rank, column] : spares) {
+        const bool drops = excess > 0;
+        if (drops) {
+            m_dropped.insert(column);
+            excess -= wished(column);
+        }
+        setColumnHidden(column, drops);
+    }
+    m_isFitting = wasFitting;
+}
 /// Gives spare space to the stretch columns, or to all columns proportionally. Any shortfall is
 /// taken from the stretch columns.
 void TableView::spreadColumns()
 {
     if (m_widthsAreChosen || m_natural.empty()) {
         return;
+    }
+    if (m_model && m_proxy->rowCount() > 0) {
+        dropSpareColumns();
     }
     int used = 0;
     int sharing = 0;
@@ -380,6 +416,8 @@ void TableView::fillColumnMenu(QMenu& menu)
         action->setChecked(!isColumnHidden(column));
         action->setEnabled(isColumnHidden(column) || shownColumns().size() > 1); // one must stay
         connect(action, &QAction::toggled, this, [this, column](bool shown) {
+            m_dropped.erase(column);
+            m_toggled.insert(column);
             setColumnHidden(column, !shown);
             spreadColumns();
         });
@@ -424,7 +462,14 @@ void TableView::saveLayout()
         ids.append(info.id);
     }
     m_settings->setValue(m_layoutKey + QStringLiteral("/columns"), ids);
+    const auto hideDropped = [this](bool hidden) {
+        for (const int column : m_dropped) {
+            setColumnHidden(column, hidden);
+        }
+    };
+    hideDropped(false); // the next window may be wider
     m_settings->setValue(m_layoutKey + QStringLiteral("/header"), horizontalHeader()->saveState());
+    hideDropped(true);
     m_settings->setValue(m_layoutKey + QStringLiteral("/widthsAreChosen"), m_widthsAreChosen);
 }
 

@@ -85,6 +85,7 @@ private:
     void growColumns();
     [[nodiscard]] int titleWidth(int column) const;
     [[nodiscard]] int naturalWidth(int column, int firstRow, int lastRow) const;
+    void dropSpareColumns();
     void spreadColumns();
     void keepHeight();
     void openRowMenu(const QPoint& globalPosition);
@@ -109,6 +110,8 @@ private:
     std::vector<int> m_natural;     ///< widths by content
     QTimer m_growSoon;              ///< batches changes into one width check
     std::set<int> m_growColumns;    ///< columns changed since the last check
+    std::set<int> m_dropped;        ///< spare columns that are hidden for lack of space
+    std::set<int> m_toggled;        ///< columns that the user showed or hid; never dropped
 };
 
 } // namespace quorate::ui
