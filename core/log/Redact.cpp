@@ -23,7 +23,7 @@ QString redacted(QString text)
     static const std::array redactions{
         // These errors quote a program's output or a webhook, and other texts quote the errors.
         redaction(R"(((?:credential plug-in|alert command) .*?(?<!cannot be started): ).*)"),
-        redaction(R"re((")[^ ]*(?=" is no https address))re"),
+        redaction(R"re((")[^ ]*(?=" is not a valid HTTPS address))re"),
         redaction(R"((-----BEGIN [A-Z ]*PRIVATE KEY-----).*)"),
         redaction(R"((://)(?:[^\s/:]*:(?!\d+/)\S*|[^\s/]*)(?=@))"),
         redaction(R"(((?:^|[\s"'])[^\s"'/:@]+:)(?!//|\d+/)\S+(?=@))"), // the same without a scheme

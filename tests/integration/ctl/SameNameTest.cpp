@@ -18,7 +18,7 @@ protected:
     {
         const ManualClock clock(TimePoint(Millis(1'800'000'000'000)));
         const auto store = store::Store::open(folder.path(text("quorate.db")), clock);
-        ASSERT_TRUE(store) << describe(store.error()).toStdString();
+        ASSERT_TRUE(store) << describe(store.error()).english().toStdString();
         for (const char* address : {"https://127.0.0.1:1", "https://127.0.0.1:2"}) {
             store::ClusterProfile profile;
             profile.file.name = text("gateway");

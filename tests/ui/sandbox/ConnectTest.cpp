@@ -111,8 +111,8 @@ TEST_F(LiveConnect, AChangedCertificateStopsItsNodeUntilAPersonDecides)
             return error && error->code == QLatin1String("certificate-changed");
         },
         kStepLimit))
-        << service()->status()->assessment.sentence.text().toStdString()
-        << describe(service()->status()->connectionError.value_or(Error{})).toStdString();
+        << service()->status()->assessment.sentence.text().english().toStdString()
+        << describe(service()->status()->connectionError.value_or(Error{})).english().toStdString();
     EXPECT_FALSE(hasReady(3));
     Q_EMIT window()
         .findChild<Pane*>(QStringLiteral("overviewPane"))
@@ -139,6 +139,35 @@ TEST_F(LiveConnect, AnAddressLeadsToTheWholeCluster)
     EXPECT_EQ(connectDialog()->controller().certificates().size(), 2U);
     trustWhatIsShown();
     EXPECT_TRUE(test::waitUntil([&] { return hasReady(3); }, kStepLimit));
+}
+
+TEST_F(LiveConnect, AnAddedCaCoversEveryNodeWithoutPins)
+{
+    const auto file = ClusterFile::read(cluster().folder() + QStringLiteral("/cluster.json"));
+    ASSERT_TRUE(file);
+    openProgram();
+    window().openConnectDialog();
+    type("sourceEdit", QStringLiteral("127.0.0.1:%1").arg(cluster().node(1).port()));
+    ASSERT_TRUE(press(QStringLiteral("nextButton")));
+    ASSERT_TRUE(reaches(State::Trust));
+    connectDialog()->controller().addAuthority(
+        cluster().temporary().write(QStringLiteral("ca.pem"), file->caPem));
+    ASSERT_TRUE(reaches(State::Password));
+    signIn(password());
+    EXPECT_TRUE(test::waitUntil([&] { return hasReady(3); }, kStepLimit));
+    EXPECT_TRUE(services().store().clusters().pins()->empty());
+}
+
+TEST_F(LiveConnect, QuittingCanStopThePracticeCluster)
+{
+    openProgram();
+    connectCluster();
+    test::ValueSpy<> quits(&window().work(), &WorkWatch::quitWanted);
+    window().work().quit();
+    ASSERT_TRUE(press(QStringLiteral("option1Button")));
+    ASSERT_TRUE(test::waitUntil([&] { return quits.count() > 0; }, kStepLimit));
+    EXPECT_TRUE(
+        test::waitUntil([&] { return service()->status()->nodesReachable == 0; }, kStepLimit));
 }
 
 } // namespace

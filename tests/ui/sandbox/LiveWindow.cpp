@@ -52,7 +52,7 @@ void LiveWindow::openProgram()
     options.useKeychain = false;
     options.pollForeground = kPoll;
     auto opened = service::Services::open(options);
-    ASSERT_TRUE(opened) << describe(opened.error()).toStdString();
+    ASSERT_TRUE(opened) << describe(opened.error()).english().toStdString();
     m_services = *std::move(opened);
     m_dialogs = std::make_unique<WidgetDialogs>(m_theme, nullptr);
     m_context = std::make_unique<UiContext>(UiContext{

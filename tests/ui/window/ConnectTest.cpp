@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
+#include "tests/fixtures/FixtureCertificates.h"
 #include "tests/support/TempDir.h"
 #include "ui/cluster/Pane.h"
 #include "ui/connect/ConnectDialog.h"
+#include "ui/connect/PromptDialog.h"
 
 #include <QCheckBox>
 
@@ -140,7 +142,7 @@ TEST_F(Connect, AChangedCertificateIsDecidedAboutFromTheNoticeThatTellsOfIt)
 TEST_F(Connect, WhomAFileAddsToThoseTrustedIsAskedInItsOwnWords)
 {
     clusters->nextOutcome = needing(service::ConnectOutcome::Need::Trust);
-    clusters->nextOutcome->hostPorts = {QStringLiteral("authority of lab")};
+    clusters->nextOutcome->hostPorts = {QStringLiteral("CA of lab")};
     clusters->nextOutcome->reason = makeError(ErrorKind::Tls, QStringLiteral("trust-widened"),
                                               QStringLiteral("This file trusts others"));
     window->openConnectDialog(clusterFile());
@@ -172,6 +174,38 @@ TEST_F(Connect, TheDialogTrustsOnlyWhatWasCompared)
     dialog->findChild<QCheckBox*>(QStringLiteral("comparedCheck"))->setChecked(true);
     EXPECT_TRUE(next->isEnabled());
     dialog->reject();
+}
+
+TEST_F(Connect, ACaCanBeAddedInsteadOfAcceptingTheCertificate)
+{
+    clusters->nextOutcome = needing(service::ConnectOutcome::Need::Trust);
+    window->openConnectDialog(clusterFile());
+    const auto& steps = window->findChild<ConnectDialog*>()->controller();
+    ASSERT_TRUE(test::waitUntil([&] { return steps.state() == State::Trust; }));
+    dialogs.fileAnswers = {clusterFile(),
+                           folder.write(QStringLiteral("ca.pem"), fixtures::rootPem())};
+    ASSERT_TRUE(press("connectAddCaButton"));
+    ASSERT_TRUE(steps.problem());
+    EXPECT_EQ(steps.problem()->code, QStringLiteral("bad-ca"));
+    ASSERT_TRUE(press("connectAddCaButton"));
+    ASSERT_EQ(clusters->requests.size(), 2U);
+    EXPECT_EQ(clusters->requests[1].file.caPem.trimmed(), fixtures::rootPem().trimmed());
+    EXPECT_TRUE(clusters->requests[1].acceptFingerprints.empty());
+}
+
+TEST_F(Connect, ARepeatedSecretThatDiffersSaysSo)
+{
+    const auto secret = makePrompter(theme, window.get())({});
+    const QWidget* dialog = QApplication::activeModalWidget();
+    ASSERT_NE(dialog, nullptr);
+    auto* again = dialog->findChild<QLineEdit*>(QStringLiteral("promptRepeatField"));
+    const auto* reason = dialog->findChild<QLabel*>(QStringLiteral("promptMismatch"));
+    dialog->findChild<QLineEdit*>(QStringLiteral("promptField"))->setText(QStringLiteral("one"));
+    EXPECT_TRUE(reason->text().isEmpty());
+    again->setText(QStringLiteral("two"));
+    EXPECT_TRUE(reason->text().contains(QStringLiteral("do not match")));
+    again->setText(QStringLiteral("one"));
+    EXPECT_TRUE(reason->text().isEmpty());
 }
 
 } // namespace

@@ -68,10 +68,10 @@ TEST_F(ProgramTest, TheTrayTellsWhatItWaitsForNow)
     openWith(view);
     beginAct(0, act::Drain{});
     window->close();
-    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: a run is under way"));
+    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: a run is in progress"));
     view.phase = run::RunPhase::Succeeded;
     runs.update(view);
-    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: an action is under way"));
+    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: an action is in progress"));
 }
 
 TEST_F(ProgramTest, ARunThatWaitsKeepsTheProgramAndSaysSo)
@@ -82,7 +82,7 @@ TEST_F(ProgramTest, ARunThatWaitsKeepsTheProgramAndSaysSo)
     view.phase = run::RunPhase::Paused;
     runs.update(view);
     EXPECT_EQ(finished->count(), 0);
-    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: a run is waiting for you"));
+    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: a run needs attention"));
 }
 
 /// On Kubernetes, where a drain can be stopped.
@@ -116,6 +116,24 @@ TEST_F(ProgramTest, WhoQuitsDoesNotWaitForWhatCannotBeStopped)
     EXPECT_TRUE(dialogs.confirmations.at(0).consequence.contains(QStringLiteral("3 minutes")));
     EXPECT_EQ(finished->count(), 1);
     EXPECT_EQ(clusters->at(0).underWay.size(), 1U) << "it is not stopped";
+}
+
+TEST_F(ProgramTest, QuittingOrClosingAsksAboutARunningPracticeCluster)
+{
+    const test::TempDir folder;
+    auto status = fixtures::gatewayProd();
+    status.practice = true;
+    openProgram(status);
+    clusters->at(0).practice =
+        PracticeSettings{.credentialsFile = folder.path(QStringLiteral("operator.json"))};
+    dialogs.chooseAnswers = {-1, -1, 0};
+    find<QAction>("quitAction")->trigger();
+    EXPECT_FALSE(window->close());
+    EXPECT_EQ(finished->count(), 0);
+    find<QAction>("quitAction")->trigger();
+    EXPECT_EQ(finished->count(), 1);
+    EXPECT_TRUE(window->close());
+    EXPECT_EQ(dialogs.choices.size(), 3U);
 }
 
 /// What a second start does: it waits for the answer, so the first one must go on meanwhile.

@@ -8,6 +8,8 @@
 
 #include <QAction>
 #include <QDesktopServices>
+#include <QDialog>
+#include <QPlainTextEdit>
 #include <QTextBrowser>
 
 namespace quorate::ui {
@@ -72,6 +74,32 @@ TEST_F(HelpMenu, OpensTheFolderInWhichShownErrorsAreLogged)
     const QByteArray lines = home.read(u"logs/quorate.log"_qs);
     EXPECT_EQ(lines.count("[server, in-dialog]"), 1);
     EXPECT_EQ(lines.count("[server, in-pane]"), 1);
+}
+
+TEST_F(HelpMenu, AboutShowsTheLogoAndTheSigningKeyAndFoldsErrorsAway)
+{
+    const auto shown = [this] {
+        delete window->findChild<QDialog*>(u"aboutDialog"_qs);
+        find<QAction>("aboutAction")->trigger();
+        test::drainEvents();
+        QString text;
+        for (const QLabel* label : find<QDialog>("aboutDialog")->findChildren<QLabel*>()) {
+            text += label->text();
+        }
+        return text;
+    };
+    evidence = service::EvidenceIdentity{.subject = u"CN=ops1"_qs,
+                                         .sha256 = QByteArray::fromHex("0a0b0c")};
+    EXPECT_TRUE(shown().contains(u"0A:0B:0C"));
+    EXPECT_FALSE(find<QLabel>("aboutLogo")->pixmap().isNull());
+    evidence = service::EvidenceIdentity{.reason = u"dbus-launch failed"_qs};
+    const QString text = shown();
+    EXPECT_TRUE(text.contains(u"No key for signing evidence"));
+    EXPECT_FALSE(text.contains(u"dbus-launch"));
+    EXPECT_TRUE(find<QDialog>("aboutDialog")
+                    ->findChild<QPlainTextEdit*>()
+                    ->toPlainText()
+                    .contains(u"dbus-launch"));
 }
 
 } // namespace

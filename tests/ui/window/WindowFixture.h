@@ -112,7 +112,8 @@ protected:
         options.capabilities.insert(method.capabilities.begin(), method.capabilities.end());
         upgrades.nextPlan =
             procedure::makePlan(method, *fixtures::gatewayProd().snapshot, package, options);
-        ASSERT_TRUE(upgrades.nextPlan) << describe(upgrades.nextPlan.error()).toStdString();
+        ASSERT_TRUE(upgrades.nextPlan)
+            << describe(upgrades.nextPlan.error()).english().toStdString();
     }
     template <typename T>
     T* find(const char* name)

@@ -61,7 +61,7 @@ TEST(Act, EveryActSurvivesJson)
     for (const Act& value : allActs()) {
         const auto back = actFromJson(toJson(value));
         ASSERT_TRUE(back) << actName(value).toStdString() << ": "
-                          << describe(back.error()).toStdString();
+                          << describe(back.error()).english().toStdString();
         EXPECT_EQ(*back, value) << actName(value).toStdString();
     }
 }
@@ -75,6 +75,23 @@ TEST(Act, APlainDrainReadsAsEver)
     EXPECT_EQ(*plain, Act(act::Drain{}));
 }
 
+TEST(Act, ATitleNamesItsNodeAndLeavesNoPlaceholder)
+{
+    const QString node = QStringLiteral("node-2");
+    EXPECT_EQ(actTitleOn(act::Resume{}, node).english(),
+              QStringLiteral("Return node-2 to service"));
+    for (const Act& value : everyAct()) {
+        const ActInfo& info = infoOf(value);
+        EXPECT_TRUE(info.scope != ActInfo::Scope::Node
+                    || actTitleOn(value, node).english().contains(node))
+            << info.name;
+        for (const char* text : {info.title, info.titleOn, info.consequence, info.consequenceByHand,
+                                 info.instructions, info.question}) {
+            EXPECT_FALSE(actText(text, value, node).english().contains(u'{')) << text;
+        }
+    }
+}
+
 TEST(Act, NamesAndTitlesAreDistinct)
 {
     QSet<QString> names;
@@ -83,7 +100,7 @@ TEST(Act, NamesAndTitlesAreDistinct)
         EXPECT_FALSE(actName(value).isEmpty());
         EXPECT_FALSE(actTitle(value).isEmpty());
         names.insert(actName(value));
-        titles.insert(actTitle(value));
+        titles.insert(actTitle(value).english());
     }
     EXPECT_EQ(names.size(), static_cast<qsizetype>(allActs().size()));
     EXPECT_EQ(titles.size(), static_cast<qsizetype>(allActs().size()));
@@ -130,7 +147,7 @@ TEST(Act, WhatIsNotAnActIsRefused)
     const auto unknown =
         actFromJson(QJsonObject{{QStringLiteral("act"), QStringLiteral("explode")}});
     ASSERT_FALSE(unknown);
-    EXPECT_TRUE(unknown.error().message.contains(QStringLiteral("\"act\"")));
+    EXPECT_TRUE(unknown.error().message.english().contains(QStringLiteral("\"act\"")));
     EXPECT_FALSE(actFromJson(QJsonObject{}));
     EXPECT_FALSE(actFromJson(QJsonObject{{QStringLiteral("act"), 7}}));
     for (const int seconds : {-1, 86'401}) {

@@ -130,7 +130,7 @@ TEST(ClusterFile, ReadsEveryField)
         QJsonObject{{QStringLiteral("name"), QStringLiteral("Practice publisher")},
                     {QStringLiteral("certificate"), QStringLiteral("PEM")}};
     const auto file = parse(object);
-    ASSERT_TRUE(file) << describe(file.error()).toStdString();
+    ASSERT_TRUE(file) << describe(file.error()).english().toStdString();
     EXPECT_EQ(file->name, QStringLiteral("gateway-prod"));
     EXPECT_EQ(file->system, SystemKind::Mss);
     EXPECT_EQ(file->platform, QStringLiteral("nodeadmin"));
@@ -150,7 +150,7 @@ TEST(ClusterFile, ReadsEveryField)
 TEST(ClusterFile, OptionalFieldsMayBeLeftOut)
 {
     const auto file = parse(goodFile());
-    ASSERT_TRUE(file) << describe(file.error()).toStdString();
+    ASSERT_TRUE(file) << describe(file.error()).english().toStdString();
     EXPECT_EQ(file->environment, Environment::Untagged);
     EXPECT_TRUE(file->caPem.isEmpty());
     EXPECT_FALSE(file->practice);
@@ -162,8 +162,9 @@ TEST_P(WrongClusterFile, IsRefusedWithCodeAndField)
     ASSERT_FALSE(file);
     EXPECT_EQ(file.error().kind, ErrorKind::Validation);
     EXPECT_EQ(file.error().code, QLatin1String(GetParam().code));
-    EXPECT_THAT(file.error().message.toStdString(), testing::HasSubstr(GetParam().mentions));
-    EXPECT_THAT(file.error().message.toStdString(),
+    EXPECT_THAT(file.error().message.english().toStdString(),
+                testing::HasSubstr(GetParam().mentions));
+    EXPECT_THAT(file.error().message.english().toStdString(),
                 testing::Not(testing::HasSubstr("pw"))); // no secret is echoed
 }
 
@@ -185,8 +186,9 @@ TEST(ClusterFile, SecretsAreRefusedWhereverTheyStand)
             const auto file = parse(place);
             ASSERT_FALSE(file) << field;
             EXPECT_EQ(file.error().code, QStringLiteral("secret-in-file")) << field;
-            EXPECT_TRUE(file.error().message.contains(QLatin1String(field))) << field;
-            EXPECT_FALSE(describe(file.error()).contains(QStringLiteral("canary"))) << field;
+            EXPECT_TRUE(file.error().message.english().contains(QLatin1String(field))) << field;
+            EXPECT_FALSE(describe(file.error()).english().contains(QStringLiteral("canary")))
+                << field;
         }
     }
 }
@@ -235,11 +237,11 @@ TEST(ClusterFile, CredentialsAreFoundBesideTheFile)
     const QString path =
         folder.write(QStringLiteral("cluster.json"), QJsonDocument(practiceFile()).toJson());
     const auto file = ClusterFile::read(path);
-    ASSERT_TRUE(file) << describe(file.error()).toStdString();
+    ASSERT_TRUE(file) << describe(file.error()).english().toStdString();
     EXPECT_EQ(file->practice.value().credentialsFile, folder.path(QStringLiteral("operator.json")));
     const auto broken = ClusterFile::read(folder.write(QStringLiteral("broken.json"), "{"));
     ASSERT_FALSE(broken);
-    EXPECT_TRUE(describe(broken.error()).contains(QStringLiteral("broken.json")));
+    EXPECT_TRUE(describe(broken.error()).english().contains(QStringLiteral("broken.json")));
 }
 
 TEST(ClusterFile, ARefusedAddressIsQuotedWithoutItsPassword)
@@ -248,7 +250,8 @@ TEST(ClusterFile, ARefusedAddressIsQuotedWithoutItsPassword)
          {"admin:Zebra9@node", "https://admin:Zebra9@node:9443", "ssh://admin:a@b/Zebra9@node"}) {
         const auto file = ClusterFile::ofAddress(QLatin1String(typed));
         ASSERT_FALSE(file) << typed;
-        EXPECT_TRUE(file.error().message.contains(QStringLiteral("admin:***@node"))) << typed;
+        EXPECT_TRUE(file.error().message.english().contains(QStringLiteral("admin:***@node")))
+            << typed;
     }
 }
 
@@ -257,5 +260,5 @@ TEST(ClusterFile, AMissingFileNamesItsPath)
     const auto file = ClusterFile::read(QStringLiteral("/does/not/exist.json"));
     ASSERT_FALSE(file);
     EXPECT_EQ(file.error().kind, ErrorKind::Storage);
-    EXPECT_TRUE(file.error().message.contains(QStringLiteral("/does/not/exist.json")));
+    EXPECT_TRUE(file.error().message.english().contains(QStringLiteral("/does/not/exist.json")));
 }

@@ -38,7 +38,8 @@ TEST(TypedClusterFile, AMistakeIsNamedWithItsLineAndColumn)
 {
     const auto said = [](const char* before, const char* after) {
         const auto file = typedWith(before, after);
-        return file ? std::string() : file.error().message.section(u':', 1).trimmed().toStdString();
+        return file ? std::string()
+                    : file.error().message.english().section(u':', 1).trimmed().toStdString();
     };
     EXPECT_EQ(said("}]", "},\n]"), "line 3, column 52: JSON does not allow a trailing comma");
     EXPECT_EQ(said(" \"system", " // ours\n\"system"),

@@ -103,9 +103,10 @@ TEST(LoggedErrors, LeaveOutWhatACredentialPluginPrinted)
     ASSERT_TRUE(command);
     const auto ran = test::waitFor(kubernetes::runExec(spec, *command, {}, {}, {}, {}));
     ASSERT_FALSE(ran);
-    EXPECT_TRUE(ran.error().message.contains(test::text(kCallSecret))) << "the user sees it";
+    EXPECT_TRUE(ran.error().message.english().contains(test::text(kCallSecret)))
+        << "the user sees it";
     log::failure(ran.error());
-    watched.expectLines({"exec-plugin-failed. The credential plug-in /bin/sh ended with code 1"});
+    watched.expectLines({"exec-plugin-failed. The credential plug-in /bin/sh exited with code 1"});
     test::drainEvents();
 }
 

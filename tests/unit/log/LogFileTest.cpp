@@ -191,7 +191,8 @@ TEST(Redaction, RemovesSecrets)
           "PGPASSWORD='a hunter2' psql", R"({"token": "hunter2"})", "password: hunter2",
           "etcdctl --password hunter2", "curl -u ops:hunter2 https://a",
           "eyJhbGciOiJub25l.hunter2.x", "-----BEGIN EC PRIVATE KEY-----\nhunter2",
-          "The alert command page failed: hunter2", "\"http://a/hunter2\" is no https address"}) {
+          "The alert command page failed: hunter2",
+          "\"http://a/hunter2\" is not a valid HTTPS address"}) {
         EXPECT_THAT(redacted(text(line)).toStdString(), Not(HasSubstr("hunter2")));
     }
 }

@@ -109,7 +109,7 @@ protected:
         request.user = text("admin");
         request.password = std::make_shared<Secret>(QByteArray(server));
         const auto outcome = test::waitFor(registry->connectCluster(std::move(request)));
-        EXPECT_TRUE(outcome) << describe(outcome.error()).toStdString();
+        EXPECT_TRUE(outcome) << describe(outcome.error()).english().toStdString();
         return outcome && outcome->cluster ? *outcome->cluster : ClusterId{};
     }
     std::optional<ClusterId> reuse(const char* server)
@@ -195,7 +195,7 @@ TEST_F(ClusterIdentityTest, UntilItIsKnownWhatItIsForItCountsAsProduction)
     EXPECT_TRUE(wantsName());
     ASSERT_TRUE(cluster.setEnvironment(Environment::Test));
     EXPECT_FALSE(wantsName());
-    EXPECT_TRUE(store->log().activity(1)->front().text.contains(text("test")));
+    EXPECT_TRUE(store->log().activity(1)->front().text.english().endsWith(text("to Test")));
     connect(kHere); // says nothing of it
     EXPECT_FALSE(wantsName());
     ASSERT_TRUE(
@@ -205,6 +205,23 @@ TEST_F(ClusterIdentityTest, UntilItIsKnownWhatItIsForItCountsAsProduction)
     EXPECT_EQ(cluster.status()->identity.environment, Environment::Production);
     restart();
     EXPECT_EQ(registry->service(id)->status()->identity.environment, Environment::Production);
+}
+
+TEST_F(ClusterIdentityTest, AChosenNameSurvivesReconnectingButNotRemoval)
+{
+    const ClusterId id = connect(kHere);
+    const auto name = [&] { return store->clusters().profile(id)->file.name; };
+    EXPECT_EQ(registry->service(id)->rename(text("  ")).error().code, text("bad-name"));
+    ASSERT_TRUE(registry->service(id)->rename(text(" shop east ")));
+    EXPECT_EQ(test::waitFor(registry->service(id)->refresh()).value()->identity.name,
+              text("shop east"));
+    restart();
+    EXPECT_EQ(connect(kHere), id);
+    EXPECT_EQ(name(), text("shop east"));
+    ASSERT_TRUE(registry->remove(id));
+    ASSERT_EQ(connect(kHere), id);
+    ASSERT_EQ(connect(kHere), id);
+    EXPECT_EQ(name(), text("admin@shop"));
 }
 
 } // namespace

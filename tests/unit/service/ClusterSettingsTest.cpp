@@ -135,13 +135,13 @@ TEST_F(ClusterSettings, WhoIsRefusedANodeThatARunHasOutIsToldHowItComesBack)
     runIsActive = true;
     const auto cure = [this] {
         const auto done = test::waitFor(cluster().perform(NodeId{text("n1")}, act::Resume{}));
-        return done ? QString() : done.error().cure;
+        return done ? QString() : done.error().cure.english();
     };
-    EXPECT_EQ(cure(), text("Let it end, or cancel it first"));
+    EXPECT_EQ(cure(), text("Wait for the run to finish, or cancel it"));
     context->backByCancel = [](const ClusterId&) { return NodeId{text("n1")}; };
-    EXPECT_EQ(cure(), text("Cancel the run: that brings n1 back"));
+    EXPECT_EQ(cure(), text("Cancel the run. This returns n1 to service"));
     context->backByCancel = [](const ClusterId&) { return NodeId{text("n2")}; };
-    EXPECT_EQ(cure(), text("Let it end, or cancel it first"));
+    EXPECT_EQ(cure(), text("Wait for the run to finish, or cancel it"));
     runIsActive = false;
 }
 
@@ -164,7 +164,7 @@ TEST_F(ClusterSettings, ItCanBeMovedAndIsMovedByConnectingWithAnother)
     EXPECT_EQ(place(), text("ops2"));
     restart();
     EXPECT_EQ(place(), text("ops2"));
-    EXPECT_TRUE(m_store->log().activity(1)->front().text.contains(text("ops2")));
+    EXPECT_TRUE(m_store->log().activity(1)->front().text.english().contains(text("ops2")));
 }
 
 TEST_F(ClusterSettings, ARunKeepsItWhereItIs)
@@ -174,8 +174,8 @@ TEST_F(ClusterSettings, ARunKeepsItWhereItIs)
     const auto moved = move("other");
     ASSERT_FALSE(moved);
     EXPECT_EQ(moved.error().code, text("run-active"));
-    EXPECT_TRUE(moved.error().message.contains(text("\"ops\"")))
-        << moved.error().message.toStdString();
+    EXPECT_TRUE(moved.error().message.english().contains(text("\"ops\"")))
+        << moved.error().message.english().toStdString();
     const auto outcome = connect(request("other"));
     ASSERT_FALSE(outcome);
     EXPECT_EQ(outcome.error().code, text("run-active"));
@@ -190,7 +190,7 @@ TEST_F(ClusterSettings, WhoeverHoldsTheLeaseKeepsItWhereItIs)
     const auto moved = move("other");
     ASSERT_FALSE(moved);
     EXPECT_EQ(moved.error().code, text("lease-held"));
-    EXPECT_TRUE(moved.error().message.contains(text("ops2@elsewhere")));
+    EXPECT_TRUE(moved.error().message.english().contains(text("ops2@elsewhere")));
     world.leases.clear();
     EXPECT_TRUE(move("other"));
 }
@@ -273,10 +273,10 @@ TEST_F(ClusterSettings, WithoutTheRightToALeaseNothingIsDone)
     const auto done = test::waitFor(cluster().perform(NodeId{text("n1")}, act::Cordon{}));
     ASSERT_FALSE(done);
     EXPECT_EQ(done.error().code, text("lease-not-permitted"));
-    EXPECT_TRUE(done.error().message.contains(text("\"ops\"")))
-        << done.error().message.toStdString();
-    EXPECT_TRUE(done.error().cure.contains(text("lease-namespace")))
-        << done.error().cure.toStdString();
+    EXPECT_TRUE(done.error().message.english().contains(text("\"ops\"")))
+        << done.error().message.english().toStdString();
+    EXPECT_TRUE(done.error().cure.english().contains(text("another namespace")))
+        << done.error().cure.english().toStdString();
 }
 
 TEST_F(ClusterSettings, OfTwoNodesOfOneNameTheOneThatIsActedOnIsNamedByItsId)
@@ -286,8 +286,10 @@ TEST_F(ClusterSettings, OfTwoNodesOfOneNameTheOneThatIsActedOnIsNamedByItsId)
         {NodeId{text("n2")}, text("n1"), QUrl(text("https://10.0.0.2:6443"))});
     ASSERT_TRUE(connect(std::move(wanted)));
     (void)place();
-    EXPECT_TRUE(
-        cluster().preview(NodeId{text("n2")}, act::Cordon{}).title.contains(text("n1 (n2)")));
+    EXPECT_TRUE(cluster()
+                    .preview(NodeId{text("n2")}, act::Cordon{})
+                    .title.english()
+                    .contains(text("n1 (n2)")));
 }
 
 TEST_F(ClusterSettings, WhatThePlatformCanStopIsStoppedByItsNode)
@@ -342,10 +344,14 @@ TEST_F(ClusterSettings, AnActThatACrashCutShortIsFoundWhenNobodyHoldsItsLease)
     EXPECT_TRUE(cluster().cutShort().empty()) << "another program is at work on it";
     ASSERT_TRUE(test::waitFor(cluster().platform().releaseLease(open.owner, {})));
     EXPECT_TRUE(test::waitUntil([&] { return cluster().cutShort() == std::vector{open}; }));
-    EXPECT_TRUE(
-        cluster().preview(node, act::Cordon{}).consequence.contains(text("not seen to finish")));
-    EXPECT_FALSE(
-        cluster().preview(node, act::Resume{}).consequence.contains(text("not seen to finish")));
+    EXPECT_TRUE(cluster()
+                    .preview(node, act::Cordon{})
+                    .consequence.english()
+                    .contains(text("was interrupted")));
+    EXPECT_FALSE(cluster()
+                     .preview(node, act::Resume{})
+                     .consequence.english()
+                     .contains(text("was interrupted")));
 }
 
 TEST_F(ClusterSettings, EtcdsCertificateIsKeptInTheKeychain)
@@ -445,7 +451,7 @@ TEST_F(ClusterSettings, ConnectingAgainTakesWhatTheOpenClusterSignsInWith)
     ConnectRequest again = request();
     again.password.reset();
     const auto outcome = connect(again);
-    ASSERT_TRUE(outcome) << describe(outcome.error()).toStdString();
+    ASSERT_TRUE(outcome) << describe(outcome.error()).english().toStdString();
     EXPECT_EQ(outcome->need, ConnectOutcome::Need::Nothing);
     ASSERT_TRUE(way);
     EXPECT_EQ(way->reveal(), QByteArray("sealed"));

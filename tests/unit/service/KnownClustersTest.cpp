@@ -102,8 +102,8 @@ TEST(KnownClusters, ANameThatSeveralHaveNamesNone)
     ASSERT_FALSE(named);
     EXPECT_EQ(named.error().code, text("several-clusters"));
     for (const ClusterProfile& each : known) {
-        EXPECT_TRUE(named.error().message.contains(each.id.value));
-        EXPECT_TRUE(named.error().message.contains(each.server));
+        EXPECT_TRUE(named.error().message.english().contains(each.id.value));
+        EXPECT_TRUE(named.error().message.english().contains(each.server));
         EXPECT_EQ(called(known, each.id.value).value(), &each);
     }
     EXPECT_EQ(called(known, text("other")).value(), nullptr);

@@ -74,19 +74,19 @@ TEST_F(KubernetesSignIn, IsSharedByAllWhoUseTheSameAccessData)
 {
     const QString file = kubeconfig();
     const auto asked = readKubeconfig({file}, {}, {});
-    ASSERT_TRUE(asked) << describe(asked.error()).toStdString();
+    ASSERT_TRUE(asked) << describe(asked.error()).english().toStdString();
     const auto read = readKubeconfig({file}, {}, {asked->pluginKey});
     ASSERT_TRUE(read);
     PlatformRequest request{.file = read->file, .password = read->sealed};
     request.trust.authorities = {authority.certificate()};
     const auto found = test::waitFor(context->lookUp(request), Millis(30'000));
-    ASSERT_TRUE(found) << describe(found.error()).toStdString();
+    ASSERT_TRUE(found) << describe(found.error()).english().toStdString();
     request.file = *found;
     for (int platforms = 0; platforms < 2; ++platforms) {
         const auto platform = context->makePlatform(request);
         const auto seen =
             test::waitFor(platform->observe(found->nodes.front().id, {}), Millis(30'000));
-        EXPECT_TRUE(seen) << describe(seen.error()).toStdString();
+        EXPECT_TRUE(seen) << describe(seen.error()).english().toStdString();
     }
     EXPECT_EQ(folder.read(text("runs")), "x\n");
 }
@@ -94,7 +94,7 @@ TEST_F(KubernetesSignIn, IsSharedByAllWhoUseTheSameAccessData)
 TEST_F(KubernetesSignIn, APasswordDoesNotStandForAccessData)
 {
     const auto asked = readKubeconfig({kubeconfig()}, {}, {});
-    ASSERT_TRUE(asked) << describe(asked.error()).toStdString();
+    ASSERT_TRUE(asked) << describe(asked.error()).english().toStdString();
     ConnectRequest request{.file = asked->file, .user = text("u")};
     request.password = std::make_shared<Secret>(QByteArray("typed"));
     request.file.nodes = {{.id = NodeId{text("cp1")}, .address = server.url(QString())}};
@@ -103,7 +103,7 @@ TEST_F(KubernetesSignIn, APasswordDoesNotStandForAccessData)
     const auto outcome = test::waitFor(flow.start());
     ASSERT_FALSE(outcome);
     EXPECT_EQ(outcome.error().code, text("needs-access-data"))
-        << describe(outcome.error()).toStdString();
+        << describe(outcome.error()).english().toStdString();
 }
 
 } // namespace

@@ -70,8 +70,8 @@ TEST(StatusWords, ANameThatSeveralNodesHaveIsNotTakenForOneOfThem)
     const auto several = nodeCalled(snapshot, test::text("web"));
     ASSERT_FALSE(several);
     EXPECT_EQ(several.error().code, test::text("several-nodes"));
-    EXPECT_TRUE(several.error().message.contains(test::text("b (web, ")))
-        << several.error().message.toStdString();
+    EXPECT_TRUE(several.error().message.english().contains(test::text("b (web, ")))
+        << several.error().message.english().toStdString();
 }
 
 TEST(StatusWords, EveryMemberThatAReachedNodeNamesIsInTheSnapshotOnce)

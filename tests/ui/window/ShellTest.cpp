@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/window/WindowFixture.h"
+
+#include "tests/support/Environment.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/shell/GuideWindow.h"
+#include "ui/shell/StatusStrip.h"
+#include "ui/upgrade/UpgradePane.h"
+
+#include <QAction>
+#include <QDir>
+#include <QListWidget>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QTextBlock>
+#include <QTextBrowser>
+
+namespace quorate::ui {
+namespace {
+
+using Shell = WindowFixture;
+
+QList<QTextImageFormat> picturesIn(const QTextDocument& document)
+{
+    QList<QTextImageFormat> pictures;
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        for (const QTextLayout::FormatRange& range : block.textFormats()) {
+            if (range.format.isImageFormat()) {
+                pictures.append(range.format.toImageFormat());
+            }
+        }
+    }
+    return pictures;
+}
+
+TEST_F(Shell, PendingCleanupIsAPageThatFollowsTheRuns)
+{
+    openUnpainted(fixtures::gatewayProd());
+    auto* links =
+        window->findChild<QWidget*>(u"clusterSide"_qs)->findChild<QListWidget*>(u"workList"_qs);
+    Q_EMIT links->itemClicked(links->item(1));
+    const auto* page = find<QWidget>("cleanupPage");
+    EXPECT_TRUE(page->findChild<EmptyState*>()->isVisible());
+    EXPECT_TRUE(links->item(1)->isSelected());
+
+    runs.add(fixtures::runAtNodeTwo());
+    EXPECT_FALSE(page->findChild<EmptyState*>()->isVisible());
+    auto* tasks = page->findChild<AttentionList*>();
+    ASSERT_FALSE(tasks->items().empty());
+    Q_EMIT tasks->actionChosen(tasks->items().front().id);
+    EXPECT_TRUE(window->upgradePane().isRunShown());
+    EXPECT_FALSE(page->isVisible());
+    EXPECT_TRUE(links->selectedItems().isEmpty());
+
+    find<QAction>("cleanupAction")->trigger();
+    EXPECT_TRUE(page->isVisible());
+    find<QAction>("runsAction")->trigger();
+    EXPECT_TRUE(window->upgradePane().isVisible());
+}
+
+TEST_F(Shell, ANoticeDoesNotMoveThePage)
+{
+    open(fixtures::gatewayProd());
+    const auto* panes = window->findChild<PaneStack*>();
+    const QPoint before = panes->mapTo(window.get(), QPoint());
+    ASSERT_TRUE(clusters->at(0).setReadOnly(true));
+    test::drainEvents();
+    EXPECT_TRUE(find<NoticeBar>("clusterNotice")->isVisible());
+    EXPECT_EQ(panes->mapTo(window.get(), QPoint()), before);
+}
+
+TEST_F(Shell, APaneOpensAtItsTop)
+{
+    open(fixtures::gatewayProd());
+    window->resize(window->minimumSize());
+    find<QAction>("nodesPaneAction")->trigger();
+    if (QWidget* focused = window->focusWidget()) {
+        focused->clearFocus();
+    }
+    find<QAction>("overviewPaneAction")->trigger();
+    test::drainEvents();
+    const auto* scroll =
+        qobject_cast<QScrollArea*>(window->findChild<PaneStack*>()->currentWidget());
+    EXPECT_EQ(scroll->verticalScrollBar()->value(), 0);
+}
+
+TEST_F(Shell, AStatusMessageDisappearsWithTimeOrWithItsCluster)
+{
+    openUnpainted(fixtures::gatewayProd(), {fixtures::keysEmea()});
+    auto* strip = window->findChild<StatusStrip*>();
+    const auto* label = find<QLabel>("messageLabel");
+    strip->tell(u"Refused"_qs);
+    strip->refresh(&clusters->at(0));
+    EXPECT_FALSE(label->text().isEmpty());
+    clock.advance(std::chrono::minutes(1));
+    beginAct(0, act::Reboot{});
+    strip->refresh(&clusters->at(0));
+    EXPECT_FALSE(label->text().isEmpty()) << "it may say what to do";
+    clusters->at(0).underWay.clear();
+    strip->refresh(&clusters->at(0));
+    EXPECT_TRUE(label->text().isEmpty());
+    strip->tell(u"Refused"_qs);
+    window->showCluster(clusters->clusters().back());
+    EXPECT_TRUE(label->text().isEmpty());
+}
+
+TEST_F(Shell, TheSidebarSaysWhatItCounts)
+{
+    runs.add(fixtures::runPausedWrongVersion());
+    openUnpainted(fixtures::gatewayProd());
+    EXPECT_TRUE(find<QAbstractButton>("homeButton")->text().contains(u" issue"));
+}
+
+TEST_F(Shell, AClusterCanBeRenamed)
+{
+    openUnpainted(fixtures::gatewayProd());
+    dialogs.textAnswers = {u"east"_qs};
+    find<QAction>("renameAction")->trigger();
+    EXPECT_EQ(find<QListWidget>("clusterList")->item(0)->text(), u"east"_qs);
+    EXPECT_TRUE(test::waitUntil([this] { return window->windowTitle().startsWith(u"east"); }));
+}
+
+TEST_F(Shell, TheGuideOpensAtThePageOfThePaneAndFitsItsPictures)
+{
+    openUnpainted(fixtures::gatewayProd());
+    window->showPane(u"upgradePane"_qs);
+    find<QAction>("guideAction")->trigger();
+    auto* pages = find<QListWidget>("guidePages");
+    const auto* text = find<QTextBrowser>("guideText");
+    EXPECT_TRUE(pages->currentItem()->text().startsWith(u"Upgrade"));
+    EXPECT_EQ(pages->item(1)->text(), u"Getting started"_qs);
+    find<GuideWindow>("guideWindow")->resize(700, 500);
+    test::drainEvents();
+    qsizetype count = 0;
+    for (int row = 0; row < pages->count(); ++row) {
+        pages->setCurrentRow(row);
+        for (const QTextImageFormat& picture : picturesIn(*text->document())) {
+            EXPECT_GT(picture.width(), 0) << picture.name().toStdString() << " is missing";
+            EXPECT_LT(picture.width(), text->viewport()->width());
+            ++count;
+        }
+    }
+    EXPECT_GT(count, 0);
+    EXPECT_EQ(QDir(u":/quorate/images"_qs).entryList(QDir::Files),
+              QDir(test::sourcePath(u"docs/images"_qs)).entryList({u"*.png"_qs}));
+}
+
+} // namespace
+} // namespace quorate::ui
