@@ -132,6 +132,19 @@ QWidget* quitQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window->findChild<QDialog*>();
 }
 
+QWidget* cleanupList(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    obligationsLeft(stage, theme);
+    stage->window->showCleanup();
+    return stage->window.get();
+}
+
+QWidget* noCleanup(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
+    stage->window->showCleanup();
+    return stage->window.get();
+}
 } // namespace
 
 std::vector<Scene> troubleScenes()
@@ -139,6 +152,8 @@ std::vector<Scene> troubleScenes()
     return {
         {QStringLiteral("start-damaged-run"), damagedRun},
         {QStringLiteral("obligations-left"), obligationsLeft},
+        {QStringLiteral("cleanup"), cleanupList},
+        {QStringLiteral("cleanup-empty"), noCleanup},
         {QStringLiteral("run-obligations-left"), obligationsOfRun},
         {QStringLiteral("run-restored"), restored},
         {QStringLiteral("connect-changed"), changedCertificate},
