@@ -105,7 +105,7 @@ function(_quorate_precompile target links)
 endfunction()
 
 # quorate_library(NAME quorum SOURCES a.cpp … LINKS quorate::domain … [PRIVATE_LINKS …] [OWN_HEADERS])  → quorate::quorum
-# ALONE a.cpp …: more sources, which stay out of the unity build because each defines a tr() of its own.
+# ALONE a.cpp …: more sources, which stay out of the unity build.
 # OWN_HEADERS: the folder precompiles headers of its own.
 function(quorate_library)
   cmake_parse_arguments(PARSE_ARGV 0 arg "OWN_HEADERS" "NAME" "SOURCES;ALONE;LINKS;PRIVATE_LINKS")

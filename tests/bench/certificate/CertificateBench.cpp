@@ -19,7 +19,7 @@ constexpr int kLimitSeconds = 120;
 constexpr int kReadySeconds = 30;
 constexpr double kBoardMax = 1.2;
 const QString kBoard =
-    QStringLiteral("Board of 300 endpoints, whole, against 300 `openssl s_client` at once");
+    QStringLiteral("Certificate list of 300 endpoints, against 300 `openssl s_client` at once");
 const QString kBoardTarget = QStringLiteral("≤ 1.2 ×");
 
 QStringList inShell(const QString& script)
