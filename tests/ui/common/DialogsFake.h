@@ -15,6 +15,7 @@ public:
     std::deque<bool> confirmAnswers;
     QStringList consents; ///< given with each yes
     std::deque<int> chooseAnswers;
+    std::deque<QList<int>> severalChoices;
     std::deque<QString> textAnswers;
     std::deque<QString> fileAnswers; ///< open, save and directory alike
     /// Off: answers are kept until `answerNext()`, as with a real person.
@@ -48,6 +49,11 @@ public:
     {
         choices.push_back(question);
         later([this, answer] { call(answer, take(chooseAnswers, -1)); });
+    }
+    void chooseSeveral(const Choice& question, std::function<void(QList<int>)> answer) override
+    {
+        choices.push_back(question);
+        later([this, answer] { call(answer, take(severalChoices, QList<int>())); });
     }
     void askText(const TextQuestion& question, std::function<void(QString)> answer) override
     {

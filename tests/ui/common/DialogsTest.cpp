@@ -10,6 +10,7 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QFileDialog>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -105,6 +106,36 @@ TEST_F(RealDialogs, AConsentIsGivenOnlyByItsOwnTick)
     EXPECT_EQ(given, QStringList{text("two")});
 }
 
+TEST_F(RealDialogs, AListChoosesNothingByItself)
+{
+    const Choice question{.title = text("Remove files"),
+                          .options = {text("R&D"), text("b"), text("c")},
+                          .action = text("Remove")};
+    QList<int> chosen;
+    dialogs->chooseSeveral(question, [&](const QList<int>& options) { chosen = options; });
+    EXPECT_FALSE(button("acceptButton")->isEnabled());
+    window.findChild<QCheckBox*>(text("selectAllCheck"))->click();
+    window.findChild<QCheckBox*>(text("option1Button"))->click();
+    EXPECT_FALSE(window.findChild<QCheckBox*>(text("selectAllCheck"))->isChecked());
+    button("acceptButton")->click();
+    EXPECT_EQ(chosen, QList<int>({0, 2}));
+    test::drainEvents();
+    int one = 0;
+    dialogs->choose(question, [&](int option) { one = option; });
+    window.findChild<QAbstractButton*>(text("option2Button"))->click();
+    button("cancelButton")->click();
+    EXPECT_EQ(one, -1);
+}
+
+TEST_F(RealDialogs, RisksAndFactsAreSetApart)
+{
+    Confirmation question = destructive();
+    question.risks = {text("Its data will be lost.")};
+    question.table = {{text("Node"), text("Voters")}, {{text("node-2"), text("2")}}};
+    dialogs->confirm(question, {});
+    EXPECT_EQ(window.findChild<NoticeBar*>(text("riskNotice"))->text(), question.risks.front());
+    EXPECT_EQ(window.findChild<QWidget*>(text("dialogTable"))->findChildren<QLabel*>().size(), 4);
+}
 TEST_F(RealDialogs, OneAtATimeAndNoneAfterTheFacadeIsGone)
 {
     int closed = 0;

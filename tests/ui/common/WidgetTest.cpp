@@ -189,18 +189,18 @@ TEST_F(Widgets, SayInWordsWhatTheyDraw)
     ring.setData(samples::ring(3, true));
     EXPECT_EQ(ring.accessibleDescription(),
               text("node-1, leader: ready. node-2: ready. node-3: cannot be reached. node-3 and "
-                   "node-1 do not hear each "
-                   "other. node-3 and node-2 do not hear each other."));
+                   "node-1 cannot reach each other. node-3 and node-2 cannot reach each other."));
     LaneChart lanes(theme);
     lanes.setData(samples::lanes());
     EXPECT_TRUE(lanes.textAlternative().contains(
         text("node-2: Install done, 22:26 to 22:34; Reboot running")));
-    EXPECT_TRUE(
-        lanes.textAlternative().contains(text("Voters ready, seen: 3 until 22:10, 2 until 22:17")));
+    EXPECT_TRUE(lanes.textAlternative().contains(
+        text("Voters ready, observed: 3 until 22:10, 2 until 22:17")));
     StepChart steps(theme);
     steps.setData(samples::voters());
     EXPECT_EQ(steps.accessibleDescription(),
-              text("Voters ready of 3, majority 2. Seen: 3 until 08:14, 2 until 10:25, 3."));
+              text("Ready voters out of 3, with 2 needed for quorum. Observed: 3 until 08:14, 2 "
+                   "until 10:25, 3."));
     StatusPill pill(theme);
     pill.setStatus(Glyph::Cross, text("Down"), Tone::Bad);
     EXPECT_EQ(pill.accessibleName(), text("Down"));

@@ -234,7 +234,7 @@ int main(int argc, char** argv)
             const QString path =
                 QStringLiteral("%1/%2-%3.png").arg(folder, text(name), text(look.name));
             const Result<QString> written = renderer.renderToFile(*page, options, path);
-            std::printf("%s\n", qPrintable(written ? *written : describe(written.error())));
+            std::printf("%s\n", qPrintable(written ? *written : describe(written.error()).english()));
         }
     }
     return 0;

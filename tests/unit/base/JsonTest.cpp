@@ -23,7 +23,7 @@ std::string refusal(const QByteArray& text, const JsonLimits& limits = {})
         return "accepted";
     }
     EXPECT_EQ(object.error().kind, ErrorKind::Protocol);
-    return object.error().message.toStdString();
+    return object.error().message.english().toStdString();
 }
 
 /// What a reader says of one field, or "" when it is content.
@@ -32,7 +32,7 @@ std::string complaint(const QByteArray& text, Read read)
 {
     JsonReader in(parsed(text));
     read(in);
-    return in.error() ? in.error()->message.toStdString() : "";
+    return in.error() ? in.error()->message.english().toStdString() : "";
 }
 
 TEST(ParseJsonObject, ReadsAnObject)
@@ -44,7 +44,7 @@ TEST(ParseJsonObject, RefusesWhatIsNotOne)
 {
     EXPECT_THAT(refusal(""), HasSubstr("Not JSON"));
     EXPECT_THAT(refusal(R"({"a":)"), HasSubstr("Not JSON at byte"));
-    EXPECT_THAT(refusal("[1]"), HasSubstr("not an object"));
+    EXPECT_THAT(refusal("[1]"), HasSubstr("not a JSON object"));
     EXPECT_THAT(refusal("\"text\""), HasSubstr("JSON"));
     EXPECT_THAT(refusal("{} x"), HasSubstr("Not JSON"));
     EXPECT_THAT(refusal("{\"a\":\"\xff\xfe\"}"), HasSubstr("Not JSON"));
@@ -171,7 +171,7 @@ TEST(JsonReader, LongTextsAndBadTimesAreRefused)
                 HasSubstr("shorter"));
     EXPECT_THAT(
         complaint("{\"s\":[\"x" + longest + "\"]}", [](JsonReader& in) { in.strings("s"); }),
-        HasSubstr("list of texts"));
+        HasSubstr("list of strings"));
     EXPECT_THAT(complaint(R"({"t":"yesterday"})", [](JsonReader& in) { in.time("t"); }),
                 HasSubstr("ISO 8601"));
 }

@@ -26,7 +26,7 @@ TEST(PlainFile, WhatIsNoPlainFileIsRefusedAtOnce)
         const auto read = readPlainFile(path, 100, "wrong-file");
         ASSERT_FALSE(read) << path.toStdString();
         EXPECT_EQ(read.error().code, text("wrong-file"));
-        EXPECT_TRUE(read.error().message.endsWith(text("it is not a regular file")));
+        EXPECT_TRUE(read.error().message.english().endsWith(text("it is not a regular file")));
     }
     EXPECT_EQ(readPlainFile(folder.path(text("absent")), 100).error().code, text("cannot-read"));
 }

@@ -17,7 +17,7 @@ using test::text;
 QString refusalOf(const QStringList& words)
 {
     const auto parsed = Arguments::parse(words);
-    return parsed ? QString() : parsed.error().message;
+    return parsed ? QString() : parsed.error().message.english();
 }
 
 QStringList wordsOf(const char* line) { return QString::fromUtf8(line).split(u' '); }
@@ -57,11 +57,21 @@ TEST(CommandLine, TwoDashesEndTheOptions)
     EXPECT_FALSE(arguments.json());
 }
 
+TEST(CommandLine, ACommandHasItsNewNameAndItsOldOne)
+{
+    EXPECT_EQ(accepted("cert verify a.pem").spec(), accepted("cert judge a.pem").spec());
+    EXPECT_EQ(accepted("cert verify a.pem").positionals(), wordsOf("a.pem"));
+    EXPECT_EQ(accepted("replication disable").command(), text("replication take-apart"));
+    EXPECT_EQ(std::ranges::count_if(
+                  commands(),
+                  [](const CommandSpec& each) { return preferredName(each) != text(each.words); }),
+              10);
+}
 TEST(CommandLine, AMistakeIsNamed)
 {
     for (const auto& [line, refusal] : std::map<std::string, const char*>{
-             {"status --wach=1", "There is no option --wach"},
-             {"cert request -out a.csr", "There is no option -out"},
+             {"status --wach=1", "Unknown option --wach"},
+             {"cert request -out a.csr", "Unknown option -out"},
              {"node drain a --yes=false", "--yes takes no value"},
              {"node drain a --yes=", "--yes takes no value"},
              {"node drain a --grace", "--grace needs SECONDS"},
@@ -69,7 +79,7 @@ TEST(CommandLine, AMistakeIsNamed)
              {"status --yes", "status has no option --yes"},
              {"status now", "status takes no more arguments"},
              {"node drain", "node drain needs NODE"},
-             {"node drian a", "There is no command \"node drian a\""},
+             {"node drian a", "Unknown command \"node drian a\""},
          }) {
         EXPECT_EQ(refusalOf(wordsOf(line.c_str())), text(refusal));
     }
@@ -105,7 +115,7 @@ TEST(CommandLine, EveryCommandAndFlagOfTheLastReleaseIsAccepted)
         // missing.
         const auto parsed =
             Arguments::parse(QString(command + u' ' + flags).replace(u'=', u' ').split(u' '));
-        ASSERT_TRUE(parsed.has_value()) << describe(parsed.error()).toStdString();
+        ASSERT_TRUE(parsed.has_value()) << describe(parsed.error()).english().toStdString();
         EXPECT_EQ(parsed->command(), command);
         EXPECT_EQ(parsed->positionals(), QStringList());
         for (const QString& flag : flags.split(u' ')) {
@@ -129,17 +139,17 @@ TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
     const test::TempDir folder;
     const QStringList board{text("cert"), text("board"), text("--table"), folder.path(text("s"))};
     EXPECT_TRUE(refusalOf(board + QStringList{text("--calendar"), folder.path(text("./s"))})
-                    .endsWith(text("would be written twice")));
+                    .endsWith(text("Two outputs would be written")));
     EXPECT_EQ(refusalOf(board + QStringList{text("--calendar"), folder.path(text("t"))}),
               QString());
     EXPECT_EQ(refusalOf(board + QStringList{text("--list"), folder.path(text("s"))}), QString())
         << "it is not there";
     folder.write(text("s"), "a.example.org:443\n");
     EXPECT_TRUE(refusalOf(board + QStringList{text("--list"), folder.path(text("./s"))})
-                    .endsWith(text("would be overwritten by its own output")));
+                    .endsWith(text("would overwrite the input file")));
     EXPECT_TRUE(
         refusalOf(QStringList{text("--table"), text("first"), text("--list"), board.last()} + board)
-            .endsWith(text("would be overwritten by its own output")))
+            .endsWith(text("would overwrite the input file")))
         << "the last value counts";
 }
 
@@ -150,7 +160,7 @@ TEST(CommandLine, ADashIsStandardOutput)
     EXPECT_EQ(Arguments::parse(plan + QStringList{text("p.yaml")})->outputFile(), text("p.yaml"));
     EXPECT_TRUE(refusalOf({text("cert"), text("board"), text("--table"), text("-"),
                            text("--calendar"), text("-")})
-                    .endsWith(text("would be written twice")));
+                    .endsWith(text("Two outputs would be written")));
 }
 
 } // namespace

@@ -85,7 +85,7 @@ TEST(ActionsReport, TheEvidenceVerifies)
     ASSERT_TRUE(writeEvidence(path, input));
     const auto verdict = verifyEvidence(path, {.program = input.program});
     ASSERT_TRUE(verdict);
-    EXPECT_EQ(verdict->standing(), Standing::Intact) << verdict->sentence().toStdString();
+    EXPECT_EQ(verdict->standing(), Standing::Intact) << verdict->sentence().english().toStdString();
 }
 
 } // namespace

@@ -14,7 +14,7 @@ protected:
     QByteArray written(const EvidenceInput& input)
     {
         const auto done = writeEvidence(m_dir.path(kName), input);
-        EXPECT_TRUE(done) << (done ? "" : describe(done.error()).toStdString());
+        EXPECT_TRUE(done) << (done ? "" : describe(done.error()).english().toStdString());
         return m_dir.read(kName);
     }
     QByteArray fileOf(const QByteArray& zip, const char* name)
@@ -38,10 +38,10 @@ TEST_F(EvidenceTest, WhatIsWrittenVerifies)
 {
     written(test::sampleEvidence());
     const auto verdict = verifyEvidence(m_dir.path(kName), {});
-    ASSERT_TRUE(verdict) << describe(verdict.error()).toStdString();
+    ASSERT_TRUE(verdict) << describe(verdict.error()).english().toStdString();
     for (const EvidenceCheck& check : verdict->checks) {
         EXPECT_EQ(check.state, CheckState::Passed)
-            << check.id.toStdString() << ": " << check.text.toStdString();
+            << check.id.toStdString() << ": " << check.text.english().toStdString();
     }
     EXPECT_EQ(verdict->checks.size(), 12U);
     EXPECT_EQ(verdict->standing(), Standing::Intact);
@@ -93,7 +93,7 @@ TEST_F(EvidenceTest, WithoutAKeyItSaysSo)
     const auto verdict = verifyEvidence(m_dir.path(kName), {});
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->standing(), Standing::Unsigned);
-    EXPECT_TRUE(verdict->sentence().contains(QStringLiteral("not signed")));
+    EXPECT_TRUE(verdict->sentence().english().contains(QStringLiteral("not signed")));
 }
 
 TEST_F(EvidenceTest, RunThatWaitsForAPersonCanBeProvedToo)
@@ -105,7 +105,7 @@ TEST_F(EvidenceTest, RunThatWaitsForAPersonCanBeProvedToo)
     written(input);
     const auto verdict = verifyEvidence(m_dir.path(kName), {});
     ASSERT_TRUE(verdict);
-    EXPECT_EQ(verdict->standing(), Standing::Intact) << verdict->sentence().toStdString();
+    EXPECT_EQ(verdict->standing(), Standing::Intact) << verdict->sentence().english().toStdString();
     EXPECT_EQ(verdict->result, QStringLiteral("paused"));
 }
 

@@ -104,7 +104,8 @@ TEST(RunHtml, IsOneFileWithoutScriptOrLink)
          {"<script", "http://", "https://", "<img", "<link", "url(", "@import"}) {
         EXPECT_FALSE(page.contains(QLatin1String(banned), Qt::CaseInsensitive)) << banned;
     }
-    EXPECT_TRUE(page.contains(QStringLiteral("succeeded: Finished: 3 nodes on 14.2.0")));
+    EXPECT_TRUE(
+        page.contains(QStringLiteral("<b>Succeeded</b></p><p>Finished: 3 nodes on 14.2.0")));
     EXPECT_TRUE(page.contains(procedure::planHash(upgradedRun().plan)));
     EXPECT_TRUE(page.contains(QStringLiteral("<td>14.1.0</td><td>14.2.0</td>")));
 }
@@ -142,7 +143,7 @@ TEST(RunHtml, HostileNamesStayText)
     const QString kept =
         QStringLiteral("&lt;/td&gt;&lt;script&gt;alert('1')&lt;/script&gt;&quot;&amp;%1%2");
     EXPECT_EQ(page.count(kept), page.count(QStringLiteral("alert(")));
-    EXPECT_GE(page.count(kept), 15);
+    EXPECT_GE(page.count(kept), 14);
 }
 
 TEST(RunHtml, WritingCannotBeTurnedRound)
@@ -164,6 +165,24 @@ TEST(RunPage, BeginsWithTheCauseAndListsNothingThatDidNotHappen)
     EXPECT_FALSE(page.contains(u"Never opened"));
 }
 
+TEST(RunPage, CountsStepsThatDidNotRunInsteadOfListingThem)
+{
+    const SampleRun& run = upgradedRun();
+    Replayed made = replayed(run);
+    made.view.steps.back().state = run::StepState::Planned;
+    const QString page = runHtml(made.view, run.plan, run.endedAt, made.history);
+    EXPECT_FALSE(page.contains(QStringLiteral("<td>%1</td>").arg(made.view.steps.back().id.value)));
+    EXPECT_TRUE(page.contains(u"Planned steps that were not run: 1 of "));
+}
+
+TEST(RunPage, NamesTheCheckBehindAnAcceptedWarning)
+{
+    const SampleRun& run = upgradedRun();
+    Replayed made = replayed(run);
+    made.view.acceptedWarnings = {run.plan.checks.back().id};
+    EXPECT_TRUE(runHtml(made.view, run.plan, run.endedAt, made.history)
+                    .contains(QStringLiteral("<li>") + run.plan.checks.back().title.english()));
+}
 TEST(VotersChart, HasOneRiseOrFallForEachChange)
 {
     const run::RunView view = viewWithVoters({3, 3, 2, 2, 3, 2, 3, 3});
@@ -171,7 +190,7 @@ TEST(VotersChart, HasOneRiseOrFallForEachChange)
     const QRegularExpression path(QStringLiteral("class=\"ready\" d=\"([^\"]*)\""));
     EXPECT_EQ(path.match(chart).captured(1).count(QLatin1Char('V')), 4);
     EXPECT_EQ(chart.count(QStringLiteral("class=\"majority\"")), 1);
-    EXPECT_TRUE(chart.contains(QStringLiteral("at least 2 of 3; 2 are a majority")));
+    EXPECT_TRUE(chart.contains(QStringLiteral("at least 2 of 3. Quorum needs 2")));
 }
 
 TEST(VotersChart, IsBrokenWhereTheVotersWereNotKnown)
@@ -182,15 +201,15 @@ TEST(VotersChart, IsBrokenWhereTheVotersWereNotKnown)
     const QString line = path.match(chart).captured(1);
     EXPECT_EQ(line.count(QLatin1Char('M')), 2) << line.toStdString();
     EXPECT_EQ(line.count(QLatin1Char('V')), 2) << line.toStdString();
-    EXPECT_TRUE(chart.contains(QStringLiteral(
-        "at least 2 of 3 while it was known, for some time it was not; 2 are a majority")));
+    EXPECT_TRUE(chart.contains(
+        QStringLiteral("at least 2 of 3 (excluding periods without data). Quorum needs 2")));
 }
 
 TEST(VotersChart, NeverKnownIsSaid)
 {
     const run::RunView view = viewWithVoters({kUnknown});
     const QString chart = detail::votersChart(view, *view.startedAt);
-    EXPECT_TRUE(chart.contains(QStringLiteral("over the run: not known; 2 are a majority")));
+    EXPECT_TRUE(chart.contains(QStringLiteral("during the run: unknown. Quorum needs 2")));
     EXPECT_FALSE(chart.contains(QStringLiteral("0 of 3")));
 }
 
@@ -236,7 +255,7 @@ TEST(ReplayRun, BrokenJournalNamesTheRecord)
     const auto made = replayRun(run.plan, run.id, run.journal, run.endedAt);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().code, QStringLiteral("journal-broken"));
-    EXPECT_TRUE(made.error().message.contains(QStringLiteral("record 5")));
+    EXPECT_TRUE(made.error().message.english().contains(QStringLiteral("record 5")));
 }
 
 } // namespace

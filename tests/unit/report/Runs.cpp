@@ -18,7 +18,7 @@ procedure::Plan samplePlan()
     stageEverywhere(snapshot, package);
     auto plan = procedure::makePlan(shippedProcedure(QStringLiteral("mss-appliance")), snapshot,
                                     package, sampleOptions());
-    EXPECT_TRUE(plan) << (plan ? "" : describe(plan.error()).toStdString());
+    EXPECT_TRUE(plan) << (plan ? "" : describe(plan.error()).english().toStdString());
     return plan ? *plan : procedure::Plan{};
 }
 
@@ -67,7 +67,7 @@ SampleRun faultyRun(simulate::FaultKind fault)
 report::Replayed replayed(const SampleRun& run)
 {
     auto out = report::replayRun(run.plan, run.id, run.journal, run.endedAt);
-    EXPECT_TRUE(out) << (out ? "" : describe(out.error()).toStdString());
+    EXPECT_TRUE(out) << (out ? "" : describe(out.error()).english().toStdString());
     return out ? *std::move(out) : report::Replayed{};
 }
 

@@ -50,7 +50,7 @@ EvidenceVerdict judged(const Entries& entries, const EvidenceReader& by = reader
     const QString path = dir.write(
         QStringLiteral("x.zip"), *detail::packZip(entries, TimePoint(std::chrono::hours(490'000))));
     const auto verdict = verifyEvidence(path, by);
-    EXPECT_TRUE(verdict) << (verdict ? "" : describe(verdict.error()).toStdString());
+    EXPECT_TRUE(verdict) << (verdict ? "" : describe(verdict.error()).english().toStdString());
     return verdict ? *verdict : EvidenceVerdict{};
 }
 
@@ -67,7 +67,7 @@ QStringList failuresOf(const EvidenceVerdict& verdict)
     QStringList out;
     for (const EvidenceCheck& check : verdict.checks) {
         if (check.state == CheckState::Failed) {
-            out << check.id + QStringLiteral(": ") + check.text;
+            out << check.id + QStringLiteral(": ") + check.text.english();
         }
     }
     return out;
@@ -128,7 +128,7 @@ TEST(Tamper, ChangedFileIsNamed)
         const QStringList failures =
             failuresOf(judgedAfter([&](Entries& entries) { contentOf(entries, name) += ' '; }));
         EXPECT_TRUE(failures.contains(
-            QStringLiteral("file:%1: %1 is not what the manifest says: it was changed")
+            QStringLiteral("file:%1: %1 does not match the manifest; it was modified")
                 .arg(QLatin1String(name))))
             << failures.join(QLatin1Char('|')).toStdString();
     }
@@ -137,7 +137,7 @@ TEST(Tamper, ChangedFileIsNamed)
 TEST(Tamper, ManifestAndSignatureBelongTogether)
 {
     const QString expected = QStringLiteral(
-        "signature: The signature does not match the manifest: one of them was changed");
+        "signature: The signature does not match the manifest; one of them was modified");
     EXPECT_TRUE(failuresOf(judgedAfter([](Entries& entries) {
                     contentOf(entries, detail::kManifestName).replace("ops1@desk", "ops2@desk");
                 })).contains(expected));
@@ -157,7 +157,7 @@ TEST(Tamper, AnotherCertificateIsNotTheManifests)
     const QStringList failures = failuresOf(
         judgedAfter([&](Entries& entries) { contentOf(entries, detail::kSignerName) = pem; }));
     EXPECT_TRUE(failures.contains(
-        QStringLiteral("signature: The certificate is not the one that the manifest names")));
+        QStringLiteral("signature: The certificate does not match the one in the manifest")));
 }
 
 TEST(Tamper, ForgerShowsByFingerprintOnly)
@@ -261,7 +261,7 @@ TEST(Tamper, PlanThatIsWholeButAnotherIsRefused)
     }));
     ASSERT_FALSE(failures.isEmpty());
     EXPECT_EQ(failures.first(),
-              QStringLiteral("plan: The plan is not the one that the manifest names"));
+              QStringLiteral("plan: The plan does not match the hash in the manifest"));
 }
 
 TEST(Tamper, ManifestThatClaimsAnotherEndIsRefused)
@@ -323,7 +323,7 @@ TEST(Tamper, ChangedPageIsRefusedThoughSignedAgain)
         signAgain(entries);
     }));
     EXPECT_EQ(failures, QStringList(QStringLiteral(
-                            "page: report.html does not match the journal: it was changed")));
+                            "page: report.html does not match the journal; it was modified")));
 }
 
 /// What the archive says of the program that made it is the forger's to choose.
@@ -337,8 +337,9 @@ TEST(Tamper, PageOfAnotherVersionIsProvedByAKnownSignerOnly)
     };
     const EvidenceVerdict strangers = judgedAfter(reword, later);
     EXPECT_EQ(strangers.standing(), Standing::Unproven);
-    EXPECT_TRUE(strangers.sentence().contains(QStringLiteral("report.html cannot be checked")))
-        << strangers.sentence().toStdString();
+    EXPECT_TRUE(
+        strangers.sentence().english().contains(QStringLiteral("report.html cannot be verified")))
+        << strangers.sentence().english().toStdString();
     Entries entries = goodEntries();
     reword(entries);
     later.signers.push_back(*identityOf(contentOf(entries, detail::kSignerName)));
@@ -352,8 +353,9 @@ TEST(Tamper, AStrangerUnderAKnownNameIsSaid)
     };
     const EvidenceVerdict verdict = judgedAfter(takeName);
     EXPECT_EQ(verdict.standing(), Standing::Unproven);
-    EXPECT_TRUE(verdict.sentence().contains(QStringLiteral("known here, but not with this key")))
-        << verdict.sentence().toStdString();
+    EXPECT_TRUE(
+        verdict.sentence().english().contains(QStringLiteral("uses a different key")))
+        << verdict.sentence().english().toStdString();
     // The reader's own name is known to him before he has signed anything.
     const EvidenceReader himself{.program = reader().program,
                                  .signers = {{subjectOf(QStringLiteral("ops1@desk")), {}}}};

@@ -61,7 +61,7 @@ TEST(Zip, ComesBackAsItWent)
     const auto packed = packZip(entries, kAt);
     ASSERT_TRUE(packed);
     const auto back = unpackZip(*packed);
-    ASSERT_TRUE(back) << describe(back.error()).toStdString();
+    ASSERT_TRUE(back) << describe(back.error()).english().toStdString();
     EXPECT_EQ(*back, entries);
     EXPECT_EQ(*packed, *packZip(entries, kAt));
 }
@@ -108,11 +108,13 @@ TEST(Zip, BombsAreCountedWhileTheyUnfold)
     EXPECT_LT(one.size(), 10'000);
     const auto first = unpackZip(one, limits);
     EXPECT_EQ(codeOf(first), QStringLiteral("evidence-too-large"));
-    EXPECT_TRUE(first.error().message.startsWith(QStringLiteral("a holds more than 1000000")));
+    EXPECT_TRUE(
+        first.error().message.english().startsWith(QStringLiteral("a is larger than 1000000")));
     const auto both = unpackZip(
         rawZip({{"a", QByteArray(900'000, '\0')}, {"b", QByteArray(900'000, '\0')}}), limits);
     EXPECT_EQ(codeOf(both), QStringLiteral("evidence-too-large"));
-    EXPECT_TRUE(both.error().message.startsWith(QStringLiteral("The archive holds more")));
+    EXPECT_TRUE(
+        both.error().message.english().startsWith(QStringLiteral("The archive is larger")));
 }
 
 TEST(Zip, OtherFilesAreNoArchives)
