@@ -130,13 +130,15 @@ RefusalTableModel* makeRefusalTableModel(QObject* parent)
                        .text = [](const Row& row) { return row.refusal.user; }});
     columns.push_back({.info = {.id = QStringLiteral("machine"),
                                 .title = QObject::tr("Machine"),
-                                .style = TextStyle::Fixed},
+                                .style = TextStyle::Fixed,
+                                .spare = 1},
                        .text = [](const Row& row) { return row.refusal.machine; }});
     columns.push_back({.info = {.id = QStringLiteral("product"), .title = QObject::tr("Product")},
                        .text = [](const Row& row) { return row.refusal.product; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("reason"), .title = QObject::tr("Reason"), .stretch = true},
-         .text = [](const Row& row) { return row.refusal.reason; }});
+         .text = [](const Row& row) { return row.refusal.reason; },
+         .toolTip = [](const Row& row) { return row.refusal.reason; }});
     columns.push_back({.info = {.id = QStringLiteral("then"), .title = QObject::tr("Details")},
                        .text = [](const Row& row) { return thenText(row.refusal); },
                        .sortValue = [](const Row& row) { return QVariant(row.refusal.waitedMs); }});
@@ -169,7 +171,7 @@ PoolTableModel* makePoolTableModel(QObject* parent)
          .text = [](const Row& row) { return numberText(row.use.peak); },
          .sortValue = [](const Row& row) { return QVariant(row.use.peak); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("terms"), .title = QObject::tr("Licence terms")},
+        {.info = {.id = QStringLiteral("terms"), .title = QObject::tr("Licence terms"), .spare = 1},
          .text = [](const Row& row) { return termsText(row.use.terms); }});
     columns.push_back({.info = {.id = QStringLiteral("licences"),
                                 .title = QObject::tr("Licences"),
