@@ -62,4 +62,4 @@ steps:
         - {do: wait-back, title: Wait for the node to be ready, limit: 10 min}
   - once:
       steps:
-        - {do: checks, title: Final cluster check, limit: 2 min}
+        - {do: checks, title: Run the final cluster check, limit: 2 min}

@@ -8,6 +8,7 @@ quorate_library(NAME support
   SOURCES Canary.cpp ChildProcess.cpp DataDriven.cpp Environment.cpp MessageGuard.cpp ModelDump.cpp Print.cpp TempDir.cpp Wait.cpp
   LINKS quorate::base Qt6::Network GTest::gtest GTest::gmock
   PRIVATE_LINKS Qt6::Test)
+quorate_library(NAME schema_check SOURCES SchemaCheck.cpp OWN_HEADERS)
 quorate_library(NAME support_core SOURCES CoreMain.cpp LINKS quorate::support OWN_HEADERS)
 if(MINGW) # optimising the tests would double the time of their build
   target_compile_options(quorate_support_core PUBLIC -O0)

@@ -2,6 +2,7 @@
 #include "tests/integration/ctl/Ctl.h"
 
 #include "tests/support/Environment.h"
+#include "tests/support/SchemaCheck.h"
 #include "tests/support/Test.h"
 
 #include <QElapsedTimer>
@@ -22,6 +23,38 @@ QJsonObject nodeOf(PracticeCluster& cluster, int node)
 {
     EXPECT_EQ(cluster.node(node).logIn(), 200) << "node " << node;
     return cluster.node(node).node();
+}
+
+/// The entry of the schema for the first command in `arguments`.
+QString entryFor(const QStringList& arguments, const QJsonObject& entries)
+{
+    for (qsizetype at = 0; at < arguments.size(); ++at) {
+        for (const QString& name : {arguments.mid(at, 2).join(u'-'), arguments.at(at)}) {
+            if (entries.contains(name)) {
+                return name;
+            }
+        }
+    }
+    return {};
+}
+
+/// Fails the test if a line differs from docs/quoratectl.schema.json, or has a field that it lacks.
+Said documented(Said said, const QStringList& arguments)
+{
+    QFile file(test::sourcePath(QStringLiteral("docs/quoratectl.schema.json")));
+    EXPECT_TRUE(file.open(QIODevice::ReadOnly));
+    QJsonObject schema = QJsonDocument::fromJson(file.readAll()).object();
+    const QJsonObject entries = schema.value(u"$defs").toObject();
+    const QString error = QStringLiteral("error");
+    for (const QJsonObject& line : said.lines) {
+        const QString entry =
+            line.keys() == QStringList{error} ? error : entryFor(arguments, entries);
+        EXPECT_FALSE(entry.isEmpty()) << "the schema lacks " << arguments.join(u' ').toStdString();
+        schema.insert(u"$ref", QString(QLatin1String("#/$defs/") + entry));
+        EXPECT_EQ(test::schemaViolation(schema, line, test::Unlisted::Rejected), QString())
+            << "in the schema of " << entry.toStdString();
+    }
+    return said;
 }
 
 } // namespace
@@ -66,7 +99,7 @@ Said Ctl::run(const QStringList& arguments, Millis limit)
 {
     const test::ProgramOutcome outcome = test::runProgram(program(), options() + arguments, limit);
     hear(outcome.output + outcome.errors);
-    return saidOf(outcome);
+    return documented(saidOf(outcome), arguments);
 }
 
 QString Ctl::plan(const QString& package, const QString& procedure)
@@ -101,6 +134,7 @@ Said Ctl::upgrade(const QString& plan, const QStringList& more)
 
 Followed::Followed(Ctl& ctl, const QStringList& arguments)
     : m_ctl(ctl)
+    , m_arguments(arguments)
 {
     EXPECT_TRUE(m_process.start(Ctl::program(), ctl.options() + arguments));
 }
@@ -135,7 +169,7 @@ Said Followed::end(Millis limit)
 {
     const int code = m_process.waitForEnd(limit);
     m_ctl.hear(m_process.output() + m_process.errors());
-    return saidOf({code, m_process.output(), m_process.errors()});
+    return documented(saidOf({code, m_process.output(), m_process.errors()}), m_arguments);
 }
 
 void Followed::interrupt() const { ::kill(static_cast<pid_t>(m_process.pid()), SIGINT); }

@@ -68,6 +68,7 @@ public:
 
 private:
     Ctl& m_ctl;
+    QStringList m_arguments;
     test::ChildProcess m_process;
 };
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME procedure_unit LABEL unit
-  SOURCES ChecksTest.cpp LoaderTest.cpp PlanGoldenTest.cpp ParametersTest.cpp PlanCurrentTest.cpp PlannerTest.cpp Samples.cpp SchemaCheck.cpp
+  SOURCES ChecksTest.cpp LoaderTest.cpp PlanGoldenTest.cpp ParametersTest.cpp PlanCurrentTest.cpp PlannerTest.cpp Samples.cpp
     OutageSamples.cpp OutageTest.cpp SystemActionsTest.cpp
-  LINKS quorate::procedure)
+  LINKS quorate::procedure quorate::schema_check)

@@ -7,10 +7,10 @@
 #include "core/procedure/Yaml.h"
 #include "tests/support/DataDriven.h"
 #include "tests/support/Environment.h"
+#include "tests/support/SchemaCheck.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/Samples.h"
-#include "tests/unit/procedure/SchemaCheck.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -33,6 +33,37 @@ QJsonObject schema()
 {
     return QJsonDocument::fromJson(contentOf(key("resources/procedures/procedure.schema.json")))
         .object();
+}
+
+/// A YAML value as JSON, by YAML's core schema: plain true, 12 and null are not texts.
+QJsonValue toJsonValue(const procedure::yaml::Node& node)
+{
+    switch (node.kind) {
+    case procedure::yaml::Kind::Null: return QJsonValue::Null;
+    case procedure::yaml::Kind::Scalar: {
+        bool isNumber = false;
+        const double number = node.text.toDouble(&isNumber);
+        if (!node.quoted && (node.text == key("true") || node.text == key("false"))) {
+            return node.text == key("true");
+        }
+        return isNumber && !node.quoted ? QJsonValue(number) : QJsonValue(node.text);
+    }
+    case procedure::yaml::Kind::Sequence: {
+        QJsonArray out;
+        for (const procedure::yaml::Node& item : node.items) {
+            out.append(toJsonValue(item));
+        }
+        return out;
+    }
+    case procedure::yaml::Kind::Map: {
+        QJsonObject out;
+        for (const procedure::yaml::Entry& entry : node.entries) {
+            out[entry.key] = toJsonValue(entry.value);
+        }
+        return out;
+    }
+    }
+    return {};
 }
 
 QString schemaVerdict(const QByteArray& text)

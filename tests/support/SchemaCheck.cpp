@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/unit/procedure/SchemaCheck.h"
-
-#include "core/procedure/Yaml.h"
-#include "tests/unit/procedure/Samples.h"
+#include "tests/support/SchemaCheck.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -11,10 +8,13 @@
 namespace quorate::test {
 namespace {
 
+QString key(const char* utf8) { return QString::fromUtf8(utf8); }
+
 class Checker {
 public:
-    explicit Checker(const QJsonObject& root)
+    Checker(const QJsonObject& root, Unlisted unlisted)
         : m_root(root)
+        , m_unlisted(unlisted)
     {}
 
     QString check(const QJsonValue& schemaValue, const QJsonValue& value, const QString& at)
@@ -50,7 +50,8 @@ private:
         static const QSet<QString> words = [] {
             QSet<QString> out;
             const QString all =
-                key("$schema $id $comment $defs $ref title description type enum const minLength "
+                key("$schema $id $comment $defs $ref title description format type enum const "
+                    "minLength "
                     "maxLength "
                     "pattern minimum maximum minItems maxItems items additionalProperties required "
                     "properties maxProperties allOf anyOf oneOf not if then else");
@@ -70,14 +71,15 @@ private:
 
     QString type(const QJsonObject& schema, const QJsonValue& value, const QString& at)
     {
-        const QString wanted = schema.value(key("type")).toString();
+        const QStringList wanted = schema.value(key("type")).toVariant().toStringList();
+        const auto is = [&wanted](const char* name) { return wanted.contains(key(name)); };
         const bool isInteger = value.isDouble() && value.toDouble() == double(value.toInteger());
-        const bool isGood = wanted.isEmpty() || (wanted == key("object") && value.isObject())
-                            || (wanted == key("array") && value.isArray())
-                            || (wanted == key("string") && value.isString())
-                            || (wanted == key("boolean") && value.isBool())
-                            || (wanted == key("integer") && isInteger);
-        return isGood ? QString() : at + key(": must be of type ") + wanted;
+        const bool isGood = wanted.isEmpty() || (is("object") && value.isObject())
+                            || (is("array") && value.isArray())
+                            || (is("string") && value.isString())
+                            || (is("boolean") && value.isBool()) || (is("integer") && isInteger)
+                            || (is("number") && value.isDouble()) || (is("null") && value.isNull());
+        return isGood ? QString() : at + key(": must be of type ") + wanted.join(key(" or "));
     }
 
     QString values(const QJsonObject& schema, const QJsonValue& value, const QString& at)
@@ -156,14 +158,17 @@ private:
             return at + key(": too many fields");
         }
         const QJsonObject properties = schema.value(key("properties")).toObject();
+        const bool isClosed = m_unlisted == Unlisted::Rejected && !properties.isEmpty();
+        const QJsonValue other = schema.contains(key("additionalProperties"))
+                                     ? schema.value(key("additionalProperties"))
+                                     : QJsonValue(!isClosed);
         for (const QString& name : fields.keys()) {
             const bool isKnown = properties.contains(name);
-            if (!isKnown && schema.value(key("additionalProperties")) == QJsonValue(false)) {
+            if (!isKnown && other == QJsonValue(false)) {
                 return at + key(": unknown field ") + name;
             }
-            const QString problem = isKnown ? check(properties.value(name), fields.value(name),
-                                                    at + QLatin1Char('.') + name)
-                                            : QString();
+            const QString problem = check(isKnown ? properties.value(name) : other,
+                                          fields.value(name), at + QLatin1Char('.') + name);
             if (!problem.isEmpty()) {
                 return problem;
             }
@@ -183,12 +188,16 @@ private:
             if (!schema.contains(key(word))) {
                 continue;
             }
-            int matches = 0;
+            QStringList problems;
             for (const QJsonValue& part : schema.value(key(word)).toArray()) {
-                matches += check(part, value, at).isEmpty() ? 1 : 0;
+                problems.append(check(part, value, at));
             }
+            const qsizetype matches = problems.removeAll(QString());
             if (matches == 0 || (matches > 1 && key(word) == key("oneOf"))) {
-                return at + QStringLiteral(": fits %1 of %2").arg(matches).arg(key(word));
+                return at
+                       + QStringLiteral(": fits %1 of %2 (%3)")
+                             .arg(matches)
+                             .arg(key(word), problems.join(key("; ")));
             }
         }
         if (schema.contains(key("not")) && check(schema.value(key("not")), value, at).isEmpty()) {
@@ -204,43 +213,14 @@ private:
     }
 
     QJsonObject m_root;
+    Unlisted m_unlisted;
 };
 
 } // namespace
 
-QString schemaViolation(const QJsonObject& schema, const QJsonValue& value)
+QString schemaViolation(const QJsonObject& schema, const QJsonValue& value, Unlisted unlisted)
 {
-    return Checker(schema).check(schema, value, QStringLiteral("$"));
-}
-
-QJsonValue toJsonValue(const procedure::yaml::Node& node)
-{
-    switch (node.kind) {
-    case procedure::yaml::Kind::Null: return QJsonValue::Null;
-    case procedure::yaml::Kind::Scalar: {
-        bool isNumber = false;
-        const double number = node.text.toDouble(&isNumber);
-        if (!node.quoted && (node.text == key("true") || node.text == key("false"))) {
-            return node.text == key("true");
-        }
-        return isNumber && !node.quoted ? QJsonValue(number) : QJsonValue(node.text);
-    }
-    case procedure::yaml::Kind::Sequence: {
-        QJsonArray out;
-        for (const procedure::yaml::Node& item : node.items) {
-            out.append(toJsonValue(item));
-        }
-        return out;
-    }
-    case procedure::yaml::Kind::Map: {
-        QJsonObject out;
-        for (const procedure::yaml::Entry& entry : node.entries) {
-            out[entry.key] = toJsonValue(entry.value);
-        }
-        return out;
-    }
-    }
-    return {};
+    return Checker(schema, unlisted).check(schema, value, QStringLiteral("$"));
 }
 
 } // namespace quorate::test
