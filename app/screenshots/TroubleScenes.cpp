@@ -94,7 +94,7 @@ QWidget* changedCertificate(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         {net::TrustDecision::Changed,
          QStringLiteral("The certificate of 10.20.0.12:9443 is no longer the one that was "
                         "accepted; compare its fingerprint with the node's before you accept it")},
-        outcome.hostPorts.front());
+        outcome.hostPorts.front().english());
     stage->clusters.nextOutcome = outcome;
     dialog->setKnown(stage->clusters.at(0).clusterFile(), QStringLiteral("ops1"));
     QCoreApplication::processEvents(); // the answer arrives

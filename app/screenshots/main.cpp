@@ -65,7 +65,7 @@ int main(int argc, char** argv)
             sized.size = own.expandedTo(widget->size()).expandedTo(widget->sizeHint());
         }
         if (const auto done = ui::SceneRenderer(shown).renderToFile(*widget, sized, path); !done) {
-            QTextStream(stderr) << describe(done.error()) << Qt::endl;
+            QTextStream(stderr) << describe(done.error()).english() << Qt::endl;
             ++failures;
         }
         for (int index = 0; index < static_cast<int>(stage->clusters.clusters().size()); ++index) {

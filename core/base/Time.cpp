@@ -24,8 +24,8 @@ Result<TimePoint> fromIso(const QString& text)
     const QDateTime at = QDateTime::fromString(text, Qt::ISODateWithMs);
     if (!at.isValid() || !form.match(text).hasMatch()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-time"),
-                    QStringLiteral("\"%1\" is not an ISO 8601 time").arg(text.left(40)),
-                    QStringLiteral("Write it with its zone, for example 2026-11-21T10:04:05Z"));
+                    Text::tr("\"%1\" is not an ISO 8601 time").arg(text.left(40)),
+                    Text::tr("Include the time zone, for example 2026-11-21T10:04:05Z"));
     }
     return TimePoint(Millis(at.toUTC().toMSecsSinceEpoch()));
 }

@@ -39,7 +39,8 @@ inline Catalogue readCatalogue(const QString& ts)
     bool isUnfinished = false;
     bool hasCount = false;
     for (QXmlStreamReader in(ts); !in.atEnd();) {
-        const QString name = in.readNext() == QXmlStreamReader::StartElement ? in.name().toString() : QString();
+        const QString name =
+            in.readNext() == QXmlStreamReader::StartElement ? in.name().toString() : QString();
         if (name == u"name") {
             context = in.readElementText();
         } else if (name == u"message") {
@@ -126,9 +127,11 @@ public:
         }
     }
     [[nodiscard]] bool isEmpty() const override { return false; }
-    [[nodiscard]] QString translate(const char* context, const char* source, const char* /*singular*/, int count) const override
+    [[nodiscard]] QString translate(const char* context, const char* source,
+                                    const char* /*singular*/, int count) const override
     {
-        const QStringList texts = m_texts.value(QString::fromUtf8(context) + u'|' + QString::fromUtf8(source));
+        const QStringList texts =
+            m_texts.value(QString::fromUtf8(context) + u'|' + QString::fromUtf8(source));
         return texts.value(count == 1 ? 0 : texts.size() - 1);
     }
     /// Words that our English texts have, and none of this language has.

@@ -39,7 +39,7 @@ void PrintTo(const Text& text, std::ostream* out) { ::PrintTo(text.english(), ou
 
 void PrintTo(const Error& error, std::ostream* out)
 {
-    *out << toString(error.kind).toStdString() << ": " << describe(error).toStdString();
+    *out << toString(error.kind).toStdString() << ": " << describe(error).english().toStdString();
     if (error.httpStatus != 0) {
         *out << " [HTTP " << error.httpStatus << ']';
     }

@@ -40,6 +40,30 @@ constexpr NoText kNoTexts[] = {
     {"^app/quoratectl/", "^(VIOLATION|(run|cert|meter) [a-z]+$|--set \"%1\"$)"},
     {"^app/quoratectl/commands/", // their names
      "^(clusters?|system|node|package|product|service|backup|replication|member) [a-z-]+$"},
+    // Documents and tools that are always in English.
+    {"^core/(report/(Html|VotersChart|History|Evidence)|procedure/PlanText|certificate/BoardFiles)",
+     ""},
+    {"^(app/quorate/(DemoDriver|main)|ui/common/SceneRenderer)", ""},
+    // Names, formats and commands.
+    {"", "^(CipherTrust Manager|Sentinel RMS|Microsoft Teams|Sans Serif|Quorate evidence, %1)$"},
+    {"^core/product/Activation", "^(Automated Sign-On|Advanced Authentication|Terminal ID)"},
+    {"", "yyyy|HH:mm|^%1 (min|h %2 min)$|^%1/system.yaml:|^(ingress|ConfigMap) %1/|^%1: client-"},
+    {"^app/quoratectl/",
+     R"(^quoratectl(: %1| %1\n%2\n| run %1: %2| cluster lease-namespace NAME| cert request -o FILE)$|^ *--[a-z])"},
+    {"^app/quoratectl/Arguments", "^(system|product|backup|replication) [a-z-]+$"},
+    {"^ui/cluster/ChangeQuestion", "^%1: no. %2$"},                              // the log
+    {"^core/service/certificate/ExchangeRestore", "^the previous certificate$"}, // JSON
+    // Stored words, and what is matched in a server's response.
+    {"",
+     "^(cut off|not ready|rule broken|out of reach|licence log|table of events|control plane)$"},
+    {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
+    {"^core/(certificate/X509|procedure/(Paths|LoaderSteps))",
+     R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},
+    {"^core/(domain/TypedText|net/CurlError|run/detail/Captured)",
+     "^(Not JSON|unknown ca|so this output may be incomplete.)$"},
+    {"^core/platform/kubernetes/(act/DrainPlan|observe/(Merge|NodeRoles))",
+     "^(because it is|disruption budget$|connection |transport is|no leader$|deadline |timed "
+     "out$|etcd member $)"},
     {"", "^\\s*<|</|=\"%"}, // HTML and SVG
     {"", "^(Authorization|Content-Type|Tus-Resumable): |^(POST|DELETE) /|^etcd: |^\\(\\["},
 };

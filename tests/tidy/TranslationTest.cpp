@@ -21,7 +21,8 @@
 namespace quorate::tidy {
 namespace {
 
-const QStringList kTranslatedAreas{QStringLiteral("core"), QStringLiteral("ui"), QStringLiteral("app/quorate"), QStringLiteral("app/quoratectl")};
+const QStringList kTranslatedAreas{QStringLiteral("core"), QStringLiteral("ui"),
+                                   QStringLiteral("app/quorate"), QStringLiteral("app/quoratectl")};
 
 QStringList sourcesBelow(const QString& area)
 {
@@ -92,7 +93,8 @@ QByteArray dataTexts()
     for (const Text& text : texts) {
         QByteArray source = text.toJson()[u"text"].toString().toUtf8();
         source.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
-        code += source.isEmpty() ? QByteArray() : "QT_TRANSLATE_NOOP(\"Text\", \"" + source + "\");\n";
+        code +=
+            source.isEmpty() ? QByteArray() : "QT_TRANSLATE_NOOP(\"Text\", \"" + source + "\");\n";
     }
     return code;
 }
@@ -101,8 +103,12 @@ void runLupdate(const QString& ts, const QString& dataFile)
 {
     QProcess lupdate;
     lupdate.setWorkingDirectory(test::sourcePath(QString()));
-    const QStringList options = test::text("-silent -no-obsolete -locations none -I . -tr-function-alias Q_DECLARE_TR_FUNCTIONS+=QUORATE_TR_CONTEXT").split(u' ');
-    lupdate.start(test::text(QUORATE_LUPDATE), options + kTranslatedAreas + QStringList{dataFile, test::text("-ts"), ts});
+    const QStringList options =
+        test::text("-silent -no-obsolete -locations none -I . -tr-function-alias "
+                   "Q_DECLARE_TR_FUNCTIONS+=QUORATE_TR_CONTEXT")
+            .split(u' ');
+    lupdate.start(test::text(QUORATE_LUPDATE),
+                  options + kTranslatedAreas + QStringList{dataFile, test::text("-ts"), ts});
     ASSERT_TRUE(lupdate.waitForFinished());
     ASSERT_EQ(lupdate.exitCode(), 0) << lupdate.readAllStandardError().toStdString();
 }
@@ -122,8 +128,10 @@ void expectComplete(const test::Catalogue& catalogue)
     EXPECT_GT(catalogue.size(), 3000U);
     for (const test::Translation& each : catalogue) {
         const std::string source = each.source.toStdString();
-        EXPECT_FALSE(each.texts.isEmpty() || each.texts.contains(QString())) << "not translated: " << source;
-        EXPECT_TRUE(!each.source.contains(u"%n") || !each.singular.isEmpty()) << "no English singular: " << source;
+        EXPECT_FALSE(each.texts.isEmpty() || each.texts.contains(QString()))
+            << "not translated: " << source;
+        EXPECT_TRUE(!each.source.contains(u"%n") || !each.singular.isEmpty())
+            << "no English singular: " << source;
         for (const QString& text : each.texts) {
             EXPECT_EQ(placeholdersOf(text), placeholdersOf(each.source)) << text.toStdString();
         }
@@ -145,7 +153,8 @@ TEST(Translations, HaveEveryText)
         ASSERT_TRUE(QFile::copy(folder.filePath(name), temp.filePath(name)));
         runLupdate(temp.filePath(name), dataFile);
         const test::Catalogue updated = test::readCatalogue(test::textOfFile(temp.filePath(name)));
-        EXPECT_EQ(updated.size(), test::readCatalogue(test::textOfFile(folder.filePath(name))).size())
+        EXPECT_EQ(updated.size(),
+                  test::readCatalogue(test::textOfFile(folder.filePath(name))).size())
             << name.toStdString() << " is out of date: run this test with QUORATE_REWRITE=1";
         expectComplete(updated);
     }
@@ -155,7 +164,8 @@ TEST(Translations, NoSentenceBypassesThem)
 {
     for (const QString& area : kTranslatedAreas) {
         for (const QString& path : sourcesBelow(area)) {
-            EXPECT_EQ(untranslatedIn(readSource(path, test::textOfSource(path))), QStringList()) << path.toStdString();
+            EXPECT_EQ(untranslatedIn(readSource(path, test::textOfSource(path))), QStringList())
+                << path.toStdString();
         }
     }
 }
@@ -165,8 +175,11 @@ TEST(Translations, ABareSentenceIsFound)
     const auto textsIn = [](const char* path, const char* code) {
         return untranslatedIn(readSource(QLatin1String(path), QString::fromUtf8(code)));
     };
-    EXPECT_EQ(textsIn("ui/cluster/A.cpp", "f(tr(\"One text\")); // \"a comment\"\n g(\"Two \"\n\"parts\");"), QStringList{QStringLiteral("Two parts")});
-    EXPECT_EQ(textsIn("core/run/A.cpp", "#include \"a b.h\"\nf(\"key\", Text::tr(\"%n runs\", \"%n run\", 1), \"The run ended\");"),
+    EXPECT_EQ(textsIn("ui/cluster/A.cpp",
+                      "f(tr(\"One text\")); // \"a comment\"\n g(\"Two \"\n\"parts\");"),
+              QStringList{QStringLiteral("Two parts")});
+    EXPECT_EQ(textsIn("core/run/A.cpp", "#include \"a b.h\"\nf(\"key\", Text::tr(\"%n runs\", \"%n "
+                                        "run\", 1), \"The run ended\");"),
               QStringList{QStringLiteral("The run ended")});
     EXPECT_EQ(textsIn("core/store/A.cpp", "f(\"SELECT a FROM b\");"), QStringList());
 }

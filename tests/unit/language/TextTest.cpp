@@ -33,7 +33,8 @@ TEST(Text, HasEnglishPluralsWithoutATranslator)
 
 TEST(Text, CombinesParts)
 {
-    EXPECT_EQ(Text::list({text("a"), text("b"), nodes(2)}).english(), text("a, b and 2 nodes are down"));
+    EXPECT_EQ(Text::list({text("a"), text("b"), nodes(2)}).english(),
+              text("a, b and 2 nodes are down"));
     EXPECT_EQ(Text::sentences({text("One"), {}, text("Two?")}).english(), text("One. Two?"));
     EXPECT_EQ(Text::tr("a text").capitalized().english(), text("A text"));
     EXPECT_TRUE(Text::join({{}, QString()}, ", ").isEmpty());
@@ -41,9 +42,10 @@ TEST(Text, CombinesParts)
 
 TEST(Text, IsRestoredFromItsStoredForm)
 {
-    const Text original = Text::sentences(
-        {Text::tr("%1: %2").arg(text("node-1"), nodes(1)).capitalized(),
-         Text::fromData(text("Drain {node}")).with(text("node"), Text::join({nodes(2), nodes(3)}, "/"))});
+    const Text original =
+        Text::sentences({Text::tr("%1: %2").arg(text("node-1"), nodes(1)).capitalized(),
+                         Text::fromData(text("Drain {node}"))
+                             .with(text("node"), Text::join({nodes(2), nodes(3)}, "/"))});
     const Text restored = Text::fromJson(original.toJson(), original.english());
     EXPECT_TRUE(original.toJson().isObject());
     EXPECT_EQ(restored.toJson(), original.toJson());
