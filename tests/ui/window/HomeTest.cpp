@@ -328,7 +328,7 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
     EXPECT_GE(files.size(), 9);
     for (const QString& file : files) {
         EXPECT_TRUE(QFile::exists(QStringLiteral(":/quorate/guide/") + file))
-            << file.toStdString() << " is missing in guide.qrc";
+            << file.toStdString() << " is not embedded";
     }
     EXPECT_EQ(all, files.size() + 1) << "and the terms";
     guide->search(QStringLiteral("kubeconfig etcd"));
