@@ -26,21 +26,23 @@ using Page = ui::UpgradeController::Page;
 
 std::vector<store::ActivityEntry> activityOf(int countMax)
 {
-    const auto entry = [](qint64 number, int minutesAgo, const char* kind, const char* text) {
+    const auto entry = [](qint64 number, int minutesAgo, const char* kind, const Text& text) {
         store::ActivityEntry made;
         made.sequence = number;
         made.at = fixtures::sceneTime() - std::chrono::minutes(minutesAgo);
         made.actor = QStringLiteral("ops1");
         made.cluster = gatewayProd().identity.id;
         made.kind = QString::fromLatin1(kind);
-        made.text = QString::fromUtf8(text);
+        made.text = text;
         return made;
     };
+    const Text staging = Text::tr("Stage %1 on %n nodes", "Stage %1 on %n node", 3)
+                             .arg(QStringLiteral("mss-appliance-14.2.0"));
     std::vector<store::ActivityEntry> entries{
-        entry(4, 11, "run", "Put mss-appliance-14.2.0 on 3 nodes: done"),
-        entry(3, 37, "run", "Upgrade to 14.2.0 was started (run 7f3a)"),
-        entry(2, 52, "act", "Backup taken and downloaded with its key"),
-        entry(1, 1212, "act", "The certificate of 4 endpoints was exchanged")};
+        entry(3, 11, "act", Text::tr("%1: completed").arg(staging)),
+        entry(2, 52, "act", Text::tr("%1: done").arg(Text::tr("Create and download a backup"))),
+        entry(1, 1212, "act",
+              Text::tr("%1: done").arg(actTitleOn(act::ClearLogs{}, QStringLiteral("node-3"))))};
     entries.resize(std::min(entries.size(), static_cast<size_t>(countMax)));
     return entries;
 }
@@ -67,8 +69,8 @@ std::vector<store::Incident> incidentsOf(TimePoint)
     const auto hosts = fixtures::hostAccess().identity;
     add(gateway, "node-2", 1120, "ready", "down", "node-1 and node-3", "");
     add(gateway, "node-2", 1108, "down", "ready", "node-2", "");
-    add(hosts, "", 590, "serving", "lost", "this console", "");
-    add(hosts, "", 589, "lost", "serving", "this console", "");
+    add(hosts, "", 590, "serving", "lost", "this computer", "");
+    add(hosts, "", 589, "lost", "serving", "this computer", "");
     add(fixtures::keysEmea().identity, "kme-2", 95, "ready", "restarting", "kme-1 and kme-3",
         "Upgrade to 2.11.0");
     return incidents;

@@ -229,9 +229,10 @@ QString ringCaption(const service::ClusterStatus& status)
         }
         return lines.join(u'\n');
     }
-    return dotted({QObject::tr("Quorum: %1 of %2").arg(assessment.majority).arg(assessment.voters),
-                   assessment.leader ? QObject::tr("Leader: %1").arg(assessment.leader->value)
-                                     : QObject::tr("Leader: unknown")});
+    return QObject::tr("Quorum needs %1 of %2").arg(assessment.majority).arg(assessment.voters)
+           + u'\n'
+           + (assessment.leader ? QObject::tr("Leader: %1").arg(assessment.leader->value)
+                                : QObject::tr("Leader: unknown"));
 }
 
 namespace {

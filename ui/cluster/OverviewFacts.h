@@ -14,7 +14,7 @@ namespace quorate::ui {
 
 /// The overview's content, computed without widgets.
 [[nodiscard]] RingData ringOf(const service::ClusterStatus& status, const QString& selectedId);
-/// "Quorum: 2 of 3 · Leader: node-1"
+/// Two lines: "Quorum needs 2 of 3", "Leader: node-1".
 [[nodiscard]] QString ringCaption(const service::ClusterStatus& status);
 /// Covers what was recorded, up to 24 hours.
 [[nodiscard]] StepChartData historyOf(const service::ClusterStatus& status, TimePoint now);

@@ -128,7 +128,7 @@ void addStateColumns(std::vector<Column<Row>>& columns)
     columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& row) { return row.name; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment"), .spare = 1},
+        {.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment"), .spare = 2},
          .text = [](const Row& row) { return row.environment.word; },
          .tone = [](const Row& row) { return row.environment.tone; }});
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
@@ -217,7 +217,7 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
     std::vector<Column<Row>> columns;
     addStateColumns(columns);
     columns.push_back(
-        {.info = {.id = QStringLiteral("voters"), .title = QObject::tr("Ready"), .spare = 2},
+        {.info = {.id = QStringLiteral("voters"), .title = QObject::tr("Ready"), .spare = 4},
          .text = [](const Row& row) { return row.voters; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version"), .spare = 3},
@@ -226,7 +226,7 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
                                  &Row::certificates));
     columns.push_back(
         dateColumn(QStringLiteral("backup"), QObject::tr("Last backup"), &Row::backup));
-    columns.back().info.spare = 2;
+    columns.back().info.spare = 1;
     columns.push_back(
         {.info = {.id = QStringLiteral("work"), .title = QObject::tr("Work"), .stretch = true},
          .text = [](const Row& row) { return row.work.isEmpty() ? QObject::tr("none") : row.work; },

@@ -208,8 +208,7 @@ void StepChart::paintEvent(QPaintEvent*)
                          int(Qt::AlignCenter), QString::number(value));
     }
     const QRectF times = visual(QRectF(area.left(), height() - line, area.width(), line), rect());
-    painter.drawText(times, int(Qt::AlignLeading),
-                     tr("%1 ago").arg(durationText(m_data.end - m_data.start)));
+    painter.drawText(times, int(Qt::AlignLeading), sensibleTimeText(m_data.start, m_data.end));
     painter.drawText(times, int(Qt::AlignTrailing), tr("now"));
     paintSteps(painter, visual(area, rect()), m_data, theme(), isMirrored());
 }

@@ -17,7 +17,7 @@ namespace {
 constexpr int kColumnMax = 420;
 constexpr int kFitRowsMax = 200;    // rows sampled to find a width
 constexpr int kStretchMin = 110;    // a stretch column can shrink to this width
-constexpr int kStretchWished = 200; // spare columns give way to this much of a stretch column
+constexpr int kStretchWished = 180; // spare columns give way to this much of a stretch column
 
 } // namespace
 
