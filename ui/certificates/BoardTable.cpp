@@ -177,15 +177,16 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
                        .text = statusText,
                        .tone = [](const Row& line) { return lookOf(line).tone; },
                        .glyph = [](const Row& line) { return lookOf(line).glyph; }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("certificate"), .title = QObject::tr("Certificate")},
-         .text = [](const Row& line) { return nameOf(line.row); },
-         .toolTip =
-             [](const Row& line) {
-                 return line.row.chain.empty()
-                            ? QString()
-                            : line.row.chain.front().names.join(QLatin1Char('\n'));
-             }});
+    columns.push_back({.info = {.id = QStringLiteral("certificate"),
+                                .title = QObject::tr("Certificate"),
+                                .spare = 1},
+                       .text = [](const Row& line) { return nameOf(line.row); },
+                       .toolTip =
+                           [](const Row& line) {
+                               return line.row.chain.empty()
+                                          ? QString()
+                                          : line.row.chain.front().names.join(QLatin1Char('\n'));
+                           }});
     addPlaces(columns);
     columns.push_back({.info = {.id = QStringLiteral("issuer"),
                                 .title = QObject::tr("Issued by"),

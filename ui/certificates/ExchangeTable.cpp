@@ -110,7 +110,7 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
                            return own.isSelfIssued ? QObject::tr("Self-signed") : own.issuerName;
                        }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("ends"), .title = QObject::tr("Expires in")},
+        {.info = {.id = QStringLiteral("ends"), .title = QObject::tr("Expires in"), .spare = 1},
          .text = [](const Row& line) { return daysText(line.now, line.days); },
          .sortValue = [](const Row& line) { return QVariant(line.days); },
          .tone = [](const Row& line) { return endTone(line.now.urgency, line.isClose); },
