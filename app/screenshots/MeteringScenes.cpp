@@ -84,18 +84,18 @@ Scene importScene(const char* name, bool isChosen)
                 stage->folder = std::make_unique<QTemporaryDir>();
                 const QString path = stage->folder->filePath(QStringLiteral("march.csv"));
                 static_cast<void>(savePlainFile(path,
-                                                "Wer;Los;Schluss;Was;Standort\n"
+                                                "Who;Arrived;Left;Tool;Site\n"
                                                 "berta;02.03.2026 08:12;02.03.2026 11:40;CAD;Ulm\n"
                                                 "bert;02.03.2026 08:30;02.03.2026 17:05;CAD;Ulm\n"
                                                 "eva;02.03.2026 09:01;;CAD;Berlin\n"
-                                                "jan;irgendwann;02.03.2026 12:00;CAM;Berlin\n"));
+                                                "jan;unknown;02.03.2026 12:00;CAM;Berlin\n"));
                 metering::ReadOptions options{.zone = metering::Zone()};
                 if (isChosen) {
-                    options.columns = {{QStringLiteral("user"), QStringLiteral("Wer")},
-                                       {QStringLiteral("start"), QStringLiteral("Los")},
-                                       {QStringLiteral("end"), QStringLiteral("Schluss")},
-                                       {QStringLiteral("product"), QStringLiteral("Was")},
-                                       {QStringLiteral("Standort"), QStringLiteral("Standort")}};
+                    options.columns = {{QStringLiteral("user"), QStringLiteral("Who")},
+                                       {QStringLiteral("start"), QStringLiteral("Arrived")},
+                                       {QStringLiteral("end"), QStringLiteral("Left")},
+                                       {QStringLiteral("product"), QStringLiteral("Tool")},
+                                       {QStringLiteral("Site"), QStringLiteral("Site")}};
                 }
                 auto* dialog = new ui::ImportDialog(stage->context, metering::Zone(), path, options,
                                                     stage->window.get());

@@ -5,7 +5,7 @@ namespace quorate::report::pdf {
 
 PdfColour colourOf(Severity severity)
 {
-    constexpr std::array kColours{kMuted, PdfColour(0x1e7f4f), PdfColour(0xc47a00),
+    constexpr std::array kColours{kMuted, PdfColour(0x1e7f4f), PdfColour(0xb36b00),
                                   PdfColour(0xc62f2f)};
     return kColours.at(std::size_t(severity));
 }

@@ -2,6 +2,7 @@
 #include "core/report/Sheet.h"
 
 #include "core/report/SheetPages.h"
+#include "core/report/UsageVerdict.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -86,7 +87,7 @@ public:
     {
         put(m_heads, true);
         for (std::size_t row = 0; row < m_sheet.count; ++row) {
-            put(textsOf(row), false);
+            put(textsOf(row), false, inkOf(row));
         }
     }
 
@@ -109,6 +110,18 @@ private:
             texts.append(text);
         }
         return texts;
+    }
+
+    /// Highlights the rows of pools that were short of licences.
+    [[nodiscard]] PdfColour inkOf(std::size_t row) const
+    {
+        const qsizetype column =
+            m_sheet.states.empty() ? -1 : m_sheet.keys.indexOf(QLatin1String("state"));
+        const QString state = column < 0 ? QString() : m_sheet.row(row).at(column).toString();
+        if (state == toString(PoolState::Exceeded) || state == toString(PoolState::Full)) {
+            return colourOf(Severity::Critical);
+        }
+        return state == toString(PoolState::NearlyFull) ? colourOf(Severity::Warning) : kInk;
     }
 
     void measure()
@@ -153,9 +166,9 @@ private:
                || (at > 0 && at + 1 == m_columns.size() && m_columns[at - 1].isNumeric);
     }
 
-    void put(const QStringList& texts, bool isHead)
+    void put(const QStringList& texts, bool isHead, PdfColour ink = kInk)
     {
-        const PdfFont font = isHead ? kHeadFont : kCellFont;
+        const PdfFont font{kCellFont.size, isHead, ink};
         std::vector<QStringList> cells;
         qsizetype lines = 1;
         for (std::size_t at = 0; at < m_columns.size(); ++at) {
@@ -253,7 +266,11 @@ Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
     if (cover.week) {
         pdf::drawWeek(pages, *cover.week);
     }
-    for (std::size_t at = 0; at < sheets.size(); ++at) {
+    std::vector<std::size_t> shortestFirst(sheets.size());
+    std::iota(shortestFirst.begin(), shortestFirst.end(), 0);
+    std::ranges::stable_sort(shortestFirst, {},
+                             [&sheets](std::size_t at) { return sheets[at].count; });
+    for (const std::size_t at : shortestFirst) {
         pdf::putSheet(pages, cover, sheets[at], columns[at], zone);
     }
     if (widest == 0 && cover.headline.isEmpty()) {

@@ -173,6 +173,7 @@ QWidget* ImportDialog::makeOptions()
     m_firstDay->setPlaceholderText(tr("YYYY-MM-DD"));
     m_options = new QFormLayout(page);
     m_options->setContentsMargins(0, 0, 0, 0);
+    m_options->setHorizontalSpacing(m_context.theme.px(12));
     m_options->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
     for (QWidget* field : std::initializer_list<QWidget*>{zones, dates, m_firstDay}) {
         m_options->addRow(field->accessibleName(), field);
@@ -231,6 +232,14 @@ void ImportDialog::showColumns()
 {
     const metering::Preview& preview = *m_controller.preview();
     const auto all = meanings();
+    if (m_meanings.empty() && !preview.columns.isEmpty()) {
+        for (const QString& title : {tr("Column"), tr("Import as"), tr("Examples")}) {
+            const int at = m_columns->count();
+            m_columns->addWidget(
+                new TextLabel(m_context.theme, TextStyle::CaptionStrong, title, this, Tone::Muted),
+                0, at);
+        }
+    }
     for (int at = int(m_meanings.size()); at < int(preview.columns.size()); ++at) {
         const QString& name = preview.columns.at(at);
         QStringList samples;
@@ -252,9 +261,10 @@ void ImportDialog::showColumns()
         });
         auto* sample = new ElidedLabel(m_context.theme, samples.join(QStringLiteral(" · ")), this);
         sample->setTone(Tone::Muted);
-        m_columns->addWidget(new TextLabel(m_context.theme, TextStyle::Strong, name, this), at, 0);
-        m_columns->addWidget(meaning, at, 1);
-        m_columns->addWidget(sample, at, 2);
+        m_columns->addWidget(new TextLabel(m_context.theme, TextStyle::Strong, name, this), at + 1,
+                             0);
+        m_columns->addWidget(meaning, at + 1, 1);
+        m_columns->addWidget(sample, at + 1, 2);
         m_meanings.push_back(meaning);
     }
     for (std::size_t at = 0; at < m_meanings.size(); ++at) {
