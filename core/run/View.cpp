@@ -101,6 +101,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
             view.output.clear();
         }
         if (view.state != StepState::Failed) {
+            view.result = state.stage == Stage::Verify ? Text() : view.result; // not proved yet
             view.waitingFor = waitingFor(plan, state, step, now);
             // The Look stage is brief, and is retried until its limit.
             view.heldUpBy = state.stage == Stage::Look ? Text() : state.live.memory.missing;

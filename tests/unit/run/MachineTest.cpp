@@ -348,6 +348,7 @@ TEST(Machine, CancelStopsTheServiceThatTheRunHadStarted)
     bench.node(1).services = services;
     bench.look();
     EXPECT_EQ(bench.state.stage, Stage::Verify);
+    EXPECT_TRUE(currentStep(viewOf(bench.plan, bench.state, bench.now))->result.isEmpty());
     EXPECT_FALSE(bench.state.obligations.front().closedAt);
     bench.node(1).services.clear();
     bench.look();
