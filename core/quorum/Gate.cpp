@@ -264,7 +264,7 @@ GateReason noConflict(const Case& c)
 }
 
 /// What taking a ready voter out of service means for the cluster.
-TextList absenceEffect(const Case& c)
+TextList absenceEffect(const Case& c, Verdict verdict)
 {
     const Assessment& a = c.assessment;
     const int margin = a.ready - c.cost - a.majority;
@@ -275,6 +275,9 @@ TextList absenceEffect(const Case& c)
                      ? Text::tr("Without %1, the cluster will lose quorum and stop")
                      : Text::tr("Without %1, the cluster may lose quorum and stop"))
                     .arg(c.name)};
+    }
+    if (verdict != Verdict::Yes) {
+        return {}; // refused for another reason
     }
     const Text absence =
         c.request.permanent
@@ -301,7 +304,7 @@ Text gateSentence(const Case& c, Verdict verdict)
         parts.append(detail::quorumNeeds(a.majority));
     }
     if (c.cost > 0 && verdict != Verdict::Unknown) {
-        parts += absenceEffect(c);
+        parts += absenceEffect(c, verdict);
     } else if (verdict == Verdict::Yes) {
         parts.append(Text::tr("%1 is not a ready voter, so quorum is not affected").arg(c.name));
     }
