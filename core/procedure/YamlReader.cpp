@@ -28,9 +28,16 @@ Text mismatch(const Node& value, const Text& expected)
                : Text::tr("expected %1").arg(expected);
 }
 
+Text mismatchUnquoted(const Node& value, const Text& expected)
+{
+    return value.quoted ? Text::tr("expected %1, without quotes").arg(expected)
+                        : mismatch(value, expected);
+}
+
 Text wholeNumber(qint64 min, qint64 max)
 {
-    return Text::tr("a whole number from %1 to %2").arg(min, max);
+    return min == max ? Text(QString::number(min))
+                      : Text::tr("a whole number from %1 to %2").arg(min, max);
 }
 
 bool isHex(const QString& text, int bytes)
@@ -154,7 +161,7 @@ bool MapReader::flagOr(const QString& key, bool fallback)
     const QString word = value->text.toLower();
     const bool isTrue = word == QLatin1String("true");
     if (value->quoted || (!isTrue && word != QLatin1String("false"))) {
-        reject(key, mismatch(*value, Text::tr("true or false")));
+        reject(key, mismatchUnquoted(*value, Text::tr("true or false")));
     }
     return isTrue;
 }
@@ -179,7 +186,7 @@ qint64 MapReader::integerOr(const QString& key, qint64 fallback, qint64 min, qin
     }
     const qint64 read = value->text.toLongLong();
     if (value->quoted || !form.match(value->text).hasMatch() || read < min || read > max) {
-        reject(key, mismatch(*value, expected));
+        reject(key, mismatchUnquoted(*value, expected));
         return fallback;
     }
     return read;

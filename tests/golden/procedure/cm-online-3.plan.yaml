@@ -1,10 +1,10 @@
 # Quorate plan: CipherTrust Manager, online in place (practice), to 2.11.0
 format: 1
-hash: "6df2645abf7b1510ceaa9769e7d6013af77e40e6922cf242465740a682304344"
+hash: e09f1d536a1f50a262b60f2af76aa8b1bf94318d400b38111f0df02b7b230834
 procedure:
   id: cm-online
   title: "CipherTrust Manager, online in place (practice)"
-  sha256: f2097c90f8f15b952592b72719ccb08f3a5961d484f8881089c6c2dff32f917d
+  sha256: d3ade89b521a91320d323ca9a32a8715ee7b00ae2ac9481d48e79b437b59fa15
 cluster:
   id: c1
   name: practice
@@ -38,61 +38,61 @@ green-interval: 10 s
 speed: 1
 users:
   cut-off: false
-  impact: "The cluster serves throughout. The first node locks the shared database for under 30 s, when any node may answer with errors; clients of the node being upgraded must do without it for 10 minutes or more."
-undo: "Until the first node has installed the package nothing needs to be undone. After that there is no way back for a cluster but to build it anew on the old version and restore the backup taken by this run; a backup of the new version can never be restored on the old one."
+  impact: "The cluster stays available. The first node locks the shared database for less than 30 s, and any node may return errors during that time. Each node is unavailable to its clients for 10 minutes or more."
+undo: "No rollback is needed until the first node has installed the package. After that, the only way to roll back is to rebuild the cluster on the old version and restore the backup from this run. A backup of the new version cannot be restored on the old one."
 planned-at: "2026-11-21T10:00:00.000Z"
 backup-folder: "/backups/practice"
 
 warnings:
   - id: no-spare-voter
     severity: info
-    text: "While a node is out, one more failure stops the cluster (3 voters, 2 needed)."
+    text: "While a node is offline, one more failure would stop the cluster (3 voters, 2 needed for quorum)."
 
 checks:
   - id: all-nodes-ready
     severity: error
-    title: Every node is up and operating normally
-    cure: "Put it right first; remove obsolete members before anything else."
+    title: All nodes are operating normally
+    cure: "Remove any obsolete members, then repair the nodes that are not ready."
   - id: quorum-margin
     severity: error
-    title: One node may leave
-    cure: "Bring back the nodes that are missing, or lower the reserve."
+    title: The cluster tolerates one node going offline
+    cure: "Return the missing nodes to service, or lower the reserve."
   - id: no-disagreements
     severity: error
     title: The nodes agree on members and leader
-    cure: Remove obsolete members and re-join those that are not active.
+    cure: "Remove obsolete members, and rejoin inactive ones."
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the cluster
-    cure: Wait until the other work has ended.
+    title: No other operation is in progress
+    cure: Wait for the other operation to finish.
   - id: node-conditions
     severity: error
     title: No node reports an error
-    cure: "Read the node's own message and put it right before going on."
+    cure: Correct the error that the node reports.
   - id: verification-passed
     severity: error
-    title: What was installed last was verified
-    cure: "Do not install over it; ask the vendor."
+    title: The last installation passed verification
+    cure: Do not install over it. Contact the vendor.
   - id: versions-supported
     severity: error
-    title: "One minor version at a time, by a tested path"
-    cure: Upgrade the whole cluster to the minor version in between first.
+    title: The upgrade path is tested (one minor version at a time)
+    cure: Upgrade the whole cluster to the intermediate minor version first.
     parameters:
       paths: ">=2.8.0 <2.9.0 to >=2.8.0 <2.10.0, one minor at a time; >=2.9.0 <2.10.0 to >=2.9.0 <2.11.0, one minor at a time; >=2.10.0 <2.11.0 to >=2.10.0 <2.12.0, one minor at a time; >=2.11.0 <2.12.0 to >=2.11.0 <2.12.0, one minor at a time"
   - id: package-staged-everywhere
     severity: error
-    title: "The package lies on every node, verified"
-    cure: "Stage the package again; it must have the same SHA-256 on every node."
+    title: The package is staged and verified on every node
+    cure: Stage the package. Its SHA-256 must be the same on every node.
   - id: disk-free
     severity: error
-    title: "12 GB are free beside the package"
-    cure: "Free space on the node, for example by removing old packages, backups and logs."
+    title: "12 GB of disk space is free in addition to the package"
+    cure: "Free up disk space on the node, for example by removing old packages, backups and logs."
     parameters:
       bytes-min: "12000000000"
   - id: backup-recent
     severity: error
-    title: Backup and backup key are downloaded
-    cure: "Take the backup again; without its key it cannot be read."
+    title: The backup and its key are downloaded
+    cure: Create the backup again. It cannot be restored without its key.
   - id: odd-voters
     severity: warning
     title: The number of voters is odd
@@ -101,12 +101,12 @@ checks:
   - id: mixed-versions
     severity: warning
     title: All nodes run the same version
-    cure: "Expected when an upgrade is taken up again; finish it soon, mixed versions misbehave."
+    cure: "This is expected if you are continuing an upgrade. Finish it soon, because mixed versions can cause errors."
 
 steps:
   - id: "0001"
     do: take-backup
-    title: Take and download a backup and its key
+    title: Create and download a backup and its key
     expected: 2 min
     warn-after: 10 min
     limit: 30 min
@@ -114,16 +114,16 @@ steps:
     # node-2
   - id: "0002"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: node-2
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0003"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: node-2
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     expected: 5 s
     limit: 2 min
   - id: "0004"
@@ -140,10 +140,10 @@ steps:
     point-of-no-return: true
   - id: "0005"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-2
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     expected: 5 s
     limit: 2 min
   - id: "0006"
@@ -158,9 +158,9 @@ steps:
     repeatable: false
   - id: "0007"
     do: wait-back
-    title: Wait until the node operates normally
+    title: Wait for the node to be ready
     node: node-2
-    waits-for: "node-2 ready, 2.11.0, voter, stable for 2 min"
+    waits-for: "node-2 ready and voting on 2.11.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
@@ -168,16 +168,16 @@ steps:
     # node-3
   - id: "0008"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: node-3
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0009"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: node-3
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     expected: 5 s
     limit: 2 min
   - id: "0010"
@@ -194,10 +194,10 @@ steps:
     point-of-no-return: true
   - id: "0011"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-3
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     expected: 5 s
     limit: 2 min
   - id: "0012"
@@ -212,9 +212,9 @@ steps:
     repeatable: false
   - id: "0013"
     do: wait-back
-    title: Wait until the node operates normally
+    title: Wait for the node to be ready
     node: node-3
-    waits-for: "node-3 ready, 2.11.0, voter, stable for 2 min"
+    waits-for: "node-3 ready and voting on 2.11.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
@@ -222,16 +222,16 @@ steps:
     # node-1
   - id: "0014"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: node-1
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0015"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: node-1
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     expected: 5 s
     limit: 2 min
   - id: "0016"
@@ -248,10 +248,10 @@ steps:
     point-of-no-return: true
   - id: "0017"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-1
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     expected: 5 s
     limit: 2 min
   - id: "0018"
@@ -266,9 +266,9 @@ steps:
     repeatable: false
   - id: "0019"
     do: wait-back
-    title: Wait until the node operates normally
+    title: Wait for the node to be ready
     node: node-1
-    waits-for: "node-1 ready, 2.11.0, voter, stable for 2 min"
+    waits-for: "node-1 ready and voting on 2.11.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
@@ -276,8 +276,8 @@ steps:
     # the cluster
   - id: "0020"
     do: wait-all-ready
-    title: Wait until all nodes are ready
-    waits-for: "every node ready, stable for 2 min"
+    title: Wait for all nodes to be ready
+    waits-for: "All nodes ready, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min

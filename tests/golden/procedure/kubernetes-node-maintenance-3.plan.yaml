@@ -1,10 +1,10 @@
 # Quorate plan: Kubernetes node maintenance, one node at a time
 format: 1
-hash: "3fb136af9912d823a390e4f4086ba017ad0f928db39f1b9d1707130c907a680c"
+hash: fb73eb3154432c86f6d253c9b5169e7227f3f12980966f208e32f669427d7855
 procedure:
   id: kubernetes-node-maintenance
   title: "Kubernetes node maintenance, one node at a time"
-  sha256: "788a0dfbc8ad03cccd8c611702347214607b2f7c3a77d25f674b8180e5038aa6"
+  sha256: fa8ec9c44f44c9b8bcfde0ceecc77a3faf5c5adede0d1ab0727d56822e79941b
 cluster:
   id: c1
   name: practice
@@ -30,47 +30,47 @@ green-interval: 10 s
 speed: 1
 users:
   cut-off: false
-  impact: "Pods move from the node to others; how much of that users notice is decided by the workloads and their disruption budgets."
-undo: "Until the work on a node begins, uncordoning it undoes everything but the moved pods. What was done on the node is for whoever did it to undo."
+  impact: Pods move to other nodes. The effect on users depends on the workloads and their disruption budgets.
+undo: "Until work on a node begins, uncordoning it reverts everything except the moved pods. Any work done on the node must be rolled back manually."
 planned-at: "2026-11-21T10:00:00.000Z"
 
 warnings:
   - id: no-spare-voter
     severity: info
-    text: "While a node is out, one more failure stops the cluster (3 voters, 2 needed)."
+    text: "While a node is offline, one more failure would stop the cluster (3 voters, 2 needed for quorum)."
   - id: manual-steps
     severity: warning
-    text: "3 of 27 steps are done by hand: someone has to be there for the whole run."
+    text: "3 of 27 steps are manual. An operator must be present for the whole run."
 
 obligations:
   - id: node-cordoned/cp-1
-    title: "A node takes no new work (cordoned): cp-1"
+    title: "Node is cordoned: cp-1"
   - id: node-cordoned/cp-2
-    title: "A node takes no new work (cordoned): cp-2"
+    title: "Node is cordoned: cp-2"
   - id: node-cordoned/cp-3
-    title: "A node takes no new work (cordoned): cp-3"
+    title: "Node is cordoned: cp-3"
 
 checks:
   - id: all-nodes-ready
     severity: error
     title: Every control-plane node is ready
-    cure: "Bring the node back first; maintenance may only begin, and go on, with every control-plane node ready."
+    cure: Return the node to service. Maintenance can start or continue only when every control-plane node is ready.
   - id: quorum-margin
     severity: error
-    title: One node may leave
-    cure: "Bring back the nodes that are missing, or lower the reserve."
+    title: The cluster tolerates one node going offline
+    cure: "Return the missing nodes to service, or lower the reserve."
   - id: no-disagreements
     severity: error
     title: The nodes agree on members and leader
-    cure: "Look at the network between the nodes; wait until each names the same members."
+    cure: "Check the network between the nodes, and wait until they all report the same members."
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the cluster
-    cure: "Wait until the other work has ended, and uncordon what was left cordoned."
+    title: No other operation is in progress
+    cure: "Wait for the other operation to finish, and uncordon any nodes that are still cordoned."
   - id: node-conditions
     severity: error
     title: No node reports an error
-    cure: "Read the node's own message and put it right before going on."
+    cure: Correct the error that the node reports.
   - id: odd-voters
     severity: warning
     title: The number of voters is odd
@@ -82,28 +82,28 @@ steps:
     # cp-1
   - id: "0001"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: cp-1
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0002"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: cp-1
-    waits-for: a fresh yes of the gate for cp-1
+    waits-for: Quorum check for cp-1
     expected: 5 s
     limit: 2 min
   - id: "0003"
     do: cordon
-    title: Let the node take no new work
+    title: Cordon the node
     node: cp-1
     expected: 5 s
     limit: 2 min
     opens: node-cordoned/cp-1
   - id: "0004"
     do: drain
-    title: Move its pods to other nodes
+    title: Drain the node
     node: cp-1
     drain-limit: 10 min
     expected: 2 min
@@ -115,42 +115,42 @@ steps:
     takes-voter-away: true
   - id: "0005"
     do: gate
-    title: Look again right before the work
+    title: Quorum check before the maintenance work
     node: cp-1
-    waits-for: a fresh yes of the gate for cp-1
+    waits-for: Quorum check for cp-1
     expected: 5 s
     limit: 2 min
   - id: "0006"
     do: manual
-    title: Do your work on the node
+    title: Perform the maintenance work
     node: cp-1
-    instructions: "Do your work on cp-1; restart it if the work needs that."
-    question: "Is the work on cp-1 done, and the node switched on again?"
-    waits-for: "a person's answer"
+    instructions: "Perform the maintenance work on cp-1, and restart it if necessary."
+    question: "Is the work on cp-1 complete, and is the node running?"
+    waits-for: Your confirmation
     expected: 15 min
     limit: 30 min
     takes-voter-away: true
     repeatable: false
   - id: "0007"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: cp-1
-    waits-for: "cp-1 ready, voter, stable for 2 min"
+    waits-for: "cp-1 ready and voting, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
   - id: "0008"
     do: resume
-    title: Let the node take work again
+    title: Uncordon the node
     node: cp-1
     expected: 5 s
     limit: 5 min
     closes: node-cordoned/cp-1
   - id: "0009"
     do: wait-back
-    title: Be sure of the node before the next one
+    title: Verify that the node is stable
     node: cp-1
-    waits-for: "cp-1 ready, voter, stable for 2 min"
+    waits-for: "cp-1 ready and voting, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
@@ -158,28 +158,28 @@ steps:
     # cp-2
   - id: "0010"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: cp-2
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0011"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: cp-2
-    waits-for: a fresh yes of the gate for cp-2
+    waits-for: Quorum check for cp-2
     expected: 5 s
     limit: 2 min
   - id: "0012"
     do: cordon
-    title: Let the node take no new work
+    title: Cordon the node
     node: cp-2
     expected: 5 s
     limit: 2 min
     opens: node-cordoned/cp-2
   - id: "0013"
     do: drain
-    title: Move its pods to other nodes
+    title: Drain the node
     node: cp-2
     drain-limit: 10 min
     expected: 2 min
@@ -191,42 +191,42 @@ steps:
     takes-voter-away: true
   - id: "0014"
     do: gate
-    title: Look again right before the work
+    title: Quorum check before the maintenance work
     node: cp-2
-    waits-for: a fresh yes of the gate for cp-2
+    waits-for: Quorum check for cp-2
     expected: 5 s
     limit: 2 min
   - id: "0015"
     do: manual
-    title: Do your work on the node
+    title: Perform the maintenance work
     node: cp-2
-    instructions: "Do your work on cp-2; restart it if the work needs that."
-    question: "Is the work on cp-2 done, and the node switched on again?"
-    waits-for: "a person's answer"
+    instructions: "Perform the maintenance work on cp-2, and restart it if necessary."
+    question: "Is the work on cp-2 complete, and is the node running?"
+    waits-for: Your confirmation
     expected: 15 min
     limit: 30 min
     takes-voter-away: true
     repeatable: false
   - id: "0016"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: cp-2
-    waits-for: "cp-2 ready, voter, stable for 2 min"
+    waits-for: "cp-2 ready and voting, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
   - id: "0017"
     do: resume
-    title: Let the node take work again
+    title: Uncordon the node
     node: cp-2
     expected: 5 s
     limit: 5 min
     closes: node-cordoned/cp-2
   - id: "0018"
     do: wait-back
-    title: Be sure of the node before the next one
+    title: Verify that the node is stable
     node: cp-2
-    waits-for: "cp-2 ready, voter, stable for 2 min"
+    waits-for: "cp-2 ready and voting, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
@@ -234,28 +234,28 @@ steps:
     # cp-3
   - id: "0019"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: cp-3
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0020"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: cp-3
-    waits-for: a fresh yes of the gate for cp-3
+    waits-for: Quorum check for cp-3
     expected: 5 s
     limit: 2 min
   - id: "0021"
     do: cordon
-    title: Let the node take no new work
+    title: Cordon the node
     node: cp-3
     expected: 5 s
     limit: 2 min
     opens: node-cordoned/cp-3
   - id: "0022"
     do: drain
-    title: Move its pods to other nodes
+    title: Drain the node
     node: cp-3
     drain-limit: 10 min
     expected: 2 min
@@ -267,42 +267,42 @@ steps:
     takes-voter-away: true
   - id: "0023"
     do: gate
-    title: Look again right before the work
+    title: Quorum check before the maintenance work
     node: cp-3
-    waits-for: a fresh yes of the gate for cp-3
+    waits-for: Quorum check for cp-3
     expected: 5 s
     limit: 2 min
   - id: "0024"
     do: manual
-    title: Do your work on the node
+    title: Perform the maintenance work
     node: cp-3
-    instructions: "Do your work on cp-3; restart it if the work needs that."
-    question: "Is the work on cp-3 done, and the node switched on again?"
-    waits-for: "a person's answer"
+    instructions: "Perform the maintenance work on cp-3, and restart it if necessary."
+    question: "Is the work on cp-3 complete, and is the node running?"
+    waits-for: Your confirmation
     expected: 15 min
     limit: 30 min
     takes-voter-away: true
     repeatable: false
   - id: "0025"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: cp-3
-    waits-for: "cp-3 ready, voter, stable for 2 min"
+    waits-for: "cp-3 ready and voting, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
   - id: "0026"
     do: resume
-    title: Let the node take work again
+    title: Uncordon the node
     node: cp-3
     expected: 5 s
     limit: 5 min
     closes: node-cordoned/cp-3
   - id: "0027"
     do: wait-back
-    title: Be sure of the node before the next one
+    title: Verify that the node is stable
     node: cp-3
-    waits-for: "cp-3 ready, voter, stable for 2 min"
+    waits-for: "cp-3 ready and voting, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min

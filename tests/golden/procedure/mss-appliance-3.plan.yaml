@@ -1,10 +1,10 @@
 # Quorate plan: MSS appliance, one node at a time (practice), to 14.2.0
 format: 1
-hash: "0d973c4095a9fab5c5cabbd835d459047795ed71bf68e7b60365a913920b1531"
+hash: b71644438da502d3f9f04c9aa5632504905b2cba44f4cdbdb2fd0edf23547e71
 procedure:
   id: mss-appliance
   title: "MSS appliance, one node at a time (practice)"
-  sha256: "8d7b9c989424324623f579c468a6a5f021d932ddd65af13610d294ae7f6adbfe"
+  sha256: eb2f1ccf3d39122c90b2f122e0558d86a60f30bb234bb6b6af70a4f6dd181d4b
 cluster:
   id: c1
   name: practice
@@ -38,17 +38,17 @@ green-interval: 10 s
 speed: 1
 users:
   cut-off: true
-  impact: "Users cannot work with the cluster from the first node to the end of the update; plan a maintenance window."
-undo: "Until the first node has installed the package nothing needs to be undone. After that the only way back is the snapshot of each machine taken before; a node is never set back to an older version on its own."
+  impact: Users cannot work with the cluster at any time during the upgrade. Schedule a maintenance window.
+undo: "No rollback is needed until the first node has installed the package. After that, the only way to roll back is to restore the snapshot of every node. Never roll back a single node to an older version."
 planned-at: "2026-11-21T10:00:00.000Z"
 
 warnings:
   - id: users-cut-off
     severity: warning
-    text: "Users cannot work with the cluster from the first node to the end of the update; plan a maintenance window."
+    text: Users cannot work with the cluster at any time during the upgrade. Schedule a maintenance window.
   - id: no-spare-voter
     severity: info
-    text: "While a node is out, one more failure stops the cluster (3 voters, 2 needed)."
+    text: "While a node is offline, one more failure would stop the cluster (3 voters, 2 needed for quorum)."
 
 obligations:
   - id: ssh-started
@@ -58,62 +58,62 @@ checks:
   - id: all-nodes-ready
     severity: error
     title: Every node is ready
-    cure: "Bring the node back first; the update may only begin, and go on, with every node ready."
+    cure: Return the node to service. The upgrade can start or continue only when every node is ready.
   - id: quorum-margin
     severity: error
-    title: One node may leave
-    cure: "Bring back the nodes that are missing, or lower the reserve."
+    title: The cluster tolerates one node going offline
+    cure: "Return the missing nodes to service, or lower the reserve."
   - id: no-disagreements
     severity: error
     title: The nodes agree on members and leader
-    cure: "Look at the network between the nodes; wait until each names the same members and the same leader."
+    cure: "Check the network between the nodes, and wait until they all report the same members and leader."
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the cluster
-    cure: "Wait until the other work has ended; switch off automatic updates."
+    title: No other operation is in progress
+    cure: "Wait for the other operation to finish, and disable automatic updates."
   - id: node-conditions
     severity: error
     title: No node reports an error
-    cure: "Read the node's own message and put it right before going on."
+    cure: Correct the error that the node reports.
   - id: activations-current
     severity: warning
     title: No activation file is obsolete
-    cure: "Remove the older files (Products & services); left in place they can cut users off after the upgrade."
+    cure: "Remove the older files on the Products tab, or users may be disconnected after the upgrade."
     before-each-node: false
   - id: verification-passed
     severity: error
-    title: What was installed last was verified
-    cure: "Repair the node or set it back to its snapshot; do not install over it."
+    title: The last installation passed verification
+    cure: Repair the node or restore its snapshot. Do not install over it.
   - id: versions-supported
     severity: error
-    title: The step between the versions is supported
-    cure: Upgrade to a version in between first.
+    title: The upgrade path is supported
+    cure: Upgrade to an intermediate version first.
     parameters:
       paths: ">=14.0.0 <15.0.0 to >=14.0.0 <15.0.0"
   - id: package-staged-everywhere
     severity: error
-    title: "The package lies on every node, verified"
-    cure: "Stage the package again; it must have the same SHA-256 on every node."
+    title: The package is staged and verified on every node
+    cure: Stage the package. Its SHA-256 must be the same on every node.
   - id: disk-free
     severity: error
-    title: Enough disk space for the installation
-    cure: "Free space on the node, for example by removing old packages and logs."
+    title: There is enough disk space for the installation
+    cure: "Free up disk space on the node, for example by removing old packages and logs."
     parameters:
       bytes-min: "1000000000"
       package-copies: "2"
   - id: odd-voters
     severity: warning
     title: The number of voters is odd
-    cure: Add or remove a node after the update.
+    cure: Add or remove a node after the upgrade.
     before-each-node: false
   - id: mixed-versions
     severity: warning
     title: All nodes run the same version
-    cure: "Expected when an update is taken up again; otherwise find out why."
+    cure: "This is expected if you are continuing an upgrade. Otherwise, find out why the versions differ."
   - id: snapshot-taken
     severity: warning
-    title: Snapshots of the machines were taken
-    cure: "Take a snapshot of every machine; it is the only way back."
+    title: Every node has a snapshot
+    cure: Take a snapshot of every node. Snapshots are the only way to roll back.
     before-each-node: false
 
 steps:
@@ -121,22 +121,22 @@ steps:
     # node-2
   - id: "0001"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: node-2
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0002"
     do: look-for-updates
-    title: Look for online updates
+    title: Check for online updates
     node: node-2
     expected: 30 s
     limit: 5 min
   - id: "0003"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: node-2
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     expected: 5 s
     limit: 2 min
   - id: "0004"
@@ -170,10 +170,10 @@ steps:
     point-of-no-return: true
   - id: "0007"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-2
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     expected: 5 s
     limit: 2 min
   - id: "0008"
@@ -188,30 +188,30 @@ steps:
     repeatable: false
   - id: "0009"
     do: resume
-    title: Let the node work again
+    title: Return the node to service
     node: node-2
     expected: 10 s
     limit: 5 min
   - id: "0010"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-2
-    waits-for: "node-2 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-2 ready and voting on 14.2.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
   - id: "0011"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-2
     expected: 30 s
     limit: 5 min
   - id: "0012"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-2
     when: updates-available
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     limit: 2 min
   - id: "0013"
     do: install-updates
@@ -224,10 +224,10 @@ steps:
     repeatable: false
   - id: "0014"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-2
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     limit: 2 min
   - id: "0015"
     do: reboot
@@ -240,26 +240,26 @@ steps:
     repeatable: false
   - id: "0016"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-2
     when: restarted-since-gate
-    waits-for: "node-2 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-2 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0017"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-2
     round: 2
     expected: 30 s
     limit: 5 min
   - id: "0018"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-2
     when: updates-available
     round: 2
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     limit: 2 min
   - id: "0019"
     do: install-updates
@@ -273,11 +273,11 @@ steps:
     repeatable: false
   - id: "0020"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-2
     when: reboot-needed
     round: 2
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     limit: 2 min
   - id: "0021"
     do: reboot
@@ -291,27 +291,27 @@ steps:
     repeatable: false
   - id: "0022"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-2
     when: restarted-since-gate
     round: 2
-    waits-for: "node-2 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-2 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0023"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-2
     round: 3
     expected: 30 s
     limit: 5 min
   - id: "0024"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-2
     when: updates-available
     round: 3
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     limit: 2 min
   - id: "0025"
     do: install-updates
@@ -325,11 +325,11 @@ steps:
     repeatable: false
   - id: "0026"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-2
     when: reboot-needed
     round: 3
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     limit: 2 min
   - id: "0027"
     do: reboot
@@ -343,18 +343,18 @@ steps:
     repeatable: false
   - id: "0028"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-2
     when: restarted-since-gate
     round: 3
-    waits-for: "node-2 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-2 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0029"
     do: wait-back
-    title: Be sure of the node before the next one
+    title: Verify that the node is stable
     node: node-2
-    waits-for: "node-2 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-2 ready and voting on 14.2.0, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
@@ -362,22 +362,22 @@ steps:
     # node-3
   - id: "0030"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: node-3
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0031"
     do: look-for-updates
-    title: Look for online updates
+    title: Check for online updates
     node: node-3
     expected: 30 s
     limit: 5 min
   - id: "0032"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: node-3
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     expected: 5 s
     limit: 2 min
   - id: "0033"
@@ -411,10 +411,10 @@ steps:
     point-of-no-return: true
   - id: "0036"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-3
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     expected: 5 s
     limit: 2 min
   - id: "0037"
@@ -429,30 +429,30 @@ steps:
     repeatable: false
   - id: "0038"
     do: resume
-    title: Let the node work again
+    title: Return the node to service
     node: node-3
     expected: 10 s
     limit: 5 min
   - id: "0039"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-3
-    waits-for: "node-3 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-3 ready and voting on 14.2.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
   - id: "0040"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-3
     expected: 30 s
     limit: 5 min
   - id: "0041"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-3
     when: updates-available
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     limit: 2 min
   - id: "0042"
     do: install-updates
@@ -465,10 +465,10 @@ steps:
     repeatable: false
   - id: "0043"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-3
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     limit: 2 min
   - id: "0044"
     do: reboot
@@ -481,26 +481,26 @@ steps:
     repeatable: false
   - id: "0045"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-3
     when: restarted-since-gate
-    waits-for: "node-3 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-3 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0046"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-3
     round: 2
     expected: 30 s
     limit: 5 min
   - id: "0047"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-3
     when: updates-available
     round: 2
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     limit: 2 min
   - id: "0048"
     do: install-updates
@@ -514,11 +514,11 @@ steps:
     repeatable: false
   - id: "0049"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-3
     when: reboot-needed
     round: 2
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     limit: 2 min
   - id: "0050"
     do: reboot
@@ -532,27 +532,27 @@ steps:
     repeatable: false
   - id: "0051"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-3
     when: restarted-since-gate
     round: 2
-    waits-for: "node-3 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-3 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0052"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-3
     round: 3
     expected: 30 s
     limit: 5 min
   - id: "0053"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-3
     when: updates-available
     round: 3
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     limit: 2 min
   - id: "0054"
     do: install-updates
@@ -566,11 +566,11 @@ steps:
     repeatable: false
   - id: "0055"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-3
     when: reboot-needed
     round: 3
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     limit: 2 min
   - id: "0056"
     do: reboot
@@ -584,18 +584,18 @@ steps:
     repeatable: false
   - id: "0057"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-3
     when: restarted-since-gate
     round: 3
-    waits-for: "node-3 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-3 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0058"
     do: wait-back
-    title: Be sure of the node before the next one
+    title: Verify that the node is stable
     node: node-3
-    waits-for: "node-3 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-3 ready and voting on 14.2.0, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
@@ -603,22 +603,22 @@ steps:
     # node-1
   - id: "0059"
     do: checks
-    title: Check the cluster again
+    title: Check the cluster
     node: node-1
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0060"
     do: look-for-updates
-    title: Look for online updates
+    title: Check for online updates
     node: node-1
     expected: 30 s
     limit: 5 min
   - id: "0061"
     do: gate
-    title: "May the node leave?"
+    title: Quorum check
     node: node-1
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     expected: 5 s
     limit: 2 min
   - id: "0062"
@@ -652,10 +652,10 @@ steps:
     point-of-no-return: true
   - id: "0065"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-1
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     expected: 5 s
     limit: 2 min
   - id: "0066"
@@ -670,30 +670,30 @@ steps:
     repeatable: false
   - id: "0067"
     do: resume
-    title: Let the node work again
+    title: Return the node to service
     node: node-1
     expected: 10 s
     limit: 5 min
   - id: "0068"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-1
-    waits-for: "node-1 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-1 ready and voting on 14.2.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
   - id: "0069"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-1
     expected: 30 s
     limit: 5 min
   - id: "0070"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-1
     when: updates-available
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     limit: 2 min
   - id: "0071"
     do: install-updates
@@ -706,10 +706,10 @@ steps:
     repeatable: false
   - id: "0072"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-1
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     limit: 2 min
   - id: "0073"
     do: reboot
@@ -722,26 +722,26 @@ steps:
     repeatable: false
   - id: "0074"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-1
     when: restarted-since-gate
-    waits-for: "node-1 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-1 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0075"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-1
     round: 2
     expected: 30 s
     limit: 5 min
   - id: "0076"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-1
     when: updates-available
     round: 2
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     limit: 2 min
   - id: "0077"
     do: install-updates
@@ -755,11 +755,11 @@ steps:
     repeatable: false
   - id: "0078"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-1
     when: reboot-needed
     round: 2
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     limit: 2 min
   - id: "0079"
     do: reboot
@@ -773,27 +773,27 @@ steps:
     repeatable: false
   - id: "0080"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-1
     when: restarted-since-gate
     round: 2
-    waits-for: "node-1 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-1 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0081"
     do: look-for-updates
-    title: Look for online updates again
+    title: Check for further online updates
     node: node-1
     round: 3
     expected: 30 s
     limit: 5 min
   - id: "0082"
     do: gate
-    title: "May the node leave again?"
+    title: Quorum check before further updates
     node: node-1
     when: updates-available
     round: 3
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     limit: 2 min
   - id: "0083"
     do: install-updates
@@ -807,11 +807,11 @@ steps:
     repeatable: false
   - id: "0084"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-1
     when: reboot-needed
     round: 3
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     limit: 2 min
   - id: "0085"
     do: reboot
@@ -825,18 +825,18 @@ steps:
     repeatable: false
   - id: "0086"
     do: wait-back
-    title: Wait until the node is back
+    title: Wait for the node to be ready
     node: node-1
     when: restarted-since-gate
     round: 3
-    waits-for: "node-1 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-1 ready and voting on 14.2.0, stable for 2 min"
     warn-after: 10 min
     limit: 15 min
   - id: "0087"
     do: wait-back
-    title: Be sure of the node before the next one
+    title: Verify that the node is stable
     node: node-1
-    waits-for: "node-1 ready, 14.2.0, voter, stable for 2 min"
+    waits-for: "node-1 ready and voting on 14.2.0, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
@@ -862,8 +862,8 @@ steps:
     # the cluster
   - id: "0090"
     do: wait-all-ready
-    title: Wait until all nodes are ready
-    waits-for: "every node ready, stable for 2 min"
+    title: Wait for all nodes to be ready
+    waits-for: "All nodes ready, stable for 2 min"
     expected: 5 min
     warn-after: 10 min
     limit: 15 min
@@ -871,7 +871,7 @@ steps:
     # node-2
   - id: "0091"
     do: stop-service
-    title: Stop SSH again
+    title: Stop SSH
     node: node-2
     service: ssh
     expected: 10 s

@@ -1,10 +1,10 @@
 # Quorate plan: MSS before 14, one server at a time (practice), to 13.2.0
 format: 1
-hash: "52f5fac78a651632f9142c7c272db21728cb9ab789c5b94e76bd898b256cb915"
+hash: "18d6677e63691a5df571f0f188c9cbc16ca8d178ae0b0cb3d4822bf2e137eed1"
 procedure:
   id: mss-replicated
   title: "MSS before 14, one server at a time (practice)"
-  sha256: "34e01210208501f86e09fe0e0e094c5bd3871b1679a3404100cdf98d3890399a"
+  sha256: "3fb47d635a98a3793be535d9349a31a1ca58efac9a47b18326d862325d51eec0"
 cluster:
   id: c1
   name: practice
@@ -38,83 +38,83 @@ green-interval: 10 s
 speed: 1
 users:
   cut-off: true
-  impact: "Users of a server cannot work with it while it is upgraded. From the first server to the last, what is changed on one of them does not reach the others."
-undo: "Until the first server has installed the package, putting the replication together again undoes everything. After that the only way back is the snapshot of each machine taken before."
+  impact: "Users cannot work with a server while it is being upgraded. Until all servers are upgraded, changes on one server are not replicated to the others."
+undo: "Until the first server has installed the package, restoring replication reverts everything. After that, the only way to roll back is to restore the snapshot of every server."
 planned-at: "2026-11-21T10:00:00.000Z"
 
 warnings:
   - id: users-cut-off
     severity: warning
-    text: "Users of a server cannot work with it while it is upgraded. From the first server to the last, what is changed on one of them does not reach the others."
+    text: "Users cannot work with a server while it is being upgraded. Until all servers are upgraded, changes on one server are not replicated to the others."
   - id: no-spare-voter
     severity: info
-    text: "While a node is out, one more failure stops the cluster (3 voters, 2 needed)."
+    text: "While a node is offline, one more failure would stop the cluster (3 voters, 2 needed for quorum)."
 
 obligations:
   - id: replication-apart
-    title: The replication is taken apart
+    title: Replication is disabled
 
 checks:
   - id: all-nodes-ready
     severity: error
     title: Every server is ready
-    cure: "Bring the server back first; the upgrade may only begin, and go on, with every server ready."
+    cure: Return the server to service. The upgrade can start or continue only when every server is ready.
   - id: quorum-margin
     severity: error
-    title: One server may leave
-    cure: "Bring back the servers that are missing, or lower the reserve."
+    title: The cluster tolerates one server going offline
+    cure: "Return the missing servers to service, or lower the reserve."
   - id: no-disagreements
     severity: error
-    title: The servers agree on who belongs together
-    cure: Look at the network between the servers.
+    title: The servers agree on the members
+    cure: Check the network between the servers.
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the servers
-    cure: Wait until the other work has ended.
+    title: No other operation is in progress
+    cure: Wait for the other operation to finish.
   - id: node-conditions
     severity: error
     title: No server reports an error
-    cure: "Read the server's own message and put it right before going on."
+    cure: Correct the error that the server reports.
   - id: activations-current
     severity: warning
     title: No activation file is obsolete
-    cure: "Remove the older files (Products & services); left in place they can cut users off after the upgrade."
+    cure: "Remove the older files on the Products tab, or users may be disconnected after the upgrade."
     before-each-node: false
   - id: verification-passed
     severity: error
-    title: What was installed last was verified
-    cure: "Repair the server or set it back to its snapshot; do not install over it."
+    title: The last installation passed verification
+    cure: Repair the server or restore its snapshot. Do not install over it.
   - id: versions-supported
     severity: error
-    title: The step between the versions is supported
-    cure: Upgrade to a version in between first.
+    title: The upgrade path is supported
+    cure: Upgrade to an intermediate version first.
     parameters:
       paths: ">=12.0.0 <14.0.0 to >=12.0.0 <14.0.0"
   - id: package-staged-everywhere
     severity: error
-    title: "The package lies on every server, verified"
-    cure: "Stage the package again; it must have the same SHA-256 on every server."
+    title: The package is staged and verified on every server
+    cure: Stage the package. Its SHA-256 must be the same on every server.
   - id: disk-free
     severity: error
-    title: Enough disk space for the installation
-    cure: "Free space on the server, for example by removing old packages and logs."
+    title: There is enough disk space for the installation
+    cure: "Free up disk space on the server, for example by removing old packages and logs."
     parameters:
       bytes-min: "1000000000"
       package-copies: "2"
   - id: mixed-versions
     severity: warning
     title: All servers run the same version
-    cure: "Expected when an upgrade is taken up again; otherwise find out why."
+    cure: "This is expected if you are continuing an upgrade. Otherwise, find out why the versions differ."
   - id: snapshot-taken
     severity: warning
-    title: Snapshots of the machines were taken
-    cure: "Take a snapshot of every machine; it is the only way back."
+    title: Every node has a snapshot
+    cure: Take a snapshot of every node. Snapshots are the only way to roll back.
     before-each-node: false
 
 steps:
   - id: "0001"
     do: split-replication
-    title: "Take the replication apart, the replicas first"
+    title: Disable replication (replicas first)
     expected: 10 s
     limit: 5 min
     opens: replication-apart
@@ -122,16 +122,16 @@ steps:
     # node-2
   - id: "0002"
     do: checks
-    title: Check the servers again
+    title: Check the servers
     node: node-2
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0003"
     do: gate
-    title: "May the server leave?"
+    title: Quorum check
     node: node-2
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     expected: 5 s
     limit: 2 min
   - id: "0004"
@@ -155,10 +155,10 @@ steps:
     point-of-no-return: true
   - id: "0006"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-2
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-2
+    waits-for: Quorum check for node-2
     expected: 5 s
     limit: 2 min
   - id: "0007"
@@ -173,15 +173,15 @@ steps:
     repeatable: false
   - id: "0008"
     do: resume
-    title: Let the server work again
+    title: Return the server to service
     node: node-2
     expected: 10 s
     limit: 5 min
   - id: "0009"
     do: wait-back
-    title: Wait until the server is back
+    title: Wait for the server to be ready
     node: node-2
-    waits-for: "node-2 ready, 13.2.0, voter, stable for 2 min"
+    waits-for: "node-2 ready and voting on 13.2.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
@@ -189,16 +189,16 @@ steps:
     # node-3
   - id: "0010"
     do: checks
-    title: Check the servers again
+    title: Check the servers
     node: node-3
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0011"
     do: gate
-    title: "May the server leave?"
+    title: Quorum check
     node: node-3
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     expected: 5 s
     limit: 2 min
   - id: "0012"
@@ -222,10 +222,10 @@ steps:
     point-of-no-return: true
   - id: "0014"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-3
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-3
+    waits-for: Quorum check for node-3
     expected: 5 s
     limit: 2 min
   - id: "0015"
@@ -240,15 +240,15 @@ steps:
     repeatable: false
   - id: "0016"
     do: resume
-    title: Let the server work again
+    title: Return the server to service
     node: node-3
     expected: 10 s
     limit: 5 min
   - id: "0017"
     do: wait-back
-    title: Wait until the server is back
+    title: Wait for the server to be ready
     node: node-3
-    waits-for: "node-3 ready, 13.2.0, voter, stable for 2 min"
+    waits-for: "node-3 ready and voting on 13.2.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
@@ -256,16 +256,16 @@ steps:
     # node-1
   - id: "0018"
     do: checks
-    title: Check the servers again
+    title: Check the servers
     node: node-1
-    waits-for: every check without an error
+    waits-for: No blocking checks
     expected: 10 s
     limit: 2 min
   - id: "0019"
     do: gate
-    title: "May the server leave?"
+    title: Quorum check
     node: node-1
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     expected: 5 s
     limit: 2 min
   - id: "0020"
@@ -289,10 +289,10 @@ steps:
     point-of-no-return: true
   - id: "0022"
     do: gate
-    title: Look again right before the restart
+    title: Quorum check before the restart
     node: node-1
     when: reboot-needed
-    waits-for: a fresh yes of the gate for node-1
+    waits-for: Quorum check for node-1
     expected: 5 s
     limit: 2 min
   - id: "0023"
@@ -307,15 +307,15 @@ steps:
     repeatable: false
   - id: "0024"
     do: resume
-    title: Let the server work again
+    title: Return the server to service
     node: node-1
     expected: 10 s
     limit: 5 min
   - id: "0025"
     do: wait-back
-    title: Wait until the server is back
+    title: Wait for the server to be ready
     node: node-1
-    waits-for: "node-1 ready, 13.2.0, voter, stable for 2 min"
+    waits-for: "node-1 ready and voting on 13.2.0, stable for 2 min"
     expected: 4 min
     warn-after: 10 min
     limit: 15 min
@@ -323,14 +323,14 @@ steps:
     # the cluster
   - id: "0026"
     do: wait-all-ready
-    title: Wait until all servers are ready
-    waits-for: "every node ready, stable for 2 min"
+    title: Wait for all servers to be ready
+    waits-for: "All nodes ready, stable for 2 min"
     expected: 2 min
     warn-after: 10 min
     limit: 15 min
   - id: "0027"
     do: restore-replication
-    title: "Put the replication together again, the primary first"
+    title: Restore replication (primary first)
     expected: 10 s
     limit: 5 min
     closes: replication-apart
