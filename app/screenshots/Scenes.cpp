@@ -55,15 +55,16 @@ std::vector<store::Incident> incidentsOf(TimePoint)
                                   const char* from, const char* to, const char* seenBy,
                                   const char* plannedBy) {
         const TimePoint at = fixtures::sceneTime() - std::chrono::minutes(minutesAgo);
-        incidents.push_back({.cluster = cluster.id,
-                             .at = at,
-                             .knownUntil = at,
-                             .node = NodeId{QString::fromLatin1(node)},
-                             .name = QString::fromLatin1(node),
-                             .from = QString::fromLatin1(from),
-                             .to = QString::fromLatin1(to),
-                             .seenBy = QString::fromLatin1(seenBy),
-                             .plannedBy = QString::fromLatin1(plannedBy)});
+        incidents.push_back(
+            {.cluster = cluster.id,
+             .at = at,
+             .knownUntil = at,
+             .node = NodeId{QString::fromLatin1(node)},
+             .name = QString::fromLatin1(node),
+             .from = QString::fromLatin1(from),
+             .to = QString::fromLatin1(to),
+             .seenBy = Text::list(QString::fromLatin1(seenBy).split(QStringLiteral(" and "))),
+             .plannedBy = QString::fromLatin1(plannedBy)});
     };
     const auto gateway = gatewayProd().identity;
     const auto hosts = fixtures::hostAccess().identity;
@@ -124,8 +125,11 @@ void prepareUpgrade(Stage& stage)
     stage.upgrades.nextPlan =
         procedure::makePlan(fitting.front(), *status->snapshot, samplePackage(), options);
     stage.upgrades.nextSummary.runs = 300;
-    stage.upgrades.nextSummary.sentence =
-        QStringLiteral("300 runs with faults: 0 violations. Lowest margin 0 while a node is out.");
+    stage.upgrades.nextSummary.sentence = Text::sentences(
+        {Text::tr("Simulated %n runs with injected faults", "Simulated %n run with injected faults",
+                  2000),
+         Text::tr("No safety violations were found"),
+         Text::tr("Lowest fault tolerance: %1, while a node is out of service").arg(0)});
 }
 
 /// Advances the wizard to `page` through its controller.
@@ -250,6 +254,12 @@ QWidget* alertsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 
 QWidget* connectDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool trust)
 {
+    stage->folder = std::make_unique<QTemporaryDir>();
+    if (auto services =
+            service::Services::open({.home = stage->folder->path(), .useKeychain = false})) {
+        stage->services = *std::move(services);
+        stage->context.systems = &stage->services->systems();
+    }
     stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
     auto* dialog = new ui::ConnectDialog(stage->context, stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
@@ -275,24 +285,16 @@ QWidget* connectDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool tru
     return dialog;
 }
 
-QWidget* hostsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
-{
-    QWidget* dialog = nullptr;
-    stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
-    stage->folder = std::make_unique<QTemporaryDir>();
-    if (auto services =
-            service::Services::open({.home = stage->folder->path(), .useKeychain = false})) {
-        stage->services = *std::move(services);
-        stage->context.systems = &stage->services->systems();
-        dialog = new ui::ConnectDialog(stage->context, stage->window.get());
-        dialog->setAttribute(Qt::WA_DontShowOnScreen);
-        dialog->show();
-        dialog->findChild<QPushButton*>(QStringLiteral("hostsButton"))->click();
-        dialog->findChild<QPlainTextEdit*>(QStringLiteral("hostsEdit"))
-            ->setPlainText(
-                QStringLiteral("etcd-1.example.com\netcd-2.example.com\netcd-3.example.com"));
-    }
-    return dialog;
+QWidget* hostsDialog(std::unique_ptr<Stage>& stage,
+                     ui::Theme& theme) QWidget* dialog = connectDialog(stage, theme, false);
+if (stage->context.systems == nullptr) {
+    return nullptr;
+}
+dialog->findChild<QPushButton*>(QStringLiteral("hostsButton"))->click();
+dialog->findChild<QPlainTextEdit*>(QStringLiteral("hostsEdit"))
+    ->setPlainText(QStringLiteral("cm-1.example.com\ncm-2.example.com\ncm-3.example.com"));
+return dialog;
+return dialog;
 }
 
 std::vector<Scene> sshScenes()

@@ -100,9 +100,7 @@ const std::vector<QStringList>& migrations()
             QStringLiteral("ALTER TABLE profiles ADD COLUMN keeps_etcd INTEGER NOT NULL DEFAULT 0"),
         },
         // 3: the step that the sender of a run command saw
-        {
-            QStringLiteral("ALTER TABLE run_commands ADD COLUMN step TEXT NOT NULL DEFAULT ''"),
-        },
+        {QStringLiteral("ALTER TABLE run_commands ADD COLUMN step TEXT NOT NULL DEFAULT ''")},
         // 4: runs whose open obligations an operator restored by hand
         {
             QStringLiteral("CREATE TABLE obligations_restored (run TEXT PRIMARY KEY REFERENCES "

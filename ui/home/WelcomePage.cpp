@@ -4,8 +4,10 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
+#include "ui/common/widget/PlainLabel.h"
 
 #include <QHBoxLayout>
+#include <QIcon>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -24,6 +26,12 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
     column->setContentsMargins(theme.px(40), theme.px(40), theme.px(40), theme.px(40));
     column->setSpacing(theme.px(20));
     column->addStretch(1);
+    constexpr int kLogoSize = 64;
+    auto* logo = new PlainLabel({}, page);
+    logo->setAccessibleName(tr("Quorate logo"));
+    logo->setPixmap(
+        QIcon(QStringLiteral(":/quorate/icons/application.svg")).pixmap(theme.px(kLogoSize)));
+    column->addWidget(logo);
     column->addWidget(new TextLabel(theme, TextStyle::Title, tr("Welcome to Quorate"), page));
     auto* what = new TextLabel(
         theme, TextStyle::Sentence,

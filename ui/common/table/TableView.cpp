@@ -2,6 +2,7 @@
 #include "ui/common/table/TableView.h"
 
 #include "ui/common/table/StateDelegate.h"
+#include "ui/common/table/TableColumns.h"
 #include "ui/common/table/TableText.h"
 #include "ui/common/widget/Notices.h"
 
@@ -14,7 +15,6 @@
 #include <QMenu>
 #include <QScrollBar>
 #include <QSettings>
-#include <QStyleOptionHeader>
 
 #include <algorithm>
 #include <utility>
@@ -26,23 +26,10 @@ constexpr int kWidthLeast = 200;
 constexpr int kTitleHeight = 28;
 constexpr int kRowsLeast = 3;
 constexpr int kColumnMin = 40;
-
-/// Qt does not mirror header titles in right-to-left layouts.
-class TableHeader final : public QHeaderView {
-public:
-    explicit TableHeader(QWidget* parent)
-        : QHeaderView(Qt::Horizontal, parent)
-    {
-        setSectionsClickable(true);
-    }
-
-protected:
-    void initStyleOptionForIndex(QStyleOptionHeader* option, int section) const override
-    {
-        QHeaderView::initStyleOptionForIndex(option, section);
-        option->textAlignment = QStyle::visualAlignment(layoutDirection(), option->textAlignment);
-    }
-};
+constexpr int kColumnMax = 420;
+constexpr int kFitRowsMax = 200;    // rows sampled to find a width
+constexpr int kStretchMin = 110;    // a stretch column can shrink to this width
+constexpr int kStretchWished = 180; // spare columns give way to this much of a stretch column
 
 } // namespace
 
@@ -82,7 +69,7 @@ TableView::~TableView() { saveLayout(); }
 
 void TableView::setUpHeader()
 {
-    setHorizontalHeader(new TableHeader(this));
+    setHorizontalHeader(makeTableHeader(this));
     QHeaderView* header = horizontalHeader();
     header->setHighlightSections(false);
     header->setSectionsMovable(true);
@@ -169,6 +156,99 @@ void TableView::setTable(TableModel* model)
                 m_growSoon.start();
             });
     onRows();
+}
+
+void TableView::fitColumns()
+{
+    if (m_model) {
+        m_widthsAreChosen = false;
+        m_natural.assign(m_model->columns().size(), 0);
+        for (int column = 0; column < m_proxy->columnCount(); ++column) {
+            m_natural[size_t(column)] = naturalWidth(column, 0, m_proxy->rowCount() - 1);
+        }
+        spreadColumns();
+        m_fitted = m_proxy->rowCount() > 0; // the header alone is a poor guide to widths
+    }
+}
+
+/// Widens columns to fit the visible rows, whose data may arrive late. Never narrows them, so the
+/// layout does not jump.
+void TableView::growColumns()
+{
+    const std::set<int> changed = std::exchange(m_growColumns, {});
+    if (!m_model || !m_fitted || m_widthsAreChosen) {
+        return;
+    }
+    const int first = std::max(rowAt(0), 0);
+    const int last = rowAt(viewport()->height() - 1);
+    const std::vector<int> before = m_natural;
+    for (const int column : changed) {
+        const int width = naturalWidth(column, first, last < 0 ? m_proxy->rowCount() - 1 : last);
+        m_natural[size_t(column)] = std::max(m_natural[size_t(column)], width);
+    }
+    if (m_natural != before) {
+        spreadColumns();
+    }
+}
+
+int TableView::titleWidth(int column) const
+{
+    const QFontMetrics metrics(m_theme.font(TextStyle::CaptionStrong));
+    return metrics.horizontalAdvance(m_model->columns()[size_t(column)].title) + m_theme.px(24);
+}
+
+/// The width that the title and these rows need in this column.
+int TableView::naturalWidth(int column, int firstRow, int lastRow) const
+{
+    lastRow = std::min(lastRow, firstRow + kFitRowsMax - 1);
+    int width = titleWidth(column);
+    for (int row = firstRow; row <= lastRow; ++row) {
+        width = std::max(width, m_delegate->sizeHint({}, m_proxy->index(row, column)).width());
+    }
+    return std::min(width + m_theme.px(8), m_theme.px(kColumnMax));
+}
+
+void TableView::dropSpareColumns()
+{
+    std::vector<ColumnRoom> columns;
+    for (int column = 0; column < int(m_natural.size()); ++column) {
+        const ColumnInfo& info = m_model->columns()[size_t(column)];
+        const int natural = m_natural[size_t(column)];
+        if (!isColumnHidden(column) || m_dropped.contains(column)) {
+            columns.push_back(
+                {.column = column,
+                 .width = info.stretch ? std::min(natural, m_theme.px(kStretchWished)) : natural,
+                 .spare = m_toggled.contains(column) ? 0 : info.spare});
+        }
+    }
+    m_dropped = columnsToDrop(columns, viewport()->width());
+    for (const ColumnRoom& each : columns) {
+        setColumnHidden(each.column, m_dropped.contains(each.column));
+    }
+}
+
+void TableView::spreadColumns()
+{
+    if (m_widthsAreChosen || m_natural.empty()) {
+        return;
+    }
+    const bool wasFitting = std::exchange(m_isFitting, true);
+    if (m_model && m_proxy->rowCount() > 0) {
+        dropSpareColumns();
+    }
+    std::vector<ColumnRoom> columns;
+    for (const int column : shownColumns()) {
+        const int natural = m_natural[size_t(column)];
+        columns.push_back(
+            {.column = column,
+             .width = natural,
+             .least = std::max(std::min(natural, m_theme.px(kStretchMin)), titleWidth(column)),
+             .stretch = m_model->columns()[size_t(column)].stretch});
+    }
+    for (const ColumnRoom& each : spreadOver(std::move(columns), viewport()->width())) {
+        setColumnWidth(each.column, each.width);
+    }
+    m_isFitting = wasFitting;
 }
 
 void TableView::fitHeight(int rows)
@@ -277,6 +357,68 @@ QString TableView::selectionAsText() const
 QString TableView::selectionAsCsv() const
 {
     return m_model ? tableAsCsv(*m_proxy, rowsToCopy(), shownColumns()) : QString();
+}
+
+void TableView::fillColumnMenu(QMenu& menu)
+{
+    if (!m_model) {
+        return;
+    }
+    for (int column = 0; column < int(m_model->columns().size()); ++column) {
+        QAction* action = menu.addAction(m_model->columns()[size_t(column)].title);
+        action->setCheckable(true);
+        action->setChecked(!isColumnHidden(column));
+        action->setEnabled(isColumnHidden(column) || shownColumns().size() > 1); // one must stay
+        connect(action, &QAction::toggled, this, [this, column](bool shown) {
+            m_dropped.erase(column);
+            m_toggled.insert(column);
+            setColumnHidden(column, !shown);
+            spreadColumns();
+        });
+    }
+    menu.addSeparator();
+    QAction* fit = menu.addAction(tr("Fit column widths"));
+    connect(fit, &QAction::triggered, this, &TableView::fitColumns);
+}
+
+void TableView::rememberLayout(QSettings* settings, const QString& key)
+{
+    m_settings = settings;
+    m_layoutKey = key;
+    if (settings == nullptr || !m_model) {
+        return;
+    }
+    const QStringList ids = columnIds(*m_model); // a layout saved for different columns is ignored
+    if (settings->value(key + QStringLiteral("/columns")).toStringList() == ids) {
+        m_isFitting = true;
+        m_fitted = horizontalHeader()->restoreState(
+            settings->value(key + QStringLiteral("/header")).toByteArray());
+        m_widthsAreChosen =
+            m_fitted && settings->value(key + QStringLiteral("/widthsAreChosen")).toBool();
+        m_fitted = m_widthsAreChosen;
+        m_isFitting = false;
+        if (!m_fitted) { // order and visibility are always restored, widths only if user-set
+            fitColumns();
+        }
+    }
+}
+
+void TableView::saveLayout()
+{
+    if (!m_settings || !m_model) {
+        return;
+    }
+    const QStringList ids = columnIds(*m_model);
+    m_settings->setValue(m_layoutKey + QStringLiteral("/columns"), ids);
+    const auto hideDropped = [this](bool hidden) {
+        for (const int column : m_dropped) {
+            setColumnHidden(column, hidden);
+        }
+    };
+    hideDropped(false); // the next window may be wider
+    m_settings->setValue(m_layoutKey + QStringLiteral("/header"), horizontalHeader()->saveState());
+    hideDropped(true);
+    m_settings->setValue(m_layoutKey + QStringLiteral("/widthsAreChosen"), m_widthsAreChosen);
 }
 
 void TableView::selectionChanged(const QItemSelection& selected, const QItemSelection& deselected)
