@@ -254,13 +254,13 @@ QWidget* alertsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 
 QWidget* connectDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool trust)
 {
+    stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
     stage->folder = std::make_unique<QTemporaryDir>();
     if (auto services =
             service::Services::open({.home = stage->folder->path(), .useKeychain = false})) {
         stage->services = *std::move(services);
         stage->context.systems = &stage->services->systems();
     }
-    stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
     auto* dialog = new ui::ConnectDialog(stage->context, stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
     dialog->show();
@@ -285,16 +285,16 @@ QWidget* connectDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool tru
     return dialog;
 }
 
-QWidget* hostsDialog(std::unique_ptr<Stage>& stage,
-                     ui::Theme& theme) QWidget* dialog = connectDialog(stage, theme, false);
-if (stage->context.systems == nullptr) {
-    return nullptr;
-}
-dialog->findChild<QPushButton*>(QStringLiteral("hostsButton"))->click();
-dialog->findChild<QPlainTextEdit*>(QStringLiteral("hostsEdit"))
-    ->setPlainText(QStringLiteral("cm-1.example.com\ncm-2.example.com\ncm-3.example.com"));
-return dialog;
-return dialog;
+QWidget* hostsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* dialog = connectDialog(stage, theme, false);
+    if (stage->context.systems == nullptr) {
+        return nullptr;
+    }
+    dialog->findChild<QPushButton*>(QStringLiteral("hostsButton"))->click();
+    dialog->findChild<QPlainTextEdit*>(QStringLiteral("hostsEdit"))
+        ->setPlainText(QStringLiteral("cm-1.example.com\ncm-2.example.com\ncm-3.example.com"));
+    return dialog;
 }
 
 std::vector<Scene> sshScenes()

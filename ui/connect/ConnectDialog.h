@@ -13,12 +13,12 @@ class QPushButton;
 namespace quorate::ui {
 
 class AccessPage;
-class CertificateView;
 class CommandsPage;
 class HostsPage;
 class NoticeBar;
 class PageStack;
 class TextLabel;
+class TrustPage;
 
 /// The view for ConnectController. Use open(), never exec(). Deletes itself when closed.
 class ConnectDialog final : public QDialog {
@@ -42,7 +42,6 @@ protected:
 private:
     QWidget* makeSourcePage();
     QWidget* makeWorkingPage();
-    QWidget* makeTrustPage();
     QWidget* makePasswordPage();
     QWidget* makeProgramPage();
     QWidget* makeEnvironmentPage();
@@ -62,9 +61,7 @@ private:
     NoticeBar* m_notice = nullptr;
     PageStack* m_pages = nullptr;
     QLineEdit* m_source = nullptr;
-    CertificateView* m_certificates = nullptr;
-    QCheckBox* m_compared = nullptr;
-    QPushButton* m_addCa = nullptr;
+    TrustPage* m_trust = nullptr;
     QLineEdit* m_user = nullptr;
     QLineEdit* m_password = nullptr;
     QCheckBox* m_remember = nullptr;

@@ -20,5 +20,5 @@ quorate_library(NAME ui_shell
     LanguageMenu.cpp Links.cpp MainWindow.cpp MenuBar.cpp NeedBar.cpp PaneStack.cpp Panes.cpp PracticeMenu.cpp
     SideDelegate.cpp StatusStrip.cpp Support.cpp WindowInput.cpp WorkWatch.cpp
     ${CMAKE_CURRENT_BINARY_DIR}/guide.qrc
-  LINKS ${others} quorate::service Qt6::Widgets)
+  LINKS quorate::language ${others} quorate::service Qt6::Widgets)
 set_target_properties(quorate_ui_shell PROPERTIES AUTORCC ON)

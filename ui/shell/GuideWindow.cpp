@@ -171,8 +171,11 @@ void GuideWindow::showList()
 void GuideWindow::showPage(int index)
 {
     m_text->setMarkdown(m_pages[static_cast<size_t>(index)].text);
+    QTextCursor all(m_text->document());
+    all.beginEditBlock(); // lays the page out once, not after every change
     typeset(*m_text->document(), m_theme);
     fitPictures();
+    all.endEditBlock();
     mark();
 }
 

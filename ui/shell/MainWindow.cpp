@@ -347,7 +347,9 @@ void MainWindow::refreshHome()
 bool MainWindow::isShown(const service::Need& need)
 {
     if (m_places->currentWidget() != m_clusterPlace) {
-        return m_places->currentWidget() == m_home;
+        return m_places->currentWidget() == m_home
+               || (m_places->currentWidget() == m_cleanup
+                   && need.kind == service::Need::Kind::Obligation);
     }
     if (need.cluster != m_current) {
         return false;

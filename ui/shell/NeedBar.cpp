@@ -30,7 +30,7 @@ protected:
     {
         if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show) {
             const int margin = layout()->isEmpty() ? 0 : m_theme.px(8);
-            layout()->setContentsMargins(margin, margin, margin, margin);
+            layout()->setContentsMargins(m_theme.px(20), margin, m_theme.px(20), margin);
         }
         return QWidget::event(event);
     }

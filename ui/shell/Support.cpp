@@ -6,10 +6,10 @@
 #include "core/service/SupportBundle.h"
 #include "ui/cluster/EvidenceText.h"
 #include "ui/common/dialog/DialogParts.h"
+#include "ui/common/widget/PlainLabel.h"
 
 #include <QCoreApplication>
 #include <QDesktopServices>
-#include <QLabel>
 #include <QPointer>
 #include <QPushButton>
 #include <QUrl>
@@ -100,7 +100,7 @@ void showAbout(const UiContext& context, QWidget* window)
                 Tone::Plain);
             dialog->setObjectName(QStringLiteral("aboutDialog"));
             dialog->setAttribute(Qt::WA_DeleteOnClose);
-            auto* logo = new QLabel(dialog);
+            auto* logo = new PlainLabel({}, dialog);
             logo->setObjectName(QStringLiteral("aboutLogo"));
             logo->setAccessibleName(SupportWords::tr("Quorate logo"));
             logo->setPixmap(QIcon(QStringLiteral(":/quorate/icons/application.svg"))
