@@ -7,8 +7,8 @@
 #include "ui/common/widget/PageScroll.h"
 #include "ui/connect/AccessPage.h"
 #include "ui/connect/CommandsPage.h"
+#include "ui/connect/FingerprintPage.h"
 #include "ui/connect/HostsPage.h"
-#include "ui/connect/TrustPage.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
@@ -73,7 +73,7 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     m_pages = new PageStack(this);
     m_pages->addWidget(makeSourcePage());
     m_pages->addWidget(makeWorkingPage());
-    m_trust = new TrustPage(context, *m_controller, m_pages);
+    m_trust = new FingerprintPage(context, *m_controller, m_pages);
     m_pages->addWidget(m_trust);
     m_pages->addWidget(makePasswordPage());
     m_access = new AccessPage(context, m_pages);
@@ -95,7 +95,7 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     connect(m_hosts, &HostsPage::changed, m_controller, &ConnectController::chooseHosts);
     connect(m_cancel, &QPushButton::clicked, this, &ConnectDialog::cancel);
     connect(m_next, &QPushButton::clicked, this, &ConnectDialog::goOn);
-    connect(m_trust, &TrustPage::changed, this, &ConnectDialog::refresh);
+    connect(m_trust, &FingerprintPage::changed, this, &ConnectDialog::refresh);
     connect(m_commands, &CommandsPage::changed, this, &ConnectDialog::refresh);
     connect(m_access, &AccessPage::changed, this, &ConnectDialog::refresh);
     connect(m_access, &AccessPage::activated, this, &ConnectDialog::goOn);

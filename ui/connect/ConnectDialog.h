@@ -18,7 +18,7 @@ class HostsPage;
 class NoticeBar;
 class PageStack;
 class TextLabel;
-class TrustPage;
+class FingerprintPage;
 
 /// The view for ConnectController. Use open(), never exec(). Deletes itself when closed.
 class ConnectDialog final : public QDialog {
@@ -61,7 +61,7 @@ private:
     NoticeBar* m_notice = nullptr;
     PageStack* m_pages = nullptr;
     QLineEdit* m_source = nullptr;
-    TrustPage* m_trust = nullptr;
+    FingerprintPage* m_trust = nullptr;
     QLineEdit* m_user = nullptr;
     QLineEdit* m_password = nullptr;
     QCheckBox* m_remember = nullptr;

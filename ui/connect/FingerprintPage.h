@@ -13,11 +13,11 @@ namespace quorate::ui {
 class CertificateView;
 
 /// Shows the certificates that must be accepted, and offers to add their CA instead.
-class TrustPage final : public QWidget {
+class FingerprintPage final : public QWidget {
     Q_OBJECT
 
 public:
-    TrustPage(const UiContext& context, ConnectController& controller, QWidget* parent);
+    FingerprintPage(const UiContext& context, ConnectController& controller, QWidget* parent);
     void review(); ///< shows the controller's certificates, and clears the check box
     [[nodiscard]] QString question() const;
     [[nodiscard]] bool isCompared() const;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/connect/TrustPage.h"
+#include "ui/connect/FingerprintPage.h"
 
 #include "ui/connect/CertificateView.h"
 
@@ -10,7 +10,8 @@
 
 namespace quorate::ui {
 
-TrustPage::TrustPage(const UiContext& context, ConnectController& controller, QWidget* parent)
+FingerprintPage::FingerprintPage(const UiContext& context, ConnectController& controller,
+                                 QWidget* parent)
     : QWidget(parent)
     , m_context(context)
     , m_controller(controller)
@@ -27,11 +28,11 @@ TrustPage::TrustPage(const UiContext& context, ConnectController& controller, QW
     column->addWidget(m_certificates, 1);
     column->addWidget(m_addCa, 0, Qt::AlignLeft);
     column->addWidget(m_compared);
-    connect(m_addCa, &QPushButton::clicked, this, &TrustPage::askForAuthority);
-    connect(m_compared, &QCheckBox::toggled, this, &TrustPage::changed);
+    connect(m_addCa, &QPushButton::clicked, this, &FingerprintPage::askForAuthority);
+    connect(m_compared, &QCheckBox::toggled, this, &FingerprintPage::changed);
 }
 
-void TrustPage::review()
+void FingerprintPage::review()
 {
     const QSignalBlocker quiet(this);
     m_certificates->setCertificates(m_controller.certificates(), m_controller.hostPorts());
@@ -42,7 +43,7 @@ void TrustPage::review()
                             : tr("The fingerprint matches the one on the node's console"));
 }
 
-QString TrustPage::question() const
+QString FingerprintPage::question() const
 {
     if (m_controller.isOfFile()) {
         return tr("This file changes which CAs or publishers are trusted. Is that expected? "
@@ -54,9 +55,9 @@ QString TrustPage::question() const
                : tr("Do you trust this certificate? Nothing has been sent yet.");
 }
 
-bool TrustPage::isCompared() const { return m_compared->isChecked(); }
+bool FingerprintPage::isCompared() const { return m_compared->isChecked(); }
 
-void TrustPage::askForAuthority()
+void FingerprintPage::askForAuthority()
 {
     m_context.dialogs.askOpenFile(
         {.title = tr("Choose a CA certificate"),
