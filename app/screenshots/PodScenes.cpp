@@ -65,8 +65,8 @@ QWidget* nodesForbidden(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     openPods(stage, theme);
     auto& able = stage->clusters.at(0).offline().able;
     able.acts.erase(QStringLiteral("drain"));
-    able.forbidden[QStringLiteral("drain")] =
-        QStringLiteral("The cluster's rules forbid it: this user may not create pods/eviction");
+    able.forbidden[QStringLiteral("drain")] = Text::tr("This user lacks the permission \"%1\"")
+                                                  .arg(QStringLiteral("create pods/eviction"));
     stage->clusters.at(0).setStatus(*stage->clusters.at(0).status());
     stage->window->showPane(QStringLiteral("nodesPane"));
     return stage->window.get();
@@ -189,8 +189,11 @@ void prepareMaintenance(Stage& stage)
         }
     }
     stage.upgrades.nextSummary.runs = 300;
-    stage.upgrades.nextSummary.sentence =
-        QStringLiteral("300 runs with faults: 0 violations. Lowest margin 0 while a node is out.");
+    stage.upgrades.nextSummary.sentence = Text::sentences(
+        {Text::tr("Simulated %n runs with injected faults", "Simulated %n run with injected faults",
+                  2000),
+         Text::tr("No safety violations were found"),
+         Text::tr("Lowest fault tolerance: %1, while a node is out of service").arg(0)});
 }
 
 QWidget* maintenance(std::unique_ptr<Stage>& stage, ui::Theme& theme, Page page)

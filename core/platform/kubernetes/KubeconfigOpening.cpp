@@ -285,7 +285,8 @@ void describeAccess(Registration& out)
         {.name = kAllowPlugin, .help = Text::tr("allow the kubeconfig to run its sign-in program")},
         {.name = kAcceptFile,
          .value = "FILE",
-         .help = Text::tr("allow the kubeconfig to read this file in its folder (may be repeated)")},
+         .help =
+             Text::tr("allow the kubeconfig to read this file in its folder (may be repeated)")},
         {.name = "--etcd-cert",
          .value = "FILE",
          .help = Text::tr("etcd client certificate; requires --etcd-key and --etcd-ca"),

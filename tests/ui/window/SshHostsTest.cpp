@@ -104,7 +104,7 @@ TEST_F(SshHosts, AnApplianceIsTestedWithTrustAndAnAccountThatConnectingReuses)
                "https: {sign-in: {request: {url: /auth}, token: .text}}\n"
                "poll: {answers: {up: {request: {url: /up}}}, jq: '{ready: false}'}\n");
     enterHosts(("127.0.0.1:" + QByteArray::number(server.port())).constData());
-    EXPECT_TRUE(find<NoticeBar>("systemNotice")->text().contains(QLatin1String("stand-ins")));
+    EXPECT_TRUE(find<NoticeBar>("systemNotice")->text().contains(QLatin1String("simulation")));
     find<QLineEdit>("setting-pin")->setText(QStringLiteral("1234"));
     ASSERT_TRUE(press("testHostsButton") && press("reviewedCheck") && press("nextButton"));
     const ConnectController& steps = find<ConnectDialog>("connectDialog")->controller();
