@@ -5,12 +5,12 @@
 
 namespace quorate::ctl {
 
-inline const OptionSpec kSshConfigOption{"--ssh-config", "FILE",
-                                             Text::tr("use this SSH configuration instead of your own")};
-inline const OptionSpec kSettingOption{"--setting", "ID=VALUE",
-                                           Text::tr("a setting of the system definition (may be repeated)")};
-inline const OptionSpec kHostsCaOption{"--ca", "FILE",
-                                           Text::tr("the CA that signed the hosts' HTTPS certificates")};
+inline const OptionSpec kSshConfigOption{
+    "--ssh-config", "FILE", Text::tr("use this SSH configuration instead of your own")};
+inline const OptionSpec kSettingOption{
+    "--setting", "ID=VALUE", Text::tr("a setting of the system definition (may be repeated)")};
+inline const OptionSpec kHostsCaOption{
+    "--ca", "FILE", Text::tr("the CA that signed the hosts' HTTPS certificates")};
 
 /// Reads the files of --secret, for the rest of the session.
 [[nodiscard]] Result<void> readSecrets(Session& session);
