@@ -36,6 +36,7 @@ run::RunView leftOpen()
 {
     auto view = fixtures::runSucceeded();
     view.phase = run::RunPhase::Failed;
+    view.sentence = Text::tr("The run was ended after a failure");
     for (auto& obligation : view.obligations) {
         obligation.closedAt.reset();
     }
@@ -89,12 +90,13 @@ QWidget* changedCertificate(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     service::ConnectOutcome outcome;
     outcome.need = service::ConnectOutcome::Need::Trust;
     outcome.certificates = {info};
-    outcome.hostPorts = {QStringLiteral("10.20.0.12:9443")};
+    const QString hostPort = QStringLiteral("10.20.0.12:9443");
+    outcome.hostPorts = {hostPort};
     outcome.reason = net::trustError(
         {net::TrustDecision::Changed,
-         QStringLiteral("The certificate of 10.20.0.12:9443 is no longer the one that was "
-                        "accepted; compare its fingerprint with the node's before you accept it")},
-        outcome.hostPorts.front().english());
+         Text::tr("The certificate of %1 has changed since you trusted it").arg(hostPort),
+         Text::tr("Compare its fingerprint with the one on the node before you trust it")},
+        hostPort);
     stage->clusters.nextOutcome = outcome;
     dialog->setKnown(stage->clusters.at(0).clusterFile(), QStringLiteral("ops1"));
     QCoreApplication::processEvents(); // the answer arrives

@@ -45,7 +45,7 @@ void typeset(QTextDocument& document, const Theme& theme)
         format.setTopMargin(format.headingLevel() > 1 ? theme.px(20) : 0);
         format.setBottomMargin(goesOn || cursor.currentTable() != nullptr
                                    ? 0
-                                   : theme.px(block.textList() != nullptr ? 4 : 10));
+                                   : theme.px(block.next().textList() != nullptr ? 4 : 10));
         if (isCode) {
             format.setBackground(theme.tokens().bg);
             format.setNonBreakableLines(false);
