@@ -23,6 +23,14 @@ Text someOf(QStringList names)
                : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - kNamedMax));
 }
 
+Text somePools(const Names& names, QStringList keys)
+{
+    for (QString& key : keys) {
+        key = names.shownPool(key);
+    }
+    return someOf(keys);
+}
+
 double fullnessOf(int peak, int licences) { return licences > 0 ? double(peak) / licences : 0; }
 
 /// The days without data between imports, and at the edges of a range of dates.
@@ -380,12 +388,8 @@ Coverage coverageOf(const UsageReport& report)
     const QStringList partial =
         hasNoData ? QStringList() : poolsWithOwnGaps(usage, report.selection);
     if (!partial.isEmpty()) {
-        QStringList shown;
-        std::ranges::transform(partial, std::back_inserter(shown), [&usage](const QString& pool) {
-            return usage.names().shownPool(pool);
-        });
-        warnings.append(
-            Text::tr("The data for %1 does not cover the whole period").arg(someOf(shown)));
+        warnings.append(Text::tr("The data for %1 does not cover the whole period")
+                            .arg(somePools(usage.names(), partial)));
     }
     if (!crowded.isEmpty()) {
         warnings.append(Text::tr("Reservations filled the pool or requests were queued for %1")

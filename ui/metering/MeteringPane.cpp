@@ -272,9 +272,10 @@ void MeteringPane::showBoard()
     m_headline->setNotice(headline.glyph, headline.tone, headline.text);
     m_deleted->setText(deletedWords(facts.deleted));
     m_deleted->setVisible(facts.deleted.until != 0);
-    m_chartCard->setCaption(
-        facts.available > 0 ? Text::tr("%n licences", "%n licence", facts.available).translated()
-                            : QString());
+    m_chartCard->setCaption(dotted(
+        {facts.sessions == 1 ? tr("1 session") : tr("%1 sessions").arg(numberText(facts.sessions)),
+         facts.available > 0 ? Text::tr("%n licences", "%n licence", facts.available).translated()
+                             : QString()}));
     m_week->setWeek(facts.week, facts.available > 0 ? facts.available : double(facts.peak));
     m_busiest->setText(m_week->busiestText());
 }

@@ -5,7 +5,6 @@
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/FlowLayout.h"
-#include "ui/common/widget/Labels.h"
 #include "ui/metering/UsageWords.h"
 
 #include <QJsonArray>
@@ -132,10 +131,6 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
     m_range = button("rangeButton", {}, &UsageBar::fillRangeMenu);
     m_poolChoice = button("poolButton", {}, &UsageBar::fillPoolMenu);
     m_more = button("filterButton", {}, &UsageBar::fillFilterMenu);
-    m_facts = new ElidedLabel(context.theme, {}, this);
-    m_facts->setTone(Tone::Muted);
-    m_facts->setObjectName(QStringLiteral("usageFacts"));
-    row->addWidget(m_facts);
     row->addStretch();
     button("reportsButton", tr("Reports"), &UsageBar::fillReportMenu);
     auto* people = button("peopleButton", tr("Privacy"), &UsageBar::fillPeopleMenu);
@@ -175,12 +170,6 @@ void UsageBar::refresh()
     m_poolChoice->setText(pools.isEmpty() ? tr("All pools")
                                           : labelOf(pools.join(QStringLiteral(", "))));
     m_more->setText(others.isEmpty() ? tr("Filter") : labelOf(others.join(QStringLiteral(", "))));
-    if (!hasData) {
-        m_facts->setText({});
-    } else if (m_controller->isWhole()) {
-        const qint64 count = m_controller->board().facts.sessions;
-        m_facts->setText(count == 1 ? tr("1 session") : tr("%1 sessions").arg(numberText(count)));
-    }
 }
 
 void UsageBar::setRange(const report::UsageQuestion& range)

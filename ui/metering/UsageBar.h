@@ -11,8 +11,6 @@ class QPushButton;
 
 namespace quorate::ui {
 
-class ElidedLabel;
-
 /// Where usage is stored: the shared database, if one was chosen, or a file in UiContext::home.
 [[nodiscard]] QString usagePlace(const UiContext& context);
 
@@ -51,7 +49,6 @@ private:
     QPushButton* m_range = nullptr;
     QPushButton* m_poolChoice = nullptr;
     QPushButton* m_more = nullptr;
-    ElidedLabel* m_facts = nullptr;
     std::vector<QPushButton*> m_needData;
 };
 

@@ -281,6 +281,19 @@ Handler onUsage(Result<int> (*handle)(const Arguments&, UsageStore&, const meter
     });
 }
 
+std::vector<OptionSpec> meterImportOptions(const OptionSpec& zone, const OptionSpec& database)
+{
+    return {zone,
+            {"--dates", "ORDER",
+             Text::tr("order of ambiguous dates such as 01/02/2024: dmy, mdy or ymd")},
+            {"--date", "DAY", Text::tr("date of the first line, for a licence log without dates")},
+            {"--column", "FIELD=COLUMN",
+             Text::tr("map a column to a field or custom attribute, such as start=Begin or "
+                      "user=Who (can be repeated)")},
+            {"--encoding", "NAME",
+             Text::tr("encoding of the file, if it cannot be detected, such as windows-1251")},
+            database};
+}
 } // namespace
 
 Commands meterCommands()
@@ -320,20 +333,9 @@ Commands meterCommands()
         return own;
     };
     return {
-        {"meter import",
-         "FILE",
+        {"meter import", "FILE",
          Text::tr("Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output"),
-         {zoneOption,
-          {"--dates", "ORDER",
-           Text::tr("order of ambiguous dates such as 01/02/2024: dmy, mdy or ymd")},
-          {"--date", "DAY", Text::tr("date of the first line, for a licence log without dates")},
-          {"--column", "FIELD=COLUMN",
-           Text::tr("map a column to a field or custom attribute, such as start=Begin or user=Who "
-                    "(can be repeated)")},
-          {"--encoding", "NAME",
-           Text::tr("encoding of the file, if it cannot be detected, such as windows-1251")},
-          databaseOption},
-         inZone(import)},
+         meterImportOptions(zoneOption, databaseOption), inZone(import)},
         {"meter sessions", "", Text::tr("List sessions, or show totals with --by"),
          reporting({{"--open", "", Text::tr("show only sessions that have not ended")}}),
          onUsage(reportUsage)},
