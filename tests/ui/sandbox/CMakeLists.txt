@@ -5,3 +5,5 @@ quorate_test(NAME ui_sandbox LABEL integration GUI TIMEOUT 900
   LINKS quorate::ui_shell quorate::service quorate::ctl_driver
   PROGRAMS quorate quorate-sandbox)
 quorate_rare_cases(ui_sandbox KilledProgram.*)
+# The window looks for quorate-sandbox beside its own program.
+set_target_properties(ui_sandbox PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
