@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/VisibleText.h"
-#include "core/procedure/Paths.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
@@ -19,6 +18,15 @@
 
 namespace quorate::ui {
 namespace {
+
+QString pathsText(const procedure::Procedure& method)
+{
+    QStringList paths;
+    for (const auto& path : method.paths) {
+        paths.append(rangeText(path.from) + QStringLiteral("  →  ") + rangeText(path.to));
+    }
+    return paths.join(u'\n');
+}
 
 bool isRuledOut(const procedure::Method& method) { return !method.fits() && !method.needsInput; }
 
@@ -222,7 +230,7 @@ void MethodPage::refresh()
         {tr("User impact"), method->userImpact.translated(), TextStyle::Body,
          method->cutsUsersOff ? Tone::Warn : Tone::Plain,
          method->cutsUsersOff ? Glyph::Triangle : Glyph::None},
-        {tr("Supported versions"), procedure::describePaths(method->paths).translated()},
+        {tr("Supported versions"), pathsText(*method)},
         {tr("Stabilisation time"),
          method->stabilisationFrom.isEmpty()
              ? tr("%1 after each node").arg(durationText(method->stabilisation))

@@ -55,7 +55,8 @@ QString choicesText(const run::RunView& view)
         for (const auto& each : view.offers) {
             lines.append(Text::sentences({Text::join({each.title, each.consequence}, ": ")}));
         }
-        return view.attention ? Text::join(lines, "\n").translated() : QString();
+        const bool hasStopped = view.attention && !stoppedBecause(view, "manual");
+        return hasStopped ? Text::join(lines, "\n").translated() : QString();
     }
     if (std::ranges::any_of(view.obligations, &run::ObligationView::isOpen)) {
         return RunPage::tr(

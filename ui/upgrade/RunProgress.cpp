@@ -20,6 +20,7 @@ namespace {
 
 constexpr int kBesidePhases = 700; ///< any narrower and the side goes below the phases
 constexpr int kBesideSteps = 900;  ///< any narrower and the output goes below the steps
+constexpr int kStepsHeightMin = 110;
 
 } // namespace
 
@@ -31,8 +32,8 @@ RunProgress::RunProgress(const UiContext& context, QWidget* side, QWidget* paren
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(context.theme.px(12));
     auto* row = new AdaptiveRow(context.theme, kBesidePhases, this);
-    row->add(makeOverview(), 3);
-    row->add(side, 2);
+    row->add(makeOverview(), 13);
+    row->add(side, 7);
     column->addWidget(row);
     column->addWidget(makeSteps(), 1);
     connect(m_allSteps, &QCheckBox::toggled, this, &RunProgress::refresh);
@@ -86,6 +87,8 @@ QWidget* RunProgress::makeSteps()
     m_table->setAccessibleName(tr("Steps"));
     m_table->setTable(m_model);
     m_table->setSortingEnabled(false);
+    m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_table->setMinimumHeight(theme.px(kStepsHeightMin));
     m_table->rememberLayout(m_context.settings, QStringLiteral("runSteps"));
     card->add(m_table, 1);
     m_detail = new TextLabel(theme, TextStyle::Body, {}, card, Tone::Muted);

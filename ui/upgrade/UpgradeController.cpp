@@ -199,7 +199,7 @@ bool UpgradeController::checksBlock() const
 
 QString UpgradeController::whyNot() const
 {
-    if (m_busy) {
+    if (m_busy || m_staging) {
         return tr("Please wait…");
     }
     switch (m_page) {

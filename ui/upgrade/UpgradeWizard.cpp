@@ -216,7 +216,8 @@ bool UpgradeWizard::waitsForPerson() const
 {
     const bool isSimulating =
         m_controller->page() == Page::Plan && !m_controller->simulation().has_value();
-    return !m_reason->text().isEmpty() && !m_controller->isBusy() && !isSimulating
+    return !m_reason->text().isEmpty() && !m_controller->isBusy() && !m_controller->isStaging()
+           && !isSimulating
            && m_pages[static_cast<size_t>(m_controller->page())]->toDo()->isEnabled();
 }
 

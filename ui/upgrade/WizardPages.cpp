@@ -20,6 +20,11 @@
 
 namespace quorate::ui {
 
+QString rangeText(const VersionRange& range)
+{
+    return QStringLiteral("≥ %1 < %2").arg(range.from.toString(), range.below.toString());
+}
+
 WizardPage::WizardPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
     : QWidget(parent)
     , m_context(context)
@@ -124,7 +129,7 @@ void PackagePage::refresh()
     }
     QStringList from;
     for (const VersionRange& range : package->manifest.from) {
-        from.append(QStringLiteral("≥ %1 < %2").arg(range.from.toString(), range.below.toString()));
+        from.append(rangeText(range));
     }
     m_facts->setItems({
         {tr("Package"), package->id().value, TextStyle::Strong},

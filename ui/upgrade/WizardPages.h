@@ -23,6 +23,8 @@ class ProgressRow;
 class TableView;
 class TextLabel;
 
+[[nodiscard]] QString rangeText(const VersionRange& range);
+
 /// One page of the wizard. Shows the controller's state and has none of its own.
 class WizardPage : public QWidget {
     Q_OBJECT

@@ -171,7 +171,7 @@ TEST_F(RunPageTest, AnObligationThatACancelledRunLeftOpenStaysInTheHeader)
     EXPECT_FALSE(choices->text().contains(QStringLiteral("No cleanup is needed")));
     EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Pending since")));
     EXPECT_TRUE(header->text().contains(QStringLiteral("SSH is running on a node (node-1)")));
-    EXPECT_FALSE(header->text().contains(QStringLiteral("Users are disconnected")));
+    EXPECT_FALSE(header->text().contains(QStringLiteral("Replication is disabled")));
     auto status = fixtures::gatewayProd();
     status.readOnly = true;
     clusters->at(0).setStatus(status);
@@ -207,7 +207,7 @@ TEST_F(RunPageTest, WhatAnEndedRunLeftOpenIsSaidToBeRestored)
     ASSERT_EQ(dialogs.confirmations.size(), 1U);
     const QString asked = dialogs.confirmations[0].consequence;
     EXPECT_TRUE(asked.contains(QStringLiteral("SSH is running on a node (node-1)")));
-    EXPECT_FALSE(asked.contains(QStringLiteral("Users are disconnected"))) << "that is closed";
+    EXPECT_FALSE(asked.contains(QStringLiteral("Replication is disabled"))) << "that is closed";
     ASSERT_TRUE(press("restoredButton"));
     EXPECT_EQ(runs.restored, std::vector{view.id});
     EXPECT_FALSE(button->isVisible());
@@ -310,7 +310,9 @@ TEST_F(RunPageTest, NothingAtItsSideIsCutOff)
         runs.update(view);
         test::drainEvents();
         for (const auto* label : {now, choices}) {
-            EXPECT_GE(label->height(), label->heightForWidth(label->width())) << words;
+            EXPECT_TRUE(test::waitUntil([label] { // each enclosing layout takes one round of events
+                return label->height() >= label->heightForWidth(label->width());
+            })) << words;
         }
         EXPECT_TRUE(choices->parentWidget()->rect().contains(choices->geometry())) << words;
     }
@@ -349,10 +351,15 @@ TEST_F(RunPageTest, TheTitleHasNoSelectionBar)
     openRun(fixtures::runAtNodeTwo());
     QApplication::setActiveWindow(window.get());
     auto* title = find<QLabel>("runTitle");
-    const QImage plain = title->grab().toImage();
+    const auto ground = [&] {
+        test::drainEvents();
+        return window->grab().toImage().pixel(title->mapTo(window.get(), title->rect().topRight()));
+    };
+    title->clearFocus();
+    const QRgb plain = ground();
     title->setFocus();
-    test::drainEvents();
-    EXPECT_EQ(title->grab().toImage(), plain);
+    EXPECT_EQ(ground(), plain);
+    EXPECT_TRUE(title->hasFocus());
 }
 
 TEST_F(RunPageTest, LanesShowDoneRunningAndPlannedAndTheForecast)

@@ -198,7 +198,8 @@ TEST_F(Wizard, WhatKeepsOneFromGoingOnIsOneClickAway)
     auto* box = qobject_cast<QCheckBox*>(window->focusWidget());
     QTest::mouseClick(box->parentWidget()->findChild<QLabel*>(), Qt::LeftButton);
     EXPECT_TRUE(box->isChecked()) << "its words are part of it";
-    EXPECT_TRUE(box->parentWidget()->findChild<QLabel*>()->text().startsWith(u"I have taken"));
+    const QWidget* snapshot = find<QWidget>("accept-snapshot-taken")->parentWidget();
+    EXPECT_TRUE(snapshot->findChild<QLabel*>()->text().startsWith(u"I have taken"));
     acceptAll();
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     EXPECT_FALSE(find<QWidget>("wizardLeadButton")->isVisible());
@@ -249,18 +250,19 @@ TEST_F(Wizard, StagingStopsAndGoesOnAndThenTheRunStarts)
     ASSERT_EQ(runs.started.size(), 1U);
     EXPECT_TRUE(runs.started[0].consented);
     EXPECT_THAT(runs.started[0].acceptedWarnings,
-                testing::UnorderedElementsAre(QStringLiteral("snapshot-taken"),
+                testing::UnorderedElementsAre(QStringLiteral("manual-steps"),
+                                              QStringLiteral("snapshot-taken"),
                                               QStringLiteral("users-cut-off")));
     ASSERT_TRUE(test::waitUntil([&] { return window->upgradePane().wizard() == nullptr; }));
 }
 
-TEST_F(Wizard, APracticeClusterNeedsOneTickAndStagesByItself)
+TEST_F(Wizard, TheTypedConsentNeedsNoTickAndAPracticeClusterStagesByItself)
 {
     auto status = fixtures::gatewayProd();
     status.practice = true;
     clusters->at(0).setStatus(status);
     toPlan();
-    EXPECT_EQ(controller().warnings().size(), 1U);
+    EXPECT_EQ(window->findChild<QWidget*>(QStringLiteral("accept-users-cut-off")), nullptr);
     acceptAll();
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     ASSERT_TRUE(next());

@@ -33,7 +33,9 @@ TEST(RunTexts, APauseNeverNamesTheNodeAtWork)
 TEST(RunTexts, ACancelReturnsOnlyANodeThatIsOutOfService)
 {
     const auto cancel = [](const char* step) {
-        return viewOfBench(benchBefore(step)).offers.back().consequence.english();
+        test::RunBench bench = benchBefore(step);
+        bench.look();
+        return viewOfBench(bench).offers.back().consequence.english();
     };
     EXPECT_TRUE(cancel("Restart").startsWith(u"Quorate will return node-3 to service, then stop"));
     EXPECT_EQ(cancel("Wait"), u"Quorate will verify that node-3 is in service, then stop. The "

@@ -205,7 +205,7 @@ int TableView::naturalWidth(int column, int firstRow, int lastRow) const
     for (int row = firstRow; row <= lastRow; ++row) {
         width = std::max(width, m_delegate->sizeHint({}, m_proxy->index(row, column)).width());
     }
-    return std::min(width + m_theme.px(8), m_theme.px(kColumnMax));
+    return std::clamp(width + m_theme.px(8), m_theme.px(kColumnMin), m_theme.px(kColumnMax));
 }
 
 void TableView::dropSpareColumns()
