@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
+#include "core/service/change/MemberChanges.h"
+#include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
 #include "ui/products/LogDialog.h"
+#include "ui/products/MembersPage.h"
+#include "ui/products/ProductsPane.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
 
@@ -14,6 +18,8 @@
 
 namespace quorate::scenes {
 namespace {
+
+constexpr int kTurnsMax = 10;
 
 product::Activation activation(const char* name, const char* title, const char* version,
                                bool isBase = true)
@@ -31,7 +37,7 @@ void showPage(Stage& stage, const char* page)
 {
     stage.window->showPane(QStringLiteral("productsPane"));
     auto* tabs = stage.window->findChild<QTabBar*>(QStringLiteral("productTabs"));
-    const QString title = QCoreApplication::translate("ProductsPane", page);
+    const QString title = ui::ProductsPane::tr(page);
     for (int index = 0; index < tabs->count(); ++index) {
         if (tabs->tabText(index) == title) {
             tabs->setCurrentIndex(index);
@@ -88,6 +94,35 @@ QWidget* members(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     stage->window->findChild<ui::TableView*>(QStringLiteral("memberTable"))
         ->selectId(stage->clusters.at(0).status()->snapshot->nodes.back().id.value);
     return stage->window.get();
+}
+
+QWidget* replaceMember(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    openGateways(stage, theme, "Members");
+    auto& cluster = stage->clusters.at(0);
+    const service::MemberWish wish{cluster.status()->assessment.leader,
+                                   cluster.offline().couldJoin.front()};
+    ui::askChange(stage->context, stage->window.get(),
+                  {cluster.status()->identity.id, service::changeMembers(wish, cluster),
+                   ui::MembersPage::tr("Replace")},
+                  [](const Result<int>&) {});
+    return stage->window->findChild<QDialog*>();
+}
+
+/// The node that is to join has no activation files.
+QWidget* syncNewcomer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    openGateways(stage, theme, "Members", [](fixtures::OfflineOffers& offline) {
+        offline.couldJoin.front().sameProducts = false;
+    });
+    stage->window->findChild<ui::TableView*>(QStringLiteral("memberTable"))
+        ->selectId(QStringLiteral("node-4"));
+    stage->window->findChild<QPushButton*>(QStringLiteral("joinMemberButton"))->click();
+    for (int turn = 0; turn < kTurnsMax && stage->window->findChild<QDialog*>() == nullptr;
+         ++turn) {
+        QCoreApplication::processEvents(); // the products are compared
+    }
+    return stage->window->findChild<QDialog*>();
 }
 
 QWidget* backups(std::unique_ptr<Stage>& stage, ui::Theme& theme)
@@ -172,7 +207,7 @@ QWidget* serviceLog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         offline.sets = {{.id = QStringLiteral("properties")}}; // else no log is offered
         int minutesAgo = 12;
         for (const char* text :
-             {"Started in 14 s", "INFO 212 sessions open", "WARN The directory answered after 4 s",
+             {"Started in 14 s", "INFO 212 sessions open", "WARN The directory responded after 4 s",
               "INFO 219 sessions open"}) {
             minutesAgo -= 2;
             offline.log.push_back({.at = fixtures::sceneTime() - std::chrono::minutes(minutesAgo),
@@ -230,9 +265,9 @@ QWidget* properties(std::unique_ptr<Stage>& stage, ui::Theme& theme)
          .tag = QStringLiteral("1"),
          .properties = {
              property("management.server.iis.url", "https://web.example.com",
-                      "Web server in front"),
-             property("server.compression.enabled", "false", "Compress answers"),
-             property("session.timeout.minutes", "30", "Idle time after which a session ends"),
+                      "Front-end web server"),
+             property("server.compression.enabled", "false", "Compress responses"),
+             property("session.timeout.minutes", "30", "Idle timeout of a session"),
              property("websocket.allowed.origins", "", "Origins that may open websockets")}}};
     auto* dialog = new ui::PropertyDialog(
         stage->context, stage->clusters.at(0),
@@ -256,6 +291,8 @@ std::vector<Scene> productScenes()
             {QStringLiteral("replication"), replication},
             {QStringLiteral("service-log"), serviceLog},
             {QStringLiteral("members"), members},
+            {QStringLiteral("members-replace"), replaceMember},
+            {QStringLiteral("members-sync"), syncNewcomer},
             {QStringLiteral("backups"), backups},
             {QStringLiteral("products-mend"), mend},
             {QStringLiteral("web-server"), webServer},

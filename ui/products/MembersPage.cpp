@@ -213,10 +213,7 @@ QWidget* MembersPage::makeForecast()
     card->add(m_hint);
     m_moments = new KeyValueList(m_context.theme, card);
     m_moments->setObjectName(QStringLiteral("memberMoments"));
-    m_checks = new KeyValueList(m_context.theme, card);
-    m_checks->setObjectName(QStringLiteral("memberChecks"));
     card->add(m_moments);
-    card->add(m_checks);
     return card;
 }
 
@@ -281,7 +278,6 @@ void MembersPage::showForecast()
     const service::MemberWish wanted = wish();
     const bool mayWrite = cluster() != nullptr && !cluster()->status()->readOnly;
     std::vector<KeyValueItem> moments;
-    std::vector<KeyValueItem> checks;
     bool allowed = false;
     if (wanted.leaving || wanted.newcomer) {
         const auto forecast = service::forecastOf(wanted, *cluster()->status());
@@ -290,14 +286,13 @@ void MembersPage::showForecast()
             moments.push_back({moment.when.translated(), moment.sentence.translated(),
                                TextStyle::Body, moment.margin() < 0 ? Tone::Bad : Tone::Plain});
         }
-        std::ranges::transform(forecast.checks, std::back_inserter(checks), itemOf);
+        std::ranges::transform(forecast.checks, std::back_inserter(moments), itemOf);
     } else if (const QString how = cluster() != nullptr ? howToBringOne(*cluster()) : QString();
                !how.isEmpty()) {
         moments.push_back({tr("To add a node"), how});
     }
     m_hint->setVisible(!wanted.leaving && !wanted.newcomer);
     m_moments->setItems(moments);
-    m_checks->setItems(checks);
     m_join->setEnabled(mayWrite && (allowed || isOutOfSync(wanted)) && wanted.newcomer);
     m_remove->setEnabled(mayWrite && allowed && wanted.leaving);
     m_replace->setEnabled(mayWrite && wanted.leaving && !candidates().empty());

@@ -59,7 +59,6 @@ private:
     SnapshotTableModel<MemberRow>* m_model = nullptr;
     TextLabel* m_hint = nullptr;
     KeyValueList* m_moments = nullptr;
-    KeyValueList* m_checks = nullptr;
     QPushButton* m_join = nullptr;
     QPushButton* m_remove = nullptr;
     QPushButton* m_replace = nullptr;

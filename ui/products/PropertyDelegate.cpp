@@ -5,6 +5,11 @@
 #include <QPainter>
 
 namespace quorate::ui {
+namespace {
+
+constexpr int kCellPadding = 7; ///< aligns the text with the header
+
+} // namespace
 
 PropertyDelegate::PropertyDelegate(const Theme& theme, OnTyped onTyped, QObject* parent)
     : QStyledItemDelegate(parent)
@@ -15,16 +20,25 @@ PropertyDelegate::PropertyDelegate(const Theme& theme, OnTyped onTyped, QObject*
 void PropertyDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                              const QModelIndex& index) const
 {
-    QStyledItemDelegate::paint(painter, option, index);
     const QRect& cell = option.rect;
     painter->fillRect(cell.left(), cell.bottom(), cell.width(), 1, m_theme.tokens().line);
     if (index.flags().testFlag(Qt::ItemIsEditable)) {
         const int inset = m_theme.px(3);
         painter->save();
         painter->setPen(m_theme.tokens().border);
+        painter->setBrush(m_theme.tokens().panel);
         painter->drawRect(cell.adjusted(0, inset, -inset, -inset - 1));
         painter->restore();
     }
+    QStyleOptionViewItem padded = option;
+    padded.rect.adjust(m_theme.px(kCellPadding), m_theme.px(4), -m_theme.px(kCellPadding),
+                       -m_theme.px(4));
+    QStyledItemDelegate::paint(painter, padded, index);
+}
+
+QSize PropertyDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
+{
+    return QStyledItemDelegate::sizeHint(option, index) + QSize(3 * m_theme.px(kCellPadding), 0);
 }
 
 QWidget* PropertyDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem& option,

@@ -88,7 +88,6 @@ ReplicationPage::ReplicationPage(const UiContext& context, QWidget* parent)
     column->addWidget(m_notice);
     auto* findings = new Card(theme, tr("Problems"), this);
     m_findings = new AttentionList(theme, findings);
-    m_findings->setEmptyText(tr("None found."));
     findings->add(m_findings);
     column->addWidget(findings);
     auto* card = new Card(theme, tr("Servers"), this, Card::Padding::Flush);
@@ -138,6 +137,7 @@ void ReplicationPage::showServers()
                          .tone = isError ? Tone::Bad : Tone::Warn,
                          .text = finding.text.translated()});
     }
+    m_findings->setEmptyText(m_states.value() ? tr("None found.") : tr("Unknown"));
     m_findings->setItems(items);
     const bool mayWrite = cluster() != nullptr && !cluster()->status()->readOnly;
     m_setUp->setEnabled(mayWrite && !m_table->chosenId().isEmpty());
