@@ -11,7 +11,9 @@
 #include "ui/common/table/TableView.h"
 
 #include <QApplication>
+#include <QDialog>
 #include <QLineEdit>
+#include <QPushButton>
 
 namespace quorate::scenes {
 namespace {
@@ -62,6 +64,29 @@ Scene exchangeScene(const char* name, int how)
                 }
                 QCoreApplication::processEvents(); // the last answers arrive
                 return stage->window.get();
+            }};
+}
+/// The confirmation that `button` opens after a dry run with a warning.
+Scene certificateQuestionScene(const char* name, const char* button)
+{
+    return {QString::fromLatin1(name),
+            [button](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
+                ui::CertificatesPane* pane = openCertificates(stage, theme);
+                auto preview = fixtures::gatewayExchange(false);
+                preview.rehearsal.warnings = {
+                    Text::tr("Clients that do not trust %1 will get a certificate error")
+                        .arg(QLatin1String("Example Root CA"))};
+                const certificate::Certificate former =
+                    preview.rehearsal.places.front().now.chain.front();
+                stage->exchanges.nextRestore = {.sha256 = former.sha256,
+                                                .certificate = former,
+                                                .endpoints = int(preview.pair.sites.size())};
+                stage->exchanges.nextPreview = preview;
+                pane->exchange().controller().addText(fixtures::serverPem());
+                QCoreApplication::processEvents(); // the rehearsal arrives
+                pane->findChild<QPushButton*>(QLatin1String(button))->click();
+                QCoreApplication::processEvents(); // the dialog opens
+                return stage->window->findChild<QDialog*>();
             }};
 }
 
@@ -118,6 +143,8 @@ std::vector<Scene> certificateScenes()
         exchangeScene("certificate-exchange-blocked", 2),
         exchangeScene("certificate-exchange-applying", 3),
         exchangeScene("certificate-exchange-by-hand", 4),
+        certificateQuestionScene("certificate-confirm-install", "applyCertificateButton"),
+        certificateQuestionScene("certificate-confirm-rollback", "boardRestoreButton"),
         trustScene("certificate-trust-empty", [] { return service::TrustMembers{}; }),
         trustScene("certificate-trust", fixtures::replicaServers),
         judgeScene("certificate-judge-empty", ""),

@@ -25,7 +25,7 @@ QString nameOf(const BoardRow& row)
     return row.isSecond ? QStringLiteral("%1 (%2)").arg(own.name, own.key) : own.name;
 }
 
-/// The most important remark about the row.
+/// What the status column does not say. The details below the table have every problem in full.
 QString remark(const BoardLine& line)
 {
     const BoardRow& row = line.row;
@@ -35,18 +35,13 @@ QString remark(const BoardLine& line)
     if (!row.endsFirst.isEmpty() && row.urgency != Urgency::Fine) {
         return QObject::tr("The CA %1 expires first").arg(row.endsFirst);
     }
-    return row.problems.empty() ? QString() : row.problems.front().text.translated();
+    const auto warning = std::ranges::find(row.problems, false, &certificate::Problem::isError);
+    return warning == row.problems.end()               ? QString()
+           : warning->code == QLatin1String("differs") ? QObject::tr("Differs from other endpoints")
+                                                       : warning->text.translated();
 }
 
-Tone remarkTone(const BoardLine& line)
-{
-    const BoardRow& row = line.row;
-    if (row.error) {
-        return Tone::Unknown;
-    }
-    const bool isBad = !row.problems.empty() && row.problems.front().isError;
-    return isBad ? Tone::Warn : Tone::Plain;
-}
+Tone remarkTone(const BoardLine& line) { return line.row.error ? Tone::Unknown : Tone::Plain; }
 
 QString untrustedText(const BoardRow& row)
 {

@@ -161,7 +161,9 @@ QWidget* ExchangePage::makeCandidate()
     buttons->addWidget(pasted);
     buttons->addStretch(1);
     card->content()->addLayout(buttons);
-    card->add(new TextLabel(theme, TextStyle::CardTitle, tr("Required names"), card, Tone::Muted));
+    m_namesTitle =
+        new TextLabel(theme, TextStyle::CardTitle, tr("Required names"), card, Tone::Muted);
+    card->add(m_namesTitle);
     m_names = new KeyValueList(theme, card);
     m_names->setObjectName(QStringLiteral("coveredNames"));
     card->add(m_names);
@@ -205,7 +207,7 @@ QWidget* ExchangePage::makeFooter(QWidget* parent)
     auto* column = new QVBoxLayout(footer);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(8));
-    m_hint = new TextLabel(theme, TextStyle::Body, {}, footer, Tone::Muted);
+    m_hint = new TextLabel(theme, TextStyle::Body, {}, footer);
     m_hint->setObjectName(QStringLiteral("exchangeHint"));
     m_hint->setWordWrap(true);
     column->addWidget(m_hint);
@@ -281,6 +283,7 @@ void ExchangePage::showCandidate()
         m_controller.preview() ? m_controller.preview()->rehearsal : Rehearsal{};
     m_facts->setItems(factsOf(rehearsal));
     m_names->setItems(namesOf(rehearsal));
+    m_namesTitle->setVisible(!rehearsal.names.empty());
     m_requests->refresh();
     const bool isBlocked = !rehearsal.blocking.isEmpty();
     m_verdict->setTone(isBlocked ? Tone::Bad : Tone::Warn);

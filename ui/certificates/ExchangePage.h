@@ -56,6 +56,7 @@ private:
     Card* m_endpoints = nullptr;
     QComboBox* m_pair = nullptr;
     KeyValueList* m_facts = nullptr;
+    TextLabel* m_namesTitle = nullptr;
     KeyValueList* m_names = nullptr;
     TextLabel* m_verdict = nullptr;
     RequestList* m_requests = nullptr;

@@ -21,7 +21,7 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kJudgeHeight = 540; ///< fits a verdict with two problems
+constexpr int kJudgeHeight = 570; ///< fits a verdict with two problems
 constexpr int kJudgeWidth = 620;  ///< fits a two-line fingerprint beside its label
 
 QPushButton* plainButton(const QString& text, const char* name, QWidget* parent)
@@ -119,12 +119,13 @@ void JudgeDialog::addQuestion(QVBoxLayout* column)
     m_authorities->setObjectName(QStringLiteral("judgeAuthorities"));
     auto* choose = plainButton(tr("Add CA file…"), "judgeAuthorityButton", this);
     m_onlySystem = plainButton(tr("Use system CAs only"), "judgeSystemButton", this);
-    row->addWidget(m_authorities, 1);
     row->addWidget(choose);
     row->addWidget(m_onlySystem);
-    form->addRow(tr("Trusted CAs"), row);
-    field(tr("Verify as of"), tr("Now, or a date such as 2027-01-31 or 2027-01-31T12:00:00Z"),
-          "judgeTimeEdit", &JudgeController::setTime);
+    row->addStretch(1);
+    form->addRow(tr("Trusted CAs"), m_authorities);
+    form->addRow(QString(), row);
+    field(tr("Verify as of"), tr("Now, or a date such as 2027-01-31"), "judgeTimeEdit",
+          &JudgeController::setTime);
     column->addLayout(form);
     connect(choose, &QPushButton::clicked, this, &JudgeDialog::chooseAuthorities);
     connect(m_onlySystem, &QPushButton::clicked, this, [this] { m_controller.setAuthorities({}); });
