@@ -780,10 +780,6 @@
         <translation>%1: unbekannt</translation>
     </message>
     <message>
-        <source>Quorum: %1 of %2</source>
-        <translation>Quorum: %1 von %2</translation>
-    </message>
-    <message>
         <source>Leader: %1</source>
         <translation>Leader: %1</translation>
     </message>
@@ -1038,10 +1034,6 @@
     <message>
         <source>last: %1</source>
         <translation>zuletzt: %1</translation>
-    </message>
-    <message>
-        <source>%1, step %2 of %3</source>
-        <translation>%1, Schritt %2 von %3</translation>
     </message>
     <message>
         <source>Environment</source>
@@ -1394,6 +1386,18 @@
     <message>
         <source>Check</source>
         <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Differs from other endpoints</source>
+        <translation>Weicht von anderen Endpunkten ab</translation>
+    </message>
+    <message>
+        <source>Quorum needs %1 of %2</source>
+        <translation>Quorum erfordert %1 von %2</translation>
+    </message>
+    <message>
+        <source>Step %2 of %3: %1</source>
+        <translation>Schritt %2 von %3: %1</translation>
     </message>
 </context>
 <context>
@@ -5367,7 +5371,7 @@
     </message>
     <message>
         <source>With these files, Quorate reads the members, learners and leader directly from each node&apos;s etcd. They are stored in this computer&apos;s keychain.</source>
-        <translation>Mit diesen Dateien liest Quorate Mitglieder, Learner und Leader direkt aus dem etcd jedes Knotens. Sie werden im Schlüsselbund dieses Computers gespeichert.</translation>
+        <translation>Mit diesen Dateien liest Quorate Mitglieder, Learner und Leader direkt aus dem etcd jedes Knotens. Die Dateien werden im Schlüsselbund dieses Computers gespeichert.</translation>
     </message>
     <message>
         <source>kubeconfig of a Kubernetes cluster (or a list, as in KUBECONFIG)</source>
@@ -5486,10 +5490,6 @@
         <translation>Gesperrt: nimmt keine neuen Pods an</translation>
     </message>
     <message>
-        <source>%1 (cached)</source>
-        <translation>%1 (zwischengespeichert)</translation>
-    </message>
-    <message>
         <source>an etcd client certificate or a confirmed voter list</source>
         <translation>ein etcd-Client-Zertifikat oder eine bestätigte Liste der stimmberechtigten Knoten</translation>
     </message>
@@ -5518,20 +5518,12 @@
         <translation>Die etcd-Prüfung des API-Servers schlägt fehl</translation>
     </message>
     <message>
-        <source>readyz not responding</source>
-        <translation>readyz antwortet nicht</translation>
-    </message>
-    <message>
         <source>The livez check fails</source>
         <translation>Die livez-Prüfung schlägt fehl</translation>
     </message>
     <message>
         <source>etcd on this node has no leader</source>
         <translation>etcd auf diesem Knoten hat keinen Leader</translation>
-    </message>
-    <message>
-        <source>etcd not responding</source>
-        <translation>etcd antwortet nicht</translation>
     </message>
     <message>
         <source>The API server is shutting down</source>
@@ -5907,11 +5899,11 @@
     </message>
     <message>
         <source>Voters ready with one node offline: %1 of %2 (%3 required)</source>
-        <translation>Verfügbare Stimmen, wenn ein Knoten offline ist: %1 von %2 (%3 erforderlich)</translation>
+        <translation>Ohne einen Knoten: %1 von %2 Stimmen (%3 nötig)</translation>
     </message>
     <message>
         <source>Known voters ready with one node offline: %1 of %2 (%3 required)</source>
-        <translation>Verfügbare bekannte Stimmen, wenn ein Knoten offline ist: %1 von %2 (%3 erforderlich)</translation>
+        <translation>Ohne einen Knoten: %1 von %2 bekannten Stimmen (%3 nötig)</translation>
     </message>
     <message>
         <source>Too few nodes are responding to compare their reports</source>
@@ -5919,11 +5911,11 @@
     </message>
     <message>
         <source>All nodes report the same members and leader</source>
-        <translation>Alle Knoten melden dieselben Mitglieder und denselben Leader</translation>
+        <translation>Mitglieder und Leader stimmen überall überein</translation>
     </message>
     <message>
         <source>%1 is cordoned</source>
-        <translation>%1 ist gesperrt</translation>
+        <translation>%1 ist für neue Pods gesperrt</translation>
     </message>
     <message>
         <source>No node is busy with another operation</source>
@@ -6007,7 +5999,7 @@
     </message>
     <message>
         <source>No installation has a pending or failed verification</source>
-        <translation>Bei keiner Installation ist die Verifizierung offen oder fehlgeschlagen</translation>
+        <translation>Keine offene oder fehlgeschlagene Verifizierung</translation>
     </message>
     <message>
         <source>The last installation on %1 failed verification</source>
@@ -8302,7 +8294,7 @@
     </message>
     <message>
         <source>Quorum needs %1</source>
-        <translation>Das Quorum erfordert %1</translation>
+        <translation>Das Quorum erfordert %1 davon</translation>
     </message>
     <message>
         <source>One more failure will stop the cluster</source>
@@ -10019,7 +10011,7 @@
     </message>
     <message>
         <source>Run needs attention: %1</source>
-        <translation>Lauf mit Handlungsbedarf: %1</translation>
+        <translation>Lauf wartet auf Sie: %1</translation>
     </message>
     <message>
         <source>Open run</source>
@@ -10879,7 +10871,7 @@
     </message>
     <message>
         <source>it is missing %1</source>
-        <translation>Auf dem Knoten fehlt %1</translation>
+        <translation>Der Knoten benötigt noch %1</translation>
     </message>
     <message>
         <source>it has %1, which the members do not have</source>
@@ -10887,7 +10879,7 @@
     </message>
     <message>
         <source>it is missing %1, and it has %2, which the members do not have</source>
-        <translation>Auf dem Knoten fehlt %1, und er hat im Gegensatz zu den Mitgliedern %2</translation>
+        <translation>Der Knoten benötigt noch %1 und hat im Gegensatz zu den Mitgliedern %2</translation>
     </message>
     <message>
         <source>it runs version %1 instead of %2</source>
@@ -12509,8 +12501,8 @@
         <source>The state of %n clusters is unknown</source>
         <comment>The state of %n cluster is unknown</comment>
         <translation>
-            <numerusform>Der Zustand von %n Cluster ist unbekannt</numerusform>
-            <numerusform>Der Zustand von %n Clustern ist unbekannt</numerusform>
+            <numerusform>Bei %n Cluster ist der Zustand unbekannt</numerusform>
+            <numerusform>Bei %n Clustern ist der Zustand unbekannt</numerusform>
         </translation>
     </message>
     <message>
@@ -12525,8 +12517,8 @@
         <source>%n items need attention</source>
         <comment>%n item needs attention</comment>
         <translation>
-            <numerusform>Handlungsbedarf bei %n Punkt</numerusform>
-            <numerusform>Handlungsbedarf bei %n Punkten</numerusform>
+            <numerusform>%n Problem erfordert Ihre Aufmerksamkeit</numerusform>
+            <numerusform>%n Probleme erfordern Ihre Aufmerksamkeit</numerusform>
         </translation>
     </message>
     <message>
@@ -15127,7 +15119,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The package is staged and verified on every node</source>
-        <translation>Das Paket ist auf jedem Knoten bereitgestellt und verifiziert</translation>
+        <translation>Das Paket ist überall bereitgestellt und verifiziert</translation>
     </message>
     <message>
         <source>Stage the package. Its SHA-256 must be the same on every node.</source>
@@ -17365,6 +17357,22 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Include the time zone, for example 2026-11-21T10:04:05Z</source>
         <translation>Geben Sie die Zeitzone mit an, zum Beispiel 2026-11-21T10:04:05Z</translation>
     </message>
+    <message>
+        <source>%1 (remembered)</source>
+        <translation>%1 (zwischengespeichert)</translation>
+    </message>
+    <message>
+        <source>readyz does not answer</source>
+        <translation>readyz antwortet nicht</translation>
+    </message>
+    <message>
+        <source>etcd is silent</source>
+        <translation>etcd antwortet nicht</translation>
+    </message>
+    <message>
+        <source>expected %1, without quotes</source>
+        <translation>erwartet: %1, ohne Anführungszeichen</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -18360,26 +18368,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Akzeptieren und fortfahren</translation>
     </message>
     <message>
-        <source>The cluster&apos;s administrator has confirmed these fingerprints</source>
-        <translation>Die Administration des Clusters hat diese Fingerabdrücke bestätigt</translation>
-    </message>
-    <message>
-        <source>The fingerprint matches the one on the node&apos;s console</source>
-        <translation>Der Fingerabdruck stimmt mit dem auf der Konsole des Knotens überein</translation>
-    </message>
-    <message>
-        <source>This file changes which CAs or publishers are trusted. Is that expected? Nothing has been sent.</source>
-        <translation>Diese Datei ändert, welchen CAs oder Herausgebern vertraut wird. Ist das beabsichtigt? Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>The certificate has changed since you trusted it. Was it renewed? Nothing has been sent.</source>
-        <translation>Das Zertifikat hat sich geändert, seit Sie ihm vertraut haben. Wurde es erneuert? Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Do you trust this certificate? Nothing has been sent yet.</source>
-        <translation>Vertrauen Sie diesem Zertifikat? Es wurde noch nichts gesendet.</translation>
-    </message>
-    <message>
         <source>Trust and continue</source>
         <translation>Vertrauen und fortfahren</translation>
     </message>
@@ -18422,18 +18410,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Connecting to the nodes</source>
         <translation>Verbindung zu den Knoten wird hergestellt</translation>
-    </message>
-    <message>
-        <source>Add CA…</source>
-        <translation>CA hinzufügen…</translation>
-    </message>
-    <message>
-        <source>Choose a CA certificate</source>
-        <translation>CA-Zertifikat auswählen</translation>
-    </message>
-    <message>
-        <source>PEM files (*.pem *.crt *.cer)</source>
-        <translation>PEM-Dateien (*.pem *.crt *.cer)</translation>
     </message>
     <message>
         <source>Save the password in the system keychain</source>
@@ -18693,6 +18669,45 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::FingerprintPage</name>
+    <message>
+        <source>Add CA…</source>
+        <translation>CA hinzufügen…</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s administrator has confirmed these fingerprints</source>
+        <translation>Die Administration des Clusters hat diese Fingerabdrücke bestätigt</translation>
+    </message>
+    <message>
+        <source>The fingerprint matches the one on the node&apos;s console</source>
+        <translation>Der Fingerabdruck stimmt mit dem auf der Konsole des Knotens überein</translation>
+    </message>
+    <message>
+        <source>This file changes which CAs or publishers are trusted. Is that expected? Nothing has been sent.</source>
+        <translation>Diese Datei ändert, welchen CAs oder Herausgebern vertraut wird. Ist das beabsichtigt? Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The certificate has changed since you trusted it. Was it renewed? Nothing has been sent.</source>
+        <translation>Das Zertifikat hat sich geändert, seit Sie ihm vertraut haben. Wurde es erneuert? Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Do you trust this certificate? Nothing has been sent yet.</source>
+        <translation>Vertrauen Sie diesem Zertifikat? Es wurde noch nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Choose a CA certificate</source>
+        <translation>CA-Zertifikat auswählen</translation>
+    </message>
+    <message>
+        <source>PEM files (*.pem *.crt *.cer)</source>
+        <translation>PEM-Dateien (*.pem *.crt *.cer)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
     </message>
 </context>
 <context>
@@ -19072,6 +19087,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Select the columns that contain the start and end of each session. Quorate remembers your choice for files with the same header.</source>
         <translation>Wählen Sie die Spalten mit Beginn und Ende der Sitzungen aus. Quorate merkt sich die Zuordnung für Dateien mit derselben Kopfzeile.</translation>
     </message>
+    <message>
+        <source>Column</source>
+        <translation>Spalte</translation>
+    </message>
+    <message>
+        <source>Import as</source>
+        <translation>Importieren als</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>Beispiele</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::JudgeController</name>
@@ -19127,10 +19154,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Prüfzeitpunkt</translation>
     </message>
     <message>
-        <source>Now, or a date such as 2027-01-31 or 2027-01-31T12:00:00Z</source>
-        <translation>Jetzt oder ein Datum wie 2027-01-31 oder 2027-01-31T12:00:00Z</translation>
-    </message>
-    <message>
         <source>Choose certificates to verify</source>
         <translation>Zu prüfende Zertifikate auswählen</translation>
     </message>
@@ -19153,6 +19176,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Connecting to the endpoint…</source>
         <translation>Verbindung zum Endpunkt wird hergestellt…</translation>
+    </message>
+    <message>
+        <source>Now, or a date such as 2027-01-31</source>
+        <translation>Jetzt oder ein Datum wie 2027-01-31</translation>
     </message>
 </context>
 <context>
@@ -19738,6 +19765,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Reason</source>
         <translation>Ursache</translation>
+    </message>
+    <message>
+        <source>1 session</source>
+        <translation>1 Sitzung</translation>
+    </message>
+    <message>
+        <source>%1 sessions</source>
+        <translation>%1 Sitzungen</translation>
     </message>
 </context>
 <context>
@@ -20399,7 +20434,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Verify</source>
-        <translation>Verifizieren</translation>
+        <translation>Kontrolle</translation>
     </message>
     <message>
         <source>Final steps</source>
@@ -21655,10 +21690,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Prognose: %1.</translation>
     </message>
     <message>
-        <source>%1 ago</source>
-        <translation>vor %1</translation>
-    </message>
-    <message>
         <source>now</source>
         <translation>jetzt</translation>
     </message>
@@ -22009,14 +22040,6 @@ SHA-256 %4</translation>
     <message>
         <source>Filter</source>
         <translation>Filter</translation>
-    </message>
-    <message>
-        <source>1 session</source>
-        <translation>1 Sitzung</translation>
-    </message>
-    <message>
-        <source>%1 sessions</source>
-        <translation>%1 Sitzungen</translation>
     </message>
     <message>
         <source>Month</source>
@@ -22442,6 +22465,10 @@ SHA-256 %4</translation>
     <message>
         <source>Press F1 for help at any time.</source>
         <translation>Mit F1 erhalten Sie jederzeit Hilfe.</translation>
+    </message>
+    <message>
+        <source>Quorate logo</source>
+        <translation>Quorate-Logo</translation>
     </message>
 </context>
 <context>

@@ -19,8 +19,8 @@ Error notAnswered(const Prompt& prompt, const Text& cure)
                          Text::tr("\"%1\" has no value. Provide one with --secret ID=FILE")
                              .arg(prompt.text.translated().chopped(1)));
     }
-    if (const auto key =
-            QRegularExpression(QStringLiteral("SHA256:[A-Za-z0-9+/]+")).match(prompt.text.english());
+    if (const auto key = QRegularExpression(QStringLiteral("SHA256:[A-Za-z0-9+/]+"))
+                             .match(prompt.text.english());
         key.hasMatch() && prompt.kind == Prompt::Kind::Confirmation) {
         return makeError(ErrorKind::Tls, QStringLiteral("host-key-unknown"),
                          Text::tr("The host key of %1 is unknown. Its fingerprint is %2")

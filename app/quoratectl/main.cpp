@@ -2,9 +2,9 @@
 #include "app/quoratectl/Help.h"
 #include "app/quoratectl/Output.h"
 #include "core/base/Log.h"
-#include "core/translation/Languages.h"
 #include "core/log/LogFile.h"
 #include "core/os/Os.h"
+#include "core/translation/Languages.h"
 
 #include <QCoreApplication>
 

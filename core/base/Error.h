@@ -34,8 +34,8 @@ struct Error {
     int httpStatus = 0; ///< 0: there was none
     QString code; ///< stable, kebab-case: "package-unsigned", "certificate-changed"; the server's
                   ///< own if it sent one
-    Text message;  ///< what happened, one sentence, no secrets
-    Text cure;     ///< what to do next, one sentence; may be empty
+    Text message; ///< what happened, one sentence, no secrets
+    Text cure;    ///< what to do next, one sentence; may be empty
     QString endpoint; ///< scheme://host:port/path without query
     QString requestId;
     TextList context; ///< outermost last: "observing node-2", "step 12 Install"

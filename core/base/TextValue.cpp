@@ -119,9 +119,9 @@ Text Text::join(const TextList& parts, const char* separator)
 Text Text::list(const TextList& items)
 {
     //: The end of a list: "node-1, node-2 and node-3".
-    return items.size() < 2 ? items.value(0)
-                            : Text::tr("%1 and %2")
-                                  .arg(join(items.first(items.size() - 1), ", "), items.back());
+    return items.size() < 2
+               ? items.value(0)
+               : Text::tr("%1 and %2").arg(join(items.first(items.size() - 1), ", "), items.back());
 }
 
 Text Text::list(const QStringList& names) { return list(verbatim(names)); }
@@ -206,8 +206,8 @@ QJsonValue Text::write(int depth) const
     if (!m_parts || depth == kStoredDepthMax) {
         return english();
     }
-    QJsonObject object{{QLatin1String(kTextKeys.at(size_t(m_parts->kind))),
-                        QString::fromUtf8(m_parts->source)}};
+    QJsonObject object{
+        {QLatin1String(kTextKeys.at(size_t(m_parts->kind))), QString::fromUtf8(m_parts->source)}};
     if (m_parts->count) {
         object[u"singular"] = QString::fromUtf8(m_parts->singular);
         object[u"count"] = *m_parts->count;

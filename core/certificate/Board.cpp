@@ -173,7 +173,7 @@ std::vector<const Certificate*> pathOf(const BoardRow& row)
     return path;
 }
 
-Place describedPlace(const Text& what, const Text& unlisted)
+Place labelledPlace(const Text& what, const Text& unlisted)
 {
     return {.endpoint = what.english(), .unlisted = unlisted, .label = what};
 }
@@ -264,7 +264,7 @@ std::vector<BoardRow> rowsOf(const Bundle& bundle, TimePoint now)
     }
     for (const Problem& problem : bundle.problems) {
         if (problem.isGap) {
-            rows.push_back(uncheckedRow(describedPlace(problem.text), problem.text, problem.cure));
+            rows.push_back(uncheckedRow(labelledPlace(problem.text), problem.text, problem.cure));
         }
     }
     return rows;

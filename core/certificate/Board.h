@@ -83,7 +83,7 @@ struct BoardRow {
 /// The row's chain and its root.
 [[nodiscard]] std::vector<const Certificate*> pathOf(const BoardRow& row);
 /// A place that is a description, not an address: "endpoints of prod".
-[[nodiscard]] Place describedPlace(const Text& what, const Text& unlisted = {});
+[[nodiscard]] Place labelledPlace(const Text& what, const Text& unlisted = {});
 /// "name:443 (10.0.0.1)"
 [[nodiscard]] Text placeText(const BoardRow& row);
 

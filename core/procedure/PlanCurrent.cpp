@@ -132,6 +132,24 @@ private:
     bool m_isFormer;
 };
 
+/// A plan file can claim any earlier wording, so the operator is never given its instructions.
+Plan withCurrentInstructions(Plan plan, const Plan& now)
+{
+    visitPairs(plan.steps, now.steps, [](PlanStep& step, const PlanStep& current) {
+        if (step.act && std::holds_alternative<act::Manual>(*step.act)) {
+            step.title = current.title;
+            step.act = current.act;
+            step.guide = current.guide;
+        }
+    });
+    visitPairs(plan.obligations, now.obligations,
+               [](ObligationSpec& saved, const ObligationSpec& current) {
+                   saved.ifConnectionLost = current.ifConnectionLost;
+               });
+    applyTextSources(plan, textSources(now));
+    return plan;
+}
+
 void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& procedure)
 {
     options.policy.reserve = plan.policy.reserve;
@@ -147,9 +165,9 @@ void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& proced
 
 } // namespace
 
-Result<QJsonObject> judgePlan(const Plan& plan, const Procedure* procedure,
-                              const ClusterSnapshot& snapshot,
-                              const std::optional<Package>& package, PlanOptions options)
+Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
+                       const ClusterSnapshot& snapshot, const std::optional<Package>& package,
+                       PlanOptions options)
 {
     if (procedure == nullptr) {
         return detail::refuse(
@@ -177,7 +195,7 @@ Result<QJsonObject> judgePlan(const Plan& plan, const Procedure* procedure,
     if (!automated) {
         return fail(automated.error());
     }
-    QJsonObject sources = textSources(*now);
+    Plan toRun = withCurrentInstructions(plan, *now);
     Wording(plan, isFormer).applyTo(*now, *automated);
     now->plannedAt = plan.plannedAt;
     if (isFormer) {
@@ -196,7 +214,7 @@ Result<QJsonObject> judgePlan(const Plan& plan, const Procedure* procedure,
         })) {
         now->warnings = plan.warnings;
     }
-    return judgeText(plan, *now).map([&sources] { return std::move(sources); });
+    return judgeText(plan, *now).map([&toRun] { return std::move(toRun); });
 }
 
 } // namespace quorate::procedure

@@ -37,13 +37,13 @@ struct PlanOptions {
 /// Checks that a plan from any source matches what its procedure yields for the cluster now.
 /// `options` supplies what the operator does not choose (speed, age limit, capabilities); the rest
 /// comes from the plan. Only its time, its order, warnings that no longer apply and the wording of
-/// an earlier version may differ. Returns the `textSources` of the plan made now, which a plan from
-/// a file lacks. Precondition errors: "procedure-gone" (`procedure` is null), "procedure-changed",
-/// "plan-outdated" with the first differing line, and all errors of `makePlan`. Pure.
-[[nodiscard]] Result<QJsonObject> judgePlan(const Plan& plan, const Procedure* procedure,
-                                            const ClusterSnapshot& snapshot,
-                                            const std::optional<Package>& package,
-                                            PlanOptions options);
+/// an earlier version may differ. Returns the plan to run: `plan` with the sources of its texts,
+/// and with the current wording wherever it tells the operator what to do. Precondition errors:
+/// "procedure-gone" (`procedure` is null), "procedure-changed", "plan-outdated" with the first
+/// differing line, and all errors of `makePlan`. Pure.
+[[nodiscard]] Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
+                                     const ClusterSnapshot& snapshot,
+                                     const std::optional<Package>& package, PlanOptions options);
 
 /// Fails if none of `procedures` could install the package on the cluster in its current state:
 /// "wrong-system", "package-not-newer" or "unsupported-path", as in `makePlan`. Ignores nodes whose

@@ -109,10 +109,10 @@ QString actionsList(const run::RunView& view, const procedure::Plan& plan)
 QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now)
 {
     QString out = QStringLiteral("<dl>\n");
-    out +=
-        fact(QStringLiteral("Cluster"),
-             QStringLiteral("%1 (%2, %3)")
-                 .arg(view.cluster.name, displayName(view.cluster.system).english(), view.cluster.address));
+    out += fact(QStringLiteral("Cluster"),
+                QStringLiteral("%1 (%2, %3)")
+                    .arg(view.cluster.name, displayName(view.cluster.system).english(),
+                         view.cluster.address));
     out += fact(QStringLiteral("Procedure"),
                 QStringLiteral("%1 (%2)").arg(plan.procedureTitle.english(), plan.procedure.value));
     out += definitionFacts(plan.cluster);

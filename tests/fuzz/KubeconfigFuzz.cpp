@@ -27,7 +27,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                 (void)execInfo(*made->identity.exec, made->execCluster);
             }
         }
-    } else if (!read.error().message.startsWith(QStringLiteral("/nowhere/f"))) {
+    } else if (!read.error().message.english().startsWith(QStringLiteral("/nowhere/f"))) {
         __builtin_trap();
     }
     (void)readExecCredential(text, QStringLiteral("client.authentication.k8s.io/v1"));

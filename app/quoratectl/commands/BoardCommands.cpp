@@ -150,7 +150,7 @@ void addList(const QString& path, BoardWish& wish)
             wish.request.endpoints.push_back(*endpoint);
         } else {
             wish.unread.push_back(certificate::uncheckedRow(
-                certificate::describedPlace(Text::tr("%1, line %2").arg(path, line)),
+                certificate::labelledPlace(Text::tr("%1, line %2").arg(path, line)),
                 endpoint.error().message, endpoint.error().cure));
         }
     }

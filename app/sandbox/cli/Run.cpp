@@ -54,7 +54,8 @@ int run(const QStringList& arguments)
     }
     const Result<int> outcome = runCommand(commands, name, arguments.mid(1));
     if (!outcome) {
-        std::fprintf(stderr, "quorate-sandbox: %s\n", qPrintable(describe(outcome.error()).english()));
+        std::fprintf(stderr, "quorate-sandbox: %s\n",
+                     qPrintable(describe(outcome.error()).english()));
         return outcome.error().code == QLatin1String("usage") ? 2 : 1;
     }
     return *outcome;

@@ -22,7 +22,8 @@ constexpr Millis kTick = Millis(50);
 
 int explain(const Error& error)
 {
-    std::fprintf(stderr, "quorate-sandbox (practice cluster): %s\n", qPrintable(describe(error).english()));
+    std::fprintf(stderr, "quorate-sandbox (practice cluster): %s\n",
+                 qPrintable(describe(error).english()));
     return 1;
 }
 

@@ -34,7 +34,7 @@ Sites withGap(const ClusterFile& file, const Text& why)
 {
     Sites sites = nodesOf(file);
     sites.push_back(
-        {.place = certificate::describedPlace(Text::tr("endpoints of %1").arg(file.name), why)});
+        {.place = certificate::labelledPlace(Text::tr("endpoints of %1").arg(file.name), why)});
     return sites;
 }
 

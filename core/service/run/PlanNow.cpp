@@ -105,8 +105,9 @@ std::vector<procedure::Method> compareNow(const Context& context, const Procedur
     return methods;
 }
 
-Result<QJsonObject> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
-                                 const procedure::Plan& plan, const std::optional<Package>& package)
+Result<procedure::Plan> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
+                                     const procedure::Plan& plan,
+                                     const std::optional<Package>& package)
 {
     return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
                                 package, optionsOf(service));

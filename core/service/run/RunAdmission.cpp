@@ -154,14 +154,14 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     return;
                 }
                 // After the checks, which explain a silent node better.
-                const auto sources =
+                const auto plan =
                     judgePlanNow(readProcedures(m_context), *service, request.plan, package);
-                if (!sources) {
-                    out.resolve(fail(sources.error()));
+                if (!plan) {
+                    out.resolve(fail(plan.error()));
                     return;
                 }
                 StartRequest admitted = request;
-                procedure::applyTextSources(admitted.plan, *sources);
+                admitted.plan = *plan;
                 const auto none = checkNoneActive(request.plan.cluster.id); // the checks took time
                 out.resolve(none ? m_begin(admitted, package) : fail(none.error()));
             });

@@ -68,7 +68,7 @@ void comparePeaks(const QString& folder)
     const auto usage =
         store ? (*store)->load(UsageStore::Kind::Sessions) : Result<Usage>(fail(store.error()));
     if (!usage) {
-        reportSkipped(QStringLiteral("Hourly peaks"), {}, usage.error().message);
+        reportSkipped(QStringLiteral("Hourly peaks"), {}, usage.error().message.english());
         return;
     }
     Series hourly(QStringLiteral("hourly peaks per product"), QStringLiteral("ms"));

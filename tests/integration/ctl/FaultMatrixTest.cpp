@@ -29,7 +29,7 @@ constexpr int kCommandsMax = 4; ///< to go on after one fault: one, and what its
 
 constexpr const char* kInstall = "Install the package";
 constexpr const char* kRestart = "Restart the node";
-constexpr const char* kChecks = "Check the cluster again";
+constexpr const char* kChecks = "Check the cluster";
 
 enum class Seen { No, Refused, Perhaps }; ///< by a command that meets the fault
 enum class Cure { SwitchOff, InstallByHand, RestartByHand, PowerOn };

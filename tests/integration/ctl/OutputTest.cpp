@@ -23,7 +23,7 @@ TEST(CtlOutput, whatDoesNotArriveIsNoSuccess)
              Ctl::program(), home.path()},
             Seconds(30));
         EXPECT_EQ(outcome.exitCode, code) << command;
-        EXPECT_TRUE(outcome.errors.contains("written to standard output"))
+        EXPECT_TRUE(outcome.errors.contains("write to standard output"))
             << outcome.errors.toStdString();
     }
 }
@@ -42,7 +42,7 @@ TEST(CtlOutput, aReportOnAFullDiskIsNoSuccess)
                           Ctl::program(), home.path(), csv},
                          Seconds(30));
     EXPECT_EQ(outcome.exitCode, 1);
-    EXPECT_TRUE(outcome.errors.contains("written to standard output"))
+    EXPECT_TRUE(outcome.errors.contains("write to standard output"))
         << outcome.errors.toStdString();
 }
 
@@ -90,7 +90,7 @@ TEST(CtlOutput, theLogHasTheCommandAndItsErrorButNoArguments)
     for (const char* address :
          {"https://admin:p@hunter4/x@127.0.0.1:1", "https://127.0.0.1:1#hunter5@127.0.0.1:1"}) {
         const QByteArray said = inHome(home.path(), {text("connect"), text(address)}).errors;
-        EXPECT_TRUE(said.contains("Leave the user name") && !said.contains("hunter"))
+        EXPECT_TRUE(said.contains("Remove the user name") && !said.contains("hunter"))
             << said.toStdString();
     }
     EXPECT_FALSE(refused.errors.contains("exit=2"));

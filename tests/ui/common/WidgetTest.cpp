@@ -274,7 +274,7 @@ TEST_F(Widgets, ProgressAndNoticesTellAndAct)
     NoticeBar notice(theme);
     notice.setError(
         makeError(ErrorKind::Precondition, text("gate-no"), text("node-1 is down already")));
-    EXPECT_TRUE(notice.text().contains(text("node-1 is down already. Nothing was sent.")));
+    EXPECT_TRUE(notice.text().contains(text("node-1 is down already. No changes were made.")));
     EXPECT_FALSE(notice.isHidden());
     notice.setNotice(Glyph::None, Tone::Plain, {});
     EXPECT_TRUE(notice.isHidden());

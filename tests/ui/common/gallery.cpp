@@ -234,7 +234,8 @@ int main(int argc, char** argv)
             const QString path =
                 QStringLiteral("%1/%2-%3.png").arg(folder, text(name), text(look.name));
             const Result<QString> written = renderer.renderToFile(*page, options, path);
-            std::printf("%s\n", qPrintable(written ? *written : describe(written.error()).english()));
+            std::printf("%s\n",
+                        qPrintable(written ? *written : describe(written.error()).english()));
         }
     }
     return 0;

@@ -34,7 +34,7 @@ struct Look {
     double textScale;
     ui::ThemeMode mode;
     /// Words are longer, and none of them is English.
-    language::Catalogue (*texts)() = nullptr;
+    test::Catalogue (*texts)() = nullptr;
 };
 /// Small windows, and the text sizes of up to four steps of Ctrl++ on a laptop's screen.
 constexpr Look kLooks[] = {{"1024x700", {1024, 700}, 1.0, ui::ThemeMode::Light},
@@ -325,7 +325,7 @@ TEST_P(SceneWalk, NothingIsCutOrOutOfReach)
         language.emplace(look.texts());
         language->leaveOut(QStringLiteral("tests/fixtures"));
         language->leaveOut(QStringLiteral("app/screenshots"));
-        QCoreApplication::installTranslator(&language->translator());
+        QCoreApplication::installTranslator(&*language);
     }
     for (const Scene& scene : catalogue()) {
         std::unique_ptr<Stage> stage;

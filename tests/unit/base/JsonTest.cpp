@@ -63,8 +63,8 @@ TEST(ParseJsonObject, DepthLimitIsInclusive)
         return "{\"a\":" + QByteArray(depth - 1, '[') + QByteArray(depth - 1, ']') + '}';
     };
     EXPECT_EQ(refusal(nested(32)), "accepted");
-    EXPECT_THAT(refusal(nested(33)), HasSubstr("nested deeper than 32"));
-    EXPECT_THAT(refusal(QByteArray(5'000'000, '[')), HasSubstr("nested deeper"));
+    EXPECT_THAT(refusal(nested(33)), HasSubstr("nested more than 32"));
+    EXPECT_THAT(refusal(QByteArray(5'000'000, '[')), HasSubstr("nested more than"));
 }
 
 TEST(ParseJsonObject, CountLimitHolds)
@@ -113,7 +113,7 @@ TEST(JsonReader, AbsentAndNullAreFineForOptionals)
 TEST(JsonReader, AbsentRequiredFieldIsNamed)
 {
     EXPECT_THAT(complaint("{}", [](JsonReader& in) { in.string("name"); }),
-                HasSubstr("\"name\": expected a text"));
+                HasSubstr("\"name\": expected a string"));
     EXPECT_THAT(complaint("{}", [](JsonReader& in) { in.object("o"); }),
                 HasSubstr("expected an object"));
 }
@@ -158,9 +158,9 @@ TEST(JsonReader, IntegersAreWholeAndExact)
 {
     const auto integer = [](JsonReader& in) { in.integer("i"); };
     EXPECT_EQ(complaint(R"({"i":9007199254740992})", integer), "");
-    EXPECT_THAT(complaint(R"({"i":1.5})", integer), HasSubstr("a whole number"));
-    EXPECT_THAT(complaint(R"({"i":1e300})", integer), HasSubstr("a whole number"));
-    EXPECT_THAT(complaint(R"({"i":18014398509481984})", integer), HasSubstr("a whole number"));
+    EXPECT_THAT(complaint(R"({"i":1.5})", integer), HasSubstr("an integer"));
+    EXPECT_THAT(complaint(R"({"i":1e300})", integer), HasSubstr("an integer"));
+    EXPECT_THAT(complaint(R"({"i":18014398509481984})", integer), HasSubstr("an integer"));
 }
 
 TEST(JsonReader, LongTextsAndBadTimesAreRefused)
@@ -185,7 +185,7 @@ TEST(JsonReader, PathsNameTheElementAndTheFirstErrorStays)
     }
     in.string("later");
     ASSERT_TRUE(in.error().has_value());
-    EXPECT_EQ(in.error()->message, QStringLiteral("Field \"members[1].state\": expected a text"));
+    EXPECT_EQ(in.error()->message, QStringLiteral("Field \"members[1].state\": expected a string"));
     EXPECT_FALSE(in.finish(1).has_value());
 }
 

@@ -139,17 +139,17 @@ TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
     const test::TempDir folder;
     const QStringList board{text("cert"), text("board"), text("--table"), folder.path(text("s"))};
     EXPECT_TRUE(refusalOf(board + QStringList{text("--calendar"), folder.path(text("./s"))})
-                    .endsWith(text("Two outputs would be written")));
+                    .contains(text("Two outputs would be written")));
     EXPECT_EQ(refusalOf(board + QStringList{text("--calendar"), folder.path(text("t"))}),
               QString());
     EXPECT_EQ(refusalOf(board + QStringList{text("--list"), folder.path(text("s"))}), QString())
         << "it is not there";
     folder.write(text("s"), "a.example.org:443\n");
     EXPECT_TRUE(refusalOf(board + QStringList{text("--list"), folder.path(text("./s"))})
-                    .endsWith(text("would overwrite the input file")));
+                    .contains(text("would overwrite the input file")));
     EXPECT_TRUE(
         refusalOf(QStringList{text("--table"), text("first"), text("--list"), board.last()} + board)
-            .endsWith(text("would overwrite the input file")))
+            .contains(text("would overwrite the input file")))
         << "the last value counts";
 }
 
@@ -160,7 +160,7 @@ TEST(CommandLine, ADashIsStandardOutput)
     EXPECT_EQ(Arguments::parse(plan + QStringList{text("p.yaml")})->outputFile(), text("p.yaml"));
     EXPECT_TRUE(refusalOf({text("cert"), text("board"), text("--table"), text("-"),
                            text("--calendar"), text("-")})
-                    .endsWith(text("Two outputs would be written")));
+                    .contains(text("Two outputs would be written")));
 }
 
 } // namespace

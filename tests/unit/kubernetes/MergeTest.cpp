@@ -101,7 +101,7 @@ TEST(KubeMerge, AServerThatAnswersWithoutAMajorityIsNotReady)
     EXPECT_EQ(seen.cluster.majority, std::optional(false));
     // What it remembers of the others is no news.
     EXPECT_EQ(seen.cluster.members[1].state, PeerState::Unknown);
-    EXPECT_EQ(seen.cluster.members[1].stateText, text("Ready (cached)"));
+    EXPECT_EQ(seen.cluster.members[1].stateText, text("Ready (remembered)"));
 }
 
 TEST(KubeMerge, ItsEtcdStoppedIsAnotherTrouble)

@@ -209,8 +209,8 @@ TEST(FormerTitle, KeepsItsPlansValidButNothingElse)
         isRefusedWith(judgePlan(plan, &now, snapshot, package, sampleOptions()), "plan-outdated"));
 }
 
-Result<QJsonObject> judgedApp(const procedure::Plan& saved, const procedure::Procedure& now,
-                              const ClusterSnapshot& snapshot = appSnapshot())
+Result<procedure::Plan> judgedApp(const procedure::Plan& saved, const procedure::Procedure& now,
+                                  const ClusterSnapshot& snapshot = appSnapshot())
 {
     const Package package{.manifest = {key("app"), snapshot.identity.system, kNew},
                           .sha256 = saved.package->sha256,

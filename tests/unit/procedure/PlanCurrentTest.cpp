@@ -28,7 +28,7 @@ protected:
         const auto read = procedure::planFromYaml(toYaml(judged), key("p.yaml"));
         EXPECT_TRUE(read) << describe(read.error()).english().toStdString();
         const auto verdict =
-            read ? judgePlan(*read, &procedure, snapshot, package, options) : Result<QJsonObject>();
+            read ? judgePlan(*read, &procedure, snapshot, package, options) : Result<Plan>();
         return verdict ? Error{} : verdict.error();
     }
     [[nodiscard]] QString codeOf(const Plan& judged) const { return errorOf(judged).code; }
@@ -196,6 +196,13 @@ TEST(CurrentMaintenancePlan, KeepsWhatTheOperatorChose)
         }
     }
     EXPECT_FALSE(judgePlan(changed, &procedure, snapshot, std::nullopt, sampleOptions()));
+    EXPECT_EQ(procedure::planHash(*judged), procedure::planHash(*made));
+
+    // Claiming to be from an earlier version does not get the instructions to the operator.
+    changed.procedureSha256 = procedure.formerSha256.back();
+    const auto former = judgePlan(changed, &procedure, snapshot, std::nullopt, sampleOptions());
+    ASSERT_TRUE(former);
+    EXPECT_EQ(former->steps, made->steps);
 }
 
 } // namespace

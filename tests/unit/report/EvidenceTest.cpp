@@ -93,7 +93,7 @@ TEST_F(EvidenceTest, WithoutAKeyItSaysSo)
     const auto verdict = verifyEvidence(m_dir.path(kName), {});
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->standing(), Standing::Unsigned);
-    EXPECT_TRUE(verdict->sentence().english().contains(QStringLiteral("not signed")));
+    EXPECT_TRUE(verdict->sentence().english().contains(QStringLiteral("but unsigned")));
 }
 
 TEST_F(EvidenceTest, RunThatWaitsForAPersonCanBeProvedToo)

@@ -66,7 +66,7 @@ TEST(Signer, KeyOfAnotherCertificateIsRefused)
     const auto signer =
         makeSigner(Secret(ours.left(ours.indexOf(begin)) + theirs.mid(theirs.indexOf(begin))));
     ASSERT_FALSE(signer);
-    EXPECT_TRUE(signer.error().message.english().contains(QStringLiteral("does not fit")));
+    EXPECT_TRUE(signer.error().message.english().contains(QStringLiteral("does not match")));
 }
 
 } // namespace

@@ -176,8 +176,9 @@ TEST(Tamper, RemovedRecordIsNamedThoughSignedAgain)
         signAgain(entries);
     }));
     ASSERT_EQ(failures.size(), 1) << failures.join(QLatin1Char('|')).toStdString();
-    EXPECT_EQ(failures.first(),
-              QStringLiteral("journal: The journal is not as it was written: record 7 is missing"));
+    EXPECT_EQ(
+        failures.first(),
+        QStringLiteral("journal: The journal is damaged or was modified: record 7 is missing"));
 }
 
 TEST(Tamper, ReorderedRecordsAreNamed)
@@ -246,7 +247,7 @@ TEST(Tamper, PlanOfAnotherRunIsRefused)
     EXPECT_TRUE(failures.first().startsWith(QStringLiteral("plan: plan.yaml:")))
         << failures.first().toStdString();
     EXPECT_TRUE(
-        failures.first().endsWith(QStringLiteral("the plan was changed after it was made")));
+        failures.first().endsWith(QStringLiteral("the plan was edited after it was created")));
 }
 
 TEST(Tamper, PlanThatIsWholeButAnotherIsRefused)
@@ -353,8 +354,7 @@ TEST(Tamper, AStrangerUnderAKnownNameIsSaid)
     };
     const EvidenceVerdict verdict = judgedAfter(takeName);
     EXPECT_EQ(verdict.standing(), Standing::Unproven);
-    EXPECT_TRUE(
-        verdict.sentence().english().contains(QStringLiteral("uses a different key")))
+    EXPECT_TRUE(verdict.sentence().english().contains(QStringLiteral("uses a different key")))
         << verdict.sentence().english().toStdString();
     // The reader's own name is known to him before he has signed anything.
     const EvidenceReader himself{.program = reader().program,

@@ -113,8 +113,7 @@ TEST(Zip, BombsAreCountedWhileTheyUnfold)
     const auto both = unpackZip(
         rawZip({{"a", QByteArray(900'000, '\0')}, {"b", QByteArray(900'000, '\0')}}), limits);
     EXPECT_EQ(codeOf(both), QStringLiteral("evidence-too-large"));
-    EXPECT_TRUE(
-        both.error().message.english().startsWith(QStringLiteral("The archive is larger")));
+    EXPECT_TRUE(both.error().message.english().startsWith(QStringLiteral("The archive is larger")));
 }
 
 TEST(Zip, OtherFilesAreNoArchives)

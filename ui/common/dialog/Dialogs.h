@@ -23,7 +23,7 @@ struct Message {
     Tone tone = Tone::Plain;
     QString title{};
     QString text{};
-    QString details{}; ///< collapsed; can be copied
+    QString details{};   ///< collapsed; can be copied
     DialogTable table{}; ///< below the text
 };
 

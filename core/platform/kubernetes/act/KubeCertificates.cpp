@@ -174,7 +174,7 @@ Async<std::vector<CertificateSite>> KubeCertificates::certificateSites(std::stop
     all(std::move(lists))
         .then([out, sites, credential](const std::vector<Result<QJsonArray>>& answers) {
             const auto addGap = [&sites](const Text& what, const Error& error) {
-                sites->push_back({.place = certificate::describedPlace(what, error.message)});
+                sites->push_back({.place = certificate::labelledPlace(what, error.message)});
             };
             if (answers[0]) {
                 addKubelets(*answers[0], *sites);

@@ -172,7 +172,7 @@ private:
         const bool old =
             m_answers.remembered || isWithoutEtcd(m_read) || majority() == std::optional(false);
         if (old && node.meta.name != m_answers.node) {
-            out.stateText = Text::tr("%1 (cached)").arg(out.stateText);
+            out.stateText = Text::tr("%1 (remembered)").arg(out.stateText);
             out.state = PeerState::Unknown;
             return;
         }
@@ -308,7 +308,7 @@ private:
             judgeReadyz(out, *readyz, view);
         } else if (!view.majority && !readyz) {
             out.state = NodeState::Unrecognised;
-            out.stateText = Text::tr("readyz not responding");
+            out.stateText = Text::tr("readyz does not answer");
         }
         if (m_answers.livez && !m_answers.livez->ok && out.state == NodeState::Ready) {
             warn(out.conditions, "livez",
@@ -334,7 +334,7 @@ private:
                    && (m_answers.etcdTrouble->kind == ErrorKind::Transport
                        || m_answers.etcdTrouble->kind == ErrorKind::Timeout)) {
             out.state = NodeState::Unrecognised;
-            out.stateText = Text::tr("etcd not responding");
+            out.stateText = Text::tr("etcd is silent");
             return false;
         }
         if (out.state != NodeState::Ready) {
