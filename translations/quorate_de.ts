@@ -7945,10 +7945,6 @@
         </translation>
     </message>
     <message>
-        <source>The cluster will have %1 voters, which tolerate no more failures than %2. Add or remove another voter afterwards</source>
-        <translation>Der Cluster hat danach %1 Stimmen und toleriert damit nicht mehr Ausfälle als mit %2. Fügen Sie anschließend einen stimmberechtigten Knoten hinzu oder entfernen Sie einen</translation>
-    </message>
-    <message>
         <source>Size limit</source>
         <translation>Größenbeschränkung</translation>
     </message>
@@ -17373,6 +17369,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>expected %1, without quotes</source>
         <translation>erwartet: %1, ohne Anführungszeichen</translation>
     </message>
+    <message>
+        <source>The cluster will have %1 voters, and an even number adds no fault tolerance. Add or remove another voter afterwards</source>
+        <translation>Der Cluster wird %1 stimmberechtigte Knoten haben; eine gerade Anzahl erhöht die Ausfalltoleranz nicht. Fügen Sie danach einen weiteren hinzu oder entfernen Sie einen</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -21183,10 +21183,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Es muss nichts aufgeräumt werden. Speichern Sie den Bericht für Ihre Unterlagen.</translation>
     </message>
     <message>
-        <source>No cleanup is needed. Plan again to complete the remaining work.</source>
-        <translation>Es muss nichts aufgeräumt werden. Planen Sie neu, um die restlichen Arbeiten abzuschließen.</translation>
-    </message>
-    <message>
         <source>Step %1 of %2: %3</source>
         <translation>Schritt %1 von %2: %3</translation>
     </message>
@@ -21305,6 +21301,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Select a folder for the report</source>
         <translation>Ordner für den Bericht auswählen</translation>
+    </message>
+    <message>
+        <source>No cleanup is needed. If any work remains, plan again.</source>
+        <translation>Es ist nichts aufzuräumen. Falls noch Arbeit aussteht, planen Sie neu.</translation>
     </message>
 </context>
 <context>

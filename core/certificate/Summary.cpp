@@ -49,6 +49,7 @@ Summary concluded(Summary summary, TextList sentences, int waiting = 0)
 TextList findingsOf(const std::map<RowStatus, QSet<QByteArray>>& groups)
 {
     TextList sentences;
+    // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot compile std::views::reverse
     for (auto group = groups.rbegin(); group != groups.rend(); ++group) {
         const qsizetype count = group->second.size();
         switch (group->first) {

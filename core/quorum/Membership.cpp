@@ -165,9 +165,9 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
     cautions.add(Text::tr("Cluster size"), isOdd ? Verdict::Yes : Verdict::Unknown,
                  isOdd ? Text::tr("The cluster will have %n voters",
                                   "The cluster will have %n voter", voters)
-                       : Text::tr("The cluster will have %1 voters, which tolerate no more "
-                                  "failures than %2. Add or remove another voter afterwards")
-                             .arg(voters, voters - 1));
+                       : Text::tr("The cluster will have %1 voters, and an even number adds no "
+                                  "fault tolerance. Add or remove another voter afterwards")
+                             .arg(voters));
     if (voters > kVotersMax) {
         cautions.add(Text::tr("Size limit"), Verdict::No,
                      Text::tr("More than %1 voters only slow the cluster down").arg(kVotersMax));

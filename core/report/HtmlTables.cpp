@@ -61,9 +61,11 @@ std::vector<std::pair<QString, QString>> acceptedWarnings(const procedure::Plan&
     for (const QString& id : view.acceptedWarnings) {
         const auto known = std::ranges::find(plan.warnings, id, &procedure::PlanWarning::id);
         const auto check = std::ranges::find(plan.checks, id, &procedure::CheckSpec::id);
-        out.emplace_back(id, known != plan.warnings.end() ? known->text.english()
-                             : check != plan.checks.end() ? Text(check->title).english()
-                                                          : QString());
+        out.emplace_back(id,
+                         known != plan.warnings.end() ? known->text.english()
+                         : check != plan.checks.end()
+                             ? QStringLiteral("Not confirmed by Quorate: ") + check->title.english()
+                             : QString());
     }
     return out;
 }

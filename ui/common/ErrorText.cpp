@@ -93,8 +93,8 @@ QString detailsOf(const Error& error)
         {ErrorWords::tr("HTTP status: %1"),
          error.httpStatus > 0 ? QString::number(error.httpStatus) : QString()},
         {ErrorWords::tr("Request: %1"), error.requestId},
-        {ErrorWords::tr("Context: %1"), Text::join(error.context, ", ").english()},
-        {ErrorWords::tr("Message: %1"), error.message.english()}};
+        {ErrorWords::tr("Context: %1"), Text::join(error.context, ", ").translated()},
+        {ErrorWords::tr("Message: %1"), error.message.translated()}};
     for (const auto& [label, value] : fields) {
         if (!value.isEmpty()) {
             lines.append(label.arg(value));

@@ -22,7 +22,10 @@ QImage SceneRenderer::render(QWidget& widget, const SceneOptions& options) const
     // delete replaced widgets to free their space.
     QCoreApplication::sendPostedEvents();
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    QCoreApplication::sendPostedEvents();
+    constexpr int kLayoutRounds = 6; // a change of size reaches one more parent in each round
+    for (int round = 0; round < kLayoutRounds; ++round) {
+        QCoreApplication::sendPostedEvents();
+    }
     widget.ensurePolished();
     const QSize pixels(int(std::lround(widget.width() * options.pixelRatio)),
                        int(std::lround(widget.height() * options.pixelRatio)));

@@ -14,6 +14,7 @@
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSettings>
 #include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QTabBar>
@@ -87,6 +88,19 @@ QString previewWords(const metering::Reading& reading)
     return visibleText(Text::sentences(parts + reading.notes).translated());
 }
 
+const QString kImportZoneSetting = QStringLiteral("metering/importZone");
+
+/// Offers the zone of the last import. In another zone, the same rows would count a second time.
+void recallZone(const QSettings* settings, ImportController& controller)
+{
+    if (settings == nullptr || !settings->contains(kImportZoneSetting)) {
+        return;
+    }
+    if (const auto zone = metering::Zone::called(settings->value(kImportZoneSetting).toString())) {
+        controller.setZone(*zone);
+    }
+}
+
 } // namespace
 
 ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
@@ -100,6 +114,7 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     setObjectName(QStringLiteral("importDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Import %1").arg(visibleText(QFileInfo(path).fileName())));
+    recallZone(context.settings, m_controller);
     const Theme& theme = context.theme;
     auto* outer = new QVBoxLayout(this);
     const int margin = theme.px(20);
@@ -133,6 +148,9 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_import, &QPushButton::clicked, this, [this] {
         const metering::ReadOptions choice = m_controller.options();
+        if (m_context.settings != nullptr) {
+            m_context.settings->setValue(kImportZoneSetting, choice.zone.name());
+        }
         accept();
         Q_EMIT chosen(choice);
     });

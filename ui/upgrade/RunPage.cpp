@@ -67,7 +67,7 @@ QString choicesText(const run::RunView& view)
     }
     return view.phase == run::RunPhase::Succeeded
                ? RunPage::tr("No cleanup is needed. Save the report for your records.")
-               : RunPage::tr("No cleanup is needed. Plan again to complete the remaining work.");
+               : RunPage::tr("No cleanup is needed. If any work remains, plan again.");
 }
 
 /// Does not repeat the banner.

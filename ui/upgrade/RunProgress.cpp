@@ -18,9 +18,10 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kBesidePhases = 700; ///< any narrower and the side goes below the phases
+constexpr int kBesidePhases = 860; ///< any narrower and the side goes below the phases
 constexpr int kBesideSteps = 900;  ///< any narrower and the output goes below the steps
 constexpr int kStepsHeightMin = 110;
+constexpr int kDetailHeight = 56; ///< two lines
 
 } // namespace
 
@@ -96,6 +97,7 @@ QWidget* RunProgress::makeSteps()
     m_detail->setWordWrap(true);
     m_detail->setContentsMargins(theme.px(12), 0, theme.px(12), theme.px(4));
     card->add(m_detail);
+    card->setMinimumHeight(theme.px(kStepsHeightMin + kDetailHeight)); // the table asks for none
     auto* row = new AdaptiveRow(theme, kBesideSteps, this);
     row->add(card, 3);
     m_output = new StepOutput(theme, this);

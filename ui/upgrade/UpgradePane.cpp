@@ -39,6 +39,7 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
     });
     connect(m_run, &RunPage::closed, this, [this] {
         m_kept[shown()].run.reset();
+        m_kept[shown()].left = m_context.runs.activeRun(shown());
         m_run->showRun(std::nullopt);
         m_stack->setCurrentWidget(m_start);
         m_start->refresh();
@@ -103,7 +104,8 @@ void UpgradePane::findRun()
     if (cluster() == nullptr || wizard() != nullptr || m_run->run()) {
         return;
     }
-    if (const auto active = m_context.runs.activeRun(shown())) {
+    if (const auto active = m_context.runs.activeRun(shown());
+        active && active != m_kept[shown()].left) {
         showRun(*active);
     }
 }

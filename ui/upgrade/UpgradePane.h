@@ -42,6 +42,7 @@ private:
     struct Kept {
         UpgradeWizard* wizard = nullptr;
         std::optional<RunId> run{};
+        std::optional<RunId> left{}; ///< the active run, if the user left it for the list of runs
     };
     [[nodiscard]] ClusterId shown() const; ///< empty: none
     void findRun();

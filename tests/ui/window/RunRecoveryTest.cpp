@@ -7,6 +7,8 @@
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
+#include <QPushButton>
+
 namespace quorate::ui {
 namespace {
 
@@ -24,6 +26,14 @@ protected:
     }
     TableView& steps() { return *find<TableView>("stepTable"); }
 };
+
+TEST_F(RunRecovery, EarlierRunsCanBeListedDuringARun)
+{
+    show(fixtures::runAtNodeTwo());
+    find<QPushButton>("allRunsButton")->click();
+    Q_EMIT runs.runsChanged();
+    EXPECT_FALSE(steps().isVisible());
+}
 
 TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
 {

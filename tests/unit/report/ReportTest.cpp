@@ -181,7 +181,8 @@ TEST(RunPage, NamesTheCheckBehindAnAcceptedWarning)
     Replayed made = replayed(run);
     made.view.acceptedWarnings = {run.plan.checks.back().id};
     EXPECT_TRUE(runHtml(made.view, run.plan, run.endedAt, made.history)
-                    .contains(QStringLiteral("<li>") + run.plan.checks.back().title.english()));
+                    .contains(QStringLiteral("<li>Not confirmed by Quorate: ")
+                              + run.plan.checks.back().title.english()));
 }
 TEST(VotersChart, HasOneRiseOrFallForEachChange)
 {

@@ -89,6 +89,7 @@ PlainDialog::PlainDialog(const Theme& theme, QWidget* parent, const QString& tit
     m_body = new QVBoxLayout(body);
     m_body->setContentsMargins(0, 0, 0, 0);
     m_body->setSpacing(theme.px(10));
+    m_body->setAlignment(Qt::AlignTop);
     column->addWidget(new PageScroll(body, this), 1); // the buttons stay visible
     column->addSpacing(theme.px(4));
     m_buttons = new QHBoxLayout;
