@@ -82,7 +82,7 @@ TEST_F(Membership, AnEvenNumberAtTheEndIsSaidButAllowed)
     const auto all = forecast(3, 0, "", true);
     EXPECT_EQ(all.refusal(), QString());
     EXPECT_EQ(all.checks.back().verdict, Verdict::Unknown);
-    EXPECT_TRUE(all.checks.back().text.english().contains(text("no more failures than 3")));
+    EXPECT_TRUE(all.checks.back().text.english().contains(text("4 voters, and an even number")));
 }
 
 } // namespace
