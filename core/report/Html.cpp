@@ -37,8 +37,6 @@ QString fact(const QString& name, const QString& value)
                : QStringLiteral("<dt>%1</dt><dd>%2</dd>\n").arg(escaped(name), escaped(value));
 }
 
-QString heading(const QString& text) { return QStringLiteral("<h2>%1</h2>\n").arg(escaped(text)); }
-
 QString hashText(const QByteArray& sha256)
 {
     return QStringLiteral("SHA-256 %1").arg(QString::fromLatin1(sha256.toHex()));
@@ -80,56 +78,6 @@ QString preformatted(const QString& name, const QString& text)
                      .arg(name, escaped(text));
 }
 
-/// The command and the output of every action that was started; empty if there is none.
-QString actionsList(const run::RunView& view, const procedure::Plan& plan)
-{
-    QString out;
-    for (const run::StepView& step : view.steps) {
-        const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
-        const act::Command* command =
-            planned == plan.steps.end() ? nullptr : commandIn(planned->act);
-        if (command == nullptr || step.attempts == 0) {
-            continue;
-        }
-        QStringList variables;
-        for (const auto& [name, value] : command->variables) {
-            variables.append(name + u'=' + value);
-        }
-        out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
-                   .arg(escaped(step.id.value), escaped(step.title.english()))
-               + fact(QStringLiteral("Node"), step.node.value_or(NodeId{}).value)
-               + preformatted(QStringLiteral("Variables"), variables.join(u'\n'))
-               + preformatted(QStringLiteral("Command"), command->run.text)
-               + preformatted(QStringLiteral("Check"), command->check.text)
-               + preformatted(QStringLiteral("Output"), step.output) + QStringLiteral("</dl>\n");
-    }
-    return out.isEmpty() ? out : heading(QStringLiteral("Commands and their output")) + out;
-}
-
-QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now)
-{
-    QString out = QStringLiteral("<dl>\n");
-    out += fact(QStringLiteral("Cluster"),
-                QStringLiteral("%1 (%2, %3)")
-                    .arg(view.cluster.name, displayName(view.cluster.system).english(),
-                         view.cluster.address));
-    out += fact(QStringLiteral("Procedure"),
-                QStringLiteral("%1 (%2)").arg(plan.procedureTitle.english(), plan.procedure.value));
-    out += definitionFacts(plan.cluster);
-    out += plan.package ? packageFacts(*plan.package) : QString();
-    out += fact(QStringLiteral("Started by"), view.startedBy);
-    out += fact(QStringLiteral("Started"), timeText(view.startedAt));
-    out += fact(QStringLiteral("Finished"),
-                view.endedAt ? timeText(view.endedAt) : QStringLiteral("Not yet"));
-    if (view.startedAt && view.endedAt) {
-        out += fact(QStringLiteral("Duration"), toDurationText(*view.endedAt - *view.startedAt));
-    }
-    out += fact(QStringLiteral("Run"), view.id.value);
-    out += fact(QStringLiteral("Plan"), QStringLiteral("SHA-256 %1").arg(view.planHash));
-    out += fact(QStringLiteral("Report created"), timeText(now));
-    return out + QStringLiteral("</dl>\n");
-}
-
 QString attentionText(const run::RunView& view)
 {
     if (!view.attention) {
@@ -159,10 +107,66 @@ QString warningsList(const run::RunView& view, const procedure::Plan& plan)
 
 } // namespace
 
+QString detail::pageHead() { return QString::fromLatin1(kHead); }
+
+QString detail::heading(const QString& text)
+{
+    return QStringLiteral("<h2>%1</h2>\n").arg(escaped(text));
+}
+
+QString detail::actionsList(const run::RunView& view, const procedure::Plan& plan)
+{
+    QString out;
+    for (const run::StepView& step : view.steps) {
+        const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
+        const act::Command* command =
+            planned == plan.steps.end() ? nullptr : commandIn(planned->act);
+        if (command == nullptr || step.attempts == 0) {
+            continue;
+        }
+        QStringList variables;
+        for (const auto& [name, value] : command->variables) {
+            variables.append(name + u'=' + value);
+        }
+        out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
+                   .arg(escaped(step.id.value), escaped(step.title.english()))
+               + fact(QStringLiteral("Node"), step.node.value_or(NodeId{}).value)
+               + preformatted(QStringLiteral("Variables"), variables.join(u'\n'))
+               + preformatted(QStringLiteral("Command"), command->run.text)
+               + preformatted(QStringLiteral("Check"), command->check.text)
+               + preformatted(QStringLiteral("Output"), step.output) + QStringLiteral("</dl>\n");
+    }
+    return out.isEmpty() ? out : heading(QStringLiteral("Commands and their output")) + out;
+}
+
+QString detail::factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now)
+{
+    QString out = QStringLiteral("<dl>\n");
+    out += fact(QStringLiteral("Cluster"),
+                QStringLiteral("%1 (%2, %3)")
+                    .arg(view.cluster.name, displayName(view.cluster.system).english(),
+                         view.cluster.address));
+    out += fact(QStringLiteral("Procedure"),
+                QStringLiteral("%1 (%2)").arg(plan.procedureTitle.english(), plan.procedure.value));
+    out += definitionFacts(plan.cluster);
+    out += plan.package ? packageFacts(*plan.package) : QString();
+    out += fact(QStringLiteral("Started by"), view.startedBy);
+    out += fact(QStringLiteral("Started"), timeText(view.startedAt));
+    out += fact(QStringLiteral("Finished"),
+                view.endedAt ? timeText(view.endedAt) : QStringLiteral("Not yet"));
+    if (view.startedAt && view.endedAt) {
+        out += fact(QStringLiteral("Duration"), toDurationText(*view.endedAt - *view.startedAt));
+    }
+    out += fact(QStringLiteral("Run"), view.id.value);
+    out += fact(QStringLiteral("Plan"), QStringLiteral("SHA-256 %1").arg(view.planHash));
+    out += fact(QStringLiteral("Report created"), timeText(now));
+    return out + QStringLiteral("</dl>\n");
+}
+
 QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
                 const History& history)
 {
-    QString out = QString::fromLatin1(kHead);
+    QString out = pageHead();
     out += QStringLiteral("<title>%1</title></head><body>\n<h1>%1</h1>\n")
                .arg(escaped(view.title.english()));
     out += QStringLiteral("<div class=\"result %1\"><p><b>%2</b></p><p>%3</p>\n")

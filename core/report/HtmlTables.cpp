@@ -6,7 +6,6 @@
 #include <algorithm>
 
 namespace quorate::report::detail {
-namespace {
 
 QString row(const QStringList& cells)
 {
@@ -27,14 +26,16 @@ QString table(const QStringList& heads, const QString& rows)
            + QStringLiteral("</tbody></table>\n");
 }
 
+namespace {
+
 const QString kNone = QStringLiteral("\u2013");
+
+} // namespace
 
 QString took(const run::StepView& step, TimePoint now)
 {
     return step.startedAt ? toDurationText(step.endedAt.value_or(now) - *step.startedAt) : kNone;
 }
-
-} // namespace
 
 QString escaped(const QString& text) { return visibleLines(text).toHtmlEscaped(); }
 

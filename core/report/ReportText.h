@@ -39,4 +39,18 @@ QString nodesTable(const std::vector<NodeLine>& nodes);
 QString obligationsTable(const run::RunView& view);
 QString momentsTable(const History& history);
 
+QString pageHead();
+QString heading(const QString& text);
+QString row(const QStringList& cells);
+QString table(const QStringList& heads, const QString& rows);
+QString took(const run::StepView& step, TimePoint now);
+QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now);
+/// The command and the output of every action that was started; empty if there is none.
+QString actionsList(const run::RunView& view, const procedure::Plan& plan);
+
+/// Whether `page` is the report.html that versions 0.1 and 0.2 wrote for this run. Its facts come
+/// from the replayed run, and the sentences that were reworded since from the archive's `report`.
+bool isFormerPage(const QString& page, const QJsonObject& report, const Replayed& run,
+                  const procedure::Plan& plan, TimePoint madeAt);
+
 } // namespace quorate::report::detail

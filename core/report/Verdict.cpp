@@ -5,6 +5,7 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/Planner.h"
 #include "core/report/EvidenceFiles.h"
+#include "core/report/ReportText.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
@@ -87,7 +88,7 @@ private:
     void judgeJournal();
     void judgePlan();
     void judgeRun();
-    void judgePage(const Replayed& run);
+    void judgePage(const Replayed& run, const QJsonObject& report);
 
     std::vector<ZipEntry> m_entries;
     const EvidenceReader& m_reader;
@@ -277,10 +278,10 @@ void Verifier::judgeRun()
         reject(QStringLiteral("report"),
                Text::tr("report.json differs from the journal in: %1").arg(wrong));
     }
-    judgePage(*run);
+    judgePage(*run, said.value_or(QJsonObject()));
 }
 
-void Verifier::judgePage(const Replayed& run)
+void Verifier::judgePage(const Replayed& run, const QJsonObject& report)
 {
     const QString id = QStringLiteral("page");
     const QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
@@ -288,6 +289,9 @@ void Verifier::judgePage(const Replayed& run)
         pass(id, Text::tr("report.html matches the journal"));
     } else if (m_manifest.program == m_reader.program) {
         reject(id, Text::tr("report.html does not match the journal; it was modified"));
+    } else if (isFormerPage(QString::fromUtf8(contentOr(kPageName)), report, run, *m_plan,
+                            m_manifest.madeAt)) {
+        pass(id, Text::tr("report.html matches the journal and report.json"));
     } else if (m_verdict.isSigned && isSignerKnown()) {
         pass(id, Text::tr("report.html is unchanged since a known signer signed it"));
     } else {

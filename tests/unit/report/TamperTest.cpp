@@ -2,11 +2,13 @@
 #include "core/procedure/Planner.h"
 #include "core/report/EvidenceFiles.h"
 #include "core/report/Verdict.h"
+#include "tests/support/Environment.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/report/Runs.h"
 
 #include <QCryptographicHash>
+#include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -345,6 +347,46 @@ TEST(Tamper, PageOfAnotherVersionIsProvedByAKnownSignerOnly)
     reword(entries);
     later.signers.push_back(*identityOf(contentOf(entries, detail::kSignerName)));
     EXPECT_EQ(judged(entries, later).standing(), Standing::Intact);
+}
+
+/// An archive that version 0.2.0 wrote, in which `change` is made before a stranger signs it.
+EvidenceVerdict judgedFormer(const char* run, const std::function<void(Entries&)>& change)
+{
+    QFile file(test::sourcePath(
+        QStringLiteral("tests/golden/evidence/0.2.0-%1.zip").arg(QLatin1String(run))));
+    EXPECT_TRUE(file.open(QIODevice::ReadOnly));
+    Entries entries = detail::unpackZip(file.readAll()).value();
+    entries.push_back({QString::fromLatin1(detail::kSignatureName), {}});
+    entries.push_back({QString::fromLatin1(detail::kSignerName), {}});
+    change(entries);
+    signAgain(entries);
+    return judged(entries, {.program = QStringLiteral("quorate 0.3.0")});
+}
+
+TEST(Tamper, EvidenceOfAnEarlierReleaseStaysIntact)
+{
+    for (const char* run : {"succeeded", "failed", "waiting", "interrupted"}) {
+        const EvidenceVerdict verdict = judgedFormer(run, [](Entries&) {});
+        EXPECT_EQ(verdict.standing(), Standing::Intact)
+            << run << ": " << verdict.sentence().english().toStdString();
+    }
+}
+
+TEST(Tamper, ChangedPageOfAnEarlierReleaseIsNotIntact)
+{
+    const std::vector<std::pair<const char*, const char*>> changes = {
+        {">failed: ", ">succeeded: "},
+        {"<td>failed<", "<td>done<"},
+        {"Ended after a problem", "All is well"},
+        {"<td>14.1.0</td><td>14.1.0<", "<td>14.1.0</td><td>14.2.0<"},
+        {"<b>Cause:</b> ", "<b>Cause:</b> <h1>None</h1>"},
+        {"</body>", "<p>Approved</p></body>"}};
+    for (const auto& change : changes) {
+        const EvidenceVerdict verdict = judgedFormer("failed", [&change](Entries& entries) {
+            contentOf(entries, detail::kPageName).replace(change.first, change.second);
+        });
+        EXPECT_EQ(verdict.standing(), Standing::Unproven) << change.second;
+    }
 }
 
 TEST(Tamper, AStrangerUnderAKnownNameIsSaid)

@@ -103,13 +103,7 @@ TEST_F(OldRelease, CommandsGiveTheRecordedAnswers)
             << outcome.errors.toStdString();
         QJsonObject current;
         flatten(QJsonDocument::fromJson(outcome.output).object(), {}, current);
-        QJsonObject recorded = answers[command].toObject();
-        if (command.startsWith(text("verify"))) {
-            // Only the version that wrote an unsigned report.html can reproduce its wording.
-            ASSERT_EQ(recorded.value(u".checks[11].id"), text("page"));
-            recorded[u".checks[11].state"] = text("not-possible");
-        }
-        EXPECT_EQ(incompatibilities(recorded, current).join(u'\n'), QString());
+        EXPECT_EQ(incompatibilities(answers[command].toObject(), current).join(u'\n'), QString());
     }
 }
 
