@@ -69,6 +69,13 @@ bool startsFrom(const std::vector<SupportedPath>& paths, const Version& from)
         paths, [&from](const SupportedPath& path) { return path.from.contains(from); });
 }
 
+bool isBeyond(const std::vector<SupportedPath>& paths, const Version& from)
+{
+    return !paths.empty() && !startsFrom(paths, from)
+           && std::ranges::all_of(
+               paths, [&from](const SupportedPath& path) { return path.from.from < from; });
+}
+
 QString pathsText(const std::vector<SupportedPath>& paths)
 {
     QStringList out;

@@ -15,6 +15,8 @@ namespace quorate::procedure {
                                                 const Version& from, const Version& to);
 /// Does any of the paths begin at this version?
 [[nodiscard]] bool startsFrom(const std::vector<SupportedPath>& paths, const Version& from);
+/// Whether the paths are all for older versions than this one.
+[[nodiscard]] bool isBeyond(const std::vector<SupportedPath>& paths, const Version& from);
 /// ">=2.8.0 <2.9.0 to >=2.9.0 <2.10.0, one minor at a time; …": as stored in checks and plans.
 QString pathsText(const std::vector<SupportedPath>& paths);
 /// The same for people.

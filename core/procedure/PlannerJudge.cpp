@@ -137,6 +137,9 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
 /// Names the releases in between, if the paths lead there at all.
 Text routeAdvice(const Procedure& procedure, const Version& from, const Version& to)
 {
+    if (!procedure.isDowngrade && isBeyond(procedure.paths, from)) {
+        return Text::tr("This procedure is for older versions. Choose another one");
+    }
     const std::vector<Version> route = routeBetween(procedure.paths, from, to);
     if (route.size() < 2) {
         return procedure.isDowngrade ? Text::tr("Choose a version on one of these paths")

@@ -46,7 +46,7 @@ struct VoterVerdict {
 /// how many nodes may fail. Lost only if the silent voters could not form a majority.
 enum class ClusterState { Quorate, AtRisk, Lost, Unknown };
 QString toString(ClusterState state); ///< "quorate", "at-risk", "lost", "unknown"
-Text displayName(ClusterState state); ///< "Healthy"
+Text displayName(ClusterState state); ///< "Operational"
 
 enum class DisagreementKind {
     Membership,

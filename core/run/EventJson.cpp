@@ -133,7 +133,8 @@ QJsonObject bodyJson(const EventBody& body)
                                    {QStringLiteral("by"), e.startedBy},
                                    {QStringLiteral("accepted"), accepted},
                                    {QStringLiteral("checksDrain"), e.checksDrain},
-                                   {QStringLiteral("needsFacts"), e.needsFacts}};
+                                   {QStringLiteral("needsFacts"), e.needsFacts},
+                                   {QStringLiteral("cancelsOnce"), e.cancelsOnce}};
                 if (!e.planHash.isEmpty()) {
                     object[QStringLiteral("planHash")] = e.planHash;
                 }
@@ -187,6 +188,7 @@ event::Started startedFrom(JsonReader& in)
     started.planHash = in.stringOr("planHash", {});
     started.checksDrain = in.booleanOr("checksDrain", false);
     started.needsFacts = in.booleanOr("needsFacts", false);
+    started.cancelsOnce = in.booleanOr("cancelsOnce", false);
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());
     return started;

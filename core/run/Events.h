@@ -22,6 +22,8 @@ struct Started {
     bool checksDrain = true;
     /// Likewise. In those, a missing fact counts as "no", and a cancel drops every manual step.
     bool needsFacts = true;
+    /// Likewise. In those, a run that stopped for a wrong version stops again when it is cancelled.
+    bool cancelsOnce = true;
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.

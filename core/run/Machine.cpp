@@ -104,7 +104,8 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.checksDrain == right.checksDrain && left.needsFacts == right.needsFacts
            && left.nodesDown == right.nodesDown && left.values == right.values
            && left.windowWaivedUntil == right.windowWaivedUntil
-           && left.conditionWaived == right.conditionWaived;
+           && left.conditionWaived == right.conditionWaived
+           && left.cancelsOnce == right.cancelsOnce;
 }
 
 } // namespace quorate::run

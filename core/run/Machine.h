@@ -103,6 +103,7 @@ struct RunState {
     std::vector<QString> acceptedWarnings;
     bool checksDrain = true; ///< as in event::Started
     bool needsFacts = true;
+    bool cancelsOnce = true;
     RunPhase phase = RunPhase::Ready;
     RunPhase returnTo = RunPhase::Running; ///< the phase before a pause or an interruption
     std::optional<TimePoint> startedAt;

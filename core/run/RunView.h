@@ -48,6 +48,7 @@ struct StepView {
     QString link{}; ///< http or https
     procedure::Span span = procedure::Span::None;
     StepPhase phase = StepPhase::Own;
+    bool isUndecided = false; ///< reached, but it may still turn out not to be needed
     bool operator==(const StepView&) const = default;
 };
 

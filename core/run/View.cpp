@@ -23,6 +23,12 @@ Text lastSeen(const RunState& state, const PlanStep& step, TimePoint now)
         .arg(step.node->value, toDurationText(now - record->last->observedAt));
 }
 
+bool isUndecided(const RunState& state, const PlanStep& step)
+{
+    return state.stage == Stage::Look && detail::hasCondition(step) && !state.conditionWaived
+           && state.steps[static_cast<std::size_t>(state.current)].attempts == 0;
+}
+
 Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, TimePoint now)
 {
     const Text& missing = state.live.memory.missing;
@@ -33,6 +39,11 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
     case Stage::Lease: return Text::tr("Acquiring the maintenance lease");
     case Stage::LookAll: return Text::tr("Checking every node after the interruption");
     case Stage::Look:
+        if (isUndecided(state, step)
+            && (missing.isEmpty()
+                || missing == Text::tr("Refreshing the status of %1").arg(step.node->value))) {
+            return Text::tr("Checking whether this step is needed");
+        }
         return missing.isEmpty() ? Text::tr("Refreshing the cluster status") : missing;
     case Stage::Sent:
         return Text::tr("Waiting for %1 to accept the request").arg(detail::placeOf(plan, step));
@@ -110,6 +121,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
                            ? std::nullopt
                            : detail::deadlineOf(plan, state);
         view.progress = state.live.progress;
+        view.isUndecided = isUndecided(state, step);
         if (step.warnAfter > Millis(0) && state.stage != Stage::Window
             && now - state.limitFrom > step.warnAfter && !view.waitingFor.isEmpty()) {
             view.waitingFor = Text::tr("%1 (longer than the usual %2)")

@@ -12,6 +12,8 @@
 #include <QTabBar>
 #include <QVBoxLayout>
 
+#include <utility>
+
 namespace quorate::ui {
 
 ClusterHeader::ClusterHeader(const UiContext& context, QWidget* parent)
@@ -57,7 +59,9 @@ void ClusterHeader::setCluster(service::ClusterService* cluster)
     if (m_cluster != nullptr) {
         disconnect(m_cluster, nullptr, this, nullptr);
     }
-    m_cluster = cluster;
+    if (std::exchange(m_cluster, cluster) != cluster) {
+        m_banner->reserveSecondLine(false);
+    }
     if (m_cluster != nullptr) {
         connect(m_cluster, &service::ClusterService::statusChanged, this, &ClusterHeader::refresh);
     }
@@ -91,6 +95,9 @@ void ClusterHeader::refresh()
                     : displayName(status->identity.system).translated(),
                 status->identity.address,
                 status->practice ? tr("simulated, %1× speed").arg(status->speed) : QString()}));
+    if (m_context.runs.activeRun(status->identity.id)) { // the room is kept when the run ends
+        m_banner->reserveSecondLine(true);
+    }
     m_banner->setText(bannerOf(*status, m_context.clock.now()));
     refreshNotice(*status);
 }

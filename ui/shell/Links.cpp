@@ -60,26 +60,21 @@ void Links::openNeed(const service::Need& need)
     followLink(need.target);
 }
 
-/// Opens the active run on any cluster, or the home page if there are several.
+/// Lists the runs of the cluster that has an active one, or opens the home page if several do.
 void Links::openRuns()
 {
-    std::vector<RunId> active;
-    for (const auto& view : m_context.runs.runs()) {
-        if (!run::isEnded(view->phase)) {
-            active.push_back(view->id);
-        }
-    }
-    if (active.size() == 1) {
-        m_window.showRun(active.front());
-    } else if (active.empty()) {
-        const auto runs = m_context.runs.runs();
-        if (!runs.empty() && m_context.clusters.service(runs.front()->cluster.id) != nullptr) {
-            m_window.showCluster(runs.front()->cluster.id); // where the newest run was
-        }
-        m_window.showPaneOfSome(QStringLiteral("upgradePane"));
-    } else {
+    auto runs = m_context.runs.runs(); // newest first
+    const auto isActive = [](const auto& view) { return !run::isEnded(view->phase); };
+    if (std::ranges::count_if(runs, isActive) > 1) {
         m_window.showHome();
+        return;
     }
+    std::stable_partition(runs.begin(), runs.end(), isActive);
+    if (!runs.empty() && m_context.clusters.service(runs.front()->cluster.id) != nullptr) {
+        m_window.showCluster(runs.front()->cluster.id);
+    }
+    m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+    m_window.upgradePane().showRuns();
 }
 
 /// Opens the newest run with open obligations, preferably of the current cluster.

@@ -70,11 +70,12 @@ SegmentState segmentOf(run::StepState state)
 
 } // namespace
 
-LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& leader, TimePoint now)
+LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& groups,
+                      const std::optional<NodeId>& leader, TimePoint now)
 {
     LanesBuilder builder;
     builder.addLanes(view.order, leader);
-    builder.groups = phaseGroups(view.steps);
+    builder.groups = groups;
     LaneChartData& data = builder.data;
     data.start = view.startedAt.value_or(now);
     TimePoint planned = std::max(now, data.start);

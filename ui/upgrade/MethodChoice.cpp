@@ -62,6 +62,14 @@ std::optional<ProcedureId> onlyFitting(const std::vector<procedure::Procedure>& 
     return fitting.size() == 1 ? std::optional(fitting.front()) : std::nullopt;
 }
 
+bool isOutgrown(const procedure::Procedure& method, const ClusterSnapshot& snapshot)
+{
+    return method.needsPackage && !method.isDowngrade && !method.allowsOtherPaths
+           && std::ranges::all_of(snapshot.nodes, [&method](const NodeRecord& node) {
+                  return node.last && procedure::isBeyond(method.paths, node.last->self.version);
+              });
+}
+
 std::optional<ProcedureId> onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods)
 {
     const auto upgrades = [](const procedure::Procedure& each) {

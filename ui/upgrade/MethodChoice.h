@@ -11,6 +11,8 @@ namespace quorate::ui {
 /// The default method: the only one, or the only one with an upgrade path from a running version.
 [[nodiscard]] std::optional<ProcedureId>
 onlyFitting(const std::vector<procedure::Procedure>& methods, const ClusterSnapshot& snapshot);
+/// Whether the method upgrades only versions that every node has left behind.
+[[nodiscard]] bool isOutgrown(const procedure::Procedure& method, const ClusterSnapshot& snapshot);
 /// The method to use for a package that is offered, unless the user has to choose among several.
 [[nodiscard]] std::optional<ProcedureId>
 onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);

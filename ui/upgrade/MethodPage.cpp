@@ -6,6 +6,7 @@
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/upgrade/MethodChoice.h"
 #include "ui/upgrade/WizardPages.h"
 
 #include <QButtonGroup>
@@ -68,6 +69,10 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
         button->setObjectName(QStringLiteral("method-%1").arg(method.id.value));
         m_group->addButton(button);
         card->add(button);
+        if (controller.method() != nullptr
+            && isOutgrown(method, *controller.cluster().status()->snapshot)) {
+            button->hide();
+        }
         auto* traits = new TextLabel(theme(), TextStyle::Body, {}, card, Tone::Muted);
         traits->setObjectName(QStringLiteral("traits-%1").arg(method.id.value));
         traits->setWordWrap(true);
@@ -213,12 +218,15 @@ void MethodPage::refresh()
     const procedure::Procedure* method = m_controller.method();
     showParameters(method);
     for (const auto& [id, row] : m_rows) {
+        if (method != nullptr && method->id == id) {
+            row.button->show();
+        }
         const procedure::Method* compared = m_controller.comparisonOf(id);
         const QString text = compared != nullptr ? comparisonText(*compared) : QString();
         row.traits->setText(text);
         row.traits->setTone(compared != nullptr && isRuledOut(*compared) ? Tone::Warn
                                                                          : Tone::Muted);
-        row.traits->setVisible(!text.isEmpty());
+        row.traits->setVisible(!text.isEmpty() && !row.button->isHidden());
         row.button->setAccessibleDescription(row.traits->text());
     }
     if (method == nullptr) {

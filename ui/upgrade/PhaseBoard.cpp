@@ -131,10 +131,11 @@ void PhaseBoard::rebuild(const run::RunView& view)
     m_rows->show();
 }
 
-void PhaseBoard::showRun(const run::RunView& view, std::size_t chosenStep)
+void PhaseBoard::showRun(const run::RunView& view, const std::vector<PhaseGroup>& groups,
+                         std::size_t chosenStep)
 {
-    if (auto groups = phaseGroups(view.steps); groups != m_groups) {
-        m_groups = std::move(groups);
+    if (groups != m_groups) {
+        m_groups = groups;
         rebuild(view);
     }
     int index = 0;

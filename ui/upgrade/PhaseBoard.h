@@ -27,7 +27,8 @@ class PhaseBoard final : public ThemedWidget {
 
 public:
     PhaseBoard(const Theme& theme, QWidget* parent);
-    void showRun(const run::RunView& view, std::size_t chosenStep);
+    void showRun(const run::RunView& view, const std::vector<PhaseGroup>& groups,
+                 std::size_t chosenStep);
 
 Q_SIGNALS:
     void phaseChosen(const quorate::ui::PhaseGroup& group);

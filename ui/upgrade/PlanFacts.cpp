@@ -197,7 +197,9 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
         row.number = static_cast<int>(rows.size()) + 1;
         row.title = step.title.translated();
         row.node = step.node ? step.node->value : QObject::tr("Cluster");
-        row.state = waitsForPerson(view, step) ? markOf(run::RunPhase::Paused) : markOf(step.state);
+        row.state = waitsForPerson(view, step)
+                        ? markOf(run::RunPhase::Paused)
+                        : markOf(step.isUndecided ? run::StepState::Waiting : step.state);
         row.waitingFor = outcomeOf(step, now);
         row.since = step.startedAt;
         row.limitAt = step.limitAt;

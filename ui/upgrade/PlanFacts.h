@@ -10,6 +10,8 @@
 
 namespace quorate::ui {
 
+struct PhaseGroup;
+
 /// Display data for plans, checks and runs, computed without widgets.
 struct StepRow {
     QString id;
@@ -52,8 +54,8 @@ struct CheckRow {
 [[nodiscard]] StateMark markOf(run::StepState state);
 [[nodiscard]] StateMark markOf(run::RunPhase phase);
 /// The lanes of a run: solid for the past, dashed for the forecast.
-[[nodiscard]] LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& leader,
-                                    TimePoint now);
+[[nodiscard]] LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& groups,
+                                    const std::optional<NodeId>& leader, TimePoint now);
 /// The lanes of a plan as if it were started at `start`.
 [[nodiscard]] LaneChartData lanesOf(const procedure::Plan& plan,
                                     const std::optional<NodeId>& leader, TimePoint start);

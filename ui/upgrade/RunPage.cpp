@@ -106,7 +106,7 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     connect(&context.runs, &service::RunService::commandFailed, this,
             [this](const RunId& id, const Error& error) {
                 if (id == m_run) {
-                    m_replanning = Replanning::No;
+                    m_isReplanning = false;
                     m_context.dialogs.showError(error, [] {});
                 }
             });
@@ -191,7 +191,7 @@ QWidget* RunPage::makeSide()
 void RunPage::showRun(const std::optional<RunId>& id)
 {
     if (std::exchange(m_run, id) != id) {
-        m_replanning = Replanning::No;
+        m_isReplanning = false;
     }
     refresh();
 }
@@ -275,7 +275,7 @@ void RunPage::planAgain()
                                                    "Nothing is installed until you start it.")})},
         [this, id = *m_run](bool yes) {
             if (yes && id == m_run) {
-                m_replanning = Replanning::Cancelling;
+                m_isReplanning = true;
                 send(id, run::RunCommand::Cancel);
             }
         });
@@ -283,19 +283,12 @@ void RunPage::planAgain()
 
 void RunPage::continueToPlan(const run::RunView& view)
 {
-    if (m_replanning != Replanning::No && run::isEnded(view.phase)) {
-        m_replanning = Replanning::No;
+    if (run::isEnded(view.phase) && std::exchange(m_isReplanning, false)) {
         QTimer::singleShot(0, this, [this, id = view.id] { // once the service has released the run
             if (id == m_run) {
                 Q_EMIT planRequested();
             }
         });
-    } else if (m_replanning == Replanning::Cancelling && view.isEnding
-               && stoppedBecause(view, "wrong-version")
-               && std::ranges::none_of(view.obligations, &run::ObligationView::isOpen)) {
-        // The node is back on its old version, and waiting cannot change that.
-        m_replanning = Replanning::Ending;
-        send(view.id, run::RunCommand::Cancel);
     }
 }
 
@@ -321,6 +314,13 @@ void RunPage::refreshOffers(const run::RunView& view)
             isPlainRetry(view, each)
             || (each.command == run::RunCommand::Resume && !stoppedBecause(view, "wrong-version"));
         button->setProperty("kind", isMain ? QStringLiteral("primary") : QString());
+        if (each.command == run::RunCommand::Pause) { // its title changes; the others must not move
+            const QString title = button->text();
+            button->setText(Text::tr("Pause before the next step").translated());
+            const int width = button->sizeHint().width();
+            button->setText(title);
+            button->setMinimumWidth(std::max(width, button->sizeHint().width()));
+        }
         connect(button, &QPushButton::clicked, this, [this, each] { offer(each); });
         m_offerRow->addWidget(button);
         button->show();
@@ -462,7 +462,7 @@ void RunPage::askValue(const run::CommandOffer& offer)
 void RunPage::send(const RunId& id, run::RunCommand command)
 {
     if (const auto done = m_context.runs.command(id, command); !done) {
-        m_replanning = Replanning::No;
+        m_isReplanning = false;
         m_context.dialogs.showError(done.error(), [] {});
     }
 }

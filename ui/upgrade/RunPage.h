@@ -70,8 +70,7 @@ private:
     TextLabel* m_undo = nullptr;
     QPushButton* m_report = nullptr;
     QPushButton* m_planAgain = nullptr;
-    enum class Replanning { No, Cancelling, Ending };
-    Replanning m_replanning = Replanning::No; ///< a new plan opens once the run has ended
+    bool m_isReplanning = false; ///< a new plan opens once the run has ended
 };
 
 } // namespace quorate::ui

@@ -5,7 +5,6 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"
-#include "ui/upgrade/PhaseBoard.h"
 #include "ui/upgrade/StepOutput.h"
 
 #include <QBoxLayout>
@@ -108,6 +107,7 @@ QWidget* RunProgress::makeSteps()
 void RunProgress::showRun(service::RunViewPtr view)
 {
     const service::RunViewPtr before = std::exchange(m_view, std::move(view));
+    m_groups = phaseGroups(m_view->steps);
     if (before == nullptr || before->id != m_view->id
         || m_chosen == run::currentStepId(*before).value
         || (m_view->attention && !before->attention)) {
@@ -122,7 +122,8 @@ void RunProgress::showRun(service::RunViewPtr view)
     const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;
     const bool marksLeader =
         !run::isEnded(m_view->phase) && !m_view->order.empty() && leader == m_view->order.back();
-    m_lanes->setData(lanesOf(*m_view, marksLeader ? leader : std::nullopt, m_context.clock.now()));
+    m_lanes->setData(
+        lanesOf(*m_view, m_groups, marksLeader ? leader : std::nullopt, m_context.clock.now()));
     refresh();
 }
 
@@ -151,7 +152,7 @@ void RunProgress::refresh()
     std::vector<StepRow> rows = stepRows(*m_view, m_context.clock.now());
     const auto found = std::ranges::find(rows, m_chosen, &StepRow::id);
     const auto chosen = std::size_t(found == rows.end() ? 0 : found - rows.begin());
-    for (const PhaseGroup& group : phaseGroups(m_view->steps)) {
+    for (const PhaseGroup& group : m_groups) {
         if (group.contains(chosen) && !m_allSteps->isChecked()) {
             rows.resize(group.end);
             rows.erase(rows.begin(), rows.begin() + std::ptrdiff_t(group.first));
@@ -163,7 +164,7 @@ void RunProgress::refresh()
         m_table->selectId(m_chosen);
         revealChosen();
     }
-    m_board->showRun(*m_view, chosen);
+    m_board->showRun(*m_view, m_groups, chosen);
     m_detail->setText(chosen < m_view->steps.size()
                           ? detailOf(m_view->steps[chosen], m_context.clock.now())
                           : QString());

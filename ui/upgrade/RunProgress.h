@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/context/UiContext.h"
-#include "ui/upgrade/PlanFacts.h"
+#include "ui/upgrade/PhaseBoard.h"
 
 #include <QWidget>
 
@@ -11,7 +11,6 @@ class QTabBar;
 
 namespace quorate::ui {
 
-class PhaseBoard;
 class StepOutput;
 class TableView;
 class TextLabel;
@@ -36,6 +35,7 @@ private:
 
     const UiContext& m_context;
     service::RunViewPtr m_view;
+    std::vector<PhaseGroup> m_groups;
     QString m_chosen; ///< the ID of the selected step
     bool m_isRefreshing = false;
     QTabBar* m_tabs = nullptr;

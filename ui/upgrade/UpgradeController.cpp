@@ -429,7 +429,7 @@ void UpgradeController::typeConsent(const QString& text)
 
 bool UpgradeController::hasConsent() const
 {
-    return consentWord().isEmpty() || m_consent == consentWord();
+    return consentWord().isEmpty() || m_consent.trimmed() == consentWord().trimmed();
 }
 
 void UpgradeController::enterStaging()

@@ -37,14 +37,7 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
         }
         repeatChoices(wizard()->controller(), *ended, m_context.clock.now());
     });
-    connect(m_run, &RunPage::closed, this, [this] {
-        m_kept[shown()].run.reset();
-        m_kept[shown()].left = m_context.runs.activeRun(shown());
-        m_run->showRun(std::nullopt);
-        m_stack->setCurrentWidget(m_start);
-        m_start->refresh();
-        m_start->takeFocus();
-    });
+    connect(m_run, &RunPage::closed, this, &UpgradePane::showRuns);
     connect(&context.runs, &service::RunService::runsChanged, this, &UpgradePane::findRun);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
             &UpgradePane::forgetGone);
@@ -207,6 +200,19 @@ void UpgradePane::onStarted(const ClusterId& id, const RunId& run)
 }
 
 void UpgradePane::showObligations() { m_run->showObligations(); }
+
+void UpgradePane::showRuns()
+{
+    if (wizard() != nullptr && m_stack->currentWidget() == wizard()) {
+        return;
+    }
+    m_kept[shown()].run.reset();
+    m_kept[shown()].left = m_context.runs.activeRun(shown());
+    m_run->showRun(std::nullopt);
+    m_stack->setCurrentWidget(m_start);
+    m_start->refresh();
+    m_start->takeFocus();
+}
 
 void UpgradePane::showRun(const RunId& id)
 {

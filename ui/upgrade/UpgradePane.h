@@ -26,6 +26,7 @@ public:
     /// Opens the wizard with this package, unless other work is in progress.
     void offerPackage(const QString& path);
     void showRun(const RunId& id);
+    void showRuns();        ///< the list, unless the wizard is open
     void showObligations(); ///< of the run that is shown
     /// The current cluster's wizard; null if it is not open.
     [[nodiscard]] UpgradeWizard* wizard() const;

@@ -142,7 +142,10 @@ void Commands::cancelCommanded()
     }
     if (paused && m_state.returnTo == RunPhase::Cancelling) {
         if (m_state.stage != Stage::Between) {
-            m_flow.finishStep(StepState::Failed, Text::tr("Abandoned because the run was ended"));
+            const bool hasFailed =
+                m_flow.progress().state == StepState::Failed || !m_state.attention;
+            m_flow.finishStep(StepState::Failed,
+                              hasFailed ? m_flow.progress().result : m_state.attention->title);
         }
         m_flow.finish(m_state.problem
                           ? RunPhase::Failed
@@ -157,7 +160,7 @@ void Commands::cancelCommanded()
     }
     if (paused
         && (code == QLatin1String("operation-failed") || code == QLatin1String("job-lost"))) {
-        m_flow.finishStep(StepState::Failed, Text::tr("Failed, and the run was cancelled"));
+        m_flow.finishStep(StepState::Failed, m_flow.progress().result);
         m_flow.nextStep();
         return;
     }

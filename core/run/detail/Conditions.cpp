@@ -139,13 +139,11 @@ bool Conditions::areMet()
         && m_state.nodeOut == m_step.node) {
         return true; // always wait for a node that we took out
     }
-    const bool hasCondition = m_step.when != When::Always || !m_step.data.ifFact.isEmpty()
-                              || !m_step.data.unlessFact.isEmpty();
-    if (!hasCondition || !m_step.node || m_state.conditionWaived) {
+    if (!hasCondition(m_step) || m_state.conditionWaived) {
         return hasValues();
     }
     if (m_own == nullptr) {
-        m_state.live.memory.missing = Text::tr("%1 has not responded").arg(m_step.node->value);
+        m_state.live.memory.missing = whyNoStatus(m_state, *m_step.node);
         return false;
     }
     return meetsFact(m_step.data.ifFact, true) && meetsFact(m_step.data.unlessFact, false)

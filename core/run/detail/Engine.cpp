@@ -73,6 +73,7 @@ bool Engine::handle(const event::Started& started)
     m_state.startedBy = started.startedBy;
     m_state.checksDrain = started.checksDrain;
     m_state.needsFacts = started.needsFacts;
+    m_state.cancelsOnce = started.cancelsOnce;
     m_state.acceptedWarnings = started.acceptedWarnings;
     m_state.startedAt = m_flow.now();
     m_state.phase = RunPhase::Running;
@@ -161,7 +162,13 @@ bool Engine::handle(const event::Followed& followed)
                                           // the keys, or shows the outcome
             return true;
         }
-        m_state.live.progressText = describe(followed.answer.error());
+        const Error& error = followed.answer.error();
+        const bool isSilent =
+            error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout;
+        m_state.live.progressText =
+            isSilent && isReboot(m_flow.step())
+                ? Text::tr("Waiting for %1 to restart").arg(placeOf(m_plan, m_flow.step()))
+                : describe(error);
         again(); // a restarting node is silent for minutes; the step's limit bounds the retries
         m_flow.checkDeadline();
         return true;

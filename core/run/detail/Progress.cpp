@@ -99,6 +99,13 @@ bool restarts(const PlanStep& step)
                               : isReboot(step) || step.guide.restarts;
 }
 
+bool hasCondition(const PlanStep& step)
+{
+    return step.node
+           && (step.when != procedure::When::Always || !step.data.ifFact.isEmpty()
+               || !step.data.unlessFact.isEmpty());
+}
+
 bool followsHandover(const Plan& plan, int index)
 {
     const std::optional<NodeId>& node = stepAt(plan, index).node;
@@ -305,6 +312,14 @@ bool isInService(const RunState& state, const NodeId& node)
     const NodeRecord* record = state.live.snapshot ? state.live.snapshot->node(node) : nullptr;
     return record != nullptr && record->isReachable() && record->last
            && record->last->self.state == NodeState::Ready && !record->last->self.cordoned;
+}
+
+Text whyNoStatus(const RunState& state, const NodeId& node)
+{
+    const NodeRecord* record = state.live.snapshot->node(node);
+    return (record != nullptr && record->isReachable() ? Text::tr("Refreshing the status of %1")
+                                                       : Text::tr("%1 has not responded"))
+        .arg(node.value);
 }
 
 std::optional<NodeId> nextToLeave(const Plan& plan, const RunState& state)

@@ -24,6 +24,8 @@ bool takesBackup(const procedure::PlanStep& step);
 /// Whether the node is back only once its boot id has changed.
 bool restarts(const procedure::PlanStep& step);
 bool isReboot(const procedure::PlanStep& step);
+/// Whether the step depends on what its node reports.
+bool hasCondition(const procedure::PlanStep& step);
 /// True if an earlier step of this node's turn was meant to move the leader's role away from it.
 bool followsHandover(const procedure::Plan& plan, int index);
 std::optional<TimePoint> deadlineOf(const procedure::Plan& plan, const RunState& state);
@@ -42,6 +44,8 @@ std::optional<Version> expectedVersion(const procedure::Plan& plan, const RunSta
 std::optional<NodeId> nodeAtWork(const procedure::Plan& plan, const RunState& state);
 /// Whether the node was ready and took work when it was last observed.
 bool isInService(const RunState& state, const NodeId& node);
+/// Why there is no current status of the node: it is silent, or has not been polled again yet.
+Text whyNoStatus(const RunState& state, const NodeId& node);
 /// The node before which a requested pause takes effect; nullopt: before the next step.
 std::optional<NodeId> nextToLeave(const procedure::Plan& plan, const RunState& state);
 QString keyOf(const RunState& state, const procedure::PlanStep& step);

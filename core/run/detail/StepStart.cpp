@@ -122,7 +122,7 @@ bool StepStart::mayBeginOutage()
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         if (!record.address.isEmpty()
             && (!record.isReachable() || record.attemptedAt < m_state.stageSince)) {
-            silent.append(Text::tr("%1 has not responded").arg(record.id.value));
+            silent.append(whyNoStatus(m_state, record.id));
         }
     }
     m_state.live.memory.missing = Text::join(silent, "; ");
@@ -343,8 +343,7 @@ void StepStart::prepareAct()
     }
     const Observation* own = freshOwn();
     if (m_flow.step().node && own == nullptr && m_flow.step().kind == StepKind::Act) {
-        m_state.live.memory.missing =
-            Text::tr("%1 has not responded").arg(m_flow.step().node->value);
+        m_state.live.memory.missing = whyNoStatus(m_state, *m_flow.step().node);
         return;
     }
     if (takesAway(m_flow.step())

@@ -59,6 +59,15 @@ Text readyText(const NodeRecord* record)
     return version.isNull() ? Text::tr("Ready") : Text::tr("Ready on %1").arg(version.toString());
 }
 
+/// Whether the operator has cancelled the run because of this very stop, and nothing is left to
+/// restore. Waiting cannot change the node's version, so there is nothing to decide again.
+bool isAnswered(const RunState& state, const NodeId& node)
+{
+    return state.cancelsOnce && state.returnTo == RunPhase::Cancelling
+           && state.cause == state.attention->title && isInService(state, node)
+           && std::ranges::none_of(state.obligations, &ObligationView::isOpen);
+}
+
 } // namespace
 
 void Waits::releaseNode()
@@ -77,6 +86,12 @@ void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
                           .arg(found.toString(), m_plan.targetVersion.toString());
     m_flow.pause(QStringLiteral("wrong-version"),
                  found.isNull() ? m_state.live.memory.missing : what);
+    if (m_flow.step().span == procedure::Span::None && isAnswered(m_state, record.id)) {
+        m_state.attention.reset();
+        m_flow.finishStep(StepState::Failed, m_state.cause);
+        m_flow.finish(RunPhase::Failed);
+        return;
+    }
     const quorum::VoterCount now = quorum::countVoters(m_flow.reading());
     if (m_flow.step().span == procedure::Span::None && m_plan.cluster.rules.empty()
         && isInService(m_state, record.id) && now.ready >= now.majority
@@ -110,7 +125,7 @@ void Waits::judgeWaitBack()
                                          ? readAlone(record, criteria)
                                          : quorum::readBack(m_flow.reading(), criteria);
     m_state.live.memory.missing =
-        fresh ? Text::join(back.missing, "; ") : Text::tr("%1 has not responded").arg(node.value);
+        fresh ? Text::join(back.missing, "; ") : whyNoStatus(m_state, node);
     if (!m_flow.guards().waitBack) {
         m_state.live.memory.back.greenCount = 1;
     } else {
@@ -256,7 +271,7 @@ void Waits::judgeVerify()
         const bool fresh =
             record.isReachable() && record.attemptedAt && *record.attemptedAt >= m_state.stageSince;
         if (!fresh) {
-            running.append(Text::tr("%1 has not responded").arg(record.id.value));
+            running.append(whyNoStatus(m_state, record.id));
             continue;
         }
         const auto& services = record.last->self.services;

@@ -61,6 +61,8 @@ TEST_F(RealDialogs, ADestructiveChangeNeedsTheNameTyped)
     EXPECT_FALSE(accept->isEnabled());
     field->setText(text("gateway-prod"));
     EXPECT_TRUE(accept->isEnabled());
+    field->setText(text(" gateway-prod "));
+    EXPECT_TRUE(accept->isEnabled());
     accept->click();
     EXPECT_EQ(answer, std::optional(true));
 }

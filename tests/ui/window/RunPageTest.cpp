@@ -4,7 +4,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
-#include "ui/upgrade/PlanFacts.h"
+#include "ui/upgrade/PhaseBoard.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
 
@@ -365,7 +365,8 @@ TEST_F(RunPageTest, TheTitleHasNoSelectionBar)
 TEST_F(RunPageTest, LanesShowDoneRunningAndPlannedAndTheForecast)
 {
     const auto lanes =
-        lanesOf(fixtures::runAtNodeTwo(), NodeId{QStringLiteral("node-1")}, fixtures::sceneTime());
+        lanesOf(fixtures::runAtNodeTwo(), phaseGroups(fixtures::runAtNodeTwo().steps),
+                NodeId{QStringLiteral("node-1")}, fixtures::sceneTime());
     ASSERT_EQ(lanes.lanes.size(), 4U);
     EXPECT_TRUE(lanes.lanes[2].leader);
     EXPECT_EQ(lanes.lanes[0].segments.front().state, SegmentState::Done);
@@ -384,7 +385,7 @@ TEST_F(RunPageTest, LanesShowAGapWhereTheVotersWereNotKnown)
     run::RunView view = fixtures::runAtNodeTwo();
     const TimePoint start = view.votersSeen.front().at;
     view.votersSeen = {{start, 3, 3}, {start + Seconds(60), 0, 3, false}};
-    const auto lanes = lanesOf(view, std::nullopt, fixtures::sceneTime());
+    const auto lanes = lanesOf(view, phaseGroups(view.steps), std::nullopt, fixtures::sceneTime());
     ASSERT_EQ(lanes.voters.observed.size(), 2U);
     EXPECT_EQ(lanes.voters.observed.front().value, 3);
     EXPECT_EQ(lanes.voters.observed.back().value, kNotKnown);
@@ -404,7 +405,8 @@ Shown shown(run::RunPhase phase, procedure::StepKind kind, run::StepState state)
     step->kind = kind;
     step->state = state;
     const auto row = size_t(step - view.steps.begin());
-    for (const Lane& lane : lanesOf(view, std::nullopt, fixtures::sceneTime()).lanes) {
+    for (const Lane& lane :
+         lanesOf(view, phaseGroups(view.steps), std::nullopt, fixtures::sceneTime()).lanes) {
         for (const LaneSegment& segment : lane.segments) {
             if (segment.id == step->id.value) {
                 return {stepRows(view, fixtures::sceneTime())[row].state.word, segment.state};

@@ -4,9 +4,12 @@
 
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/common/widget/QuorumBanner.h"
+#include "ui/upgrade/PlanFacts.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
+#include <QAction>
 #include <QPushButton>
 
 namespace quorate::ui {
@@ -33,6 +36,47 @@ TEST_F(RunRecovery, EarlierRunsCanBeListedDuringARun)
     find<QPushButton>("allRunsButton")->click();
     Q_EMIT runs.runsChanged();
     EXPECT_FALSE(steps().isVisible());
+}
+
+TEST_F(RunRecovery, TheRunsLinkListsTheRunsEvenDuringARun)
+{
+    show(fixtures::runAtNodeTwo());
+    find<QAction>("runsAction")->trigger();
+    test::drainEvents();
+    EXPECT_TRUE(window->upgradePane().isVisible());
+    EXPECT_FALSE(window->upgradePane().isRunShown());
+}
+
+TEST_F(RunRecovery, TheButtonsStayInPlaceWhenTheTextsAroundThemGrow)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    show(view);
+    auto* banner = find<QuorumBanner>("quorumBanner");
+    const auto cancelAt = [this] {
+        test::drainEvents();
+        return find<QWidget>("offer-cancel")->mapTo(window.get(), QPoint());
+    };
+    view.offers.front().title = QStringLiteral("Pause before a");
+    runs.update(view);
+    banner->setText({.head = QStringLiteral("Short")});
+    const QPoint before = cancelAt();
+    view.offers.front().title = QStringLiteral("Pause before the next step");
+    runs.update(view);
+    banner->setText({.head = QStringLiteral("Two")});
+    QuorumBannerText text = banner->text();
+    while (banner->sizeHint().width() < banner->width() * 3 / 2) {
+        text.rest += QStringLiteral(" lines");
+        banner->setText(text);
+    }
+    EXPECT_EQ(cancelAt(), before);
+}
+
+TEST_F(RunRecovery, AStepThatMayBeSkippedIsNotShownAsRunning)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    const auto current = std::size_t(view.stepNumber - 1);
+    view.steps[current].isUndecided = true;
+    EXPECT_EQ(stepRows(view, fixtures::sceneTime())[current].state.word, u"Waiting");
 }
 
 TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
@@ -78,12 +122,10 @@ TEST_F(RunRecovery, EndAndPlanAgainKeepsTheChoicesAndLeavesNothingOpen)
     ASSERT_TRUE(press("planAgainButton"));
     view.isEnding = true;
     runs.update(view);
-    EXPECT_EQ(runs.commands.size(), 1U) << "obligations are open, so the operator decides";
     view.obligations.clear();
     runs.update(view);
-    runs.update(view);
-    ASSERT_EQ(runs.commands.size(), 2U);
-    EXPECT_EQ(runs.commands[1].second, run::RunCommand::Cancel);
+    ASSERT_EQ(runs.commands.size(), 1U) << "one click is one command";
+    EXPECT_EQ(runs.commands[0].second, run::RunCommand::Cancel);
     EXPECT_EQ(window->upgradePane().wizard(), nullptr);
 
     view.phase = run::RunPhase::Failed;

@@ -214,6 +214,14 @@ TEST_F(Wizard, UsersCutOffNeedTheTypedConsent)
     EXPECT_FALSE(controller().canGoOn());
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     EXPECT_TRUE(controller().canGoOn()) << controller().whyNot().toStdString();
+    find<QLineEdit>("consentEdit")->setText(QStringLiteral(" gateway-prod "));
+    EXPECT_TRUE(controller().canGoOn());
+}
+
+TEST_F(Wizard, AMethodForOlderVersionsIsNotListed)
+{
+    EXPECT_FALSE(find<QWidget>("method-mss-appliance")->isHidden());
+    EXPECT_TRUE(find<QWidget>("method-mss-replicated")->isHidden());
 }
 
 TEST_F(Wizard, ASimulationThatFindsAWayToLoseTheQuorumBlocks)

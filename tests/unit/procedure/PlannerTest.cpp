@@ -124,6 +124,14 @@ TEST(Planner, UnsupportedPathNamesNodesAndPaths)
         << made.error().message.english().toStdString();
 }
 
+TEST(Planner, AProcedureForOlderVersionsAdvisesNoIntermediateVersion)
+{
+    Planning world;
+    world.procedure.paths = shippedProcedure(key("mss-replicated")).paths;
+    EXPECT_EQ(world.plan().error().cure.english(),
+              key("This procedure is for older versions. Choose another one"));
+}
+
 TEST(Planner, PackageMustAcceptTheVersionToo)
 {
     Planning world;

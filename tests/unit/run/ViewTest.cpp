@@ -65,6 +65,69 @@ TEST(RunTexts, AFailedStepOffersARetryOnItsNode)
     EXPECT_EQ(viewOfBench(bench).offers.front().title.english(), u"Retry on node-3");
 }
 
+TEST(RunTexts, ANodeThatHasNotBeenPolledAgainIsNotCalledSilent)
+{
+    test::RunBench bench = benchBefore("Restart");
+    const auto shown = [&bench] { return *currentStep(viewOfBench(bench)); };
+    bench.state.stageSince = bench.now + Seconds(1);
+    bench.feed(event::Observed{bench.snapshot()});
+    EXPECT_TRUE(shown().isUndecided);
+    EXPECT_EQ(shown().waitingFor.english(), u"Checking whether this step is needed");
+    bench.node(3).answers = false;
+    bench.look();
+    EXPECT_EQ(shown().waitingFor.english(), u"node-3 has not responded");
+}
+
+TEST(RunTexts, ARefusedConnectionIsExpectedOnlyDuringARestart)
+{
+    const auto waitsFor = [](const char* step) {
+        test::RunBench bench = benchBefore(step);
+        bench.lookOn();
+        bench.feed(event::Performed{bench.state.serial, OperationId{QStringLiteral("op")}});
+        bench.feed(event::Followed{bench.state.serial, fail(makeError(ErrorKind::Transport, {},
+                                                                      QStringLiteral("Refused")))});
+        return currentStep(viewOfBench(bench))->waitingFor.english();
+    };
+    EXPECT_EQ(waitsFor("Restart"), u"Waiting for node-3 to restart");
+    EXPECT_TRUE(waitsFor("Install").contains(u"Refused"));
+}
+
+test::RunBench cancelledOnOldVersion(bool isOldJournal, NodeState state)
+{
+    test::RunBench bench = benchBefore("Wait");
+    QJsonObject started = toJson(bench.journal.front());
+    if (isOldJournal) {
+        started.remove(QLatin1String("cancelsOnce"));
+    }
+    bench.state.cancelsOnce = std::get<event::Started>(eventFromJson(started)->body).cancelsOnce;
+    bench.node(3).version = Version{14, 1, 0, 0};
+    bench.node(3).state = state;
+    bench.lookOn();
+    bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("ops")});
+    bench.lookOn();
+    return bench;
+}
+
+TEST(RunEnd, OneCancelEndsARunWhoseNodeIsInServiceOnItsOldVersion)
+{
+    const test::RunBench bench = cancelledOnOldVersion(false, NodeState::Ready);
+    EXPECT_EQ(bench.state.phase, RunPhase::Failed);
+    EXPECT_FALSE(bench.state.attention) << "the report would list a second stop";
+    EXPECT_EQ(bench.progress(bench.state.current).state, StepState::Failed);
+    EXPECT_TRUE(bench.progress(bench.state.current).result.english().contains(u"instead of"));
+}
+
+TEST(RunEnd, ADrainedNodeOrAnOlderJournalStopsAgainAndTheStepKeepsItsCause)
+{
+    for (test::RunBench bench : {cancelledOnOldVersion(true, NodeState::Ready),
+                                 cancelledOnOldVersion(false, NodeState::Drained)}) {
+        EXPECT_TRUE(viewOfBench(bench).isEnding);
+        bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("ops")});
+        EXPECT_EQ(bench.state.phase, RunPhase::Failed);
+        EXPECT_TRUE(bench.progress(bench.state.current).result.english().contains(u"instead of"));
+    }
+}
+
 TEST(RunTexts, ACancelledRunHasNoForecast)
 {
     test::RunBench bench = benchBefore("Restart");

@@ -54,8 +54,9 @@ void followCluster(QDialog& dialog, const Confirmation& question, QPushButton& a
         const auto [sentence, refusal] = question.now();
         const Tone tone = refusal.isEmpty() ? question.quorumTone : Tone::Bad;
         notice->setNotice(glyphOf(tone), tone, refusal.isEmpty() ? sentence : refusal);
-        accept.setEnabled(refusal.isEmpty()
-                          && (field == nullptr || field->text() == question.typedName));
+        accept.setEnabled(
+            refusal.isEmpty()
+            && (field == nullptr || field->text().trimmed() == question.typedName.trimmed()));
     });
     timer->start(kFollowInterval);
 }
@@ -275,7 +276,7 @@ QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmati
         field->setFocus();
         QObject::connect(field, &QLineEdit::textChanged, accept,
                          [accept, name = question.typedName](const QString& text) {
-                             accept->setEnabled(text == name);
+                             accept->setEnabled(text.trimmed() == name.trimmed());
                          });
     }
     followCluster(*dialog, question, *accept, field);

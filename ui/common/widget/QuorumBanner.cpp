@@ -85,6 +85,13 @@ void QuorumBanner::setText(const QuorumBannerText& given)
     }
 }
 
+void QuorumBanner::reserveSecondLine(bool reserves)
+{
+    if (std::exchange(m_reservesLine, reserves) != reserves) {
+        updateGeometry();
+    }
+}
+
 /// The age changes every second. Repaints only the age unless the sentence is affected.
 void QuorumBanner::updateAge(int widthBefore)
 {
@@ -135,8 +142,9 @@ int QuorumBanner::heightForWidth(int width) const
     QTextLayout layout;
     prepare(layout, m_text, theme(), layoutDirection());
     const double height = layOut(layout, width - textLeft() - m_ageWidth, theme().px(kLeading));
-    const int line = QFontMetrics(theme().font(TextStyle::Sentence)).height();
-    return std::max(int(std::ceil(height)), line) + theme().px(4);
+    const int line = int(std::ceil(QFontMetricsF(theme().font(TextStyle::Sentence)).height()));
+    const int least = m_reservesLine ? 2 * line + theme().px(kLeading) : line;
+    return std::max(int(std::ceil(height)), least) + theme().px(4);
 }
 
 void QuorumBanner::paintEvent(QPaintEvent* event)

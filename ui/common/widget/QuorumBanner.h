@@ -26,6 +26,8 @@ public:
     void setText(const QuorumBannerText& text);
     [[nodiscard]] const QuorumBannerText& text() const { return m_text; }
     [[nodiscard]] QString sentence() const { return m_text.head + m_text.rest; }
+    /// Keeps room for a second line, so that nothing moves when the sentence wraps.
+    void reserveSecondLine(bool reserves);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -45,6 +47,7 @@ private:
     QuorumBannerText m_text;
     int m_ageWidth = 0;    ///< with the gap before it
     int m_sentenceEnd = 0; ///< right edge of the painted sentence; 0: never painted
+    bool m_reservesLine = false;
 };
 
 } // namespace quorate::ui
