@@ -9,6 +9,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <map>
+#include <numeric>
 
 namespace quorate::ctl {
 namespace {
@@ -51,6 +52,53 @@ const CommandSpec* match(const QStringList& words)
     return best;
 }
 
+/// The number of letters to insert, delete or replace to turn one text into the other.
+qsizetype editDistance(const QString& from, const QString& to)
+{
+    QList<qsizetype> row(to.size() + 1);
+    std::iota(row.begin(), row.end(), 0);
+    for (const QChar letter : from) {
+        qsizetype diagonal = row[0]++;
+        for (qsizetype at = 1; at < row.size(); ++at) {
+            const qsizetype replaced = diagonal + (letter == to[at - 1] ? 0 : 1);
+            diagonal = row[at];
+            row[at] = std::min({replaced, row[at] + 1, row[at - 1] + 1});
+        }
+    }
+    return row.last();
+}
+
+/// Suggests the most similar command or group, or else lists the commands of the given group.
+Error unknownCommand(const QStringList& words)
+{
+    constexpr qsizetype kTyposMax = 2; // two swapped letters count twice
+    QStringList names;
+    QStringList ofGroup;
+    for (const CommandSpec& command : commands()) {
+        const QString name = preferredName(command);
+        const QString group = name.section(u' ', 0, 0);
+        names.prepend(name);
+        if (group == words.first()) {
+            ofGroup.append(name.section(u' ', 1));
+        } else {
+            names.append(group); // after the commands, which win a tie
+        }
+    }
+    const auto typos = [&words](const QString& name) {
+        return editDistance(words.mid(0, name.count(u' ') + 1).join(u' '), name);
+    };
+    const Text list = Text::tr("The commands of quoratectl %1 are: %2")
+                          .arg(words.first(), ofGroup.join(QStringLiteral(", ")));
+    if (words.size() == 1 && !ofGroup.isEmpty()) {
+        return usage(Text::tr("%1 needs a command").arg(words.first()), list);
+    }
+    const Text message = Text::tr("Unknown command \"%1\"").arg(words.join(u' '));
+    const QString closest = std::ranges::min(names, {}, typos);
+    if (typos(closest) <= kTyposMax) {
+        return usage(message, Text::tr("Did you mean quoratectl %1?").arg(closest));
+    }
+    return usage(message, ofGroup.isEmpty() ? Text() : list);
+}
 /// CLI11 2.1 would take the next word as the value of "--name=", accept "--yes=false" as a switch,
 /// and read "-out" as "-o ut". A NUL, which no argument can contain, prevents all three.
 std::string guarded(const QString& word)
@@ -261,7 +309,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
         if (plain.isEmpty() || result.has("--help") || result.has("--version")) {
             return result;
         }
-        return fail(usage(Text::tr("Unknown command \"%1\"").arg(plain.join(QLatin1Char(' ')))));
+        return fail(unknownCommand(plain));
     }
     const CommandSpec& command = *result.m_command;
     result.m_positionals =

@@ -144,9 +144,12 @@ void Session::withCluster(std::function<void(service::ClusterService&)> use)
         } else if (all.size() == 1) {
             useId(all.front());
         } else {
-            endWith(usage(all.empty() ? Text::tr("No cluster is connected")
-                                      : Text::tr("More than one cluster is connected"),
-                          Text::tr("Choose one with --cluster FILE, ID or NAME")));
+            endWith(all.empty()
+                        ? usage(Text::tr("No cluster is connected"),
+                                Text::tr("Connect to one with quoratectl connect FILE or ADDRESS. "
+                                         "For other ways, see quoratectl connect --help"))
+                        : usage(Text::tr("More than one cluster is connected"),
+                                Text::tr("Choose one with --cluster FILE, ID or NAME")));
         }
         return;
     }

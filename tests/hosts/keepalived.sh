@@ -47,7 +47,7 @@ case_unfit_pair() {
 
   note "the owner has the address, but its neighbours cannot reach it"
   on "$standby" 'ip neigh replace 10.78.0.100 lladdr 02:00:00:00:00:fe dev eth0 nud permanent'
-  expect_no_upgrade 'virtual address 10.78.0.100 does not answer'
+  expect_no_upgrade 'virtual address 10.78.0.100 does not respond'
   on "$standby" 'ip neigh del 10.78.0.100 dev eth0'
 
   note "the peer reaches the address, but this computer does not"

@@ -7,6 +7,7 @@
 #include "ui/common/table/FilterBar.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 
 #include <QCheckBox>
@@ -87,6 +88,11 @@ ActivityPane::ActivityPane(const UiContext& context, QWidget* parent)
         tr("Every change made with Quorate on this computer is listed with its time and user."));
     card->add(m_table, 1);
     column->addWidget(card, 1);
+    m_selected = new TextLabel(theme, TextStyle::Body, {}, this);
+    m_selected->setObjectName(QStringLiteral("activityText"));
+    m_selected->setWordWrap(true);
+    column->addWidget(m_selected);
+    connect(m_table, &TableView::selectedIdsChanged, this, &ActivityPane::showSelected);
     connect(m_filter, &FilterBar::textChanged, this, [this](const QString& text) {
         m_table->proxy()->setFilterText(text);
         m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());
@@ -143,6 +149,18 @@ void ActivityPane::fill()
     m_model->setRows(std::move(rows));
     m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());
     m_filled = true;
+    showSelected();
+}
+
+void ActivityPane::showSelected()
+{
+    const int description = m_model->columnCount() - 1;
+    const QModelIndexList selected = m_table->selectionModel()->selectedRows(description);
+    const bool isOne = selected.size() == 1;
+    m_selected->setText(isOne ? selected.first().data().toString()
+                              : tr("Select an entry to read it in full."));
+    m_selected->setTone(isOne ? Tone::Plain : Tone::Muted);
+    m_selected->setVisible(m_model->rowCount() > 0);
 }
 
 } // namespace quorate::ui

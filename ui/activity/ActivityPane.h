@@ -12,6 +12,7 @@ class FilterBar;
 class NoticeBar;
 class ScopeLabel;
 class TableView;
+class TextLabel;
 
 struct ActivityRow {
     QString id;
@@ -38,6 +39,7 @@ protected:
 private:
     void showEvent(QShowEvent* event) override;
     void fill();
+    void showSelected();
 
     const UiContext& m_context;
     ScopeLabel* m_scope = nullptr;
@@ -45,6 +47,7 @@ private:
     FilterBar* m_filter = nullptr;
     QCheckBox* m_onlyThis = nullptr;
     TableView* m_table = nullptr;
+    TextLabel* m_selected = nullptr; ///< the full text of the selected entry
     SnapshotTableModel<ActivityRow>* m_model = nullptr;
     bool m_filled = false; ///< the rows match the current log
 };

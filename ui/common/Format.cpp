@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/Format.h"
 
+#include "core/base/Text.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
@@ -97,16 +99,7 @@ QString transferText(qint64 done, qint64 total, double bytesPerSecond)
 
 QString sentences(const QStringList& parts)
 {
-    QStringList filled;
-    for (const QString& part : parts) {
-        const QString text = part.trimmed();
-        const bool isEnded = text.endsWith(QLatin1Char('.')) || text.endsWith(QLatin1Char('?'))
-                             || text.endsWith(QChar(0x2026));
-        if (!text.isEmpty()) {
-            filled.append(isEnded ? text : text + QLatin1Char('.'));
-        }
-    }
-    return filled.join(QLatin1Char(' '));
+    return Text::sentences(verbatim(parts)).translated();
 }
 
 QString localTimes(QString text, TimePoint now)

@@ -157,12 +157,13 @@ QWidget* ConnectDialog::makeSourcePage()
     column->addWidget(label);
     column->addLayout(row);
     column->addWidget(hint);
-    auto* hosts = new QPushButton(tr("Hosts over SSH…"), page);
+    auto* hosts = new QPushButton(tr("Choose a product…"), page);
     hosts->setObjectName(QStringLiteral("hostsButton"));
     auto* hostsHint =
         new TextLabel(theme, TextStyle::Body,
-                      tr("For MSS, Key Manager, CipherTrust Manager, Connect Secure, etcd and "
-                         "others. Quorate uses your SSH client, keys and known hosts."),
+                      tr("For MSS, Key Manager, CipherTrust Manager, Pulse Secure (Ivanti Connect "
+                         "Secure), etcd, keepalived, Patroni and your own systems. Quorate "
+                         "connects over SSH or HTTPS, depending on the product."),
                       page, Tone::Muted);
     hostsHint->setWordWrap(true);
     hosts->setVisible(m_context.systems != nullptr);
@@ -425,7 +426,7 @@ void ConnectDialog::makeRoom()
 
 void ConnectDialog::showHosts()
 {
-    m_title->setText(tr("Hosts over SSH"));
+    m_title->setText(tr("Choose the product and enter its hosts"));
     m_hosts->showTests(m_controller->tests());
     if (m_pages->currentIndex() != kHostsPage) {
         m_pages->setCurrentIndex(kHostsPage);

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The F1 window embeds the guide's pages and pictures.
 set(docs ${CMAKE_SOURCE_DIR}/docs)
-file(GLOB guide CONFIGURE_DEPENDS ${docs}/guide/*.md ${docs}/systems/*.md ${docs}/terms.md)
+file(GLOB guide CONFIGURE_DEPENDS ${docs}/guide/*.md ${docs}/systems/*.md ${docs}/terms.md
+  ${docs}/install.md ${docs}/limits.md)
 file(GLOB images CONFIGURE_DEPENDS ${docs}/images/*.png)
 foreach(files IN ITEMS guide images)
   list(TRANSFORM ${files} REPLACE "^.*/([^/]+)$" "<file alias=\"\\1\">\\0</file>")

@@ -4,6 +4,7 @@
 #include "core/service/cluster/ConfirmedVoters.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
+#include "ui/products/NodePages.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/shell/ClusterActions.h"
 #include "ui/shell/EnvironmentMenu.h"
@@ -123,6 +124,11 @@ void MenuBar::makePracticeMenu(QMenu& menu)
     m_practice = new PracticeMenu(m_context, &menu);
     menu.addMenu(m_practice);
     connect(m_practice, &PracticeMenu::started, &m_window, &MainWindow::openConnectDialog);
+    connect(m_practice, &PracticeMenu::membersChosen, this, [this](const ClusterId& id) {
+        m_window.showCluster(id);
+        m_window.showPane(QStringLiteral("nodesPane"));
+        m_window.findChild<NodePages*>()->showPage(QStringLiteral("membersPage"));
+    });
     connect(m_practice, &PracticeMenu::changed, this, [this](const ClusterId& id) {
         if (auto* service = m_context.clusters.service(id)) {
             deliver(service->refresh(), this, [](const Result<service::StatusPtr>&) {});

@@ -68,6 +68,11 @@ void PracticeMenu::fill()
             run(id, folder, stops ? QStringList(QStringLiteral("down")) : startArguments(),
                 (stops ? tr("Stopping %1…") : tr("Starting %1…")).arg(name));
         })->setObjectName(QStringLiteral("practice-%1").arg(id.value));
+        if (stops) {
+            addAction(tr("Show members and spare nodes"), this, [this, id] {
+                Q_EMIT membersChosen(id);
+            })->setObjectName(QStringLiteral("members-%1").arg(id.value));
+        }
         for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
             addNode(id, folder, node.id.value);
         }
@@ -123,7 +128,7 @@ QString PracticeMenu::newFolder() const
 void PracticeMenu::startNew()
 {
     run({}, newFolder(), startArguments(),
-        tr("Starting a practice cluster with three nodes. This takes a few seconds."));
+        tr("Starting a practice cluster with three nodes and a spare. This takes a few seconds."));
 }
 
 void PracticeMenu::run(const ClusterId& id, const QString& folder, const QStringList& arguments,

@@ -22,6 +22,7 @@ Q_SIGNALS:
     void busyWith(const QString& what);         ///< a sentence; empty when done
     void started(const QString& clusterFile);   ///< a new cluster, not yet connected
     void changed(const quorate::ClusterId& id); ///< its nodes were started or stopped
+    void membersChosen(const quorate::ClusterId& id);
 
 private:
     void fill();

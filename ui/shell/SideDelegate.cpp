@@ -18,7 +18,8 @@ bool SideDelegate::isStacked(int width, const QModelIndex& index) const
     const int wide = QFontMetrics(m_theme.font(TextStyle::Strong))
                          .horizontalAdvance(index.data(Qt::DisplayRole).toString())
                      + QFontMetrics(m_theme.font(TextStyle::Caption)).horizontalAdvance(caption);
-    return !caption.isEmpty() && wide + m_theme.glyphSize() + 4 * m_theme.px(8) > width;
+    const int gaps = 4 * m_theme.px(8) + 2; // both widths are rounded
+    return !caption.isEmpty() && wide + m_theme.glyphSize() + gaps > width;
 }
 
 QSize SideDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const

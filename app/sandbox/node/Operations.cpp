@@ -231,14 +231,14 @@ void Operations::complete(Operation& operation, TimePoint now)
     operation.state = OperationState::Succeeded;
     operation.progress = 1;
     operation.endedAt = now;
-    operation.message = QStringLiteral("Done");
+    operation.message.clear();
     const QString& kind = operation.kind;
     if (kind == QLatin1String("drain")) {
         m_host.record.drained = true;
     } else if (kind == QLatin1String("resume")) {
         m_host.record.drained = false;
     } else if (kind == QLatin1String("reboot")) {
-        operation.message = QStringLiteral("Up again, running %1").arg(m_host.record.version);
+        operation.message = QStringLiteral("Restarted with version %1").arg(m_host.record.version);
     } else if (kind == QLatin1String("upgrade")) {
         m_software.completeUpgrade(operation, now);
     } else if (kind == QLatin1String("install-updates")) {

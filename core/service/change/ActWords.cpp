@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/ActWords.h"
 
+#include "core/domain/PlatformFacts.h"
+
 #include <algorithm>
 
 namespace quorate::service {
@@ -26,8 +28,20 @@ Millis scaled(Millis time, double speed)
 
 Text titleOf(const QString& nodeName, const Act& act) { return actTitleOn(act, nodeName); }
 
-Text consequenceOf(const QString& nodeName, const Act& act)
+Text consequenceOf(const QString& nodeName, const Act& act, const QString& platform)
 {
+    const bool hasPods = factsOf(platform).drainMovesPods;
+    if (hasPods && std::holds_alternative<act::Drain>(act)) {
+        return Text::tr("%1 will be cordoned and its pods evicted, as their disruption budgets "
+                        "allow. DaemonSet pods and static pods keep running. No new pods are "
+                        "scheduled on it until you return it to service.")
+            .arg(nodeName);
+    }
+    if (hasPods && std::holds_alternative<act::Resume>(act)) {
+        return Text::
+            tr("%1 will be uncordoned and accept new pods again. Evicted pods do not move back.")
+                .arg(nodeName);
+    }
     return actText(infoOf(act).consequence, act, nodeName);
 }
 

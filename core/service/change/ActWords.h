@@ -21,7 +21,7 @@ Millis scaled(Millis time, double speed);
 /// "Reboot node-2".
 Text titleOf(const QString& nodeName, const Act& act);
 /// What will be sent, and what it does to users.
-Text consequenceOf(const QString& nodeName, const Act& act);
+Text consequenceOf(const QString& nodeName, const Act& act, const QString& platform);
 /// The same for an act done by hand (Capabilities::byHand). `cordoned`: the node takes no new work.
 Text byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned);
 

@@ -103,8 +103,9 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
     const platform::Capabilities able = m_link.platform().capabilities();
     preview.byHand = able.isByHand(act);
     preview.canStop = preview.byHand || able.canStop(act);
-    preview.consequence = preview.byHand ? byHandConsequenceOf(nameOf(node), act, isCordoned(node))
-                                         : consequenceOf(nameOf(node), act);
+    preview.consequence = preview.byHand
+                              ? byHandConsequenceOf(nameOf(node), act, isCordoned(node))
+                              : consequenceOf(nameOf(node), act, status()->identity.platform);
     Text command;
     if (able.definition && able.definition->actions.contains(actName(act))) {
         command = able.definition->actions.at(actName(act)).run.text;

@@ -4,6 +4,7 @@
 format: 1
 id: ciphertrust
 title: CipherTrust Manager
+former-sha256: eca277b9052b59ead71c1256a5a141c8f96c0f8c35839c52cae7006dd72e031a
 tested: stand-ins
 ssh:
   user: ksadmin
@@ -45,7 +46,7 @@ poll:
     | ($cluster.status.description // "unknown" | ascii_downcase | gsub("^\\s+|\\s+$"; "")) as $state
     | ($state == "not clustered") as $alone
     | (.host.text | test("reboot=needed")) as $reboot
-    | (if $services.status == null then "The REST API does not answer: \(.services | problem)"
+    | (if $services.status == null then "The REST API does not respond: \(.services | problem)"
        elif $services.status != "started" then "The status of the services is \"\($services.status)\"."
        elif $info.version == null then "The version cannot be read: \(.info | problem)"
        elif $cluster.status == null then "The cluster status cannot be read: \(.cluster | problem)"

@@ -3,6 +3,7 @@
 format: 1
 id: etcd
 title: etcd
+former-sha256: 7bb101c5647ed73f1d316cde4ba1f06467aca8dd079c6b8f120639abc6b1929c
 ssh:
   sudo: true
 
@@ -38,7 +39,7 @@ poll:
     | (.status.json | objects // {}) as $status
     | (.health.json | objects // {}) as $health
     | (if $unit.ActiveState != "active" then "The service \($settings.unit) is \($unit.ActiveState // "unknown")."
-       elif .status.ok | not then "etcd does not answer: \(.status.error | rtrimstr("\n"))"
+       elif .status.ok | not then "etcd does not respond: \(.status.error | rtrimstr("\n"))"
        elif $status.version == null then "etcd refused the status request: \(.status.text[:200] | rtrimstr("\n"))"
        elif $status.errors then "etcd reports: \($status.errors | join("; "))"
        elif $status.isLearner then "This member is a learner and has no vote."

@@ -4,11 +4,12 @@
 format: 1
 id: keepalived
 title: HAProxy with keepalived
+former-sha256: e4ee2939ccb952b21b2187b4b543051fa293f1a4d19b24066eafa636bf7a853d
 ssh:
   sudo: true
 
 settings:
-  - {id: port, title: Port on which HAProxy answers at the virtual address, default: "80"}
+  - {id: port, title: Port on which HAProxy responds at the virtual address, default: "80"}
   - {id: virtual-address, title: Virtual address (by default the first one in keepalived's configuration), default: ""}
   - {id: probe-url, title: URL at the virtual address that this computer must be able to reach (optional), default: ""}
   - {id: config-file, title: Path of keepalived's configuration on the nodes, default: /etc/keepalived/keepalived.conf}
@@ -81,7 +82,7 @@ poll:
        services: [{id: "haproxy", running: ($haproxy.ActiveState == "active")},
                   {id: "keepalived", running: ($vrrp.ActiveState == "active")}],
        errors: [(select($reason == null and ($owner | not) and $address.Answers != "yes")
-                 | "The virtual address \($address.Address) does not answer on port \($settings.port) when probed from \($node)."),
+                 | "The virtual address \($address.Address) does not respond on port \($settings.port) when probed from \($node)."),
                 (select($owner and $settings.probe_url != "" and (.outside.ok | not))
                  | "The request for \($settings.probe_url) from this computer failed: \(.outside.status // .outside.error)")],
        rebootNeeded: ($haproxy.RebootNeeded == "yes")}

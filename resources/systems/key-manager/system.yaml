@@ -3,6 +3,7 @@
 format: 1
 id: key-manager
 title: PrivX Key Manager
+former-sha256: a4161aa313d115d142c3d8e27d4f092f51e6c041ddf4ca9788763f9e8a03796e
 tested: stand-ins
 ssh:
   sudo: true
@@ -41,7 +42,7 @@ poll:
        elif $programs == [] then "supervisord lists no programs: \((.programs.text + .programs.error)[:150])"
        elif $groups == [] then "This host is neither a front end nor a back end."
        elif any($services[]; .state) then "Not running: \([$services[] | select(.state) | "\(.id) (\(.state))"] | join(", "))"
-       elif $front and (.gui.text | test("^([23]..|40[13])$") | not) then "The web interface does not answer (HTTP status \(.gui.text))."
+       elif $front and (.gui.text | test("^([23]..|40[13])$") | not) then "The web interface does not respond (HTTP status \(.gui.text))."
        else null end) as $reason
     | (if .version.ok then .version.text else null end) as $version
     | {ready: ($reason == null),

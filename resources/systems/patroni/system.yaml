@@ -4,6 +4,7 @@
 format: 1
 id: patroni
 title: PostgreSQL with Patroni
+former-sha256: 084c1bc0e66aa4b7b19b5cfced39a3f626d56e74e26c0d1da015efa9d50cf6e1
 ssh:
   sudo: true
 
@@ -50,7 +51,7 @@ poll:
     | ($status.state == "running" and ($status.role == "master" or $status.role == "primary")) as $writable
     | ($status.replication_state // (if $unit.Receiver then "streaming" else "not connected" end)) as $replication
     | (if $unit.ActiveState != "active" then "The service \($settings.unit) is \($unit.ActiveState // "unknown")."
-       elif $status.state == null then "Patroni does not answer: \(.patroni.error | split("\n")[0] // "no status")"
+       elif $status.state == null then "Patroni does not respond: \(.patroni.error | split("\n")[0] // "no status")"
        elif $status.state != "running" then "PostgreSQL is not running; its state is \"\($status.state)\"."
        elif $writable then (if $primaryStatus == "200" then null else "PostgreSQL accepts writes without the leader lock." end)
        elif $replication != "streaming" then "The replica is not streaming from the primary."

@@ -77,6 +77,14 @@ QByteArray logOf(const test::TempDir& home)
     return all;
 }
 
+TEST(CtlOutput, statusWithoutAClusterSuggestsConnect)
+{
+    const test::TempDir home;
+    const auto outcome = inHome(home.path(), {text("status")});
+    EXPECT_EQ(outcome.exitCode, 3);
+    EXPECT_TRUE(outcome.errors.contains("quoratectl connect")) << outcome.errors.toStdString();
+}
+
 TEST(CtlOutput, theLogHasTheCommandAndItsErrorButNoArguments)
 {
     const test::TempDir home;

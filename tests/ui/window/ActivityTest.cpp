@@ -63,6 +63,19 @@ TEST_F(ActivityLog, OnlyThisClusterFollowsTheChosenOne)
     EXPECT_EQ(rows(), 1);
 }
 
+TEST_F(ActivityLog, TheSelectedEntryIsShownInFull)
+{
+    const QString entry = QStringLiteral("a long entry, ").repeated(20) + QStringLiteral("its end");
+    add(entry, here());
+    add(QStringLiteral("newer"), here());
+    open(fixtures::gatewayProd());
+    window->showPane(QStringLiteral("activityPane"));
+    find<TableView>("activityTable")->selectId(QStringLiteral("1"));
+    const auto* label = find<QLabel>("activityText");
+    EXPECT_EQ(label->text(), entry);
+    EXPECT_TRUE(label->isVisible() && label->wordWrap());
+}
+
 TEST(EvidenceText, NamesTheSigningKeyOrWhyThereIsNone)
 {
     EXPECT_TRUE(evidenceText({.subject = QStringLiteral("CN=Quorate evidence, ops1"),

@@ -330,7 +330,7 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
         EXPECT_TRUE(QFile::exists(QStringLiteral(":/quorate/guide/") + file))
             << file.toStdString() << " is not embedded";
     }
-    EXPECT_EQ(all, files.size() + 1) << "and the terms";
+    EXPECT_EQ(all, files.size() + 3) << "and the terms, the installation and the limits";
     guide->search(QStringLiteral("kubeconfig etcd"));
     EXPECT_GT(pages->count(), 0);
     EXPECT_LT(pages->count(), all);

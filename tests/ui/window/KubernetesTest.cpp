@@ -169,6 +169,19 @@ TEST_F(Kubernetes, WhatCanNeitherBeDoneNorWatchedHasNoButton)
     EXPECT_TRUE(note().isEmpty()) << note().toStdString();
 }
 
+TEST_F(Kubernetes, ADrainIsExplainedInTermsOfPods)
+{
+    openShop();
+    dialogs.confirmAnswers = {false, false};
+    action("drainAction")->trigger();
+    action("resumeAction")->trigger();
+    ASSERT_EQ(dialogs.confirmations.size(), 2U);
+    for (const Confirmation& asked : dialogs.confirmations) {
+        EXPECT_TRUE(asked.consequence.contains(u"pods") && !asked.consequence.contains(u"users"))
+            << asked.consequence.toStdString();
+    }
+}
+
 TEST_F(Kubernetes, ARebootIsDoneByHandAndWatched)
 {
     openShop();

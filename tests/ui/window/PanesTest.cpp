@@ -151,6 +151,7 @@ TEST_F(Panes, APracticePackageNeedsTheVersionOfANode)
         EXPECT_EQ(made.error().code, QStringLiteral("practice-version-unknown"));
     }
 }
+
 TEST_F(Panes, ARunThatCannotBeReadKeepsTheWizardClosedUntilItIsGivenUp)
 {
     const RunId id{QStringLiteral("bad1")};
@@ -238,6 +239,29 @@ TEST_F(Panes, ServicesOfANodeThatCannotBeReachedAreOnlyLastKnown)
     EXPECT_EQ(said(false), QStringLiteral("last known: running, 5 min ago"));
 }
 
+TEST_F(Panes, TheOverviewPollsLicencesRarelyAndShowsAnExpiredOne)
+{
+    open(fixtures::gatewayProd());
+    auto& cluster = clusters->at(0);
+    cluster.offline().nextLicences =
+        product::LicenceList{.licences = {{.name = QStringLiteral("Gateway"),
+                                           .isValid = true,
+                                           .expires = clock.now() - Seconds(1)}}};
+    const auto pollsAfter = [&](Millis time) {
+        clock.advance(time);
+        cluster.setStatus(*cluster.status());
+        test::drainEvents();
+        return cluster.offline().licencesAsked;
+    };
+    EXPECT_EQ(pollsAfter(std::chrono::minutes(15)), 1);
+    EXPECT_EQ(find<QWidget>("productsAttentionButton")->accessibleDescription(),
+              u"The licence Gateway has expired");
+    EXPECT_EQ(pollsAfter(std::chrono::minutes(14)), 1);
+    EXPECT_EQ(pollsAfter(std::chrono::minutes(1)), 2);
+    window->showPane(QStringLiteral("activityPane"));
+    EXPECT_EQ(pollsAfter(std::chrono::minutes(15)), 2) << "not while the pane is hidden";
+}
+
 TEST_F(Panes, EveryKnownPracticeClusterCanBeStartedAndStoppedFromTheMenu)
 {
     auto off = fixtures::gatewayProdCutOff();
@@ -257,8 +281,21 @@ TEST_F(Panes, EveryKnownPracticeClusterCanBeStartedAndStoppedFromTheMenu)
         }
     }
     EXPECT_EQ(texts.join(QLatin1Char('|')),
-              QStringLiteral("&New practice cluster|Stop gateway-prod|Start off"))
+              QStringLiteral(
+                  "&New practice cluster|Stop gateway-prod|Show members and spare nodes|Start off"))
         << texts.join(QLatin1Char('|')).toStdString();
+}
+
+TEST_F(Panes, ThePracticeMenuLeadsToTheSpareNode)
+{
+    openUnpainted(fixtures::gatewayProd());
+    auto& cluster = clusters->at(0);
+    cluster.practice = {60, QStringLiteral("/nowhere/practice/credentials.json")};
+    cluster.offline().couldJoin = {{.id = NodeId{QStringLiteral("node-4")}, .ready = true}};
+    Q_EMIT find<PracticeMenu>("")->aboutToShow();
+    find<QAction>(qPrintable(QStringLiteral("members-") + cluster.status()->identity.id.value))
+        ->trigger();
+    EXPECT_TRUE(find<TableView>("memberTable")->isVisible());
 }
 
 } // namespace

@@ -67,6 +67,7 @@ TEST(CommandLine, ACommandHasItsNewNameAndItsOldOne)
                   [](const CommandSpec& each) { return preferredName(each) != text(each.words); }),
               10);
 }
+
 TEST(CommandLine, AMistakeIsNamed)
 {
     for (const auto& [line, refusal] : std::map<std::string, const char*>{
@@ -85,6 +86,23 @@ TEST(CommandLine, AMistakeIsNamed)
     }
 }
 
+TEST(CommandLine, AnUnknownCommandGetsASuggestionOrTheCommandsOfItsGroup)
+{
+    for (const auto& [line, remedy] : std::map<std::string, const char*>{
+             {"stauts", "Did you mean quoratectl status?"},
+             {"node drian a", "Did you mean quoratectl node drain?"},
+             {"metr import a", "Did you mean quoratectl meter import?"},
+             {"metr", "Did you mean quoratectl meter?"},
+             {"meter", "retention"},
+             {"meter frobnicate", "The commands of quoratectl meter are: "},
+             {"frobnicate", "See quoratectl --help"},
+         }) {
+        const auto parsed = Arguments::parse(wordsOf(line.c_str()));
+        ASSERT_FALSE(parsed) << line;
+        EXPECT_THAT(parsed.error().cure.english().toStdString(), testing::HasSubstr(remedy));
+    }
+    EXPECT_EQ(refusalOf(wordsOf("meter")), text("meter needs a command"));
+}
 /// An option may stand before its command, so it is read before the command is known.
 TEST(CommandLine, CommandsAgreeOnWhichOptionsTakeAValue)
 {

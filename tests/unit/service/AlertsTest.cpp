@@ -4,6 +4,7 @@
 
 #include "core/base/VisibleText.h"
 #include "core/log/LogFile.h"
+#include "core/log/Redact.h"
 #include "core/service/alert/AlertCommand.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/TempDir.h"
@@ -146,6 +147,8 @@ TEST_F(AlertsTest, ATrialTellsWhatTheCommandAndTheServerSay)
     const auto said = trial({.command = text("sh -c \"echo no such number; exit 3\"")});
     ASSERT_FALSE(said);
     EXPECT_TRUE(said.error().message.english().contains(text("no such number")));
+    EXPECT_FALSE(log::redacted(said.error().message.english()).contains(text("no such number")))
+        << "the redaction depends on the wording";
     test::FakeServer server(authority.issue());
     server.onRequest([](const test::FakeRequest&, QSslSocket* socket) {
         test::FakeServer::answer(socket, 404, {});
@@ -158,7 +161,9 @@ TEST_F(AlertsTest, ATrialTellsWhatTheCommandAndTheServerSay)
     EXPECT_TRUE(folder.read(text("logs/quorate.log")).contains("[status 404"));
     EXPECT_FALSE(folder.read(text("logs/quorate.log")).contains("secret"));
     EXPECT_TRUE(trial({.command = text("true")}));
-    EXPECT_EQ(trial({.webhook = text("http://example.com/")}).error().code, text("bad-webhook"));
+    const Error plain = trial({.webhook = text("http://127.0.0.1/hook/secret")}).error();
+    EXPECT_EQ(plain.code, text("bad-webhook"));
+    EXPECT_FALSE(log::redacted(plain.message.english()).contains(text("secret")));
     EXPECT_EQ(wanted->count(), 3);
     EXPECT_EQ(alerts->settings(), AlertSettings{}) << "a trial keeps nothing";
     EXPECT_EQ(problem(), nullptr) << "who tries sees it at once";

@@ -308,7 +308,7 @@ private:
             judgeReadyz(out, *readyz, view);
         } else if (!view.majority && !readyz) {
             out.state = NodeState::Unrecognised;
-            out.stateText = Text::tr("readyz does not answer");
+            out.stateText = Text::tr("readyz does not respond");
         }
         if (m_answers.livez && !m_answers.livez->ok && out.state == NodeState::Ready) {
             warn(out.conditions, "livez",
