@@ -4,17 +4,23 @@
 #include "core/service/change/MemberChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
+#include "ui/products/ActivationsPage.h"
 #include "ui/products/LogDialog.h"
 #include "ui/products/MembersPage.h"
+#include "ui/products/NodePages.h"
 #include "ui/products/ProductsPane.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
 
+#include <QCheckBox>
 #include <QCoreApplication>
+#include <QCryptographicHash>
+#include <QFile>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTabBar>
 #include <QTableWidget>
+#include <QTemporaryDir>
 
 namespace quorate::scenes {
 namespace {
@@ -35,9 +41,11 @@ product::Activation activation(const char* name, const char* title, const char* 
 
 void showPage(Stage& stage, const char* page)
 {
-    stage.window->showPane(QStringLiteral("productsPane"));
-    auto* tabs = stage.window->findChild<QTabBar*>(QStringLiteral("productTabs"));
-    const QString title = ui::ProductsPane::tr(page);
+    const bool isOfNodes = qstrcmp(page, "Members") == 0 || qstrcmp(page, "Backups") == 0;
+    stage.window->showPane(QLatin1String(isOfNodes ? "nodesPane" : "productsPane"));
+    auto* tabs =
+        stage.window->findChild<QTabBar*>(QLatin1String(isOfNodes ? "nodeTabs" : "productTabs"));
+    const QString title = isOfNodes ? ui::NodePages::tr(page) : ui::ProductsPane::tr(page);
     for (int index = 0; index < tabs->count(); ++index) {
         if (tabs->tabText(index) == title) {
             tabs->setCurrentIndex(index);
@@ -231,6 +239,55 @@ QWidget* mend(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window->findChild<QDialog*>();
 }
 
+/// A newer product, a vendor's add-on and a damaged file.
+QWidget* installFiles(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    openGateways(stage, theme, "Products");
+    const QByteArray line =
+        R"({"product":"host_access_for_the_cloud","title":"Host Access for the Cloud","version":"14.2.0","kind":"base","system":"mss","validUntil":"2027-03-31T00:00:00.000Z"})";
+    const QByteArray sum = QCryptographicHash::hash(line, QCryptographicHash::Sha256).toHex();
+    const QTemporaryDir folder;
+    QStringList paths;
+    const auto add = [&](const char* name, const QByteArray& content) {
+        QFile file(folder.filePath(QLatin1String(name)));
+        if (file.open(QIODevice::WriteOnly) && file.write(content) > 0) {
+            paths.append(file.fileName());
+        }
+    };
+    add("activation.host_access_for_the_cloud-14.2.0 (1).jaw", line + "\nsha256:" + sum);
+    add("activation.terminal_id_manager-14.1.0.jaw", "PK");
+    add("activation.security_proxy-14.1.0.jaw", line);
+    stage->window->findChild<ui::ActivationsPage*>()->install(paths);
+    return stage->window->findChild<QDialog*>();
+}
+
+/// The first question of a removal: the version if there are several, otherwise the nodes.
+QWidget* askRemoval(std::unique_ptr<Stage>& stage, ui::Theme& theme, const QString& product)
+{
+    openGateways(stage, theme, "Products");
+    stage->window->findChild<ui::TableView*>(QStringLiteral("productTable"))
+        ->selectId(QStringLiteral("product ") + product);
+    stage->window->findChild<QPushButton*>(QStringLiteral("removeProductButton"))->click();
+    return stage->window->findChild<QDialog*>();
+}
+
+QWidget* removeVersion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    return askRemoval(stage, theme, QStringLiteral("host_access_for_the_cloud"));
+}
+
+QWidget* removeNodes(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    return askRemoval(stage, theme, QStringLiteral("automated_signon_for_mainframe"));
+}
+
+QWidget* removeFile(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    auto* nodes = qobject_cast<QDialog*>(removeNodes(stage, theme));
+    nodes->findChild<QCheckBox*>(QStringLiteral("selectAllCheck"))->click();
+    nodes->accept();
+    return stage->window->findChild<QDialog*>(QStringLiteral("confirmDialog"));
+}
 /// Removing the web server in front of a cluster.
 QWidget* webServer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
@@ -295,6 +352,10 @@ std::vector<Scene> productScenes()
             {QStringLiteral("members-sync"), syncNewcomer},
             {QStringLiteral("backups"), backups},
             {QStringLiteral("products-mend"), mend},
+            {QStringLiteral("products-install"), installFiles},
+            {QStringLiteral("products-remove-version"), removeVersion},
+            {QStringLiteral("products-remove-nodes"), removeNodes},
+            {QStringLiteral("products-remove"), removeFile},
             {QStringLiteral("web-server"), webServer},
             {QStringLiteral("properties"), properties}};
 }

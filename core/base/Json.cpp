@@ -15,7 +15,8 @@ Error protocolError(const Text& message)
     return makeError(ErrorKind::Protocol, QStringLiteral("unreadable-answer"), message);
 }
 
-/// Checks depth and value count on the raw text, before the parser allocates anything.
+} // namespace
+
 std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limits)
 {
     if (text.size() > limits.bytesMax) {
@@ -54,8 +55,6 @@ std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limit
     }
     return std::nullopt;
 }
-
-} // namespace
 
 Result<QJsonObject> parseJsonObject(const QByteArray& text, const JsonLimits& limits)
 {

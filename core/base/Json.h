@@ -20,6 +20,9 @@ struct JsonLimits {
     int valuesMax = 200'000;
 };
 
+/// Checks size, depth and value count on the raw text, before the parser allocates anything.
+[[nodiscard]] std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limits);
+
 /// Parses a single JSON object within the limits. Otherwise returns a Protocol error with the
 /// offset in its message.
 [[nodiscard]] Result<QJsonObject> parseJsonObject(const QByteArray& text,

@@ -11,6 +11,7 @@
 namespace quorate::certificate {
 namespace {
 
+constexpr qsizetype kCoveredNamesShown = 5;
 QString day(TimePoint time) { return toIso(time).left(10); }
 
 void warnOnce(Rehearsal& out, const Text& warning)
@@ -172,9 +173,14 @@ void checkNames(const RehearsalInput& input, Rehearsal& out)
         (needed.isRequired && !check.isCovered ? out.blocking : out.warnings).append(what);
     }
     if (required.size() > 1 && out.blocking.size() == required.size()) {
+        TextList covered = verbatim(leaf.names.isEmpty() ? QStringList(leaf.name)
+                                                         : leaf.names.mid(0, kCoveredNamesShown));
+        if (leaf.names.size() > kCoveredNamesShown) {
+            covered.append(Text::tr("%1 more").arg(leaf.names.size() - kCoveredNamesShown));
+        }
         out.blocking = {
             Text::tr("The certificate was issued for %1 and covers none of the required names: %2")
-                .arg(leaf.name, Text::list(required))};
+                .arg(Text::list(covered), Text::list(required))};
     }
 }
 

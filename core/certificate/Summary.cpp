@@ -80,6 +80,21 @@ TextList findingsOf(const std::map<RowStatus, QSet<QByteArray>>& groups)
     return sentences;
 }
 
+/// Explains why a list has more rows than certificates.
+Text checkedText(const std::vector<BoardRow>& rows, qsizetype certificates)
+{
+    const qsizetype endpoints = std::ranges::count_if(rows, [](const BoardRow& row) {
+        const bool isEndpoint = !row.protocol.isEmpty() || !row.place.clusterId.isEmpty();
+        return isEndpoint && !row.chain.empty() && !row.isSecond;
+    });
+    return certificates == 0 ? Text::tr("No certificates were checked")
+           : endpoints > certificates
+               ? Text::tr("%n certificates were checked on %1 endpoints",
+                          "%n certificate was checked on %1 endpoints", certificates)
+                     .arg(endpoints)
+               : Text::tr("%n certificates were checked", "%n certificate was checked",
+                          certificates);
+}
 } // namespace
 
 Standing Summary::standing() const
@@ -161,9 +176,7 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     }
     out.checked = int(all.size());
     TextList sentences = findingsOf(groups);
-    sentences.append(all.isEmpty() ? Text::tr("No certificates were checked")
-                                   : Text::tr("%n certificates were checked",
-                                              "%n certificate was checked", all.size()));
+    sentences.append(checkedText(rows, all.size()));
     const auto count = [&groups](RowStatus status) { return int(groups[status].size()); };
     out.invalid =
         count(RowStatus::Expired) + count(RowStatus::Revoked) + count(RowStatus::NotYetValid);
@@ -210,12 +223,12 @@ Summary summarize(const Rehearsal& rehearsal)
     }
     TextList sentences{
         !rehearsal.isGood() ? Text::tr("This certificate cannot be installed")
-        : out.untrusted > 0 ? Text::tr("This certificate can be installed, but clients of %1 of %n "
-                                       "endpoints will reject it",
-                                       "This certificate can be installed, but clients of %1 of %n "
-                                       "endpoint will reject it",
-                                       rehearsal.places.size())
-                                  .arg(out.untrusted)
+        : out.untrusted > 0 && out.untrusted == int(rehearsal.places.size()) ? Text::tr(
+              "This certificate can be installed, but clients will reject it on every endpoint")
+        : out.untrusted > 0 ? Text::tr(
+              "This certificate can be installed, but clients will reject it on %n endpoints",
+              "This certificate can be installed, but clients will reject it on %n endpoint",
+              out.untrusted)
         : out.expiring > 0
             ? Text::tr("This certificate can be installed, with %n warnings",
                        "This certificate can be installed, with %n warning", out.expiring)

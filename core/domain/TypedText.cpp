@@ -94,11 +94,14 @@ Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& li
                     Text::tr("the file is empty"));
     }
     auto object = parseJsonObject(utf8, limits);
-    if (object || !object.error().message.english().startsWith(QLatin1String("Not JSON"))) {
+    if (object || checkLimits(utf8, limits)) {
         return object; // within the limits from here on
     }
     QJsonParseError error;
     QJsonDocument::fromJson(utf8, &error);
+    if (error.error == QJsonParseError::NoError) {
+        return object; // JSON, but not an object
+    }
     const QString text = QString::fromUtf8(utf8);
     const qsizetype end = QString::fromUtf8(utf8.left(error.offset)).size();
     const Mistake mistake = firstMistake(text, end).value_or(

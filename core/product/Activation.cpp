@@ -40,6 +40,22 @@ tl::unexpected<Error> damaged(const QString& name, const Text& why)
                 Text::tr("%1 is damaged: %2").arg(name, why), Text::tr("Download the file again"));
 }
 
+tl::unexpected<Error> misnamed(const QString& name)
+{
+    static const QRegularExpression stem(
+        QStringLiteral("activation\\.[A-Za-z0-9_]+-[0-9]+([.+][0-9]+)*"));
+    const QString proper = stem.match(name).captured() + QStringLiteral(".jaw");
+    const bool isRenamed = name.contains(stem) && proper != name;
+    return fail(
+        ErrorKind::Validation, QStringLiteral("activation-name"),
+        isRenamed
+            ? Text::tr("%1 can be identified only by its original name. Rename it to %2")
+                  .arg(name, proper)
+            : Text::tr(
+                  "%1 is not a valid name for an activation file (activation.PRODUCT-VERSION.jaw)")
+                  .arg(name),
+        isRenamed ? Text() : Text::tr("Restore the name that the file was downloaded with"));
+}
 /// Product, version, and the kind where the product is known by name.
 Result<Activation> fromName(const QString& name)
 {
@@ -48,12 +64,7 @@ Result<Activation> fromName(const QString& name)
     const auto match = form.match(name);
     const auto version = Version::parse(match.captured(2));
     if (!match.hasMatch() || !version) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("activation-name"),
-            Text::tr(
-                "%1 is not a valid name for an activation file (activation.PRODUCT-VERSION.jaw)")
-                .arg(name),
-            Text::tr("Restore the name that the file was downloaded with"));
+        return misnamed(name);
     }
     Activation out;
     out.file = name;
@@ -70,38 +81,42 @@ Result<Activation> fromName(const QString& name)
 }
 
 /// Two lines: a JSON object, then "sha256:" and the hash of the first line.
-Result<ActivationFile> readContent(const Activation& named, const QByteArray& content)
+Result<ActivationFile> readContent(const QString& name, const QByteArray& content)
 {
     const qsizetype end = content.indexOf('\n');
     const QByteArray line = content.left(end);
     const QByteArray sum =
         "sha256:" + QCryptographicHash::hash(line, QCryptographicHash::Sha256).toHex();
     if (end < 0 || content.mid(end + 1).trimmed() != sum) {
-        return damaged(named.file, Text::tr("the checksum is missing or incorrect"));
+        return damaged(name, Text::tr("the checksum is missing or incorrect"));
     }
     const auto object = parseJsonObject(line);
     if (!object) {
-        return damaged(named.file, object.error().message);
+        return damaged(name, object.error().message);
     }
     JsonReader in(*object);
+    const QString product = in.string("product");
+    const QString versionText = in.string("version");
+    const auto named = fromName(name).or_else([&](const Error&) {
+        return fromName(QStringLiteral("activation.%1-%2.jaw").arg(product, versionText));
+    });
     ActivationFile file;
-    file.what = named;
+    file.what = named.value_or(Activation{});
     file.what.title = in.string("title").left(200);
     file.what.kind = productKindFrom(in.string("kind"));
     file.what.validUntil = in.optionalTime("validUntil");
     file.system = systemKindFrom(in.string("system"));
     file.content = content;
-    const QString product = in.string("product");
-    const auto version = Version::parse(in.string("version"));
+    const auto version = Version::parse(versionText);
     if (in.error()) {
-        return damaged(named.file, in.error()->message);
+        return damaged(name, in.error()->message);
     }
     if (!file.system) { // a system unknown to this version cannot be the target system
         file.system = SystemKind::Generic;
     }
-    if (product != named.product || !version || *version != named.version) {
-        return damaged(named.file, Text::tr("the file contains %1 %2")
-                                       .arg(product, version ? version->toString() : QString()));
+    if (!named || product != named->product || !version || *version != named->version) {
+        return damaged(name, Text::tr("the file contains %1 %2")
+                                 .arg(product, version ? version->toString() : QString()));
     }
     return file;
 }
@@ -139,10 +154,6 @@ ProductKind productKindFrom(const QString& text)
 
 Result<ActivationFile> readActivation(const QString& name, const QByteArray& content)
 {
-    const auto named = fromName(name);
-    if (!named) {
-        return fail(named.error());
-    }
     if (content.isEmpty()) {
         return damaged(name, Text::tr("the file is empty"));
     }
@@ -152,7 +163,11 @@ Result<ActivationFile> readActivation(const QString& name, const QByteArray& con
                     Text::tr("Choose the .jaw file, not the product package"));
     }
     if (content.startsWith('{')) {
-        return readContent(*named, content);
+        return readContent(name, content);
+    }
+    const auto named = fromName(name);
+    if (!named) {
+        return fail(named.error());
     }
     ActivationFile file;
     file.what = *named;

@@ -45,9 +45,9 @@ struct ActivationFile {
 };
 
 /// Takes product and version from the file name (activation.NAME-VERSION.jaw, as documented by the
-/// vendor), and the rest from the content if it is readable. Validation errors: "activation-name",
-/// "activation-too-large", and "activation-damaged" if the content does not match the name or its
-/// checksum.
+/// vendor), and the rest from the content if it is readable. A renamed file with readable content
+/// gets its proper name back. Validation errors: "activation-name", "activation-too-large", and
+/// "activation-damaged" if the content does not match the name or its checksum.
 [[nodiscard]] Result<ActivationFile> readActivation(const QString& name, const QByteArray& content);
 
 /// An authority or server certificate that a node trusts in addition to its system roots.

@@ -23,6 +23,17 @@ bool isWebAddress(const QString& value)
            && (url.scheme() == QLatin1String("https") || url.scheme() == QLatin1String("http"));
 }
 
+/// Spaces can be part of a text, but not of a number, a flag or a URL.
+QString withoutPadding(const Property& property, const QString& value)
+{
+    return property.type == PropertyType::Text ? value : value.trimmed();
+}
+
+/// Quoted if it starts or ends with a space, which would otherwise go unnoticed.
+QString withVisiblePadding(const QString& value)
+{
+    return value.startsWith(u' ') || value.endsWith(u' ') ? QString(u'"' + value + u'"') : value;
+}
 } // namespace
 
 QString ServiceId::text() const
@@ -47,8 +58,9 @@ const Property* PropertySet::find(const QString& key) const
     return found == properties.end() ? nullptr : &*found;
 }
 
-Text problemOf(const Property& property, const QString& value)
+Text problemOf(const Property& property, const QString& typed)
 {
+    const QString value = withoutPadding(property, typed);
     bool isNumber = false;
     switch (property.type) {
     case PropertyType::Text: return {};
@@ -73,8 +85,9 @@ Text problemOf(const Property& property, const QString& value)
 std::vector<PropertyChange> changesOf(const PropertySet& set, const PropertyEdits& edits)
 {
     std::vector<PropertyChange> changes;
-    for (const auto& [key, wanted] : edits) {
+    for (const auto& [key, typed] : edits) {
         const Property* present = set.find(key);
+        const auto wanted = typed && present != nullptr ? withoutPadding(*present, *typed) : typed;
         const auto before = valueOf(set, key);
         // Removing a property that has a default resets it to that default.
         const auto after = wanted || present == nullptr ? wanted : present->usual;
@@ -141,7 +154,8 @@ Text diffText(const std::vector<PropertyChange>& changes, const char* separator)
         const auto line = [&change](const char* sign, const QString& value) {
             return Text::layout("%1 %2 = %3")
                 .arg(QLatin1String(sign), change.key,
-                     isSecret(change.key, value) ? Text::tr("(hidden)") : value);
+                     isSecret(change.key, value) ? Text::tr("(hidden)")
+                                                 : withVisiblePadding(value));
         };
         if (change.before) {
             lines.append(line("-", *change.before));

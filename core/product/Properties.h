@@ -55,8 +55,8 @@ struct PropertyChange {
 };
 
 /// Why the value is invalid; empty if no problem was found.
-[[nodiscard]] Text problemOf(const Property& property, const QString& value);
-/// The edits that change something.
+[[nodiscard]] Text problemOf(const Property& property, const QString& typed);
+/// The edits that change something. Spaces around a number, a flag or a URL are dropped.
 [[nodiscard]] std::vector<PropertyChange> changesOf(const PropertySet& set,
                                                     const PropertyEdits& edits);
 /// The differences between two reads of one set, that is, what others changed in the meantime.

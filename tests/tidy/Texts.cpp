@@ -59,8 +59,8 @@ constexpr NoText kNoTexts[] = {
     {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
     {"^core/(certificate/X509|procedure/(Paths|LoaderSteps))",
      R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},
-    {"^core/(domain/TypedText|net/CurlError|run/detail/Captured)",
-     "^(Not JSON|unknown ca|so this output may be incomplete.)$"},
+    {"^core/(net/CurlError|run/detail/Captured)",
+     "^(unknown ca|so this output may be incomplete.)$"},
     {"^core/platform/kubernetes/(act/DrainPlan|observe/(Merge|NodeRoles))",
      "^(because it is|disruption budget$|connection |transport is|no leader$|deadline |timed "
      "out$|etcd member $)"},

@@ -150,7 +150,7 @@ void BoardPage::makeBar()
     m_filter->setPlaceholder(tr("Filter certificates"));
     m_age = new TextLabel(m_context.theme, TextStyle::Caption, {}, this, Tone::Muted);
     m_age->setObjectName(QStringLiteral("boardAge"));
-    m_onlyThis = new QCheckBox(tr("This cluster only"), this);
+    m_onlyThis = new QCheckBox(tr("Only this cluster"), this);
     m_onlyThis->setObjectName(QStringLiteral("onlyThisClusterCheck"));
     m_look = new QPushButton(tr("Refresh"), this);
     m_look->setObjectName(QStringLiteral("lookButton"));

@@ -217,8 +217,8 @@ BoardSummary summaryOf(const certificate::Summary& summary)
 
 QString wrappable(QString text)
 {
-    static const QRegularExpression half(QStringLiteral("((?:[0-9A-F]{2}:){16})"));
-    return text.replace(half, QStringLiteral("\\1 "));
+    static const QRegularExpression half(QStringLiteral("((?:[0-9A-F]{2}:){15}[0-9A-F]{2}):"));
+    return text.replace(half, QStringLiteral("\\1\n"));
 }
 
 } // namespace quorate::ui

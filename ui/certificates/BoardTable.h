@@ -34,7 +34,7 @@ struct BoardSummary {
     QString text;
 };
 [[nodiscard]] BoardSummary summaryOf(const certificate::Summary& summary);
-/// Lets a label wrap in the middle of each fingerprint.
+/// Breaks the line in the middle of each fingerprint, as inTwoLines does.
 [[nodiscard]] QString wrappable(QString text);
 
 } // namespace quorate::ui

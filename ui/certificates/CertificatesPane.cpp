@@ -62,6 +62,9 @@ void CertificatesPane::showPage(QWidget* page)
     m_pages->setCurrentWidget(page);
 }
 
+void CertificatesPane::showMainPage() { showPage(m_board); }
+
+bool CertificatesPane::isListShown() const { return m_pages->currentWidget() == m_board; }
 void CertificatesPane::focusFilter()
 {
     showPage(m_board);

@@ -20,6 +20,8 @@ class CertificatesPane final : public Pane {
 public:
     CertificatesPane(const UiContext& context, QWidget* parent);
     void focusFilter() override;
+    void showMainPage() override;
+    [[nodiscard]] bool isListShown() const;
     ExchangePage& exchange(); ///< also shows the page
     void openRequestDialog();
     TrustPage& trust(); ///< also shows the page

@@ -44,6 +44,34 @@ ExchangeController::ExchangeController(const UiContext& context, QObject* parent
                     Q_EMIT changed();
                 }
             });
+    connect(context.certificates, &service::CertificateService::changed, this,
+            &ExchangeController::followBoard);
+    connect(context.certificates, &service::CertificateService::authoritiesChanged, this, [this] {
+        if (m_phase == Phase::Rehearsed || m_phase == Phase::Working) {
+            rehearse();
+        }
+    });
+}
+
+void ExchangeController::followBoard()
+{
+    if (m_phase != Phase::Ended || !m_progress) {
+        return;
+    }
+    const service::BoardPtr board = m_context.certificates->board();
+    for (service::SiteProgress& site : m_progress->sites) {
+        const auto row =
+            std::ranges::find_if(board->rows, [&site](const certificate::BoardRow& other) {
+                // The list may name the endpoint as an additional one, outside the cluster.
+                return other.place.endpoint == site.row.place.endpoint
+                       && other.address == site.row.address && !other.chain.empty()
+                       && !site.row.chain.empty() && other.chain.front() == site.row.chain.front();
+            });
+        if (row != board->rows.end()) {
+            site.row.problems = row->problems;
+        }
+    }
+    Q_EMIT changed();
 }
 
 void ExchangeController::set(Phase phase)

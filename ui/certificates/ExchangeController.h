@@ -64,6 +64,8 @@ Q_SIGNALS:
 private:
     void take(Result<certificate::Bundle> bundle);
     void rehearse();
+    /// After a replacement, takes each endpoint's problems from the latest scan.
+    void followBoard();
     void watch(const std::function<Async<service::ExchangeProgress>()>& send);
     void set(Phase phase);
     /// The selected pair; null if none is known.

@@ -41,7 +41,7 @@ std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
     const auto day = [](TimePoint time) { return toIso(time).left(10); };
     const int days = certificate::daysUntil(own.notAfter, own.notBefore);
     const bool hasKey = !rehearsal.key.isEmpty();
-    return {
+    std::vector<KeyValueItem> facts{
         {ExchangePage::tr("Name"), own.name, TextStyle::Strong},
         {ExchangePage::tr("Issued by"), own.issuerName},
         {ExchangePage::tr("Valid"), Text::tr("%1 to %2 (%n days)", "%1 to %2 (%n day)", days)
@@ -56,9 +56,14 @@ std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
              : Text::tr("%n intermediates", "%n intermediate", rehearsal.chain.size() - 1)
                    .translated()},
         {ExchangePage::tr("SHA-256"),
-         net::fingerprintText(own.sha256).left(11) + QStringLiteral(" … ")
+         net::fingerprintText(own.sha256).left(11) + QStringLiteral("…")
              + net::fingerprintText(own.sha256).right(5),
          TextStyle::Fixed}};
+    if (!own.names.isEmpty() && !std::ranges::all_of(rehearsal.names, &NameCheck::isCovered)) {
+        facts.insert(facts.begin() + 1,
+                     {ExchangePage::tr("Covers"), own.names.join(QStringLiteral(", "))});
+    }
+    return facts;
 }
 
 std::vector<KeyValueItem> namesOf(const Rehearsal& rehearsal)
@@ -382,7 +387,10 @@ void ExchangePage::confirmApply()
         return;
     }
     const certificate::Certificate& next = preview.rehearsal.chain.front();
-    const BoardSummary verdict = summaryOf(summarize(preview.rehearsal));
+    const certificate::Summary summary = summarize(preview.rehearsal);
+    const bool addsToRisks =
+        summary.standing() == certificate::Standing::Bad || !summary.isComplete();
+    const BoardSummary verdict = addsToRisks ? summaryOf(summary) : BoardSummary{};
     const auto places = preview.pair.sites.size();
     Confirmation question{
         .title = tr("Replace the certificate of %1").arg(m_clusterName),

@@ -193,7 +193,7 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
 {
     const Theme& theme = context.theme;
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
+    column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
     m_filter = new FilterBar(theme, this);
     m_filter->setPlaceholder(tr("Filter nodes"));

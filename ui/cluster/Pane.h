@@ -20,7 +20,9 @@ public:
     /// Ctrl+F.
     virtual void focusFilter() {}
     /// Called once a second while visible, to update ages.
-    void tick() { refresh(); }
+    virtual void tick() { refresh(); }
+    /// Called when a link leads here. A pane with several pages turns to the one that links mean.
+    virtual void showMainPage() {}
 
 Q_SIGNALS:
     /// A link in a pane that leads to another one: "upgrade", "nodes", "activity", "run:7f3a".

@@ -137,10 +137,12 @@ ErrorText errorText(const Error& error)
     const Text context = Text::join({error.context.rbegin(), error.context.rend()}, ", ");
     const QString happened =
         Text::sentences({Text::join({context, error.message}, ": ")}).translated();
+    const QString next =
+        error.cure.isEmpty() ? kind.next : Text::sentences({error.cure}).translated();
     return {.title = titleOf(error),
             .happened = happened,
-            .unharmed = kind.unharmed,
-            .next = error.cure.isEmpty() ? kind.next : Text::sentences({error.cure}).translated(),
+            .unharmed = next.contains(kind.unharmed) ? QString() : kind.unharmed,
+            .next = next,
             .details = detailsOf(error)};
 }
 

@@ -48,7 +48,11 @@ void Links::followLink(const QString& target)
         m_window.nodeActions().setNode(target.mid(7));
         m_window.nodeActions().trigger(act::Resume{});
     } else {
-        m_window.showPaneOfSome(target + QStringLiteral("Pane"));
+        const QString name = target + QStringLiteral("Pane");
+        m_window.showPaneOfSome(name);
+        if (auto* pane = m_window.findChild<Pane*>(name)) {
+            pane->showMainPage();
+        }
     }
 }
 

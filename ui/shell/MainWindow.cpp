@@ -2,6 +2,7 @@
 #include "ui/shell/MainWindow.h"
 
 #include "core/base/VisibleText.h"
+#include "ui/certificates/CertificatesPane.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
 #include "ui/home/HomePage.h"
@@ -353,6 +354,10 @@ bool MainWindow::isShown(const service::Need& need)
     }
     if (need.cluster != m_current) {
         return false;
+    }
+    if (need.kind == service::Need::Kind::Certificate) {
+        const auto* pane = qobject_cast<CertificatesPane*>(m_stack->shownPane());
+        return pane != nullptr && pane->isListShown();
     }
     if (need.kind != service::Need::Kind::Run) {
         return need.kind == service::Need::Kind::Quorum || need.kind == service::Need::Kind::Node

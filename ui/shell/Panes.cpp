@@ -8,6 +8,7 @@
 #include "ui/cluster/NodesPane.h"
 #include "ui/cluster/OverviewPane.h"
 #include "ui/metering/MeteringPane.h"
+#include "ui/products/NodePages.h"
 #include "ui/products/ProductsPane.h"
 #include "ui/upgrade/UpgradePane.h"
 
@@ -58,7 +59,9 @@ std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& no
         panes.push_back({QLatin1String(name), title, make, QLatin1String(guidePage), worksAlone});
     };
     add("overviewPane", Pane::tr("Overview"), "window", paneOfNodes<OverviewPane>(context, nodes));
-    add("nodesPane", Pane::tr("Nodes"), "window", paneOfNodes<NodesPane>(context, nodes));
+    add("nodesPane", Pane::tr("Nodes"), "window", [&context, &nodes](QWidget* parent) {
+        return new NodePages(context, paneOfNodes<NodesPane>(context, nodes)(parent), parent);
+    });
     add("upgradePane", Pane::tr("Upgrade"), "upgrade", plainPane<UpgradePane>(context));
     add("productsPane", Pane::tr("Products"), "products", plainPane<ProductsPane>(context));
     panes.back().hasContent = ProductsPane::hasPages;

@@ -43,6 +43,20 @@ Result<ActivationManifest> readActivationText(const QString& name, const QByteAr
 
 namespace {
 
+/// "host_access_for_the_cloud" becomes "Host Access for the Cloud".
+QString titleOfProduct(const QString& product)
+{
+    static const QStringList minor{QStringLiteral("and"), QStringLiteral("for"),
+                                   QStringLiteral("the")};
+    QStringList words = product.split(u'_', Qt::SkipEmptyParts);
+    for (QString& word : words) {
+        if (!minor.contains(word)) {
+            word[0] = word.at(0).toUpper();
+        }
+    }
+    return words.join(u' ');
+}
+
 Result<void> activation(const Options& options)
 {
     const Result<QString> product = options.required("--product");
@@ -55,7 +69,7 @@ Result<void> activation(const Options& options)
     }
     ActivationManifest manifest;
     manifest.product = *product;
-    manifest.title = options.value("--title", *product).replace(QLatin1Char('_'), QLatin1Char(' '));
+    manifest.title = options.value("--title", titleOfProduct(*product)).replace(u'_', u' ');
     manifest.version = *version;
     manifest.kind = options.has("--add-on") ? QStringLiteral("add-on") : QStringLiteral("base");
     manifest.system = options.value("--system", QStringLiteral("mss"));

@@ -109,7 +109,11 @@ QJsonObject ClusterCertificate::toJson() const
         return chain.empty() ? QString() : fingerprint(chain.front().get());
     };
     QJsonArray endpoints;
+    const QStringList members = m_node.voters();
     for (const NodeEntry& node : settings.nodes) {
+        if (!members.contains(node.id)) {
+            continue;
+        }
         endpoints.append(QJsonObject{{QStringLiteral("node"), node.id},
                                      {QStringLiteral("name"), nodeName(settings, node)},
                                      {QStringLiteral("address"), node.address()}});

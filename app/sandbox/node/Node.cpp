@@ -145,6 +145,12 @@ QJsonObject Node::document() const
     return m_host.consensus.document();
 }
 
+QStringList Node::voters() const
+{
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.consensus.voters();
+}
+
 QString Node::leader() const
 {
     const std::lock_guard lock(m_host.mutex);

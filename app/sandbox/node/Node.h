@@ -30,6 +30,7 @@ public:
     [[nodiscard]] Result<void>
     changeDocument(const std::function<Result<QJsonObject>(const QJsonObject&)>& change);
     [[nodiscard]] QJsonObject document() const;
+    [[nodiscard]] QStringList voters() const;
     [[nodiscard]] QString leader() const;
     [[nodiscard]] bool leads() const;
     /// Set when the process must end now; everything is on disk.

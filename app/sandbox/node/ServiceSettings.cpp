@@ -38,7 +38,7 @@ constexpr PropertyKind kPropertyKinds[] = {
      "Address of the front-end web server, if any"},
     {"session-server", "websocket.compression.enable", "boolean", "true",
      "Compress WebSocket traffic"},
-    {"session-server", "server.compression.enabled", "boolean", "true", "Compress answers"},
+    {"session-server", "server.compression.enabled", "boolean", "true", "Compress responses"},
     {"session-server", "websocket.allowed.origins", "text", "",
      "Comma-separated origins that may open WebSockets; if empty, only the same origin"},
     {"session-server", "session.timeout.minutes", "number", "30",

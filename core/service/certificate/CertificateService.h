@@ -53,11 +53,13 @@ public:
     /// Adds the CA and self-signed certificates among `found`. Validation "no-root" if none of
     /// them is a root.
     [[nodiscard]] Result<void> addAuthorities(const std::vector<certificate::Certificate>& found);
-    /// Starts automatic scans: one soon, then every six hours and when the clusters change.
+    /// Starts automatic scans: one soon, then every six hours and when the clusters or their nodes
+    /// change.
     virtual void watch() = 0;
 
 Q_SIGNALS:
     void changed();
+    void authoritiesChanged();
     /// A certificate outside any cluster has expired, or expires in 30, 14, 7 or 1 days. Emitted
     /// once per threshold, with one sentence. certificateNeeds covers cluster certificates.
     void reminded(const quorate::Text& text);

@@ -36,6 +36,24 @@ Text reminderText(const QStringList& names, int days)
         .arg(names.size(), named);
 }
 
+/// Records each of `these` that is not among `others` in the activity log.
+Result<void> noteAuthorities(Context& context, const Text& what,
+                             const std::vector<certificate::Certificate>& these,
+                             const std::vector<certificate::Certificate>& others)
+{
+    for (const certificate::Certificate& one : these) {
+        if (std::ranges::count(others, one) > 0) {
+            continue;
+        }
+        if (auto noted = context.store.log().addActivity(context.actor(), std::nullopt,
+                                                         QStringLiteral("trust"),
+                                                         what.arg(certificate::identityOf(one)));
+            !noted) {
+            return noted;
+        }
+    }
+    return {};
+}
 } // namespace
 
 Result<void> CertificateService::addAuthorities(const std::vector<certificate::Certificate>& found)
@@ -84,6 +102,12 @@ void CertificateServiceImpl::scan()
 {
     m_isOutdated = false;
     BoardRequest request{.clusters = m_clusters.clusters(), .authorities = authorities()};
+    m_scannedNodes.clear();
+    for (const ClusterId& id : request.clusters) {
+        if (const ClusterService* cluster = m_clusters.service(id)) {
+            m_scannedNodes[id] = cluster->clusterFile().nodes;
+        }
+    }
     for (const QString& endpoint : endpoints()) {
         if (const auto parsed = net::parseEndpoint(endpoint)) {
             request.endpoints.push_back(*parsed);
@@ -118,6 +142,16 @@ void CertificateServiceImpl::rescan()
     }
 }
 
+void CertificateServiceImpl::rescanIfNodesChanged(const ClusterId& id)
+{
+    const ClusterService* cluster = m_clusters.service(id);
+    const auto scanned = m_scannedNodes.find(id);
+    if (cluster != nullptr && scanned != m_scannedNodes.end()
+        && scanned->second != cluster->clusterFile().nodes) {
+        m_scannedNodes.erase(scanned);
+        rescan();
+    }
+}
 Async<BoardPtr> CertificateServiceImpl::lookAt(BoardRequest request)
 {
     auto* look = new BoardLook(
@@ -168,15 +202,27 @@ std::vector<certificate::Certificate> CertificateServiceImpl::authorities() cons
 Result<void>
 CertificateServiceImpl::setAuthorities(const std::vector<certificate::Certificate>& authorities)
 {
-    return m_context.store
-        .setSetting(kAuthoritiesSetting.toString(),
-                    QString::fromLatin1(certificate::chainPem(authorities)))
-        .map([this] { rescan(); });
+    const auto before = this->authorities();
+    if (auto saved =
+            m_context.store.setSetting(kAuthoritiesSetting.toString(),
+                                       QString::fromLatin1(certificate::chainPem(authorities)));
+        !saved) {
+        return saved;
+    }
+    rescan();
+    Q_EMIT authoritiesChanged();
+    return noteAuthorities(m_context, Text::tr("Trusted CA added: %1"), authorities, before)
+        .and_then([&] {
+            return noteAuthorities(m_context, Text::tr("Trusted CA removed: %1"), before,
+                                   authorities);
+        });
 }
 
 void CertificateServiceImpl::watch()
 {
     connect(&m_clusters, &ClusterRegistry::clustersChanged, this, &CertificateServiceImpl::rescan);
+    connect(&m_clusters, &ClusterRegistry::statusChanged, this,
+            &CertificateServiceImpl::rescanIfNodesChanged);
     m_watch.start(kFirstLookAfter);
     connect(
         &m_watch, &QTimer::timeout, this, [this] { m_watch.start(kWatchEvery); },

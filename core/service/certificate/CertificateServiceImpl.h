@@ -7,6 +7,7 @@
 
 #include <QTimer>
 
+#include <map>
 namespace quorate::service {
 
 class BoardLook;
@@ -35,6 +36,7 @@ private:
     void scan();
     /// The board no longer covers everything: says so at once, and scans again.
     void rescan();
+    void rescanIfNodesChanged(const ClusterId& id);
     void publish(BoardPtr board);
     void remind();
 
@@ -43,6 +45,7 @@ private:
     BoardPtr m_board = std::make_shared<const Board>();
     std::vector<Resolver<BoardPtr>> m_waiting; ///< callers waiting for the current scan
     bool m_isOutdated = false;                 ///< the current scan must be repeated
+    std::map<ClusterId, std::vector<ClusterFileNode>> m_scannedNodes;
     QTimer m_watch;
 };
 

@@ -34,6 +34,7 @@ struct ChangeStep {
     /// records the result.
     bool logsTitleOnly = false;
     Millis limit = std::chrono::minutes(20); ///< timeout of the step; shorter on a practice cluster
+    Text remedy{};                           ///< what to do if the change fails at this step
 };
 
 /// Facts to compare before confirming a change.

@@ -85,7 +85,8 @@ Error ChangeWords::timeoutError(Millis limit) const
                                    : Text::tr("\"%1\" timed out after %2");
     return makeError(ErrorKind::Timeout, QStringLiteral("limit-passed"),
                      message.arg(step.title, toDurationText(limit)),
-                     isRollout
+                     !step.remedy.isEmpty() ? Text()
+                     : isRollout
                          ? Text::tr("Check the workload. The rollout may still be running")
                          : about(Text::tr("Check %1. The action may still be running"),
                                  Text::tr("Check the cluster. The action may still be running")));
@@ -141,7 +142,11 @@ Error ChangeWords::explained(Error error) const
                 .arg(change.steps.size(), change.steps[std::size_t(done) - 1].title);
         error.cure = Text::join({error.cure, before}, ". ");
     }
-    return step.title == change.title ? error : error.withContext(step.title);
+    if (error.kind != ErrorKind::Precondition && error.kind != ErrorKind::Cancelled) {
+        error.cure = Text::join({error.cure, step.remedy}, ". ");
+    }
+    const bool isNamed = step.title == change.title || error.code == QLatin1String("limit-passed");
+    return isNamed ? error : error.withContext(step.title);
 }
 
 Text ChangeWords::endText(const Error& error) const

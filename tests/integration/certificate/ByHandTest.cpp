@@ -139,5 +139,48 @@ TEST_F(ByHand, AChangeDuringAScanIsNotMissed)
     EXPECT_TRUE(test::waitUntil([this] { return certificates.board()->waiting == 0; }));
 }
 
+TEST_F(ByHand, AnAddedCaIsTrustedWithoutARefreshAndIsRecorded)
+{
+    const QString pair = shelf.put("pair.pem", {&shelf.server, &shelf.middle});
+    test::ChildProcess nginx;
+    serve(nginx, pair, pair);
+    const auto isUnknown = [this] {
+        return std::ranges::any_of(
+            certificates.board()->rows, [](const certificate::BoardRow& row) {
+                return std::ranges::count(row.problems, text("unknown-authority"),
+                                          &certificate::Problem::code)
+                       > 0;
+            });
+    };
+    ASSERT_TRUE(test::waitFor(certificates.look()));
+    ASSERT_TRUE(isUnknown());
+    ASSERT_TRUE(certificates.addAuthorities(
+        certificate::readFiles({shelf.put("root.pem", {&shelf.root})})->certificates));
+    ASSERT_TRUE(test::waitUntil([this] { return certificates.board()->waiting == 0; }));
+    EXPECT_FALSE(isUnknown());
+
+    ASSERT_TRUE(certificates.setAuthorities({}));
+    const auto log = store->log().activity(3).value();
+    ASSERT_EQ(log.size(), 2U);
+    EXPECT_TRUE(log[0].text.english().startsWith(text("Trusted CA removed")));
+    EXPECT_TRUE(log[1].text.english().startsWith(text("Trusted CA added")));
+    EXPECT_TRUE(log[1].text.english().contains(text("SHA-256")));
+}
+
+TEST_F(ByHand, ARemovedNodeLeavesTheList)
+{
+    auto& cluster = clusters.at(0);
+    const QString removed = cluster.fileNodes.front().address.authority();
+    const auto isListed = [&] {
+        return summarize(certificates.board()->rows, clock->now()).unchecked.contains(removed);
+    };
+    certificates.watch();
+    ASSERT_TRUE(test::waitFor(certificates.look()));
+    ASSERT_TRUE(isListed());
+    cluster.fileNodes.clear();
+    cluster.setStatus(*cluster.status());
+    EXPECT_TRUE(test::waitUntil([&] { return !isListed(); }));
+}
+
 } // namespace
 } // namespace quorate::service

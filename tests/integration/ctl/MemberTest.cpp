@@ -95,6 +95,9 @@ TEST(CtlMember, OneThatWasRemovedIsNotCountedThoughItStillAnswers)
                    .toInt()
                == 2;
     }));
+    const QByteArray endpoints = ctl.run(test::text("cert list").split(u' ')).output;
+    EXPECT_TRUE(endpoints.contains("node-2.")) << endpoints.toStdString();
+    EXPECT_FALSE(endpoints.contains("node-3.")) << endpoints.toStdString();
 }
 
 TEST(CtlMember, ANewcomersMissingProductIsNamedAndCopiedBeforeItReplacesAMember)

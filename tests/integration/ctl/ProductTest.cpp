@@ -52,7 +52,12 @@ TEST_F(CtlProduct, ANewVersionGoesToAllNodesAndTheObsoleteOneGoesAway)
 {
     EXPECT_EQ(run("product parity").last().value(test::text("alike")).toBool(), true);
     const QString file = activation("host_access_for_the_cloud", "14.2.0");
-    const Said added = run("product add", {file, test::text("--yes")});
+    const QString renamed = cluster.temporary().path() + test::text("/download (1).jaw");
+    ASSERT_TRUE(QFile::copy(file, renamed));
+    EXPECT_TRUE(cluster.temporary()
+                    .read(test::text("download (1).jaw"))
+                    .contains("Host Access for the Cloud"));
+    const Said added = run("product add", {renamed, test::text("--yes")});
     EXPECT_EQ(added.exitCode, 0) << added.output.toStdString();
     EXPECT_EQ(added.last().value(test::text("steps")).toInt(), 3);
     EXPECT_TRUE(filesOf(3).contains(test::text("activation.host_access_for_the_cloud-14.2.0.jaw")));

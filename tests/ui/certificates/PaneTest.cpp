@@ -170,6 +170,7 @@ TEST_F(CertificatesPaneTest, TheConfirmationSetsWarningsApart)
     find<QPushButton>("applyCertificateButton")->click();
     const Confirmation& asked = dialogs.confirmations.at(0);
     EXPECT_EQ(asked.risks, QStringList({text("One."), text("Two.")}));
+    EXPECT_EQ(asked.quorumSentence, QString()) << "it would only count the warnings";
     EXPECT_EQ(asked.consequence, text("This certificate will be installed on 4 endpoints:"));
     EXPECT_EQ(asked.table.rows.at(0).at(1), text("gateway.example.com"));
 }
@@ -188,6 +189,7 @@ TEST_F(CertificatesPaneTest, AnOwnCaIsAddedAfterConfirmation)
     find<QPushButton>("addAuthorityButton")->click();
     EXPECT_TRUE(
         dialogs.confirmations.at(0).table.rows.at(1).at(0).startsWith(text("Example Root CA")));
+    EXPECT_FALSE(dialogs.confirmations.at(0).table.rows.at(1).at(1).contains(u' ')) << "SHA-256";
     EXPECT_EQ(certificates.trusted.size(), 2U) << "the CAs, but not the server";
 }
 
@@ -415,6 +417,31 @@ TEST_F(CertificatesPaneTest, AnotherCertificateTakesThePlaceOfTheWrongOneAndIsRe
     EXPECT_EQ(asked.certificates.back().name, text("right"));
     EXPECT_EQ(asked.keys.size(), 1U);
     EXPECT_FALSE(controller.canApply()) << "the good rehearsal was of the other one";
+}
+
+TEST_F(CertificatesPaneTest, AddingACaRepeatsTheDryRun)
+{
+    choose(true);
+    exchanges.nextPreview = fixtures::gatewayExchange(false);
+    ASSERT_TRUE(
+        certificates.addAuthorities(certificate::readBundle(fixtures::rootPem()).certificates));
+    EXPECT_TRUE(test::waitUntil([&] { return pane->exchange().controller().canApply(); }));
+}
+
+TEST_F(CertificatesPaneTest, AFinishedReplacementTakesItsTrustFromTheList)
+{
+    choose(false);
+    exchanges.nextProgress = fixtures::gatewayProgress();
+    certificate::BoardRow& row = exchanges.nextProgress.sites.front().row;
+    const service::Board trusted{.rows = {row}, .takenAt = clock.now()};
+    row.problems = {{.code = text("unknown-authority"), .isError = true}};
+    pane->exchange().controller().apply();
+    const auto* hint = find<TextLabel>("exchangeHint");
+    ASSERT_TRUE(test::waitUntil(
+        [&] { return pane->exchange().controller().phase() == ExchangeController::Phase::Ended; }));
+    EXPECT_TRUE(hint->text().contains(text("does not trust")));
+    certificates.show(trusted);
+    EXPECT_FALSE(hint->text().contains(text("does not trust")));
 }
 
 } // namespace

@@ -14,6 +14,8 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QToolButton>
 
 namespace quorate::ui {
@@ -65,6 +67,29 @@ TEST_F(RealDialogs, ADestructiveChangeNeedsTheNameTyped)
     EXPECT_TRUE(accept->isEnabled());
     accept->click();
     EXPECT_EQ(answer, std::optional(true));
+}
+
+TEST_F(RealDialogs, ALongConfirmationOpensAtItsFirstRisk)
+{
+    constexpr int kRisks = 40;
+    for (const QString& typedName : {QString(), text("gateway-prod")}) {
+        dialogs->confirm({.title = text("Install"),
+                          .action = text("Install"),
+                          .whatIsSent = text("PUT"),
+                          .typedName = typedName,
+                          .risks = QStringList(kRisks, text("A risk."))},
+                         {});
+        auto* dialog = window.findChild<QDialog*>(text("confirmDialog"));
+        QApplication::setActiveWindow(dialog);
+        test::drainEvents();
+        const QScrollBar* bar = dialog->findChild<QScrollArea*>()->verticalScrollBar();
+        EXPECT_GT(bar->maximum(), 0);
+        EXPECT_EQ(bar->value(), 0);
+        ASSERT_NE(dialog->focusWidget(), nullptr);
+        EXPECT_FALSE(dialog->focusWidget()->visibleRegion().isEmpty());
+        dialog->reject();
+        test::drainEvents();
+    }
 }
 
 TEST_F(RealDialogs, CancelAndEscapeAreNo)

@@ -170,6 +170,14 @@ TEST(ErrorText, EveryKindSaysWhatHappenedWhatIsUnharmedAndWhatNext)
     EXPECT_EQ(own.next, QStringLiteral("Stop."));
 }
 
+TEST(ErrorText, WhatTheRemedySaysIsNotSaidTwice)
+{
+    const Error error = makeError(ErrorKind::Precondition, {}, QStringLiteral("It is in use"),
+                                  QStringLiteral("No changes were made. Wait"));
+    EXPECT_EQ(errorText(error).sentences(),
+              QStringLiteral("It is in use. No changes were made. Wait."));
+}
+
 TEST(Format, SizesTimesAndAges)
 {
     QLocale::setDefault(QLocale::c());

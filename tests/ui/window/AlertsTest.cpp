@@ -4,7 +4,10 @@
 
 #include "app/quorate/Background.h"
 #include "core/service/alert/Alerts.h"
+#include "core/service/alert/CertificateNeeds.h"
+#include "tests/fixtures/FixtureCertificates.h"
 #include "tests/support/TempDir.h"
+#include "ui/certificates/CertificatesPane.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/shell/AlertsDialog.h"
 
@@ -113,6 +116,33 @@ TEST_F(AlertsTest, AKnownAddressChoosesItsWebhookFormat)
     key->setText(QString(32, u'k'));
     EXPECT_TRUE(press("alertSaveButton"));
     EXPECT_EQ(alerts->settings().format, service::WebhookFormat::PagerDuty);
+}
+
+class CertificateAlerts : public WindowFixture {
+protected:
+    fixtures::FixtureCertificateService certificates;
+    fixtures::FixtureExchangeService exchanges;
+};
+
+TEST_F(CertificateAlerts, TheLinkLeadsToTheListWhereItIsNoLongerOffered)
+{
+    openUnpainted(fixtures::gatewayProd());
+    context->certificates = &certificates;
+    context->exchanges = &exchanges;
+    window = std::make_unique<MainWindow>(*context);
+    window->show();
+    window->showPane(test::text("certificatesPane"));
+    auto* pane = find<CertificatesPane>("certificatesPane");
+    pane->exchange();
+    attention->addSource([this](const ClusterId& id) {
+        return service::certificateNeeds(fixtures::warningBoard(), id, clock.now());
+    });
+    attention->look();
+    auto* bar = find<NoticeBar>("needBar");
+    ASSERT_TRUE(bar->isVisible());
+    Q_EMIT bar->actionChosen();
+    EXPECT_TRUE(pane->isListShown());
+    EXPECT_TRUE(test::waitUntil([&] { return bar->isHidden(); }));
 }
 
 } // namespace

@@ -10,6 +10,7 @@
 #include "ui/products/ActivationsPage.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
+#include "ui/shell/Links.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -36,10 +37,10 @@ protected:
         showPage("Products");
         ASSERT_TRUE(test::waitUntil([&] { return rows() == 2; }));
     }
-    void showPage(const char* title)
+    void showPage(const char* title, const char* pane = "productsPane")
     {
-        window->showPane(test::text("productsPane"));
-        auto* tabs = find<QTabBar>("productTabs");
+        window->showPane(test::text(pane));
+        auto* tabs = find<Pane>(pane)->findChild<QTabBar*>();
         for (int index = 0; index < tabs->count(); ++index) {
             if (tabs->tabText(index) == test::text(title)) {
                 tabs->setCurrentIndex(index);
@@ -60,7 +61,7 @@ protected:
                                .ready = true,
                                .sameProducts = !onNode4.isEmpty()}};
         readAgain();
-        showPage("Members");
+        showPage("Members", "nodesPane");
         EXPECT_TRUE(test::waitUntil(
             [&] { return find<TableView>("memberTable")->proxy()->rowCount() == 4; }));
         return status->assessment.leader.value_or(NodeId{}).value;
@@ -301,6 +302,15 @@ TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy
     pending->findChild<QPushButton*>()->click();
     ASSERT_TRUE(test::waitUntil([&] { return pending->isHidden(); }));
     EXPECT_EQ(clusters->at(0).changes.back().title, test::text("Redeploy web"));
+}
+
+TEST_F(ProductsWindow, MembersAndBackupsAreUnderNodesAndALinkLeadsBackToTheList)
+{
+    openMembers({"host 14.1.0"});
+    EXPECT_TRUE(find<Pane>("nodesPane")->isAncestorOf(find<Pane>("backupsPage")));
+    EXPECT_TRUE(find<TableView>("memberTable")->isVisible());
+    window->findChild<Links*>()->followLink(test::text("nodes"));
+    EXPECT_TRUE(find<TableView>("nodeTable")->isVisible());
 }
 
 } // namespace

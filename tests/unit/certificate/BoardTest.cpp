@@ -186,6 +186,15 @@ TEST_F(Boards, WrongNamesAreReportedBeforeAMissingIntermediateOrKey)
              "and covers none of the required names: b.example.org and c.example.org."));
 }
 
+TEST_F(Boards, WrongNamesAreComparedWithTheNamesThatAreCovered)
+{
+    const Forged other = serverUntil(100, &root, "DNS:x.example.org,DNS:y.example.org");
+    const Rehearsal out =
+        rehearse(readBundle(other.pem()),
+                 {.names = {{text("b.example.org")}, {text("c.example.org")}}}, kForged);
+    EXPECT_TRUE(out.blocking.value(0).english().contains(text("x.example.org and y.example.org")));
+}
+
 TEST_F(Boards, ARequestHasItsNamesAndItsKeyOpensWithThePassphraseAlone)
 {
     const auto made = makeRequest({.commonName = text("a.example.org"),

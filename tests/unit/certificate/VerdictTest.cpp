@@ -73,6 +73,10 @@ TEST_F(Verdicts, OnlyACompleteCheckIsClearAndEveryExportSaysSo)
     const BoardRow silent = uncheckedRow({.endpoint = text("b:443")}, text("No answer"));
     EXPECT_EQ(summarize({good, good}, kForged).text,
               text("1 certificate was checked. No certificate expires soon."));
+    BoardRow endpoint = good;
+    endpoint.protocol = text("TLS 1.3");
+    EXPECT_EQ(summarize({endpoint, endpoint}, kForged).text,
+              text("1 certificate was checked on 2 endpoints. No certificate expires soon."));
     EXPECT_FALSE(toCsv({good}, kForged).contains("not-checked"));
     EXPECT_FALSE(toCalendar({good}, kForged).contains("not-checked"));
     EXPECT_EQ(summarize({good, silent}, kForged).text,

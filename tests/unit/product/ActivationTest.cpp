@@ -44,7 +44,7 @@ TEST(Activation, OfAVendorsFileTheNameIsUnderstoodAndNoMoreIsClaimed)
 TEST(Activation, EachKindOfWrongFileHasItsOwnMessage)
 {
     const QByteArray good = fileText("host", "14.2.0");
-    EXPECT_EQ(codeOf(text("licence.jaw"), good), text("activation-name"));
+    EXPECT_EQ(codeOf(text("licence.jaw"), "PK"), text("activation-name"));
     EXPECT_EQ(codeOf(fileName("host", "14.2.0"), {}), text("activation-damaged"));
     QByteArray changed = good;
     changed.replace("Host", "Hose");
@@ -55,6 +55,18 @@ TEST(Activation, EachKindOfWrongFileHasItsOwnMessage)
         << "it was renamed";
     EXPECT_EQ(codeOf(fileName("host", "14.2.0"), QByteArray(kActivationBytesMax + 1, 'x')),
               text("activation-too-large"));
+}
+
+TEST(Activation, ARenamedFileGetsItsNameBackOrIsToldIt)
+{
+    EXPECT_EQ(read(text("good (1).jaw"), fileText("host", "14.2.0")).value().what.file,
+              fileName("host", "14.2.0"));
+    EXPECT_EQ(codeOf(text("good (1).jaw"), fileText("../host", "14.2.0")),
+              text("activation-damaged"));
+    const auto opaque = read(text("activation.host-14.2.0 (1).jaw"), "PK");
+    ASSERT_FALSE(opaque);
+    EXPECT_TRUE(
+        opaque.error().message.english().endsWith(text("Rename it to activation.host-14.2.0.jaw")));
 }
 
 class Judging : public testing::Test {

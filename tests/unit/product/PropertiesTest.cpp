@@ -80,5 +80,14 @@ TEST(Properties, SecretsAreNotWrittenOut)
     EXPECT_FALSE(isSecret(text("keyboard.passive"), text("https://host:443/a")));
 }
 
+TEST(Properties, SpacesAreDroppedAroundATypedValueAndShownAroundAText)
+{
+    const PropertySet set = sample();
+    EXPECT_EQ(problemOf(set.properties[0], text(" false ")), QString());
+    EXPECT_TRUE(changesOf(set, {{text("limit"), text(" 45 ")}}).empty());
+    EXPECT_EQ(diffText(changesOf(set, {{text("limit"), text(" 50 ")}, {text("own"), text("x ")}})),
+              text("- limit = 45\n+ limit = 50\n- own = x\n+ own = \"x \""));
+}
+
 } // namespace
 } // namespace quorate::product

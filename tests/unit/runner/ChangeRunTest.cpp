@@ -117,5 +117,17 @@ TEST_F(ChangeRunTest, StoppedBeforeAStepIsSentItEndsAtOnceAndSendsNothing)
     EXPECT_EQ(platform.released, 0) << "it was not even taken";
 }
 
+TEST_F(ChangeRunTest, ATimeoutNamesItsStepOnceAndEndsWithTheRemedy)
+{
+    addStep("Restart", {OperationStatus{.id = OperationId{text("op")}}});
+    change.steps[0].limit = Millis(1);
+    change.steps[0].remedy = text("Start again");
+    platform.step = 0;
+    const auto ended = carryOut();
+    ASSERT_FALSE(ended);
+    EXPECT_EQ(describe(ended.error()).english().count(text("Restart")), 1);
+    EXPECT_EQ(ended.error().cure, text("Start again"));
+}
+
 } // namespace
 } // namespace quorate::service

@@ -92,6 +92,8 @@ PlainDialog::PlainDialog(const Theme& theme, QWidget* parent, const QString& tit
     m_body->setSpacing(theme.px(10));
     m_body->setAlignment(Qt::AlignTop);
     column->addWidget(new PageScroll(body, this), 1); // the buttons stay visible
+    m_pinned = new QVBoxLayout;
+    column->addLayout(m_pinned);
     column->addSpacing(theme.px(4));
     m_buttons = new QHBoxLayout;
     m_buttons->setSpacing(theme.px(8));
@@ -129,7 +131,7 @@ void PlainDialog::addTable(const DialogTable& table)
     const auto addRow = [&](const QStringList& cells, int row, TextStyle style, Tone tone) {
         for (int column = 0; column < cells.size(); ++column) {
             auto* label = new TextLabel(m_theme, style, cells.at(column), owner, tone);
-            label->setWordWrap(true);
+            label->setWordWrap(column > 0 || !table.head.isEmpty()); // keys stay on one line
             label->setAlignment(Qt::AlignLeft | Qt::AlignTop);
             label->setTextInteractionFlags(Qt::TextSelectableByMouse);
             grid->addWidget(label, row, column);
@@ -184,7 +186,7 @@ void PlainDialog::addDetails(const QString& given)
             [details] { QGuiApplication::clipboard()->setText(details); });
 }
 
-QLineEdit* PlainDialog::addField(const QString& label, const QString& objectName)
+QLineEdit* PlainDialog::addField(const QString& label, const QString& objectName, bool isPinned)
 {
     auto* field = new QLineEdit(this);
     field->setObjectName(objectName);
@@ -192,8 +194,9 @@ QLineEdit* PlainDialog::addField(const QString& label, const QString& objectName
     auto* words = new TextLabel(m_theme, TextStyle::Body, captionOf(label), this);
     words->setWordWrap(true);
     words->setBuddy(field);
-    m_body->addWidget(words);
-    m_body->addWidget(field);
+    QVBoxLayout* place = isPinned ? m_pinned : m_body;
+    place->addWidget(words);
+    place->addWidget(field);
     return field;
 }
 
@@ -257,7 +260,7 @@ QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmati
     QLineEdit* field = nullptr;
     if (!question.typedName.isEmpty()) {
         field = dialog->addField(PlainDialog::tr("Type %1 to confirm:").arg(question.typedName),
-                                 QStringLiteral("typedNameField"));
+                                 QStringLiteral("typedNameField"), true);
     }
     QPushButton* cancel =
         dialog->addAnswer(question.decline.isEmpty() ? PlainDialog::tr("Cancel") : question.decline,
@@ -266,11 +269,9 @@ QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmati
         dialog->addAnswer(question.action, QDialog::Accepted, QStringLiteral("confirmButton"));
     accept->setProperty("kind", question.destructive ? QStringLiteral("danger")
                                                      : QStringLiteral("primary"));
-    if (question.destructive) {
-        cancel->setFocus(); // Enter alone must not confirm a destructive change
-    } else {
-        accept->setDefault(true);
-    }
+    accept->setDefault(!question.destructive); // Enter alone must not confirm a destructive change
+    // The focus starts outside the text, which would otherwise scroll past the risks.
+    (question.destructive || !question.risks.isEmpty() ? cancel : accept)->setFocus();
     if (field != nullptr) {
         accept->setEnabled(false);
         field->setFocus();

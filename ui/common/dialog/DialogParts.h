@@ -25,7 +25,8 @@ public:
     void addText(const QString& text, Tone tone = Tone::Plain);
     void addDetails(const QString& details); ///< does nothing if empty
     void addTable(const DialogTable& table); ///< does nothing if it has no rows
-    QLineEdit* addField(const QString& label, const QString& objectName);
+    /// A pinned field stays above the buttons while the text scrolls.
+    QLineEdit* addField(const QString& label, const QString& objectName, bool isPinned = false);
     void addWidget(QWidget* widget);
     /// Adds a button that closes the dialog with `result`.
     QPushButton* addAnswer(const QString& words, int result, const QString& objectName);
@@ -37,6 +38,7 @@ public:
 private:
     const Theme& m_theme;
     QVBoxLayout* m_body = nullptr;
+    QVBoxLayout* m_pinned = nullptr;
     QHBoxLayout* m_buttons = nullptr;
     NoticeBar* m_notice = nullptr;
     std::function<QString()> m_problem;

@@ -74,8 +74,10 @@ void WidgetDialogs::showMessage(const Message& message, std::function<void()> cl
     dialog->addText(message.text);
     dialog->addTable(message.table);
     dialog->addDetails(message.details);
-    dialog->addAnswer(DialogWords::tr("Close"), QDialog::Accepted, QStringLiteral("closeButton"))
-        ->setDefault(true);
+    QPushButton* close = dialog->addAnswer(DialogWords::tr("Close"), QDialog::Accepted,
+                                           QStringLiteral("closeButton"));
+    close->setDefault(true);
+    close->setFocus(); // or a long text scrolls down to its Details button
     QObject::connect(dialog, &QDialog::finished, &m_life, [closed = std::move(closed)] {
         if (closed) {
             closed();

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/products/NodePages.h"
+
+#include "core/platform/feature/KeptBackups.h"
+#include "core/platform/feature/Members.h"
+#include "ui/products/BackupsPage.h"
+#include "ui/products/MembersPage.h"
+
+namespace quorate::ui {
+
+NodePages::NodePages(const UiContext& context, Pane* list, QWidget* parent)
+    : TabbedPane(context.theme, "nodeTabs", parent)
+{
+    addPage("nodeListPage", tr("Status"), list, [](service::ClusterService*) { return true; });
+    addPage("membersPage", tr("Members"), new MembersPage(context, this),
+            offers<platform::Members>);
+    addPage("backupsPage", tr("Backups"), new BackupsPage(context, this),
+            offers<platform::KeptBackups>);
+}
+
+} // namespace quorate::ui

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/products/TabbedPane.h"
+
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
+
+#include <QTabBar>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace quorate::ui {
+namespace {
+
+constexpr int kPagesSideMargin = 20; ///< pixels at 100 %
+constexpr int kPagesMargin = 16;
+constexpr int kMarginAboveTabs = 8;
+constexpr int kPagesSpacing = 12;
+constexpr qint64 kUnitsPerStep = 100;
+
+} // namespace
+
+TabbedPane::TabbedPane(const Theme& theme, const char* tabsName, QWidget* parent)
+    : Pane(parent)
+    , m_theme(theme)
+    , m_tabs(new QTabBar(this))
+    , m_progress(new ProgressRow(theme, this))
+    , m_stack(new PageStack(this))
+{
+    auto* column = new QVBoxLayout(this);
+    column->setSpacing(theme.px(kPagesSpacing));
+    m_tabs->setObjectName(QLatin1String(tabsName));
+    m_tabs->setAccessibleName(tr("Pages"));
+    m_tabs->setDrawBase(false);
+    m_tabs->setExpanding(false);
+    column->addWidget(m_tabs);
+    m_progress->setObjectName(QStringLiteral("changeProgress"));
+    m_progress->hide();
+    column->addWidget(m_progress);
+    column->addWidget(m_stack, 1);
+    connect(m_tabs, &QTabBar::currentChanged, m_stack, &PageStack::setCurrentIndex);
+    connect(m_progress, &ProgressRow::cancelRequested, this, [this] {
+        if (cluster() != nullptr && cluster()->stopChange()) {
+            m_progress->setCancellable(false);
+        }
+    });
+}
+
+void TabbedPane::addPage(const char* name, const QString& title, Pane* page, IsOffered isOffered)
+{
+    page->setObjectName(QString::fromLatin1(name));
+    m_stack->addWidget(page);
+    m_tabs->addTab(title);
+    m_pages.push_back({page, std::move(isOffered)});
+    connect(page, &Pane::linkChosen, this, &Pane::linkChosen);
+}
+
+Pane* TabbedPane::shownPage() const
+{
+    return m_pages[static_cast<std::size_t>(m_stack->currentIndex())].pane;
+}
+
+void TabbedPane::showFirstPage() { m_tabs->setCurrentIndex(0); }
+
+void TabbedPane::showPage(const QString& name)
+{
+    for (int index = 0; index < m_tabs->count(); ++index) {
+        if (m_tabs->isTabVisible(index)
+            && m_pages[static_cast<std::size_t>(index)].pane->objectName() == name) {
+            m_tabs->setCurrentIndex(index);
+        }
+    }
+}
+
+void TabbedPane::focusFilter() { shownPage()->focusFilter(); }
+
+void TabbedPane::tick()
+{
+    refresh();
+    if (isVisible()) {
+        shownPage()->tick();
+    }
+}
+
+void TabbedPane::onOtherCluster()
+{
+    disconnect(m_followed);
+    m_progress->hide();
+    if (cluster() != nullptr) {
+        m_followed = connect(cluster(), &service::ClusterService::changeProgressed, this,
+                             &TabbedPane::showProgress);
+    }
+    for (const Page& page : m_pages) {
+        page.pane->setCluster(cluster());
+    }
+}
+
+/// The platform's features are known only after sign-in. The pages refresh themselves.
+void TabbedPane::refresh()
+{
+    bool hasChoice = false;
+    for (int index = 0; index < m_tabs->count(); ++index) {
+        const bool isOffered = m_pages[static_cast<std::size_t>(index)].isOffered(cluster());
+        m_tabs->setTabVisible(index, isOffered);
+        hasChoice = hasChoice || (isOffered && index > 0);
+    }
+    m_tabs->setVisible(hasChoice);
+    const int side = m_theme.px(kPagesSideMargin);
+    layout()->setContentsMargins(side, m_theme.px(hasChoice ? kMarginAboveTabs : kPagesMargin),
+                                 side, m_theme.px(kPagesMargin));
+}
+
+void TabbedPane::showProgress(const service::ChangeProgress& progress)
+{
+    m_progress->setVisible(!progress.ended);
+    m_progress->setTitle(progress.title.translated());
+    ProgressRow::Progress shown;
+    shown.isBytes = false;
+    shown.total = kUnitsPerStep * progress.steps;
+    shown.done = qint64(double(kUnitsPerStep) * (progress.done + progress.progress));
+    shown.state = tr("Step %1 of %2 · %3 · %4")
+                      .arg(std::min(progress.done + 1, progress.steps))
+                      .arg(progress.steps)
+                      .arg(progress.step.translated(), progress.message.translated());
+    m_progress->setProgress(shown);
+    m_progress->setCancellable(progress.steps > 1);
+}
+
+} // namespace quorate::ui

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/cluster/Pane.h"
+
+#include <functional>
+#include <vector>
+
+class QTabBar;
+
+namespace quorate::ui {
+
+class PageStack;
+class ProgressRow;
+
+/// A pane with a page for each thing that the cluster's platform offers. It also shows the change
+/// that is under way, whichever page began it.
+class TabbedPane : public Pane {
+    Q_OBJECT
+
+public:
+    void focusFilter() override;
+    void tick() override;
+    /// Does nothing unless the page is offered.
+    void showPage(const QString& name);
+
+protected:
+    /// The cluster is null if none is shown.
+    using IsOffered = std::function<bool(service::ClusterService* cluster)>;
+
+    template <typename Interface>
+    [[nodiscard]] static bool offers(service::ClusterService* cluster)
+    {
+        return cluster != nullptr && cluster->platform().offered<Interface>().has_value();
+    }
+
+    TabbedPane(const Theme& theme, const char* tabsName, QWidget* parent);
+    void addPage(const char* name, const QString& title, Pane* page, IsOffered isOffered);
+    void showFirstPage();
+    void refresh() override;
+    void onOtherCluster() override;
+
+private:
+    void showProgress(const service::ChangeProgress& progress);
+    [[nodiscard]] Pane* shownPage() const;
+
+    struct Page {
+        Pane* pane = nullptr;
+        IsOffered isOffered{};
+    };
+    const Theme& m_theme;
+    std::vector<Page> m_pages;
+    QTabBar* m_tabs;
+    ProgressRow* m_progress;
+    PageStack* m_stack;
+    QMetaObject::Connection m_followed;
+};
+
+} // namespace quorate::ui
