@@ -101,7 +101,8 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
                        .toolTip = [](const Row& line) { return line.now.address; }});
     columns.push_back({.info = {.id = QStringLiteral("now"),
                                 .title = QObject::tr("Current issuer"),
-                                .stretch = true},
+                                .stretch = true,
+                                .spare = 1},
                        .text = [](const Row& line) {
                            if (line.now.chain.empty()) {
                                return QObject::tr("No response");
@@ -110,7 +111,7 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
                            return own.isSelfIssued ? QObject::tr("Self-signed") : own.issuerName;
                        }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("ends"), .title = QObject::tr("Expires in"), .spare = 1},
+        {.info = {.id = QStringLiteral("ends"), .title = QObject::tr("Expires in"), .spare = 2},
          .text = [](const Row& line) { return daysText(line.now, line.days); },
          .sortValue = [](const Row& line) { return QVariant(line.days); },
          .tone = [](const Row& line) { return endTone(line.now.urgency, line.isClose); },
