@@ -4,6 +4,7 @@
 #include "app/quoratectl/Json.h"
 #include "core/base/Log.h"
 #include "core/base/VisibleText.h"
+#include "core/metering/Reading.h"
 #include "core/os/Os.h"
 
 #include <QHash>
@@ -31,7 +32,7 @@ void writeBytes(FILE* file, const QByteArray& bytes)
 void write(FILE* file, const QByteArray& line) { writeBytes(file, line + '\n'); }
 
 /// Core's remedies suit the window too, so they name no command. This adds one, by error code.
-Text commandFor(const QString& code)
+Text commandFor(const Error& error)
 {
     static const QHash<QString, const char*> commands{
         {QStringLiteral("lease-not-permitted"), "quoratectl cluster lease-namespace NAME"},
@@ -44,10 +45,15 @@ Text commandFor(const QString& code)
         {QStringLiteral("store-damaged"), "--home DIR"},
         {QStringLiteral("store-newer"), "--home DIR"},
         {QStringLiteral("request-file-taken"), "quoratectl cert request -o FILE"},
+        {QStringLiteral("ambiguous-dates"), "--dates dmy|mdy|ymd"},
+        {QStringLiteral("no-columns"), "--column start=NAME --column end=NAME"},
     };
-    return commands.contains(code)
-               ? Text::tr("On the command line: %1").arg(QLatin1String(commands[code]))
-               : Text();
+    // Undated lmstat output has the same code as an undated log, but no option helps there.
+    const char* command = error.message == metering::undatedLog().message
+                              ? "--date YYYY-MM-DD"
+                              : commands.value(error.code);
+    return command != nullptr ? Text::tr("On the command line: %1").arg(QLatin1String(command))
+                              : Text();
 }
 
 } // namespace
@@ -113,7 +119,7 @@ void reportError(const Error& error, const Text& lead)
     // A usage error quotes the command line, which can hold secrets.
     log::failure(error.code == QLatin1String("usage") ? makeError(error.kind, error.code, {})
                                                       : error);
-    printError(Text::join({lead, Text::join({describe(error), commandFor(error.code)}, ". ")}, ""));
+    printError(Text::join({lead, Text::join({describe(error), commandFor(error)}, ". ")}, ""));
 }
 
 void sayError(const Error& error, bool json)

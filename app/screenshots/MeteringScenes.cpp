@@ -97,8 +97,8 @@ Scene importScene(const char* name, bool isChosen)
                                        {QStringLiteral("product"), QStringLiteral("Tool")},
                                        {QStringLiteral("Site"), QStringLiteral("Site")}};
                 }
-                auto* dialog = new ui::ImportDialog(stage->context, metering::Zone(), path, options,
-                                                    stage->window.get());
+                auto* dialog = new ui::ImportDialog(stage->context, metering::Zone(), path,
+                                                    {options}, stage->window.get());
                 dialog->setAttribute(Qt::WA_DontShowOnScreen);
                 dialog->show();
                 while (!dialog->controller().preview()) {

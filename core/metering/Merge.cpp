@@ -261,6 +261,27 @@ std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
     return isAny ? std::optional(sorted(result)) : std::nullopt;
 }
 
+Sessions withdrawn(const Sessions& stored, const Sessions& old, const Sessions& fresh)
+{
+    std::set<std::pair<Identity, qint64>> unchanged;
+    for (std::size_t at = 0; at < fresh.size(); ++at) {
+        unchanged.emplace(identityOf(fresh.at(at)), fresh.end(at));
+    }
+    std::set<Identity> gone;
+    for (std::size_t at = 0; at < old.size(); ++at) {
+        if (const Identity key = identityOf(old.at(at)); !unchanged.contains({key, old.end(at)})) {
+            gone.insert(key);
+        }
+    }
+    Sessions result(stored.base());
+    for (std::size_t at = 0; at < stored.size(); ++at) {
+        if (!gone.contains(identityOf(stored.at(at)))) {
+            result.append(stored.at(at));
+        }
+    }
+    return result;
+}
+
 Sessions mergedMarks(const Sessions& stored, const Sessions& incoming)
 {
     Sessions all = stored;

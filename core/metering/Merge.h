@@ -35,6 +35,10 @@ struct MergeCounts {
 [[nodiscard]] std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
                                             const std::map<quint32, quint32>& pools);
 
+/// Removes the sessions of `old` from `stored`, except those that `fresh` has unchanged.
+[[nodiscard]] Sessions withdrawn(const Sessions& stored, const Sessions& old,
+                                 const Sessions& fresh);
+
 /// Like `merged`, for marks. Of the marks that saw one check-out, only the latest is kept.
 [[nodiscard]] Sessions mergedMarks(const Sessions& stored, const Sessions& incoming);
 

@@ -234,7 +234,8 @@ void Collector::addNote(const Text& text)
 
 void Collector::noteZone(const Zone& zone)
 {
-    addNote(Text::tr("The file has no time zone, so %1 was assumed").arg(zone.name()));
+    m_reading.zone = zone.name();
+    addNote(Text::tr("The file has no time zone, so its times are read as %1").arg(zone.name()));
 }
 
 void Collector::addTrouble(qint64 line, const Text& text)

@@ -76,7 +76,8 @@ struct Reading {
     QString head{};                  ///< the table's header cells, one per line
     Columns columns{};               ///< the column mapping given for this file
     QString source{};                ///< the path of the file
-    std::vector<Caveat> caveats{};   ///< about pools; the store adds one for unreadable rows
+    QString zone{}; ///< in which times without a zone were read; empty: there were none
+    std::vector<Caveat> caveats{}; ///< about pools; the store adds one for unreadable rows
 };
 
 struct ReadOptions {
@@ -87,6 +88,7 @@ struct ReadOptions {
     std::map<QString, Columns> columnsOf{}; ///< mappings given for other files, by header
     std::optional<qint64> firstDay{};       ///< for a licence log without dates; days since 1970
     qint64 rowsMax = 0;                     ///< maximum table rows to read; 0: all
+    bool isReplacement = false; ///< remove what the file added when it was read with other options
 };
 
 /// Reads CSV, TSV, XLSX, FlexNet debug logs and lmstat output, detecting the format and gzip.

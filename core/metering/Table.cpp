@@ -405,7 +405,11 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
     if (const Columns& known = columnsFor(head->cells, options); options.columns.empty()) {
         QStringList words;
         for (const auto& [name, column] : known) {
-            words.append(name + QLatin1Char('=') + column);
+            if (!name.isEmpty()) {
+                words.append(name.compare(column, Qt::CaseInsensitive) == 0
+                                 ? column
+                                 : QStringLiteral("%1 (%2)").arg(column, name));
+            }
         }
         if (!words.isEmpty()) {
             collector.addNote(

@@ -78,23 +78,70 @@ QString legendOf(const std::vector<UsageChart::Bar>& bars)
     return legend;
 }
 
-Sheet poolSummary(const UsageVerdict& verdict)
+struct PoolDays {
+    QString fullest{}; ///< the first day with the peak that the summary shows
+    std::set<QString> exceeded{};
+};
+
+/// By pool. Like the verdict, it ignores the filters.
+std::map<QString, PoolDays> poolDays(const UsageReport& report, const std::vector<PoolUse>& pools)
 {
-    Sheet sheet = verdictSheet(verdict);
-    sheet.title = QStringLiteral("Summary by pool");
-    const qsizetype column = sheet.keys.size() - 1;
-    sheet.keys.insert(column, QStringLiteral("utilisation"));
-    sheet.heads.insert(column, QStringLiteral("Peak utilisation (%)"));
-    sheet.row = [row = sheet.row, pools = verdict.pools, column](std::size_t at) {
+    const metering::Usage& usage = report.usage;
+    const std::vector<qint64> days =
+        boundsOf(usage, {report.selection.from, report.selection.until}, Period::Day, report.zone);
+    const auto groups = group(usage, {}, {metering::field::Pool});
+    std::map<QString, PoolDays> all;
+    if (!groups || days.empty()) {
+        return all;
+    }
+    std::set<qint64> bounds(days.begin(), days.end());
+    for (const metering::PoolSize& size : usage.pools()) {
+        bounds.insert(std::clamp(size.since, days.front(), days.back()));
+    }
+    const metering::PeakTable table = peaks(usage, *groups, {bounds.begin(), bounds.end()});
+    for (std::size_t number = 1; number < groups->size(); ++number) {
+        const QString pool = usage.names().text(metering::field::Pool, groups->names[number][0]);
+        const auto use = std::ranges::find(pools, pool, &PoolUse::pool);
+        PoolDays& own = all[pool];
+        for (std::size_t at = 0; use != pools.end() && at < table.periods(); ++at) {
+            const auto peak = int(table.at(at, number));
+            const int licences = licencesAt(usage, pool, table.bounds[at]);
+            const QString day = cellText(moment(table.bounds[at]), report.zone).section(u' ', 0, 0);
+            if (own.fullest.isEmpty() && peak == use->fullestPeak
+                && licences == use->fullestLicences) {
+                own.fullest = day;
+            }
+            if (poolState(peak, licences) == PoolState::Exceeded) {
+                own.exceeded.insert(day);
+            }
+        }
+    }
+    return all;
+}
+
+Sheet poolSummary(const UsageReport& report, const UsageVerdict& verdict)
+{
+    std::map<QString, PoolDays> days = poolDays(report, verdict.pools);
+    std::vector<QVariantList> rows;
+    for (const PoolUse& use : verdict.pools) {
         constexpr qint64 kPercent = 100;
-        const PoolUse& use = pools[at];
-        QVariantList cells = row(at);
-        cells.insert(column, use.fullestLicences > 0
-                                 ? QVariant(use.fullestPeak * kPercent / use.fullestLicences)
-                                 : QVariant());
-        return cells;
-    };
-    return sheet;
+        const int size = use.fullestLicences;
+        const auto ifSized = [size](qint64 value) {
+            return size > 0 ? QVariant(value) : QVariant();
+        };
+        rows.push_back({use.name, days[use.pool].fullest, use.fullestPeak, ifSized(size),
+                        ifSized(use.fullestPeak * kPercent / std::max(size, 1)),
+                        ifSized(qint64(days[use.pool].exceeded.size())), toString(use.state())});
+    }
+    return {.title = QStringLiteral("Summary by pool"),
+            .keys = QStringLiteral("pool date peak licences utilisation days state").split(u' '),
+            .heads = verbatim(
+                QStringLiteral(
+                    "Pool|Date of peak|Peak|Licences|Peak utilisation (%)|Days exceeded|Status")
+                    .split(u'|')),
+            .count = rows.size(),
+            .row = [rows](std::size_t at) { return rows[at]; },
+            .states = stateTexts()};
 }
 
 } // namespace
@@ -103,7 +150,7 @@ Cover illustrated(Cover cover, const UsageReport& report, const UsageFacts& fact
 {
     const std::vector<PoolUse>& pools = facts.verdict.pools;
     cover.severity = severityOf(facts.verdict.level);
-    cover.summary = poolSummary(facts.verdict);
+    cover.summary = poolSummary(report, facts.verdict);
     cover.week = facts.week;
     const auto period = barPeriod(facts.hourly);
     const auto add = [&](const QString& title, const metering::Selection& of, const QString& pool) {

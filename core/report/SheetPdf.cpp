@@ -235,6 +235,24 @@ void putResult(Pages& pages, const Cover& cover)
     }
 }
 
+/// Keeps the peaks of each pool and product together. CSV and JSON have them in order of time.
+Sheet groupedPeaks(Sheet sheet)
+{
+    if (sheet.name != QLatin1String("peaks")) {
+        return sheet;
+    }
+    const qsizetype names = sheet.keys.indexOf(QLatin1String("start"));
+    std::vector<std::pair<QStringList, std::size_t>> order(sheet.count);
+    for (std::size_t at = 0; at < sheet.count; ++at) {
+        order[at] = {QVariant(sheet.row(at).first(names)).toStringList(), at};
+    }
+    std::ranges::sort(order);
+    sheet.row = [row = sheet.row, order = std::move(order)](std::size_t at) {
+        return row(order[at].second);
+    };
+    return sheet;
+}
+
 void putSheet(Pages& pages, const Cover& cover, const Sheet& sheet, const TableColumns& columns,
               const metering::Zone& zone)
 {
@@ -271,7 +289,7 @@ Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
     std::ranges::stable_sort(shortestFirst, {},
                              [&sheets](std::size_t at) { return sheets[at].count; });
     for (const std::size_t at : shortestFirst) {
-        pdf::putSheet(pages, cover, sheets[at], columns[at], zone);
+        pdf::putSheet(pages, cover, pdf::groupedPeaks(sheets[at]), columns[at], zone);
     }
     if (widest == 0 && cover.headline.isEmpty()) {
         pages.paragraph(QStringLiteral("There are no entries."), pdf::kBodyFont);

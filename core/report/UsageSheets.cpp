@@ -54,6 +54,30 @@ void addTexts(QVariantList& cells, const Names& names, int field, const QString&
     }
 }
 
+Text periodHead(Period period)
+{
+    switch (period) {
+    case Period::Hour: return Text::tr("Hour starting");
+    case Period::Day: return Text::tr("Date");
+    case Period::Week: return Text::tr("Week starting");
+    case Period::Month: break;
+    }
+    return Text::tr("Month starting");
+}
+
+Text activityTitle(const Names& names, int field)
+{
+    constexpr std::array kTitles{QT_TRANSLATE_NOOP("Text", "Usage by user"),
+                                 QT_TRANSLATE_NOOP("Text", "Usage by machine"),
+                                 QT_TRANSLATE_NOOP("Text", "Usage by address"),
+                                 QT_TRANSLATE_NOOP("Text", "Usage by host"),
+                                 QT_TRANSLATE_NOOP("Text", "Usage by product"),
+                                 QT_TRANSLATE_NOOP("Text", "Usage by version"),
+                                 QT_TRANSLATE_NOOP("Text", "Usage by pool")};
+    return std::size_t(field) < kTitles.size() ? Text::tr(kTitles.at(std::size_t(field)))
+                                               : Text::tr("Usage by %1").arg(names.nameOf(field));
+}
+
 double hoursOf(const Activity& of) { return std::round(double(of.usedMs) / kHour * 100) / 100; }
 
 /// The indices of the sessions that match the selection.
@@ -243,7 +267,7 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
                      field == field::Pool ? texts[at].first : texts[at].second);
         }
     }
-    addColumn(sheet, QStringLiteral("start"), Text::tr("From"));
+    addColumn(sheet, QStringLiteral("start"), periodHead(period));
     addColumn(sheet, QStringLiteral("peak"), Text::tr("Peak"));
     const bool hasSizes = !usage.pools().empty();
     if (hasSizes) {
@@ -320,7 +344,7 @@ Result<Sheet> activitySheet(const UsageReport& report, int field)
                                                   : a.first < b.first;
     });
     Sheet sheet{.name = QStringLiteral("activity"),
-                .title = Text::tr("Usage by %1").arg(usage.names().titleOf(field)),
+                .title = activityTitle(usage.names(), field),
                 .count = rows.size()};
     addColumn(sheet, usage.names().nameOf(field), usage.names().titleOf(field));
     addColumn(sheet, QStringLiteral("sessions"), Text::tr("Sessions"));

@@ -46,8 +46,8 @@ TextList filterLines(const UsageReport& report)
             shown.append(field == field::Pool ? names.shownPool(value)
                                               : report.names.shown(field, value));
         }
-        lines.append(Text::tr("Filtered by %1: %2")
-                         .arg(names.titleOf(field), shown.join(QStringLiteral(", "))));
+        lines.append(
+            Text::tr("%1 filter: %2").arg(names.titleOf(field), shown.join(QStringLiteral(", "))));
     }
     return lines;
 }

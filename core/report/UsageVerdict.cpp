@@ -311,7 +311,8 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
     UsageReport unfiltered = report;
     unfiltered.selection.only.clear();
     const Coverage coverage = coverageOf(unfiltered);
-    const QStringList doubtful = coverage.doubtful + poolsWithTrueDenials(report, denials);
+    const QStringList denied = poolsWithTrueDenials(report, denials);
+    const QStringList doubtful = coverage.doubtful + denied;
     const bool hasGaps = daysMissing(usage, usage.spans(), report.selection) > 0;
     std::vector<PoolUse> all;
     for (const auto& [pool, number] : groupOf) {
@@ -329,6 +330,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
             }
         }
         use.mayBeFuller = coverage.isIncomplete || hasGaps || doubtful.contains(pool);
+        use.hasDenials = denied.contains(pool);
         all.push_back(use);
     }
     std::ranges::sort(all, {}, &PoolUse::name);

@@ -28,6 +28,7 @@ struct PoolUse {
     int fullestLicences = 0;
     bool mayBeFuller =
         false; ///< data is missing or users were denied, so it cannot be called large enough
+    bool hasDenials = false; ///< true denials
     [[nodiscard]] PoolState state() const
     {
         return std::max(poolState(fullestPeak, fullestLicences),

@@ -4,6 +4,24 @@
 #include "core/base/PlainFile.h"
 
 namespace quorate::store {
+namespace {
+
+/// Reads the file as the earlier imports did, to find the rows that they added.
+Result<void> addReplaced(FileImport& import, QFile& file, const std::vector<PastImport>& earlier)
+{
+    for (const PastImport& past : earlier) {
+        file.seek(0);
+        auto reading = metering::readUsage(file, past.options());
+        if (!reading) {
+            return fail(reading.error().withContext(file.fileName()));
+        }
+        reading->source = past.path;
+        import.replaced.emplace_back(past, *std::move(reading));
+    }
+    return {};
+}
+
+} // namespace
 
 Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                                 metering::ReadOptions options, UsageUndo* undo)
@@ -20,9 +38,20 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         return fail(reading.error().withContext(path));
     }
     reading->source = realPath(path);
+    const auto self = PastImport::of(path, options, *reading);
+    const auto memory = self ? store.imports() : fail(self.error());
+    if (!memory) {
+        return fail(memory.error());
+    }
+    FileImport import{*self};
+    const std::vector<PastImport> conflicts = memory->conflictsWith(*self);
+    const auto found =
+        options.isReplacement ? addReplaced(import, file, conflicts) : Result<void>();
+    const bool hasUsage = reading->rows > reading->unreadable;
     // The key is made now, because colleagues who may only read cannot make it.
+    const auto key = found ? store.pseudonymKey() : fail(found.error());
     const auto added =
-        store.pseudonymKey().and_then([&](const QByteArray&) { return store.add(*reading, undo); });
+        key ? store.add(*reading, undo, hasUsage ? &import : nullptr) : fail(key.error());
     if (!added) {
         return fail(added.error());
     }
@@ -31,13 +60,19 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
             Text::tr("%n duplicate rows were ignored", "%n duplicate row was ignored", repeated));
     }
     using Outcome = ImportedFile::Outcome;
-    const Outcome outcome = reading->rows == reading->unreadable ? Outcome::Nothing
-                            : reading->unreadable > 0            ? Outcome::Partial
-                                                                 : Outcome::Complete;
+    const Outcome outcome = !hasUsage                 ? Outcome::Nothing
+                            : reading->unreadable > 0 ? Outcome::Partial
+                                                      : Outcome::Complete;
     if (outcome == Outcome::Nothing) {
         reading->notes.prepend(Text::tr("The file contains no readable usage data"));
     }
-    return ImportedFile{outcome, *std::move(reading), *added};
+    const bool hasAdded = added->sessions.added + added->denials.added > 0;
+    return ImportedFile{.outcome = outcome,
+                        .reading = *std::move(reading),
+                        .added = *added,
+                        .repeat = memory->repeatText(*self),
+                        .mayCountTwice = hasAdded && conflicts.size() > import.replaced.size(),
+                        .hasReplaced = hasUsage && !import.replaced.empty()};
 }
 
 } // namespace quorate::store

@@ -15,6 +15,9 @@ struct ImportedFile {
     Outcome outcome = Outcome::Nothing;
     metering::Reading reading{};
     UsageAdded added{};
+    Text repeat{};              ///< says that the file was imported before
+    bool mayCountTwice = false; ///< an earlier import with other settings is still stored
+    bool hasReplaced = false;
 };
 
 /// Reads a file of usage, with the column mappings that the store remembers, and stores it.

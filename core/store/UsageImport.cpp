@@ -121,20 +121,57 @@ struct UsageImport::Import {
     }
 };
 
-Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo* undo)
+Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo* undo,
+                                    const FileImport* file)
 {
     UsageAdded added;
     auto done = m_database.inTransaction([&]() -> Result<void> {
         if (const auto admitted = m_sources.admit(reading); !admitted || !*admitted) {
             return admitted.map([](bool) {});
         }
-        const auto import = [&] { return merge(reading, added); };
+        const auto import = [&] {
+            const auto merged = merge(reading, file, added);
+            return merged && file != nullptr ? rememberImport(m_database, *file, reading) : merged;
+        };
         return undo != nullptr ? recordImport(m_database, *undo, import) : import();
     });
     return done ? Result<UsageAdded>(added) : fail(std::move(done).error());
 }
 
-Result<void> UsageImport::merge(const metering::Reading& reading, UsageAdded& added)
+/// Removes what the file added when it was read as `earlier`.
+Result<void> UsageImport::withdraw(const metering::Reading& earlier, const Import& import)
+{
+    Import old{.reading = earlier, .names = import.names};
+    if (!old.learn()) {
+        return {}; // so it was never stored
+    }
+    using metering::Reading;
+    // Sessions are also derived from marks.
+    for (const auto& [kind, part] : {std::pair(UsageKind::Sessions, &Reading::sessions),
+                                     {UsageKind::Sessions, &Reading::marks},
+                                     {UsageKind::Denials, &Reading::denials},
+                                     {UsageKind::Marks, &Reading::marks}}) {
+        const metering::Days& fresh = import.reading.*part;
+        for (const auto& [number, rows] : earlier.*part) {
+            const auto stored = m_days.day(kind, number);
+            if (!stored) {
+                return fail(stored.error());
+            }
+            const Sessions left = metering::withdrawn(
+                *stored, old.translated(rows),
+                fresh.contains(number) ? import.translated(fresh.at(number)) : Sessions());
+            auto written =
+                left.size() < stored->size() ? m_days.writeDay(kind, number, left) : Result<void>();
+            if (!written) {
+                return written;
+            }
+        }
+    }
+    return m_sources.forgetCaveats(earlier);
+}
+
+Result<void> UsageImport::merge(const metering::Reading& reading, const FileImport* file,
+                                UsageAdded& added)
 {
     auto known = m_names.names();
     if (!known) {
@@ -164,6 +201,9 @@ Result<void> UsageImport::merge(const metering::Reading& reading, UsageAdded& ad
                     Text::tr("Import fewer columns as attributes"));
     }
     written = m_names.addNames(import.names, before);
+    for (std::size_t at = 0; written && file != nullptr && at < file->replaced.size(); ++at) {
+        written = withdraw(file->replaced[at].second, import);
+    }
     written = written ? addMarks(import, added) : written;
     written = written ? addDays(import, UsageKind::Sessions, added) : written;
     written = written && (reading.seenAt || reading.isPoolList) ? closeGone(import, added.sessions)

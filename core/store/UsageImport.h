@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/metering/Merge.h"
+#include "core/store/PastImports.h"
 #include "core/store/UsageDatabase.h"
 #include "core/store/UsageDays.h"
 #include "core/store/UsageNames.h"
@@ -32,11 +33,14 @@ public:
     {}
 
     /// Fills `undo`, if given.
-    [[nodiscard]] Result<UsageAdded> add(const metering::Reading& reading, UsageUndo* undo);
+    [[nodiscard]] Result<UsageAdded> add(const metering::Reading& reading, UsageUndo* undo,
+                                         const FileImport* file);
 
 private:
     struct Import; ///< state of one file's import
-    [[nodiscard]] Result<void> merge(const metering::Reading& reading, UsageAdded& added);
+    [[nodiscard]] Result<void> merge(const metering::Reading& reading, const FileImport* file,
+                                     UsageAdded& added);
+    [[nodiscard]] Result<void> withdraw(const metering::Reading& earlier, const Import& import);
     [[nodiscard]] Result<void> addMarks(const Import& import, UsageAdded& added);
     [[nodiscard]] Result<void> settle(const Import& import, metering::MergeCounts& counts);
     [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);

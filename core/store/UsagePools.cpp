@@ -39,6 +39,22 @@ Result<void> UsagePools::setPool(const PoolSize& size)
         {size.pool, size.since, size.licences});
 }
 
+Result<void> UsagePools::changeSizes(const std::vector<PoolSize>& removed,
+                                     const std::vector<PoolSize>& added)
+{
+    Result<void> done;
+    for (const PoolSize& size : removed) {
+        done = done ? m_database.run(
+                   QStringLiteral("DELETE FROM meter_pools WHERE pool = ? AND since = ?"),
+                   {size.pool, size.since})
+                    : done;
+    }
+    for (const PoolSize& size : added) {
+        done = done ? setPool(size) : done;
+    }
+    return done;
+}
+
 Result<std::vector<metering::PoolTerms>> UsagePools::terms()
 {
     auto query = m_database.query(QStringLiteral("SELECT pool, type, number, version, enforcement "

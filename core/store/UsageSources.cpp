@@ -159,6 +159,25 @@ Result<std::vector<metering::Caveat>> UsageSources::caveats()
     return all;
 }
 
+Result<void> UsageSources::forgetCaveats(const metering::Reading& reading)
+{
+    const auto known = caveats();
+    if (!known) {
+        return fail(known.error());
+    }
+    Result<void> done;
+    for (const metering::Caveat& old : *known) {
+        const qint64 day = old.from / metering::kDayMs;
+        if (done && old.source == reading.source
+            && (reading.sessions.contains(day) || reading.denials.contains(day)
+                || reading.marks.contains(day))) {
+            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
+                                  {caveatFact(old)});
+        }
+    }
+    return done;
+}
+
 /// A corrected or longer version of a file replaces what its earlier version left out.
 Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
 {
@@ -278,8 +297,8 @@ Result<void> UsageSources::setSpans(const std::vector<Span>& spans)
 
 Result<std::map<QString, metering::Columns>> UsageSources::columnsOf()
 {
-    auto query = m_database.query(
-        QStringLiteral("SELECT head, name, source FROM meter_columns ORDER BY head, place"));
+    auto query = m_database.query(QStringLiteral(
+        "SELECT head, name, source FROM meter_columns WHERE place >= 0 ORDER BY head, place"));
     if (!query) {
         return fail(std::move(query).error());
     }

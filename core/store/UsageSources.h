@@ -30,6 +30,8 @@ public:
     [[nodiscard]] Result<void> addSpan(const metering::Reading& reading);
     [[nodiscard]] Result<void> setSpans(const std::vector<metering::Span>& spans);
     [[nodiscard]] Result<std::vector<metering::Caveat>> caveats();
+    /// Deletes the file's caveats that begin on the days of `reading`.
+    [[nodiscard]] Result<void> forgetCaveats(const metering::Reading& reading);
     [[nodiscard]] Result<std::map<QString, metering::Columns>> columnsOf();
     [[nodiscard]] Result<void> keepColumns(const metering::Reading& reading);
 

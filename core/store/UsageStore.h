@@ -22,9 +22,10 @@ public:
 
     /// Atomic. Practice data never mixes with real usage: it is deleted when real sessions arrive.
     /// `undo`, if given, receives what is needed to undo the import of a file.
-    [[nodiscard]] Result<Added> add(const metering::Reading& reading, UsageUndo* undo = nullptr)
+    [[nodiscard]] Result<Added> add(const metering::Reading& reading, UsageUndo* undo = nullptr,
+                                    const FileImport* file = nullptr)
     {
-        return m_import.add(reading, undo);
+        return m_import.add(reading, undo, file);
     }
     /// Atomic. Practice data is not restored. Conflict error "undo-outdated" if what the import
     /// wrote has changed since.
@@ -40,6 +41,7 @@ public:
     {
         return m_sources.columnsOf();
     }
+    [[nodiscard]] Result<ImportMemory> imports() { return importMemory(m_database); }
     /// How many days individual sessions and denials are kept; 0: forever.
     [[nodiscard]] Result<qint64> keptDays();
     [[nodiscard]] Result<void> setKeptDays(int days);
@@ -50,6 +52,12 @@ public:
     [[nodiscard]] Result<void> setPool(const metering::PoolSize& size)
     {
         return m_pools.setPool(size);
+    }
+    /// Atomic. `added` must be sorted by time.
+    [[nodiscard]] Result<void> changeSizes(const std::vector<metering::PoolSize>& removed,
+                                           const std::vector<metering::PoolSize>& added)
+    {
+        return m_database.inTransaction([&] { return m_pools.changeSizes(removed, added); });
     }
     /// Sorted by name and time.
     [[nodiscard]] Result<std::vector<metering::PoolSize>> pools() { return m_pools.pools(); }

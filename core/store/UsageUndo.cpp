@@ -19,10 +19,10 @@ struct UndoTable {
 
 /// What an import writes, except names and spans. Clusters change those with every poll, so they
 /// are derived again instead. The period that earlier releases covered is never the import's own.
-constexpr std::array<UndoTable, 4> kUndoTables{{
+/// Column mappings stay, because the user is likely to import the file again.
+constexpr std::array<UndoTable, 3> kUndoTables{{
     {"meter_days", "kind,day,last,sessions,columns", 2, ""},
     {"meter_pools", "pool,since,licences", 2, ""},
-    {"meter_columns", "head,place,name,source", 2, ""},
     {"meter_facts", "name,value", 1, R"(WHERE name NOT LIKE 'covers/["all"%')"},
 }};
 

@@ -13,18 +13,25 @@ namespace {
 
 constexpr std::size_t kRowsShown = 20;
 
-using PreviewPtr = std::shared_ptr<const metering::Preview>;
+struct PreviewedFile {
+    std::shared_ptr<const metering::Preview> preview{};
+    store::PastImport file{};
+};
 
-[[nodiscard]] Result<PreviewPtr> previewOf(const QString& path,
-                                           const metering::ReadOptions& options)
+[[nodiscard]] Result<PreviewedFile> previewOf(const QString& path,
+                                              const metering::ReadOptions& options)
 {
     QFile file(path);
     if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
         return fail(std::move(opened).error());
     }
-    return metering::previewTable(file, options).map([](metering::Preview preview) {
-        return std::make_shared<const metering::Preview>(std::move(preview));
-    });
+    auto preview = metering::previewTable(file, options);
+    const auto import =
+        preview ? store::PastImport::of(path, options, preview->reading) : fail(preview.error());
+    if (!import) {
+        return fail(import.error());
+    }
+    return PreviewedFile{std::make_shared<const metering::Preview>(*std::move(preview)), *import};
 }
 
 /// The earliest sessions, in order. In lmstat output, these are the check-outs that were seen.
@@ -48,26 +55,46 @@ metering::Sessions together(const metering::Reading& reading)
 
 } // namespace
 
-ImportController::ImportController(QString path, metering::ReadOptions options, QObject* parent)
+ImportController::ImportController(QString path, ImportDefaults defaults, QObject* parent)
     : QObject(parent)
     , m_path(std::move(path))
-    , m_options(std::move(options))
+    , m_options(std::move(defaults.options))
+    , m_memory(std::move(defaults.memory))
 {}
 
 void ImportController::look()
 {
     const int round = ++m_round;
-    deliver(m_pool.run<PreviewPtr>([path = m_path, options = m_options](
-                                       const std::stop_token&) { return previewOf(path, options); },
-                                   {}),
-            this, [this, round](const Result<PreviewPtr>& preview) {
-                if (round != m_round) {
-                    return;
-                }
-                m_error = preview ? std::nullopt : std::optional(preview.error());
-                m_preview = preview.value_or(m_preview);
-                Q_EMIT changed();
-            });
+    deliver(
+        m_pool.run<PreviewedFile>([path = m_path, options = m_options](
+                                      const std::stop_token&) { return previewOf(path, options); },
+                                  {}),
+        this, [this, round](const Result<PreviewedFile>& found) {
+            if (round != m_round) {
+                return;
+            }
+            m_error = found ? std::nullopt : std::optional(found.error());
+            if (found && recallZone(*found->preview)) {
+                return;
+            }
+            if (found) {
+                m_preview = found->preview;
+                const bool isRead = !m_preview->error;
+                m_repeat = isRead ? m_memory.repeatText(found->file) : Text();
+                m_options.isReplacement = isRead && !m_memory.conflictsWith(found->file).empty();
+            }
+            Q_EMIT changed();
+        });
+}
+
+bool ImportController::recallZone(const metering::Preview& preview)
+{
+    const auto known = m_memory.zones.find(preview.reading.head);
+    if (preview.error || known == m_memory.zones.end() || known->second == m_options.zone.name()) {
+        return false;
+    }
+    setZone(metering::Zone::called(known->second).value_or(m_options.zone));
+    return true;
 }
 
 void ImportController::setMeaning(int column, const QString& name)
@@ -96,6 +123,7 @@ void ImportController::setDates(quint8 order)
 void ImportController::setZone(const metering::Zone& zone)
 {
     m_options.zone = zone;
+    m_memory.zones.clear(); // they no longer apply
     look();
 }
 

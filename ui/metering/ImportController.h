@@ -3,9 +3,16 @@
 
 #include "core/metering/Reading.h"
 #include "core/service/Pool.h"
+#include "core/store/PastImports.h"
 
 #include <QDate>
 namespace quorate::ui {
+
+/// What an import starts from.
+struct ImportDefaults {
+    metering::ReadOptions options{};
+    store::ImportMemory memory{};
+};
 
 /// Maps a table's columns to fields and previews its first rows. Stores nothing and has no widgets.
 /// Lives on the GUI thread.
@@ -13,7 +20,7 @@ class ImportController final : public QObject {
     Q_OBJECT
 
 public:
-    ImportController(QString path, metering::ReadOptions options, QObject* parent = nullptr);
+    ImportController(QString path, ImportDefaults defaults, QObject* parent = nullptr);
 
     void look(); ///< reads the first rows
     /// Maps the column to a ReadOptions::columns name and unmaps any other column with that name.
@@ -32,13 +39,20 @@ public:
     }
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< a file error
     [[nodiscard]] bool canImport() const;
+    /// Says that the file was imported before; empty if it was not.
+    [[nodiscard]] const Text& repeat() const { return m_repeat; }
 
 Q_SIGNALS:
     void changed();
 
 private:
+    /// Switches to the zone last used with this header and reads again. False if there is no need.
+    [[nodiscard]] bool recallZone(const metering::Preview& preview);
+
     QString m_path;
     metering::ReadOptions m_options;
+    store::ImportMemory m_memory;
+    Text m_repeat;
     service::Pool m_pool;
     std::shared_ptr<const metering::Preview> m_preview;
     std::optional<Error> m_error;

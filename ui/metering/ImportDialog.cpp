@@ -7,6 +7,7 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
+#include "ui/metering/UsageWords.h"
 
 #include <QComboBox>
 #include <QFileInfo>
@@ -14,11 +15,9 @@
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QSettings>
 #include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QTabBar>
-#include <QTimeZone>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -72,49 +71,42 @@ SnapshotTableModel<ImportRow>* fillImportTable(TableView* view, const QStringLis
     return model;
 }
 
-/// How many rows can be read, and what was assumed.
-QString previewWords(const metering::Reading& reading)
+/// Whether the file was imported before, how many rows can be read, and what was assumed.
+QString previewWords(const ImportController& controller)
 {
-    TextList parts{Text::tr("%n rows can be imported", "%n row can be imported",
-                            reading.rows - reading.unreadable)};
+    const metering::Reading& reading = controller.preview()->reading;
+    TextList parts{controller.repeat()};
+    if (controller.options().isReplacement) {
+        parts.append(Text::tr(
+            "This import replaces the earlier one, so that the usage is not counted twice"));
+    } else if (!controller.repeat().isEmpty()) {
+        parts.append(Text::tr("Rows that are already stored are not counted twice"));
+    }
+    if (!reading.head.isEmpty() && reading.rows >= metering::Preview::kRowsMax) {
+        parts.append(Text::tr("The preview covers only the first %1 rows")
+                         .arg(numberText(metering::Preview::kRowsMax)));
+    }
+    parts.append(Text::tr("%n rows can be imported", "%n row can be imported",
+                          reading.rows - reading.unreadable));
     if (reading.unreadable > 0) {
         parts.append(
             Text::tr("%n rows will be rejected", "%n row will be rejected", reading.unreadable));
     }
-    if (!reading.head.isEmpty() && reading.rows >= metering::Preview::kRowsMax) {
-        parts.prepend(Text::tr("The preview covers only the first %1 rows")
-                          .arg(numberText(metering::Preview::kRowsMax)));
-    }
     return visibleText(Text::sentences(parts + reading.notes).translated());
-}
-
-const QString kImportZoneSetting = QStringLiteral("metering/importZone");
-
-/// Offers the zone of the last import. In another zone, the same rows would count a second time.
-void recallZone(const QSettings* settings, ImportController& controller)
-{
-    if (settings == nullptr || !settings->contains(kImportZoneSetting)) {
-        return;
-    }
-    if (const auto zone = metering::Zone::called(settings->value(kImportZoneSetting).toString())) {
-        controller.setZone(*zone);
-    }
 }
 
 } // namespace
 
 ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
-                           const QString& path, const metering::ReadOptions& options,
-                           QWidget* parent)
+                           const QString& path, const ImportDefaults& defaults, QWidget* parent)
     : QDialog(parent)
     , m_context(context)
     , m_zone(zone)
-    , m_controller(path, options)
+    , m_controller(path, defaults)
 {
     setObjectName(QStringLiteral("importDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Import %1").arg(visibleText(QFileInfo(path).fileName())));
-    recallZone(context.settings, m_controller);
     const Theme& theme = context.theme;
     auto* outer = new QVBoxLayout(this);
     const int margin = theme.px(20);
@@ -148,9 +140,6 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_import, &QPushButton::clicked, this, [this] {
         const metering::ReadOptions choice = m_controller.options();
-        if (m_context.settings != nullptr) {
-            m_context.settings->setValue(kImportZoneSetting, choice.zone.name());
-        }
         accept();
         Q_EMIT chosen(choice);
     });
@@ -163,20 +152,10 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
 QWidget* ImportDialog::makeOptions()
 {
     auto* page = new QWidget(this);
-    auto* zones = new QComboBox(page);
-    zones->setObjectName(QStringLiteral("importZoneCombo"));
-    zones->setAccessibleName(tr("Time zone"));
-    zones->setToolTip(
-        tr("Applies to times that have no time zone. The preview shows all times in %1.")
-            .arg(m_zone.name()));
-    const QString chosen = m_controller.options().zone.name();
-    for (const QByteArray& id : QTimeZone::availableTimeZoneIds()) {
-        zones->addItem(QString::fromUtf8(id));
-    }
-    if (zones->findText(chosen) < 0) {
-        zones->insertItem(0, chosen);
-    }
-    zones->setCurrentText(chosen);
+    m_zones = makeZoneCombo(page);
+    m_zones->setObjectName(QStringLiteral("importZoneCombo"));
+    m_zones->setAccessibleName(tr("Time zone of the file"));
+    m_zones->setToolTip(tr("Applies to times that have no time zone."));
     auto* dates = new QComboBox(page);
     dates->setObjectName(QStringLiteral("importDatesCombo"));
     dates->setAccessibleName(tr("Date format"));
@@ -193,11 +172,11 @@ QWidget* ImportDialog::makeOptions()
     m_options->setContentsMargins(0, 0, 0, 0);
     m_options->setHorizontalSpacing(m_context.theme.px(12));
     m_options->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    for (QWidget* field : std::initializer_list<QWidget*>{zones, dates, m_firstDay}) {
+    for (QWidget* field : std::initializer_list<QWidget*>{m_zones, dates, m_firstDay}) {
         m_options->addRow(field->accessibleName(), field);
     }
     m_options->setRowVisible(m_firstDay, false);
-    connect(zones, &QComboBox::textActivated, this, [this](const QString& name) {
+    connect(m_zones, &QComboBox::textActivated, this, [this](const QString& name) {
         m_controller.setZone(metering::Zone::called(name).value_or(m_zone));
     });
     connect(dates, &QComboBox::activated, this,
@@ -215,7 +194,7 @@ QWidget* ImportDialog::makeTables()
     m_tabs->setObjectName(QStringLiteral("importTabs"));
     m_tabs->setExpanding(false);
     m_tabs->setDrawBase(false);
-    m_tabs->addTab(tr("Preview"));
+    m_tabs->addTab(tr("Preview (times in %1)").arg(m_zone.name()));
     m_tabs->addTab(tr("Rejected rows"));
     m_tables = new QStackedWidget(page);
     auto* rejected = new TableView(m_context.theme, m_tables);
@@ -236,6 +215,13 @@ QWidget* ImportDialog::makeTables()
 void ImportDialog::showState()
 {
     m_import->setEnabled(m_controller.canImport());
+    m_import->setText(m_controller.options().isReplacement ? tr("Replace earlier import")
+                                                           : tr("Import"));
+    const QString zone = m_controller.options().zone.name();
+    if (m_zones->findText(zone) < 0) {
+        m_zones->insertItem(0, zone);
+    }
+    m_zones->setCurrentText(zone);
     if (m_controller.preview()) {
         showColumns();
         showRows();
@@ -337,9 +323,10 @@ void ImportDialog::showProblems()
     } else if (!preview) {
         m_notice->setNotice(Glyph::Ring, Tone::Unknown, tr("Reading the file…"));
     } else if (!preview->error) {
-        const bool isClean = preview->reading.unreadable == 0 && m_controller.canImport();
+        const bool isClean = preview->reading.unreadable == 0 && m_controller.canImport()
+                             && m_controller.repeat().isEmpty();
         m_notice->setNotice(isClean ? Glyph::Check : Glyph::Triangle,
-                            isClean ? Tone::Ok : Tone::Warn, previewWords(preview->reading));
+                            isClean ? Tone::Ok : Tone::Warn, previewWords(m_controller));
     } else if (const Error& why = *preview->error; why.code == QLatin1String("no-columns")) {
         m_notice->setNotice(Glyph::Ring, Tone::Accent,
                             tr("Select the columns that contain the start and end of each session. "

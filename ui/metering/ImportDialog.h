@@ -32,7 +32,7 @@ class ImportDialog final : public QDialog {
 
 public:
     ImportDialog(const UiContext& context, const metering::Zone& zone, const QString& path,
-                 const metering::ReadOptions& options, QWidget* parent);
+                 const ImportDefaults& defaults, QWidget* parent);
     [[nodiscard]] ImportController& controller() { return m_controller; }
 
 Q_SIGNALS:
@@ -54,6 +54,7 @@ private:
     QGridLayout* m_columns = nullptr;
     std::vector<QComboBox*> m_meanings; ///< one per column
     QFormLayout* m_options = nullptr;
+    QComboBox* m_zones = nullptr;
     QLineEdit* m_firstDay = nullptr; ///< shown only for a log without dates
     NoticeBar* m_notice = nullptr;
     QTabBar* m_tabs = nullptr;

@@ -218,6 +218,13 @@ void MeteringController::ask(const report::UsageQuestion& question)
     }
 }
 
+void MeteringController::setZone(const metering::Zone& zone)
+{
+    m_zone = zone;
+    answer();
+    Q_EMIT stateChanged();
+}
+
 void MeteringController::setUnreached(const QStringList& clusters)
 {
     if (clusters != m_unreached) {
@@ -291,14 +298,15 @@ void MeteringController::compute(bool isWhole)
             });
 }
 
-Async<metering::ReadOptions> MeteringController::importOptions()
+Async<ImportDefaults> MeteringController::importOptions()
 {
-    return m_pool.run<metering::ReadOptions>(
+    return m_pool.run<ImportDefaults>(
         [place = m_place, zone = m_zone](const std::stop_token&) {
             const auto store = UsageStore::open(place);
             const auto known = store ? (*store)->columnsOf() : fail(store.error());
-            return known.map([&zone](const auto& columns) {
-                return metering::ReadOptions{.zone = zone, .columnsOf = columns};
+            const auto memory = known ? (*store)->imports() : fail(known.error());
+            return memory.map([&](const store::ImportMemory& imports) {
+                return ImportDefaults{{.zone = zone, .columnsOf = *known}, imports};
             });
         },
         {});
@@ -406,10 +414,12 @@ Async<bool> MeteringController::take(metering::Reading reading)
     });
 }
 
-void MeteringController::setPool(const metering::PoolSize& size, const metering::PoolTerms& terms)
+void MeteringController::setPool(const std::vector<metering::PoolSize>& removed,
+                                 const std::vector<metering::PoolSize>& added,
+                                 const metering::PoolTerms& terms)
 {
-    change([size, terms](UsageStore& store) {
-        return store.setPool(size).and_then([&] { return store.setTerms(terms); });
+    change([removed, added, terms](UsageStore& store) {
+        return store.changeSizes(removed, added).and_then([&] { return store.setTerms(terms); });
     });
 }
 

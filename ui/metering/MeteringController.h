@@ -5,6 +5,7 @@
 #include "core/report/UsageBoard.h"
 #include "core/service/Pool.h"
 #include "core/store/UsageFile.h"
+#include "ui/metering/ImportController.h"
 
 namespace quorate::ui {
 
@@ -24,15 +25,18 @@ public:
     void setPlace(const QString& place); ///< discards the data and loads from `place`
     void setData(report::UsageDataPtr data);
     void ask(const report::UsageQuestion& question);
+    void setZone(const metering::Zone& zone);       ///< of periods and of all times that are shown
     void filterBy(int field, const QString& shown); ///< a name or its pseudonym; empty: all
     /// The defaults for an import, with the column mappings that the store remembers.
-    [[nodiscard]] Async<metering::ReadOptions> importOptions();
+    [[nodiscard]] Async<ImportDefaults> importOptions();
     void importFile(const QString& path, const metering::ReadOptions& options);
     void undoImport(); ///< the last one
     [[nodiscard]] bool canUndoImport() const { return m_undo && !m_undo->before.empty(); }
     /// Stores usage reported by a cluster.
     [[nodiscard]] Async<bool> take(metering::Reading reading);
-    void setPool(const metering::PoolSize& size, const metering::PoolTerms& terms);
+    /// Replaces the sizes `removed` with `added`, which is sorted by time.
+    void setPool(const std::vector<metering::PoolSize>& removed,
+                 const std::vector<metering::PoolSize>& added, const metering::PoolTerms& terms);
     void setUnreached(const QStringList& clusters); ///< whose recent usage could not be read
     void setKeptDays(int days);                     ///< 0: for ever
     /// Exports one table of the current query as CSV or, without a table, the whole report as PDF.

@@ -68,9 +68,6 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     m_outcome = new NoticeBar(theme, this);
     m_outcome->setObjectName(QStringLiteral("meteringNotice"));
     column->addWidget(m_outcome);
-    m_rejected = new NoticeBar(theme, this);
-    m_rejected->setObjectName(QStringLiteral("rejectedNotice"));
-    column->addWidget(m_rejected);
     m_pages = new PageStack(this);
     m_empty = new EmptyState(theme, m_pages);
     auto* board = new QWidget(m_pages);
@@ -97,7 +94,7 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     connect(m_controller, &MeteringController::importUndone, this,
             [this] { startAfresh(tr("The import was undone.")); });
     connect(m_outcome, &NoticeBar::actionChosen, m_controller, &MeteringController::undoImport);
-    connect(m_rejected, &NoticeBar::actionChosen, this, &MeteringPane::showRejected);
+    connect(m_headline, &NoticeBar::actionChosen, this, &MeteringPane::showRejected);
     connect(m_controller, &MeteringController::workEnded, this,
             [this](const QString& outcome, const std::optional<Error>& error) {
                 if (error) {
@@ -126,7 +123,7 @@ void MeteringPane::startAfresh(const QString& notice)
         news.forget();
     }
     m_outcome->setNotice(Glyph::Check, Tone::Ok, notice);
-    m_rejected->setNotice(Glyph::None, Tone::Plain, {});
+    m_rejectedRows = {};
 }
 QWidget* MeteringPane::makeCharts()
 {
@@ -262,15 +259,18 @@ void MeteringPane::fillEmpty()
 void MeteringPane::showBoard()
 {
     const report::UsageBoard& board = m_controller->board();
+    const std::size_t pools = board.facts.verdict.pools.size();
     m_chart->setSteps(board.steps, board.facts.available);
-    m_chartCard->setTitle(stepWords(board.stepHours));
+    m_chartCard->setTitle(dotted(
+        {stepWords(board.stepHours), pools > 1 ? tr("Total of %1 pools").arg(pools) : QString()}));
     if (!m_controller->isWhole()) {
         return;
     }
     const report::UsageFacts& facts = board.facts;
-    const UsageHeadline headline = headlineOf(board);
-    m_headline->setNotice(headline.glyph, headline.tone, headline.text);
-    m_deleted->setText(deletedWords(facts.deleted));
+    const UsageHeadline headline = headlineOf(board, m_controller->zone());
+    m_headline->setNotice(headline.glyph, headline.tone, headline.text,
+                          m_rejectedRows.table.rows.empty() ? QString() : tr("Show rejected rows"));
+    m_deleted->setText(deletedWords(facts.deleted, m_controller->zone()));
     m_deleted->setVisible(facts.deleted.until != 0);
     m_chartCard->setCaption(dotted(
         {facts.sessions == 1 ? tr("1 session") : tr("%1 sessions").arg(numberText(facts.sessions)),
@@ -295,41 +295,36 @@ void MeteringPane::askImport()
 
 void MeteringPane::previewImport(const QString& path)
 {
-    deliver(m_controller->importOptions(), this,
-            [this, path](const Result<metering::ReadOptions>& defaults) {
-                if (!defaults) {
-                    m_outcome->setError(defaults.error());
-                    return;
-                }
-                auto* dialog =
-                    new ImportDialog(m_context, m_controller->zone(), path, *defaults, this);
-                connect(dialog, &ImportDialog::chosen, this,
-                        [this, path](const metering::ReadOptions& options) {
-                            m_outcome->setNotice(Glyph::Ring, Tone::Unknown, tr("Importing…"));
-                            m_rejected->setNotice(Glyph::None, Tone::Plain, {});
-                            m_controller->importFile(path, options);
-                        });
-                dialog->open();
-            });
+    deliver(
+        m_controller->importOptions(), this, [this, path](const Result<ImportDefaults>& defaults) {
+            if (!defaults) {
+                m_outcome->setError(defaults.error());
+                return;
+            }
+            auto* dialog = new ImportDialog(m_context, m_controller->zone(), path, *defaults, this);
+            connect(dialog, &ImportDialog::chosen, this,
+                    [this, path](const metering::ReadOptions& options) {
+                        m_outcome->setNotice(Glyph::Ring, Tone::Unknown, tr("Importing…"));
+                        m_controller->importFile(path, options);
+                    });
+            dialog->open();
+        });
 }
 
 void MeteringPane::showImported(const store::ImportedFile& file)
 {
     const metering::Reading& reading = file.reading;
-    const bool isEmpty = file.outcome == store::ImportedFile::Outcome::Nothing;
-    m_outcome->setNotice(isEmpty ? Glyph::Triangle : Glyph::Check, isEmpty ? Tone::Warn : Tone::Ok,
+    const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete;
+    m_outcome->setNotice(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
                          importWords(file),
                          m_controller->canUndoImport() ? tr("Undo import") : QString());
-    const QString count =
-        Text::tr("%n rows were rejected.", "%n row was rejected.", reading.unreadable).translated();
-    m_rejected->setNotice(Glyph::Triangle, Tone::Warn, reading.unreadable > 0 ? count : QString(),
-                          tr("Show rejected rows"));
     const auto listed = qint64(reading.troubles.size());
     m_rejectedRows = {
         .tone = Tone::Warn,
         .title = tr("Rejected rows"),
         .text = sentences(
-            {count,
+            {Text::tr("%n rows were rejected.", "%n row was rejected.", reading.unreadable)
+                 .translated(),
              listed < reading.unreadable ? tr("The first %1 are listed.").arg(listed) : QString(),
              tr("Correct the file and import it again. Rows that are already stored are not "
                 "counted twice.")}),

@@ -60,7 +60,6 @@ private:
     PageStack* m_pages = nullptr; ///< the empty page or the board
     EmptyState* m_empty = nullptr;
     NoticeBar* m_outcome = nullptr; ///< an import's result, or an error
-    NoticeBar* m_rejected = nullptr;
     NoticeBar* m_headline = nullptr;
     TextLabel* m_deleted = nullptr; ///< says which period has only sums
     Card* m_chartCard = nullptr;

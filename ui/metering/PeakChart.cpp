@@ -2,13 +2,14 @@
 #include "ui/metering/PeakChart.h"
 
 #include "ui/common/Format.h"
+#include "ui/metering/UsageWords.h"
 
 #include <QDateTime>
 #include <QGraphicsLayout>
 #include <QHelpEvent>
 #include <QToolTip>
 #include <QtCharts/QAreaSeries>
-#include <QtCharts/QDateTimeAxis>
+#include <QtCharts/QCategoryAxis>
 #include <QtCharts/QLineSeries>
 #include <QtCharts/QValueAxis>
 
@@ -18,10 +19,10 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kTimeTicks = 5;
+constexpr std::size_t kTimeLabelsMax = 6;
+constexpr qint64 kHourLabelsUpTo = 3 * metering::kDayMs;
+constexpr qint64 kDayLabelsUpTo = 120 * metering::kDayMs;
 constexpr double kHeadroom = 1.08; ///< above the highest value, so its line is not clipped
-
-TimePoint pointAt(qint64 utc) { return TimePoint(Millis(utc)); }
 
 /// A readable tick interval for the value axis: 1, 2 or 5 times a power of ten.
 double tickFor(double most)
@@ -38,11 +39,11 @@ double tickFor(double most)
 
 } // namespace
 
-PeakChart::PeakChart(const Theme& theme, metering::Zone zone, QWidget* parent)
+PeakChart::PeakChart(const Theme& theme, const metering::Zone& zone, QWidget* parent)
     : QChartView(parent)
     , m_theme(theme)
-    , m_zone(std::move(zone))
-    , m_times(new QDateTimeAxis(this))
+    , m_zone(zone)
+    , m_times(new QCategoryAxis(this))
     , m_counts(new QValueAxis(this))
 {
     setObjectName(QStringLiteral("peakChart"));
@@ -54,7 +55,8 @@ PeakChart::PeakChart(const Theme& theme, metering::Zone zone, QWidget* parent)
     chart()->layout()->setContentsMargins(0, 0, 0, 0);
     chart()->addAxis(m_times, Qt::AlignBottom);
     chart()->addAxis(m_counts, Qt::AlignLeft);
-    m_times->setTickCount(kTimeTicks);
+    m_times->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
+    m_times->setTruncateLabels(false);
     m_counts->setLabelFormat(QStringLiteral("%d"));
     m_counts->setTickInterval(1); // with 0, older versions of Qt Charts add ticks forever
     m_counts->setTickType(QValueAxis::TicksDynamic);
@@ -82,7 +84,8 @@ void PeakChart::styleAxes()
 
 void PeakChart::setSteps(const std::vector<report::UsageStep>& steps, int available)
 {
-    if (steps != m_steps || available != m_available) {
+    if (steps != m_steps || available != m_available || m_zone.name() != m_drawnZone) {
+        m_drawnZone = m_zone.name();
         m_steps = steps;
         m_available = available;
         draw();
@@ -127,6 +130,27 @@ void PeakChart::drawRun(std::size_t first, std::size_t last)
             QPen(m_theme.color(Tone::Accent), 1, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
 }
 
+/// Labels whole hours, days or months of the zone. A QDateTimeAxis knows only this computer's.
+void PeakChart::labelTimes(qint64 from, qint64 until)
+{
+    using metering::Period;
+    const auto [period, format] =
+        until - from > kDayLabelsUpTo    ? std::pair(Period::Month, tr("MMM yyyy"))
+        : until - from > kHourLabelsUpTo ? std::pair(Period::Day, tr("d MMM"))
+                                         : std::pair(Period::Hour, tr("ddd HH:mm"));
+    std::vector<qint64> times = m_zone.bounds(period, from, until);
+    std::erase_if(times, [from, until](qint64 time) { return time < from || time >= until; });
+    for (const QString& label : m_times->categoriesLabels()) {
+        m_times->remove(label);
+    }
+    m_times->setRange(double(from), double(until));
+    const std::size_t stride = (times.size() + kTimeLabelsMax - 1) / kTimeLabelsMax;
+    for (std::size_t at = 0; at < times.size(); at += stride) {
+        m_times->append(QLocale().toString(wallClock(times[at], m_zone), format),
+                        double(times[at]));
+    }
+}
+
 void PeakChart::draw()
 {
     chart()->removeAllSeries();
@@ -139,10 +163,7 @@ void PeakChart::draw()
         std::max({m_available, 1, std::ranges::max(m_steps, {}, &report::UsageStep::peak).peak});
     const qint64 from = m_steps.front().from;
     const qint64 until = m_steps.back().until;
-    m_times->setRange(QDateTime::fromMSecsSinceEpoch(from), QDateTime::fromMSecsSinceEpoch(until));
-    m_times->setFormat(until - from > 400 * metering::kDayMs ? QStringLiteral("MMM yyyy")
-                       : until - from > 3 * metering::kDayMs ? QStringLiteral("d MMM")
-                                                             : QStringLiteral("ddd HH:mm"));
+    labelTimes(from, until);
     m_counts->setTickInterval(
         std::max(m_counts->tickInterval(), tickFor(most))); // few ticks meanwhile
     m_counts->setRange(0, most * kHeadroom);
@@ -168,10 +189,11 @@ void PeakChart::draw()
 
 QString PeakChart::stepText(const report::UsageStep& step) const
 {
-    const QString from = dateTimeText(pointAt(step.from));
-    return step.peak < 0 ? tr("%1: no data").arg(from)
-                         : tr("%1 to %2: %3")
-                               .arg(from, clockText(pointAt(step.until)), numberText(step.peak));
+    const QString from = timeIn(step.from, m_zone);
+    return step.peak < 0
+               ? tr("%1: no data").arg(from)
+               : tr("%1 to %2: %3")
+                     .arg(from, timeIn(step.until, m_zone).section(u' ', 1), numberText(step.peak));
 }
 
 QString PeakChart::textAlternative() const
@@ -181,10 +203,10 @@ QString PeakChart::textAlternative() const
     if (std::ranges::none_of(m_steps, known)) {
         return tr("There is no data for this period.");
     }
-    QStringList parts{tr("From %1 to %2.")
-                          .arg(dateTimeText(pointAt(m_steps.front().from)),
-                               dateTimeText(pointAt(m_steps.back().until))),
-                      tr("Highest peak: %1.").arg(stepText(*highest))};
+    QStringList parts{
+        tr("From %1 to %2.")
+            .arg(timeIn(m_steps.front().from, m_zone), timeIn(m_steps.back().until, m_zone)),
+        tr("Highest peak: %1.").arg(stepText(*highest))};
     if (m_available > 0) {
         const auto full = std::ranges::count_if(
             m_steps, [this](const report::UsageStep& step) { return step.peak >= m_available; });
@@ -199,9 +221,9 @@ QString PeakChart::textAlternative() const
             while (end + 1 < m_steps.size() && !known(m_steps[end + 1])) {
                 ++end;
             }
-            parts.append(tr("No data from %1 to %2.")
-                             .arg(dateTimeText(pointAt(m_steps[at].from)),
-                                  dateTimeText(pointAt(m_steps[end].until))));
+            parts.append(
+                tr("No data from %1 to %2.")
+                    .arg(timeIn(m_steps[at].from, m_zone), timeIn(m_steps[end].until, m_zone)));
         }
     }
     return parts.join(QLatin1Char(' '));

@@ -7,7 +7,7 @@
 
 #include <QtCharts/QChartView>
 
-class QDateTimeAxis;
+class QCategoryAxis;
 class QValueAxis;
 
 namespace quorate::ui {
@@ -18,7 +18,8 @@ class PeakChart final : public QChartView {
     Q_OBJECT
 
 public:
-    PeakChart(const Theme& theme, metering::Zone zone, QWidget* parent = nullptr);
+    /// `zone` must outlive the chart.
+    PeakChart(const Theme& theme, const metering::Zone& zone, QWidget* parent = nullptr);
     void setSteps(const std::vector<report::UsageStep>& steps, int available);
     /// "Peaks between 12 and 99; the highest on …; no data from … to …"
     [[nodiscard]] QString textAlternative() const;
@@ -33,13 +34,15 @@ private:
     void drawRun(std::size_t first, std::size_t last);
     void addLine(const QList<QPointF>& points, const QPen& pen);
     void styleAxes();
+    void labelTimes(qint64 from, qint64 until);
     [[nodiscard]] QString stepText(const report::UsageStep& step) const;
 
     const Theme& m_theme;
-    metering::Zone m_zone;
+    const metering::Zone& m_zone;
+    QString m_drawnZone;
     std::vector<report::UsageStep> m_steps;
     int m_available = 0;
-    QDateTimeAxis* m_times = nullptr;
+    QCategoryAxis* m_times = nullptr;
     QValueAxis* m_counts = nullptr;
 };
 

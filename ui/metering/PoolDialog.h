@@ -7,6 +7,7 @@
 #include <QDialog>
 
 class QComboBox;
+class QGridLayout;
 class QLineEdit;
 class QPushButton;
 
@@ -14,8 +15,8 @@ namespace quorate::ui {
 
 class TextLabel;
 
-/// Edits a pool's licence count, effective from now, and its terms. Before saving, shows how that
-/// count would have affected past usage.
+/// Edits a pool's licence counts, with their dates, and its terms. Before saving, shows how a count
+/// would have affected past usage.
 class PoolDialog final : public QDialog {
     Q_OBJECT
 
@@ -24,8 +25,19 @@ public:
                QWidget* parent);
 
 private:
+    struct CountRow {
+        metering::PoolSize stored{}; ///< no pool: the row is new
+        QLineEdit* since = nullptr;
+        QLineEdit* licences = nullptr;
+        QPushButton* remove = nullptr;
+    };
+    [[nodiscard]] QWidget* makeCounts();
     [[nodiscard]] QWidget* makeFields();
-    [[nodiscard]] int licences() const; ///< 0: no number was typed
+    void addCount(const metering::PoolSize& stored);
+    void removeCount(const QPushButton* button);
+    void markFirst();
+    /// The counts as typed, sorted by time, or what is wrong with them.
+    [[nodiscard]] Result<std::vector<metering::PoolSize>> counts() const;
     void showMeaning();
     void keep();
 
@@ -33,7 +45,9 @@ private:
     MeteringController& m_controller;
     report::PoolUse m_use;
     int m_round = 0; ///< used to drop outdated results
-    QLineEdit* m_licences = nullptr;
+    std::vector<metering::PoolSize> m_stored;
+    std::vector<CountRow> m_counts; ///< the first also applies to all earlier usage
+    QGridLayout* m_grid = nullptr;
     QComboBox* m_type = nullptr;
     QLineEdit* m_number = nullptr;
     QLineEdit* m_version = nullptr;

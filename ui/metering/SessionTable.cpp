@@ -7,6 +7,7 @@
 #include "ui/common/table/StateDelegate.h"
 #include "ui/common/table/TableModel.h"
 #include "ui/metering/UsageTables.h"
+#include "ui/metering/UsageWords.h"
 
 #include <QHeaderView>
 #include <QTableView>
@@ -21,8 +22,6 @@ enum ColumnAt { Since, User, Machine, Product, PoolName, Host, Lasted, Count };
 
 constexpr int kFields[] = {-1,          field::User, field::Machine, field::Product, field::Pool,
                            field::Host, -1};
-
-TimePoint pointOf(qint64 utc) { return TimePoint(Millis(utc)); }
 
 } // namespace
 
@@ -59,7 +58,7 @@ QString SessionModel::textAt(std::size_t session, int column) const
     const qint64 start = usage.sessions().start(session);
     const qint64 end = usage.sessions().end(session);
     if (column == Since) {
-        return dateTimeText(pointOf(start));
+        return timeIn(start, m_zone);
     }
     if (column == Lasted) {
         return end == metering::kNever ? tr("In use") : durationText(Millis(end - start));
@@ -105,12 +104,13 @@ QVariant SessionModel::headerData(int section, Qt::Orientation orientation, int 
     return titles.value(section);
 }
 
-SessionTable::SessionTable(const Theme& theme, const Clock& clock, QWidget* parent)
+SessionTable::SessionTable(const Theme& theme, const Clock& clock, const metering::Zone& zone,
+                           QWidget* parent)
     : QWidget(parent)
     , m_clock(clock)
     , m_filter(new FilterBar(theme, this))
     , m_view(new QTableView(this))
-    , m_model(new SessionModel(this))
+    , m_model(new SessionModel(zone, this))
 {
     m_filter->setPlaceholder(tr("Filter by user, machine or product"));
     m_view->setObjectName(QStringLiteral("sessionTable"));

@@ -20,7 +20,11 @@ class SessionModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    using QAbstractTableModel::QAbstractTableModel;
+    /// `zone` must outlive the model.
+    SessionModel(const metering::Zone& zone, QObject* parent)
+        : QAbstractTableModel(parent)
+        , m_zone(zone)
+    {}
     void setRows(report::UsageDataPtr data, std::vector<quint32> rows, report::Pseudonyms names,
                  TimePoint now);
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
@@ -34,6 +38,7 @@ public:
 private:
     [[nodiscard]] QString textAt(std::size_t session, int column) const;
 
+    const metering::Zone& m_zone;
     report::UsageDataPtr m_data;
     std::vector<quint32> m_rows;
     report::Pseudonyms m_names;
@@ -46,7 +51,8 @@ class SessionTable final : public QWidget {
     Q_OBJECT
 
 public:
-    SessionTable(const Theme& theme, const Clock& clock, QWidget* parent = nullptr);
+    SessionTable(const Theme& theme, const Clock& clock, const metering::Zone& zone,
+                 QWidget* parent = nullptr);
     void setSessions(const report::UsageDataPtr& usage, const metering::Selection& selection,
                      const report::Pseudonyms& names, bool openOnly);
     void focusField();

@@ -7,6 +7,7 @@
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/metering/UsageWords.h"
 
+#include <QComboBox>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -14,6 +15,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QSettings>
+#include <QTimeZone>
 #include <QUrl>
 
 #include <set>
@@ -27,16 +29,12 @@ constexpr int kMonthsInMenu = 24;
 constexpr int kKeptDays[] = {0, 90, 180, 365, 730};
 const QString kReports = QStringLiteral("usageReports");
 const QString kDatabase = QStringLiteral("usageDatabase");
+const QString kZoneSetting = QStringLiteral("usageZone");
 
 /// Escapes a name from a file for use on a button or in a menu.
 QString labelOf(const QString& name)
 {
     return visibleText(name).replace(QLatin1Char('&'), QStringLiteral("&&"));
-}
-
-QDate dayOf(qint64 utc, const metering::Zone& zone)
-{
-    return QDate(1970, 1, 1).addDays(zone.toLocal(utc) / metering::kDayMs);
 }
 
 QString databaseProblem(const QString& text)
@@ -129,6 +127,7 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
         return made;
     };
     m_range = button("rangeButton", {}, &UsageBar::fillRangeMenu);
+    m_zone = button("zoneButton", {}, &UsageBar::fillZoneMenu);
     m_poolChoice = button("poolButton", {}, &UsageBar::fillPoolMenu);
     m_more = button("filterButton", {}, &UsageBar::fillFilterMenu);
     row->addStretch();
@@ -140,8 +139,11 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
     auto* pdf = button("pdfButton", tr("PDF"), nullptr);
     connect(pdf, &QPushButton::clicked, this, [this] { askExport({}); });
     m_needData = {m_range, m_poolChoice, m_more, people, csv, pdf};
-    m_range->setToolTip(tr("Periods count back from the end of the data. Time zone: %1")
-                            .arg(controller.zone().name()));
+    m_range->setToolTip(tr("Periods count back from the end of the data."));
+    m_zone->setToolTip(tr("Time zone of all periods, times and reports"));
+    if (context.settings != nullptr && context.settings->contains(kZoneSetting)) {
+        setZone(context.settings->value(kZoneSetting).toString());
+    }
     connect(&controller, &MeteringController::stateChanged, this, &UsageBar::refresh);
     connect(&controller, &MeteringController::boardChanged, this, &UsageBar::refresh);
     setNameless(context.settings != nullptr
@@ -167,6 +169,7 @@ void UsageBar::refresh()
         }
     }
     m_range->setText(rangeWords(m_controller->question()));
+    m_zone->setText(m_controller->zone().name());
     m_poolChoice->setText(pools.isEmpty() ? tr("All pools")
                                           : labelOf(pools.join(QStringLiteral(", "))));
     m_more->setText(others.isEmpty() ? tr("Filter") : labelOf(others.join(QStringLiteral(", "))));
@@ -193,14 +196,42 @@ void UsageBar::fillRangeMenu(QMenu* menu)
     menu->addSeparator();
     QMenu* months = menu->addMenu(tr("Month"));
     const metering::Usage& usage = m_controller->data()->sessions;
-    QDate day = dayOf(usage.until(), m_controller->zone());
-    while (day >= dayOf(usage.from(), m_controller->zone())
+    QDate day = wallClock(usage.until(), m_controller->zone()).date();
+    while (day >= wallClock(usage.from(), m_controller->zone()).date()
            && months->actions().size() < kMonthsInMenu) {
         const QDate first(day.year(), day.month(), 1);
         add(months, {.first = first, .last = first.addMonths(1).addDays(-1)});
         day = first.addDays(-1);
     }
     menu->addAction(tr("Custom range…"), this, &UsageBar::askDates);
+}
+
+void UsageBar::setZone(const QString& name)
+{
+    if (m_context.settings != nullptr) {
+        m_context.settings->setValue(kZoneSetting, name);
+    }
+    m_controller->setZone(metering::Zone::called(name).value_or(metering::Zone::system()));
+}
+
+void UsageBar::fillZoneMenu(QMenu* menu)
+{
+    const QString own = QString::fromUtf8(QTimeZone::systemTimeZoneId());
+    addChoice(menu, tr("This computer's time zone (%1)").arg(own), m_zone->text() == own,
+              [this] { setZone({}); });
+    menu->addAction(tr("Other time zone…"), this, [this] {
+        auto* dialog = new PlainDialog(m_context.theme, this, tr("Time zone"), Tone::Plain);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->addText(tr("Days and months begin at midnight in this time zone."));
+        QComboBox* zones = makeZoneCombo(dialog);
+        zones->setCurrentText(m_zone->text());
+        dialog->addWidget(zones);
+        dialog->addAnswer(tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
+        dialog->addAnswer(tr("Apply"), QDialog::Accepted, QStringLiteral("useZoneButton"))
+            ->setDefault(true);
+        connect(dialog, &QDialog::accepted, this, [this, zones] { setZone(zones->currentText()); });
+        dialog->open();
+    });
 }
 
 void UsageBar::askDates()
@@ -211,7 +242,7 @@ void UsageBar::askDates()
         metering::wholeOf(m_controller->data()->sessions, m_controller->board().selection);
     const auto add = [&](const QString& label, const QString& name, qint64 time) {
         QLineEdit* field = dialog->addField(label, name);
-        field->setText(dayOf(time, m_controller->zone()).toString(Qt::ISODate));
+        field->setText(wallClock(time, m_controller->zone()).date().toString(Qt::ISODate));
         return [field] { return QDate::fromString(field->text().trimmed(), Qt::ISODate); };
     };
     const auto first = add(tr("First day"), QStringLiteral("firstDayEdit"), shown.front());
@@ -329,14 +360,14 @@ void UsageBar::fillPeopleMenu(QMenu* menu)
     addChoice(menu, tr("Show pseudonyms instead of names"), isNameless,
               [this, isNameless] { setNameless(!isNameless); });
     menu->addSeparator();
-    QMenu* retention = menu->addMenu(tr("Keep detailed records for"));
+    QMenu* retention = menu->addMenu(tr("Keep detailed records"));
     const auto kept = int(m_controller->data()->keptDays);
     std::set<int> choices{std::begin(kKeptDays), std::end(kKeptDays)};
     choices.insert(kept);
     for (const int days : choices) {
         addChoice(retention,
-                  days == 0 ? tr("An unlimited time")
-                            : Text::tr("%n days…", "%n day…", days).translated(),
+                  days == 0 ? tr("Indefinitely")
+                            : Text::tr("For %n days…", "For %n day…", days).translated(),
                   days == kept, [this, days] { askKeptDays(days); });
     }
 }
@@ -407,8 +438,8 @@ void UsageBar::askWhatIf()
                 m_controller->whatIf(text.toInt()), this,
                 [this, of, licences = text.toInt()](const Result<metering::WhatIf>& found) {
                     if (found) {
-                        Q_EMIT answered(
-                            sentences({of, whatIfWords(m_controller->board(), licences, *found)}));
+                        Q_EMIT answered(sentences({of, whatIfWords(m_controller->board(), licences,
+                                                                   *found, m_controller->zone())}));
                     } else {
                         Q_EMIT answered(Text::sentences({found.error().message, found.error().cure})
                                             .translated());

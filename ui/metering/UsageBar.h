@@ -30,6 +30,8 @@ Q_SIGNALS:
 private:
     void refresh();
     void fillRangeMenu(QMenu* menu);
+    void fillZoneMenu(QMenu* menu);
+    void setZone(const QString& name); ///< empty: this computer's
     void fillPoolMenu(QMenu* menu);
     void fillFilterMenu(QMenu* menu);
     void fillReportMenu(QMenu* menu);
@@ -47,6 +49,7 @@ private:
     const UiContext& m_context;
     MeteringController* m_controller;
     QPushButton* m_range = nullptr;
+    QPushButton* m_zone = nullptr;
     QPushButton* m_poolChoice = nullptr;
     QPushButton* m_more = nullptr;
     std::vector<QPushButton*> m_needData;

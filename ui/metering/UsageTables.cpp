@@ -74,8 +74,11 @@ PoolLook lookOf(const report::PoolUse& use)
                    : PoolLook{Glyph::Ring, Tone::Unknown, QObject::tr("No usage recorded")};
     case report::PoolState::Unknown: break;
     }
+    if (use.licences == 0) {
+        return {Glyph::Ring, Tone::Unknown, QObject::tr("Size unknown")};
+    }
     return {Glyph::Ring, Tone::Unknown,
-            use.licences > 0 ? QObject::tr("May be too small") : QObject::tr("Size unknown")};
+            use.hasDenials ? QObject::tr("Requests denied") : QObject::tr("Data incomplete")};
 }
 
 QString licencesText(const report::PoolUse& use)
@@ -87,14 +90,13 @@ QString licencesText(const report::PoolUse& use)
         .arg(numberText(use.licences), numberText(use.fullestLicences));
 }
 
-QString sheetText(const QVariant& cell)
+QString sheetText(const QVariant& cell, const metering::Zone& zone)
 {
     switch (cell.typeId()) {
     case QMetaType::UnknownType: return QString(QChar(0x2013));
     case QMetaType::QString: return cell.toString();
     case QMetaType::Double: return decimalText(cell.toDouble(), 1);
-    case QMetaType::QDateTime:
-        return dateTimeText(TimePoint(Millis(cell.toDateTime().toMSecsSinceEpoch())));
+    case QMetaType::QDateTime: return timeIn(cell.toDateTime().toMSecsSinceEpoch(), zone);
     default: return numberText(cell.toLongLong());
     }
 }
@@ -116,7 +118,7 @@ QString termsText(const metering::PoolTerms& terms)
 
 } // namespace
 
-RefusalTableModel* makeRefusalTableModel(QObject* parent)
+RefusalTableModel* makeRefusalTableModel(const metering::Zone& zone, QObject* parent)
 {
     using Row = RefusalRow;
     std::vector<Column<Row>> columns;
@@ -144,7 +146,7 @@ RefusalTableModel* makeRefusalTableModel(QObject* parent)
                        .sortValue = [](const Row& row) { return QVariant(row.refusal.waitedMs); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("at"), .title = QObject::tr("Time"), .numeric = true},
-         .text = [](const Row& row) { return dateTimeText(TimePoint(Millis(row.refusal.at))); },
+         .text = [&zone](const Row& row) { return timeIn(row.refusal.at, zone); },
          .sortValue = [](const Row& row) { return QVariant(row.refusal.at); }});
     return new RefusalTableModel(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
@@ -182,21 +184,23 @@ PoolTableModel* makePoolTableModel(QObject* parent)
         std::move(columns), [](const Row& row) { return row.use.pool; }, parent);
 }
 
-SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent)
+SheetTableModel* makeSheetTableModel(report::UsageTable table, const metering::Zone& zone,
+                                     QObject* parent)
 {
     using Row = SheetRow;
     std::vector<Column<Row>> columns;
-    const auto add = [&columns](const char* name, const QString& title, bool isNumeric = true) {
+    const auto add = [&columns, &zone](const char* name, const QString& title,
+                                       bool isNumeric = true) {
         const QString key = QString::fromLatin1(name);
         columns.push_back(
             {.info = {.id = key, .title = title, .numeric = isNumeric, .stretch = columns.empty()},
-             .text = [key](const Row& row) { return sheetText(row.cells.value(key)); },
+             .text = [key, &zone](const Row& row) { return sheetText(row.cells.value(key), zone); },
              .sortValue = [key](const Row& row) { return row.cells.value(key); }});
     };
     if (table == report::UsageTable::Peaks) {
         add("name", QObject::tr("Pool"), false);
         add("product", QObject::tr("Product"), false);
-        add("start", QObject::tr("From"));
+        add("start", QObject::tr("Start of period"));
         add("peak", QObject::tr("Peak"));
         add("licences", QObject::tr("Licences"));
     } else {
@@ -230,7 +234,7 @@ std::vector<SheetRow> sheetRows(report::UsageTable table, const report::Sheet& s
     return rows;
 }
 
-LiveTableModel* makeLiveTableModel(QObject* parent)
+LiveTableModel* makeLiveTableModel(const metering::Zone& zone, QObject* parent)
 {
     using Row = LiveRow;
     std::vector<Column<Row>> columns;
@@ -246,7 +250,10 @@ LiveTableModel* makeLiveTableModel(QObject* parent)
     add("product", QObject::tr("Product"), &platform::LiveSession::product);
     columns.push_back(
         {.info = {.id = QStringLiteral("since"), .title = QObject::tr("Since"), .numeric = true},
-         .text = [](const Row& row) { return dateTimeText(row.session.since); },
+         .text =
+             [&zone](const Row& row) {
+                 return timeIn(row.session.since.time_since_epoch().count(), zone);
+             },
          .sortValue =
              [](const Row& row) {
                  return QVariant(qint64(row.session.since.time_since_epoch().count()));

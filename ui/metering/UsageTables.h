@@ -33,17 +33,19 @@ using RefusalTableModel = SnapshotTableModel<RefusalRow>;
 using PoolTableModel = SnapshotTableModel<PoolRow>;
 using SheetTableModel = SnapshotTableModel<SheetRow>;
 
-[[nodiscard]] RefusalTableModel* makeRefusalTableModel(QObject* parent);
+// A zone must outlive its model.
+[[nodiscard]] RefusalTableModel* makeRefusalTableModel(const metering::Zone& zone, QObject* parent);
 [[nodiscard]] PoolTableModel* makePoolTableModel(QObject* parent);
 constexpr int kTableRowsLeast = 5; ///< in a small window the page scrolls instead
 /// For peaks, use or hosts.
-[[nodiscard]] SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent);
+[[nodiscard]] SheetTableModel* makeSheetTableModel(report::UsageTable table,
+                                                   const metering::Zone& zone, QObject* parent);
 /// Our own limit: as many rows as a table can sort within one frame.
 constexpr std::size_t kSheetRowsMax = 5000;
 /// Returns the first kSheetRowsMax rows. In the use and hosts tables, a row's id is its name.
 [[nodiscard]] std::vector<SheetRow> sheetRows(report::UsageTable table, const report::Sheet& sheet);
 
-[[nodiscard]] LiveTableModel* makeLiveTableModel(QObject* parent);
+[[nodiscard]] LiveTableModel* makeLiveTableModel(const metering::Zone& zone, QObject* parent);
 [[nodiscard]] std::vector<LiveRow> liveRows(const std::vector<platform::LiveSession>& sessions,
                                             const report::Pseudonyms& names, TimePoint now);
 /// Six missed ten-minute heartbeats: the user has most likely gone.

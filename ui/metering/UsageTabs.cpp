@@ -73,19 +73,19 @@ void UsageTabs::makeTables()
         return view;
     };
     const auto sheet = [&](Tab tab, report::UsageTable of, const char* name, const QString& title) {
-        auto* model = makeSheetTableModel(of, this);
+        auto* model = makeSheetTableModel(of, m_controller.zone(), this);
         m_sheets[tab] = {of, table(name, title, model), model};
         return m_sheets[tab].view;
     };
-    m_refusalModel = makeRefusalTableModel(this);
+    m_refusalModel = makeRefusalTableModel(m_controller.zone(), this);
     m_refusals = table("refusalTable", tr("Denials"), m_refusalModel);
     m_refusals->setEmptyText(
         tr("No denials were recorded."),
         tr("Denials come from clusters, licence logs and tables with a reason column."));
-    m_liveModel = makeLiveTableModel(this);
+    m_liveModel = makeLiveTableModel(m_controller.zone(), this);
     m_liveTable = table("liveTable", tr("In use now"), m_liveModel);
     m_liveTable->setEmptyText(tr("No licences are in use."), {});
-    m_sessions = new SessionTable(m_context.theme, m_context.clock, m_pages);
+    m_sessions = new SessionTable(m_context.theme, m_context.clock, m_controller.zone(), m_pages);
     m_pages->addWidget(m_sessions);
     auto* use = sheet(Use, report::UsageTable::Use, "useTable", tr("Usage"));
     auto* hosts = sheet(Hosts, report::UsageTable::Hosts, "hostTable", tr("Host connections"));
@@ -161,6 +161,7 @@ void UsageTabs::refresh()
     const report::UsageBoard& board = m_controller.board();
     m_refusalModel->setRows(refusalRows(board));
     m_poolModel->setRows(poolRows(board));
+    m_pages->update(); // the same rows may be in another time zone
     if (m_sheets.contains(tab)) {
         showSheet(tab);
     } else if (showsLive()) {

@@ -4,27 +4,41 @@
 #include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 
+#include <QComboBox>
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
+#include <QTimeZone>
 
 namespace quorate::ui {
-namespace {
 
-QString dayText(qint64 utc)
+QComboBox* makeZoneCombo(QWidget* parent)
 {
-    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(utc).date(),
-                              QObject::tr("d MMMM yyyy"));
+    auto* zones = new QComboBox(parent);
+    zones->setObjectName(QStringLiteral("zoneCombo"));
+    zones->setAccessibleName(QObject::tr("Time zone"));
+    for (const QByteArray& id : QTimeZone::availableTimeZoneIds()) {
+        zones->addItem(QString::fromUtf8(id));
+    }
+    return zones;
 }
 
-} // namespace
+QDateTime wallClock(qint64 utc, const metering::Zone& zone)
+{
+    return QDateTime::fromMSecsSinceEpoch(zone.toLocal(utc), Qt::UTC);
+}
 
-UsageHeadline headlineOf(const report::UsageBoard& board)
+QString timeIn(qint64 utc, const metering::Zone& zone)
+{
+    return wallClock(utc, zone).toString(QStringLiteral("yyyy-MM-dd HH:mm"));
+}
+
+UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& zone)
 {
     const report::UsageFacts& facts = board.facts;
     QStringList parts{report::headlineFor(facts.verdict.level).translated()};
     if (facts.verdict.pools.size() == 1) {
-        const QString when = QLocale().toString(QDateTime::fromMSecsSinceEpoch(facts.peakAt),
+        const QString when = QLocale().toString(wallClock(facts.peakAt, zone),
                                                 QObject::tr("dddd d MMMM yyyy, HH:mm"));
         parts.append(facts.available > 0
                          ? Text::tr("Usage peaked at %1 of %n licences on %2",
@@ -51,9 +65,9 @@ UsageHeadline headlineOf(const report::UsageBoard& board)
     return {Glyph::Ring, Tone::Unknown, sentences(parts)};
 }
 
-QString deletedWords(const metering::Deleted& deleted)
+QString deletedWords(const metering::Deleted& deleted, const metering::Zone& zone)
 {
-    return Text::sentences({report::deletedText(deleted, metering::Zone::system())}).translated();
+    return Text::sentences({report::deletedText(deleted, zone)}).translated();
 }
 
 QString importWords(const store::ImportedFile& file)
@@ -61,6 +75,15 @@ QString importWords(const store::ImportedFile& file)
     metering::MergeCounts all = file.added.sessions;
     all += file.added.denials;
     TextList parts{Text::tr("%n records were added", "%n record was added", all.added)};
+    if (file.hasReplaced) {
+        parts.prepend(Text::tr("The earlier import of this file was replaced"));
+    } else if (file.mayCountTwice) {
+        parts += {file.repeat, Text::tr("Its usage may now be counted twice")};
+    }
+    if (file.reading.unreadable > 0) {
+        parts.append(
+            Text::tr("%n rows were rejected.", "%n row was rejected.", file.reading.unreadable));
+    }
     if (all.known > 0) {
         parts.append(
             Text::tr("%n records were already stored", "%n record was already stored", all.known));
@@ -88,7 +111,8 @@ QString termWord(const QString& term)
     return words.value(term, term);
 }
 
-QString whatIfWords(const report::UsageBoard& board, int licences, const metering::WhatIf& found)
+QString whatIfWords(const report::UsageBoard& board, int licences, const metering::WhatIf& found,
+                    const metering::Zone& zone)
 {
     const report::UsageFacts& facts = board.facts;
     TextList parts{report::whatIfText(licences, found)};
@@ -98,7 +122,8 @@ QString whatIfWords(const report::UsageBoard& board, int licences, const meterin
                      : Text::tr("Actual denials: %1").arg(facts.verdict.trueDenials));
     if (facts.deleted.until != 0) {
         parts.append(Text::tr("The simulation does not cover the time before %1")
-                         .arg(dayText(facts.deleted.until)));
+                         .arg(QLocale().toString(wallClock(facts.deleted.until, zone),
+                                                 QObject::tr("d MMMM yyyy"))));
     }
     return Text::sentences(parts).translated();
 }

@@ -6,6 +6,9 @@
 #include "ui/common/theme/Glyph.h"
 #include "ui/common/theme/Tokens.h"
 
+class QComboBox;
+class QWidget;
+
 namespace quorate::ui {
 
 /// The headline above the figures: the peak and the verdict.
@@ -14,17 +17,23 @@ struct UsageHeadline {
     Tone tone = Tone::Plain;
     QString text{};
 };
-[[nodiscard]] UsageHeadline headlineOf(const report::UsageBoard& board);
+[[nodiscard]] UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& zone);
+
+[[nodiscard]] QComboBox* makeZoneCombo(QWidget* parent); ///< lists all time zones
+/// "2026-03-02 22:34"
+[[nodiscard]] QString timeIn(qint64 utc, const metering::Zone& zone);
+/// The local date and time, for QLocale to format.
+[[nodiscard]] QDateTime wallClock(qint64 utc, const metering::Zone& zone);
 
 /// Says which period has only sums and what was deleted; empty if nothing was.
-[[nodiscard]] QString deletedWords(const metering::Deleted& deleted);
+[[nodiscard]] QString deletedWords(const metering::Deleted& deleted, const metering::Zone& zone);
 /// "1,204 records were added.", with what was skipped or assumed.
 [[nodiscard]] QString importWords(const store::ImportedFile& file);
 /// A licence type or enforcement for display.
 [[nodiscard]] QString termWord(const QString& term);
 /// "With 80 licences, 14 requests would have been denied, on 3 different days. …"
 [[nodiscard]] QString whatIfWords(const report::UsageBoard& board, int licences,
-                                  const metering::WhatIf& found);
+                                  const metering::WhatIf& found, const metering::Zone& zone);
 /// "Last 30 days", "All data", "March 2026"
 [[nodiscard]] QString rangeWords(const report::UsageQuestion& question);
 [[nodiscard]] QString periodWords(metering::Period period);               ///< "By day"

@@ -18,6 +18,7 @@ using metering::Reading;
 using store::UsageStore;
 
 constexpr auto kUsageFile = "usage.db";
+constexpr qsizetype kPoolsNamedMax = 5;
 
 [[nodiscard]] Result<std::unique_ptr<UsageStore>> openUsage(const Arguments& arguments)
 {
@@ -34,7 +35,9 @@ constexpr auto kUsageFile = "usage.db";
 [[nodiscard]] Result<metering::ReadOptions> readOptions(const Arguments& arguments,
                                                         const metering::Zone& zone)
 {
-    metering::ReadOptions options{.zone = zone, .encoding = arguments.value("--encoding")};
+    metering::ReadOptions options{.zone = zone,
+                                  .encoding = arguments.value("--encoding"),
+                                  .isReplacement = arguments.has("--replace")};
     const QHash<QString, quint8> orders{{QString(), metering::AnyOrder},
                                         {QStringLiteral("ymd"), metering::YearFirst},
                                         {QStringLiteral("dmy"), metering::DayFirst},
@@ -62,25 +65,28 @@ constexpr auto kUsageFile = "usage.db";
     return options;
 }
 
-/// Adds the option that resolves a problem with the file.
-Error withImportOption(Error error)
+/// What the import means for earlier imports of the same file; empty if there were none.
+Text repeatNote(const store::ImportedFile& file)
 {
-    const char* option = error.code == QLatin1String("ambiguous-dates") ? "--dates dmy|mdy|ymd"
-                         : error.code == QLatin1String("no-columns")
-                             ? "--column start=NAME --column end=NAME"
-                         : error.message == metering::undatedLog().message ? "--date YYYY-MM-DD"
-                                                                           : nullptr;
-    if (option != nullptr) {
-        error.cure = Text::layout("%1: %2").arg(error.cure, QLatin1String(option));
+    if (file.hasReplaced) {
+        return Text::tr("The earlier import of this file was replaced");
     }
-    return error;
+    return file.mayCountTwice ? Text::sentences(
+               {file.repeat, Text::tr("Its usage may now be counted twice. To keep only this "
+                                      "import, repeat the command with --replace")})
+                              : file.repeat;
 }
+
 void sayImport(const Arguments& arguments, const store::ImportedFile& file)
 {
     const Reading& reading = file.reading;
     const UsageStore::Added& added = file.added;
     metering::MergeCounts all = added.sessions;
     all += added.denials;
+    const Text repeat = repeatNote(file);
+    if (file.mayCountTwice) {
+        printError(repeat);
+    }
     if (arguments.json()) {
         QJsonArray problems;
         for (const metering::Trouble& trouble : reading.troubles) {
@@ -98,6 +104,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
              {QStringLiteral("denials"), added.denials.added},
              {QStringLiteral("late"), added.late},
              {QStringLiteral("unreadable"), reading.unreadable},
+             {QStringLiteral("mayCountTwice"), file.mayCountTwice},
              {QStringLiteral("problems"), problems},
              {QStringLiteral("notes"), QJsonArray::fromStringList(english(reading.notes))}});
         return;
@@ -107,6 +114,9 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
                   Text::tr("rows read: %1, already stored: %2, sessions ended: %3, rejected: %4")
                       .arg(reading.rows, all.known, all.ended, reading.unreadable)));
     TextList notes = reading.notes;
+    if (!repeat.isEmpty() && !file.mayCountTwice) {
+        notes.prepend(repeat);
+    }
     if (added.late > 0) {
         notes.prepend(Text::tr("%n records are older than the retention period and were skipped",
                                "%n record is older than the retention period and was skipped",
@@ -141,7 +151,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     const auto file =
         store ? store::importFile(**store, arguments.positional(0), *options) : fail(store.error());
     if (!file) {
-        return fail(withImportOption(file.error()));
+        return fail(file.error());
     }
     if (const auto reduced = (*store)->reduce(nowUtc()); !reduced) {
         return fail(reduced.error());
@@ -174,6 +184,83 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     return keys.value(0, name);
 }
 
+/// The number of pairs of adjacent letters in `name` that `other` has too.
+int likeness(const QString& name, const QString& other)
+{
+    int shared = 0;
+    for (qsizetype at = 1; at < name.size(); ++at) {
+        shared += other.contains(name.mid(at - 1, 2), Qt::CaseInsensitive) ? 1 : 0;
+    }
+    return shared;
+}
+
+/// Warns if `pool` is new, because its name may be mistyped.
+void warnOfNewPool(const QString& pool, const metering::Names& names,
+                   const std::vector<metering::PoolSize>& sizes)
+{
+    QStringList known;
+    for (quint32 id = 1; id < names.tables[metering::field::Pool].size(); ++id) {
+        known.append(names.text(metering::field::Pool, id));
+    }
+    std::ranges::transform(sizes, std::back_inserter(known), &metering::PoolSize::pool);
+    if (known.contains(pool)) {
+        return;
+    }
+    known.removeAll(QString());
+    known.removeDuplicates();
+    std::ranges::transform(known, known.begin(),
+                           [&names](const QString& key) { return names.shownPool(key); });
+    std::ranges::stable_sort(known, std::greater(),
+                             [&pool](const QString& other) { return likeness(pool, other); });
+    printError(Text::sentences(
+        {Text::tr("A new pool \"%1\" was created, which has no usage data").arg(pool),
+         known.isEmpty() ? Text()
+                         : Text::tr("Existing pools, most similar first: %1")
+                               .arg(known.mid(0, kPoolsNamedMax).join(QStringLiteral(", "))),
+         Text::tr(
+             "If the name is wrong, remove the pool with: quoratectl meter pools \"%1\" --remove")
+             .arg(pool)}));
+}
+
+/// Handles --licences and --remove.
+[[nodiscard]] Result<void> changePool(const Arguments& arguments, UsageStore& store,
+                                      const metering::Names& names, const metering::Zone& zone)
+{
+    const QString name = arguments.positional(0);
+    const int licences = arguments.value("--licences").toInt();
+    const bool isRemoval = arguments.has("--remove");
+    if (isRemoval && (name.isEmpty() || arguments.has("--licences"))) {
+        return fail(
+            usage(Text::tr("--remove requires a pool and cannot be combined with --licences")));
+    }
+    if (!isRemoval && (name.isEmpty() || licences < 1)) {
+        return fail(usage(
+            Text::tr("Specify a pool and a number of licences of 1 or more with --licences")));
+    }
+    const auto since = timeOption(arguments, "--from", zone, Edge::Begin);
+    const auto pool = since ? poolMeant(name, names) : fail(since.error());
+    auto sizes = pool ? store.pools() : fail(pool.error());
+    if (!sizes) {
+        return fail(sizes.error());
+    }
+    if (!isRemoval) {
+        return store.setPool({*pool, since->value_or(0), licences}).map([&] {
+            warnOfNewPool(*pool, names, *sizes);
+        });
+    }
+    constexpr qint64 kMinuteMs = 60'000; // times are listed to the minute
+    std::erase_if(*sizes, [&](const metering::PoolSize& size) {
+        return size.pool != *pool
+               || size.since / kMinuteMs != since->value_or(size.since) / kMinuteMs;
+    });
+    if (sizes->empty()) {
+        return fail(ErrorKind::NotFound, QStringLiteral("no-licence-count"),
+                    Text::tr("No matching licence count was found for \"%1\"").arg(name),
+                    Text::tr("List the counts with: quoratectl meter pools"));
+    }
+    return store.changeSizes(*sizes, {});
+}
+
 [[nodiscard]] Result<int> pools(const Arguments& arguments, UsageStore& store,
                                 const metering::Zone& zone)
 {
@@ -181,22 +268,9 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     if (!names) {
         return fail(names.error());
     }
-    if (arguments.has("--licences")) {
-        bool isNumber = false;
-        const int licences = arguments.value("--licences").toInt(&isNumber);
-        const auto since = timeOption(arguments, "--from", zone, Edge::Begin);
-        if (!isNumber || licences < 1 || arguments.positional(0).isEmpty()) {
-            return fail(usage(
-                Text::tr("Specify a pool and a number of licences of 1 or more with --licences")));
-        }
-        if (!since) {
-            return fail(since.error());
-        }
-        const auto pool = poolMeant(arguments.positional(0), *names);
-        auto set = pool ? store.setPool({*pool, since->value_or(0), licences})
-                        : Result<void>(fail(pool.error()));
-        if (!set) {
-            return fail(std::move(set).error());
+    if (arguments.has("--licences") || arguments.has("--remove")) {
+        if (auto changed = changePool(arguments, store, *names, zone); !changed) {
+            return fail(std::move(changed).error());
         }
     }
     const auto known = store.pools();
@@ -283,16 +357,20 @@ Handler onUsage(Result<int> (*handle)(const Arguments&, UsageStore&, const meter
 
 std::vector<OptionSpec> meterImportOptions(const OptionSpec& zone, const OptionSpec& database)
 {
-    return {zone,
-            {"--dates", "ORDER",
-             Text::tr("order of ambiguous dates such as 01/02/2024: dmy, mdy or ymd")},
-            {"--date", "DAY", Text::tr("date of the first line, for a licence log without dates")},
-            {"--column", "FIELD=COLUMN",
-             Text::tr("map a column to a field or custom attribute, such as start=Begin or "
-                      "user=Who (can be repeated)")},
-            {"--encoding", "NAME",
-             Text::tr("encoding of the file, if it cannot be detected, such as windows-1251")},
-            database};
+    return {
+        zone,
+        {"--dates", "ORDER",
+         Text::tr("order of ambiguous dates such as 01/02/2024: dmy, mdy or ymd")},
+        {"--date", "DAY", Text::tr("date of the first line, for a licence log without dates")},
+        {"--column", "FIELD=COLUMN",
+         Text::tr("map a column to a field or custom attribute, such as start=Begin or "
+                  "user=Who (can be repeated)")},
+        {"--encoding", "NAME",
+         Text::tr("encoding of the file, if it cannot be detected, such as windows-1251")},
+        {"--replace", "",
+         Text::tr(
+             "replace earlier imports of this file that had another time zone or other settings")},
+        database};
 }
 } // namespace
 
@@ -306,6 +384,9 @@ Commands meterCommands()
     const OptionSpec withinOption{"--within", "MINUTES",
                                   Text::tr("a denial is not a true denial if a licence was granted "
                                            "within this time (default: 10)")};
+    const OptionSpec removeOption{
+        "--remove", "",
+        Text::tr("remove the pool's licence counts, or only the one that starts at --from")};
     const OptionSpec licencesOption{
         "--licences", "N",
         Text::tr("number of licences to set (meter pools) or to simulate (meter report)")};
@@ -355,9 +436,9 @@ Commands meterCommands()
          onUsage(keep)},
         {"meter pools",
          "[POOL]",
-         Text::tr("Show or set the number of licences in each pool"),
-         {licencesOption, fromOption, zoneOption, databaseOption, csvOption, pdfOption,
-          kOutputOption},
+         Text::tr("Show, set or remove the number of licences in each pool"),
+         {licencesOption, removeOption, fromOption, zoneOption, databaseOption, csvOption,
+          pdfOption, kOutputOption},
          onUsage(pools)},
     };
 }

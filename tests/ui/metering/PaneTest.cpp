@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The metering pane over data that are given to it: what it says of them, and what is asked next.
-#include "tests/ui/window/WindowFixture.h"
+#include "tests/ui/metering/MeteringFixture.h"
 
-#include "tests/fixtures/FixtureUsage.h"
-#include "tests/support/TempDir.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"
-#include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
-#include "ui/metering/ImportDialog.h"
-#include "ui/metering/MeteringPane.h"
 #include "ui/metering/PeakChart.h"
 #include "ui/metering/PoolDialog.h"
 #include "ui/metering/SessionTable.h"
@@ -20,125 +15,10 @@
 #include <QPushButton>
 #include <QSettings>
 #include <QTabBar>
+#include <QtCharts/QCategoryAxis>
 
 namespace quorate::ui {
 namespace {
-
-using test::text;
-
-class Metering : public testing::Test {
-protected:
-    void open(const fixtures::UsageWish& wish)
-    {
-        pane = std::make_unique<MeteringPane>(context, nullptr);
-        pane->resize(1280, 700);
-        pane->show();
-        if (wish.days > 0) {
-            pane->controller().setData(fixtures::usageData(wish));
-            settle();
-        }
-    }
-    void settle()
-    {
-        ASSERT_TRUE(test::waitUntil([this] { return pane->controller().isWhole(); }));
-        test::drainEvents();
-    }
-    template <typename T>
-    T& find(const char* name)
-    {
-        return *pane->findChild<T*>(QString::fromLatin1(name));
-    }
-    /// Chooses an entry of a button's menu.
-    void choose(const char* button, int at)
-    {
-        QMenu* menu = find<QPushButton>(button).menu();
-        Q_EMIT menu->aboutToShow();
-        menu->actions().at(at)->trigger();
-    }
-    /// Opens the preview of a file.
-    void preview(const char* name, const QByteArray& bytes)
-    {
-        ASSERT_TRUE(test::waitUntil([this] {
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-            return importDialog() == nullptr;
-        }));
-        dialogs.fileAnswers.push_back(home.write(text(name), bytes));
-        find<QAbstractButton>("importUsageButton").click();
-        ASSERT_TRUE(test::waitUntil([this] {
-            return importDialog() != nullptr && importDialog()->controller().preview();
-        }));
-    }
-    ImportDialog* importDialog() { return pane->findChild<ImportDialog*>(); }
-    /// Confirms the preview and waits for this many sessions in all.
-    void confirmImport(std::size_t sessions)
-    {
-        ASSERT_TRUE(
-            test::waitUntil([this] { return find<QAbstractButton>("importButton").isEnabled(); }));
-        find<QAbstractButton>("importButton").click();
-        ASSERT_TRUE(test::waitUntil([&] {
-            return pane->controller().data()
-                   && pane->controller().data()->sessions.sessions().size() == sessions;
-        }));
-        settle();
-    }
-    void pick(const char* name, int at)
-    {
-        auto& combo = find<QComboBox>(name);
-        combo.setCurrentIndex(at);
-        Q_EMIT combo.activated(at);
-        Q_EMIT combo.textActivated(combo.currentText());
-    }
-    /// Three at once in February, two in March, four from the first moment of April on.
-    void openThreeMonths()
-    {
-        context.home = home.path();
-        open({.days = 0});
-        QByteArray rows = "user,host,product,start,end\n";
-        for (const auto& [day, users] :
-             {std::pair("02-28", 3), {"03-01", 1}, {"03-31", 2}, {"04-01", 4}}) {
-            for (int user = 0; user < users; ++user) {
-                rows +=
-                    text("u%1,h,P,2025-%2 00:00,2025-%2 23:00\n").arg(user).arg(text(day)).toUtf8();
-            }
-        }
-        pane->controller().importFile(home.write(text("u.csv"), rows),
-                                      {.zone = pane->controller().zone()});
-        ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.peak == 4; }));
-    }
-    QString exported(int table)
-    {
-        QFile file(home.path(text("%1.csv").arg(table)));
-        dialogs.fileAnswers.push_back(file.fileName());
-        choose("csvButton", table);
-        EXPECT_TRUE(test::waitUntil([&] { return file.exists(); })
-                    && file.open(QIODevice::ReadOnly));
-        return QString::fromUtf8(file.readAll());
-    }
-    QString headline() { return find<NoticeBar>("usageHeadline").text(); }
-
-    Theme theme;
-    DialogsFake dialogs;
-    ManualClock clock{fixtures::sceneTime()};
-    fixtures::FixtureRegistry clusters{{fixtures::gatewayProd()}};
-    fixtures::FixtureUpgradeService upgrades;
-    fixtures::FixtureRunService runs;
-    service::ActivityFeed activity{[](int) { return std::vector<store::ActivityEntry>(); }};
-    test::TempDir home;
-    service::Attention attention{clusters, runs, clock};
-    service::Timeline timeline{clusters, runs, clock, service::Timeline::Keep{}};
-    UiContext context{.theme = theme,
-                      .dialogs = dialogs,
-                      .clock = clock,
-                      .clusters = clusters,
-                      .upgrades = upgrades,
-                      .runs = runs,
-                      .activity = activity,
-                      .attention = attention,
-                      .timeline = timeline,
-                      .evidence = {},
-                      .userName = text("ops1")};
-    std::unique_ptr<MeteringPane> pane;
-};
 
 TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
 {
@@ -148,6 +28,9 @@ TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
                                    "full, with a peak of 100 of 100 licences. ")))
         << headline().toStdString();
     EXPECT_EQ(pane->controller().board().facts.available, 0) << "two pools are not added up";
+    EXPECT_TRUE(std::ranges::any_of(pane->findChildren<TextLabel*>(), [](const TextLabel* label) {
+        return label->text().endsWith(text("Total of 2 pools"));
+    }));
     EXPECT_GT(pane->controller().board().facts.verdict.trueDenials, 0);
     EXPECT_GT(find<TableView>("refusalTable").proxy()->rowCount(), 0);
     EXPECT_TRUE(find<PeakChart>("peakChart").textAlternative().contains(text("Highest")));
@@ -234,10 +117,16 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
         << "09:00 in Tokyo";
     EXPECT_EQ(pane->controller().board().facts.peak, 1U);
     EXPECT_EQ(find<NoticeBar>("meteringNotice").text(),
-              text("1 record was added. The file has no time zone, so Asia/Tokyo was assumed. The "
+              text("1 record was added. 2 rows were rejected. The file has no time zone, so its "
+                   "times are read as Asia/Tokyo. The "
                    "Department column was skipped."));
     EXPECT_TRUE(headline().contains(text("2 rows of usage.csv could not be imported")));
-    Q_EMIT find<NoticeBar>("rejectedNotice").actionChosen();
+    auto* showRejected = find<NoticeBar>("usageHeadline").findChild<QPushButton*>();
+    EXPECT_EQ(std::ranges::count_if(pane->findChildren<NoticeBar*>(Qt::FindDirectChildrenOnly),
+                                    &QWidget::isVisible),
+              1)
+        << "besides the headline";
+    showRejected->click();
     ASSERT_EQ(dialogs.messages.size(), 1U);
     ASSERT_EQ(dialogs.messages[0].table.rows.size(), 2U);
     EXPECT_EQ(dialogs.messages[0].table.rows[1].front(), text("4"));
@@ -246,7 +135,7 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     EXPECT_FALSE(find<QAbstractButton>("importButton").isEnabled()) << "which number is the day?";
     pick("importDatesCombo", 1);
     confirmImport(2);
-    EXPECT_FALSE(find<NoticeBar>("rejectedNotice").isVisible());
+    EXPECT_FALSE(showRejected->isVisible());
     EXPECT_EQ(dialogs.unexpected, 0);
 }
 
@@ -318,7 +207,7 @@ TEST_F(Metering, SaysSinceWhenThereAreOnlySums)
     QMenu* privacy = find<QPushButton>("peopleButton").menu();
     Q_EMIT privacy->aboutToShow();
     const auto* retention = privacy->findChild<QMenu*>();
-    EXPECT_EQ(retention->title(), text("Keep detailed records for"));
+    EXPECT_EQ(retention->title(), text("Keep detailed records"));
     retention->actions().at(1)->trigger();
     EXPECT_EQ(dialogs.confirmations.size(), 1U);
     EXPECT_EQ(pane->controller().data()->keptDays, 0) << "not without a yes";
@@ -414,9 +303,10 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
 {
     openThreeMonths();
     MeteringController& controller = pane->controller();
-    controller.setPool({text("P"), 0, 4}, {.pool = text("P")});
+    controller.setPool({}, {{text("P"), 0, 4}}, {.pool = text("P")});
     ASSERT_TRUE(test::waitUntil([&] { return controller.board().facts.available == 4; }));
-    controller.setPool({text("P"), clock.now().time_since_epoch().count(), 9}, {.pool = text("P")});
+    controller.setPool({}, {{text("P"), clock.now().time_since_epoch().count(), 9}},
+                       {.pool = text("P")});
     ASSERT_TRUE(test::waitUntil([&] {
         return controller.isWhole() && controller.board().facts.pools.at(0).licences == 9;
     }));
@@ -426,6 +316,115 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     EXPECT_EQ(controller.board().facts.pools.at(0).peak, 4)
         << "one user does not make a pool enough";
     EXPECT_TRUE(headline().endsWith(text("matches the filter is counted.")));
+}
+
+TEST_F(Metering, CorrectsAndRemovesLicenceCountsOfThePast)
+{
+    openThreeMonths();
+    const auto fields = [this](const char* name) {
+        return find<PoolDialog>("poolDialog").findChildren<QLineEdit*>(text(name));
+    };
+    const auto edit = [this] {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        find<TableView>("poolTable").selectId(text("P"));
+        find<QAbstractButton>("editPoolButton").click();
+    };
+    const auto save = [this](int licencesAtPeak) {
+        find<QAbstractButton>("setPoolButton").click();
+        return test::waitUntil([&] {
+            return pane->controller().isWhole()
+                   && pane->controller().board().facts.available == licencesAtPeak;
+        });
+    };
+    edit();
+    fields("poolLicencesEdit").at(0)->setText(text("800"));
+    ASSERT_TRUE(save(800));
+    edit();
+    fields("poolLicencesEdit").at(0)->setText(text("8"));
+    find<QAbstractButton>("addCountButton").click();
+    fields("poolLicencesEdit").at(1)->setText(text("5"));
+    fields("poolSinceEdit").at(1)->setText(text("April"));
+    EXPECT_FALSE(find<QAbstractButton>("setPoolButton").isEnabled());
+    fields("poolSinceEdit").at(1)->setText(text("2025-04-01"));
+    ASSERT_TRUE(save(5));
+    edit();
+    EXPECT_EQ(fields("poolSinceEdit").at(1)->text(), text("2025-04-01"));
+    pane->findChildren<QAbstractButton*>(text("removeCountButton")).at(1)->click();
+    ASSERT_TRUE(save(8));
+    edit();
+    find<QAbstractButton>("removeCountButton").click();
+    EXPECT_TRUE(save(0));
+}
+
+TEST_F(Metering, ShowsMonthsTimesAndAxesInTheChosenZoneAndRemembersIt)
+{
+    QSettings settings(home.path(text("settings.ini")), QSettings::IniFormat);
+    context.settings = &settings;
+    context.home = home.path();
+    open({.days = 0});
+    preview("u.csv", "user,product,start,end\na,P,2025-03-01T00:00Z,2025-03-01T01:00Z\n"
+                     "b,P,2025-03-31T20:00Z,2025-03-31T21:00Z\nc,P,2025-04-09T09:00Z,\n");
+    confirmImport(3);
+    choose("zoneButton", 1);
+    find<QComboBox>("zoneCombo").setCurrentText(text("Asia/Tokyo"));
+    find<QAbstractButton>("useZoneButton").click();
+    pane->controller().ask({.first = QDate(2025, 4, 1), .last = QDate(2025, 4, 30)});
+    settle();
+    EXPECT_TRUE(headline().contains(text("1 April 2025, 05:00"))) << headline().toStdString();
+    const QChart* chart = find<PeakChart>("peakChart").chart();
+    auto* times = qobject_cast<QCategoryAxis*>(chart->axes(Qt::Horizontal).at(0));
+    ASSERT_NE(times, nullptr);
+    EXPECT_EQ(times->categoriesLabels().join(u','), text("1 Apr,3 Apr,5 Apr,7 Apr,9 Apr"));
+    EXPECT_EQ(qint64(times->endValue(text("3 Apr"))) % metering::kDayMs, 15 * metering::kHourMs)
+        << "midnight in Tokyo";
+    const auto* counts = qobject_cast<QValueAxis*>(chart->axes(Qt::Vertical).at(0));
+    EXPECT_EQ(counts->min(), 0);
+    EXPECT_GT(counts->max(), 1);
+    EXPECT_EQ(counts->tickInterval(), 1) << "licences are whole";
+    find<QTabBar>("usageTabs").setCurrentIndex(2);
+    const auto& sessions = pane->findChild<SessionTable*>()->model();
+    ASSERT_TRUE(test::waitUntil([&] { return sessions.rowCount() == 2; }));
+    EXPECT_EQ(sessions.index(1, 0).data().toString(), text("2025-04-01 05:00"));
+    open({.days = 0});
+    EXPECT_EQ(find<QPushButton>("zoneButton").text(), text("Asia/Tokyo"));
+    pane.reset(); // before its settings
+}
+
+TEST_F(Metering, OffersTheLastZoneAndReplacesAnImportInAnother)
+{
+    context.home = home.path();
+    open({.days = 0});
+    const QByteArray file = "user,product,start,end\na,P,2026-03-01 09:00,2026-03-01 10:00\n";
+    const auto pickZone = [this](const char* zone) {
+        pick("importZoneCombo", find<QComboBox>("importZoneCombo").findText(text(zone)));
+    };
+    preview("u.csv", file);
+    pickZone("Asia/Tokyo");
+    confirmImport(1);
+    preview("copy.csv", file);
+    EXPECT_EQ(find<QComboBox>("importZoneCombo").currentText(), text("Asia/Tokyo"));
+    const auto& notice = find<NoticeBar>("importNotice");
+    EXPECT_TRUE(notice.text().startsWith(text("This file was already imported. ")));
+    pickZone("Europe/Berlin");
+    ASSERT_TRUE(test::waitUntil([&] { return notice.text().contains(text("zone Asia/Tokyo")); }));
+    EXPECT_EQ(find<QAbstractButton>("importButton").text(), text("Replace earlier import"));
+    find<QAbstractButton>("importButton").click();
+    const auto sessions = [this] { return pane->controller().data()->sessions.sessions(); };
+    ASSERT_TRUE(test::waitUntil(
+        [&] { return sessions().start(0) % metering::kDayMs == 8 * metering::kHourMs; }));
+    EXPECT_EQ(sessions().size(), 1U);
+}
+
+TEST_F(Metering, DoesNotCallAPoolTooSmallBecauseRowsAreMissing)
+{
+    context.home = home.path();
+    open({.days = 0});
+    preview("u.csv", "user,product,start,end\na,P,2026-03-01 09:00,\nb,P,soon,\n");
+    confirmImport(1);
+    pane->controller().setPool({}, {{text("P"), 0, 100}}, {.pool = text("P")});
+    EXPECT_TRUE(test::waitUntil([this] {
+        return find<TableView>("poolTable").proxy()->index(0, 1).data() == text("Data incomplete");
+    }));
 }
 
 TEST_F(Metering, ASharedDatabaseThatCannotBeReachedShowsNothingOfThisComputer)

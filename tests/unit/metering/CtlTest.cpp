@@ -94,15 +94,70 @@ TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
                          {text("-layout"), folder.path(text("report.pdf")), text("-")})
             .output.simplified();
     qsizetype at = 0;
-    for (const char* part :
-         {"Created 20", "Critical: licences ran out", "Summary by pool", "Term 26 20 130 Exceeded",
-          "Draw 9 40 22 Within limit", "1 May 08:00", "26.00"}) {
+    for (const char* part : {"Created 20", "Critical: licences ran out", "Summary by pool",
+                             "Term 2024-05-01 26 20 130 1 Exceeded",
+                             "Draw 2024-05-01 9 40 22 0 Within limit", "1 May 08:00", "26.00"}) {
         at = pdf.indexOf(part, at);
         ASSERT_GE(at, 0) << part << " in " << pdf.toStdString();
     }
     for (const char* absent : {"Denials", "Host", "quoratectl", "--"}) {
         EXPECT_FALSE(pdf.contains(absent)) << absent;
     }
+}
+
+TEST_F(MeterCommand, ListsTheDaysOfEachPoolTogetherInThePdf)
+{
+    folder.write(
+        text("use.csv"),
+        "user,product,start,end,count\na,A,2024-05-01 08:00,2024-05-02 09:00,2\nb,A,2024-05-02 "
+        "08:00,2024-05-02 09:00,1\nb,B,2024-05-01 08:00,2024-05-02 09:00,1\n");
+    run("meter import use.csv");
+    run("meter pools A --licences 1");
+    run("meter report --pdf -o report.pdf");
+    const std::string pdf =
+        test::runProgram(text("pdftotext"),
+                         {text("-layout"), folder.path(text("report.pdf")), text("-")})
+            .output.simplified()
+            .toStdString();
+    EXPECT_THAT(pdf, testing::HasSubstr("A 2024-05-02 3 1 300 2 Exceeded"));
+    EXPECT_THAT(pdf, testing::HasSubstr("Pool Date Peak Licences Status A 2024-05-01 2 1 Exceeded "
+                                        "A 2024-05-02 3 1 Exceeded B 2024-05-01"));
+}
+
+TEST_F(MeterCommand, WarnsOfANewPoolAndRemovesIt)
+{
+    folder.write(text("use.csv"),
+                 "user,product,start,end\na,Draw,2024-05-01 08:00,\na,Term,2024-05-01 08:00,\n");
+    run("meter import use.csv");
+    EXPECT_EQ(run("meter pools Term --licences 5").errors, "");
+    const auto typo = run("meter pools Tern --licences 5");
+    EXPECT_EQ(typo.exitCode, 0);
+    EXPECT_THAT(typo.errors.toStdString(),
+                testing::ContainsRegex("new pool \"Tern\".*: Term, Draw.*--remove"));
+    EXPECT_FALSE(run("meter pools Tern --remove").output.contains("Tern"));
+    EXPECT_EQ(run("meter pools Tern --remove").exitCode, 1);
+    EXPECT_EQ(run("meter pools --remove").exitCode, 2);
+    run("meter pools Term --licences 9 --from 2024-06-01");
+    const QJsonArray left =
+        json(run("meter pools Term --remove --from 2024-06-01 --json"))[text("pools")].toArray();
+    ASSERT_EQ(left.size(), 1);
+    EXPECT_EQ(left[0][text("licences")], 5);
+}
+
+TEST_F(MeterCommand, WarnsOfAFileImportedInAnotherZoneAndReplacesIt)
+{
+    folder.write(text("use.csv"),
+                 "user,product,start,end\na,P,2024-05-01 08:00,2024-05-01 09:00\n");
+    run("meter import use.csv --zone Asia/Tokyo");
+    EXPECT_EQ(run("meter import use.csv --zone Asia/Tokyo").errors, "");
+    const auto again = run("meter import use.csv --zone Europe/Berlin --json");
+    EXPECT_EQ(again.exitCode, 0);
+    EXPECT_EQ(json(again)[text("mayCountTwice")], true);
+    EXPECT_THAT(again.errors.toStdString(), testing::ContainsRegex("Asia/Tokyo.*--replace"));
+    EXPECT_EQ(run("meter import use.csv --zone Europe/Berlin --replace").errors, "");
+    const QJsonArray sessions = json(run("meter sessions --json"))[text("sessions")].toArray();
+    ASSERT_EQ(sessions.size(), 1);
+    EXPECT_EQ(sessions[0][text("start")], text("2024-05-01T06:00:00Z"));
 }
 
 TEST_F(MeterCommand, RemembersWhichColumnHasWhat)

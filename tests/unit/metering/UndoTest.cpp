@@ -30,7 +30,7 @@ protected:
     }
 };
 
-TEST_F(UndoneImports, LeaveNoSessionsWarningsMappingsOrNames)
+TEST_F(UndoneImports, LeaveNoSessionsWarningsOrNamesButKeepTheMapping)
 {
     take(kUndoHead + "ida,CAD,2024-06-03 08:00,\n");
     ASSERT_TRUE(usage->setPool({text("CAD"), 0, 20}));
@@ -47,7 +47,8 @@ TEST_F(UndoneImports, LeaveNoSessionsWarningsMappingsOrNames)
     EXPECT_EQ(rows(), before) << "the session is open again";
     EXPECT_EQ(usage->spans().value(), spans);
     EXPECT_EQ(verdict().findings, findings);
-    EXPECT_TRUE(usage->columnsOf()->empty());
+    EXPECT_EQ(usage->columnsOf()->size(), 1U);
+    EXPECT_EQ(usage->imports()->imports.size(), 1U);
     EXPECT_EQ(usage->names()->text(metering::field::User, 2), QString());
     EXPECT_TRUE(usage->names()->poolsCalled(text("Draw")).isEmpty());
     EXPECT_EQ(take(kUndoHead + "jon,Draw,2024-07-20 08:00,\n").added.sessions.added, 1);
@@ -85,6 +86,68 @@ TEST_F(UndoneImports, AreRefusedIfTheSameDaysChangedMeanwhile)
     const std::string before = rows();
     EXPECT_EQ(usage->undo(undo).error().code, text("undo-outdated"));
     EXPECT_EQ(rows(), before);
+}
+
+TEST_F(UndoneImports, RestoreTheImportThatTheyReplaced)
+{
+    const QByteArray file = kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n";
+    take(file);
+    const std::string before = rows();
+    options = {.zone = metering::Zone::called(text("Asia/Tokyo")).value(), .isReplacement = true};
+    ASSERT_TRUE(usage->undo(takeUndoably(file)));
+    EXPECT_EQ(rows(), before);
+    EXPECT_TRUE(take(file).hasReplaced);
+}
+
+using RepeatedImports = test::UsageFixture;
+
+TEST_F(RepeatedImports, ReplaceTheEarlierOneInEveryFormat)
+{
+    const QByteArray table = kUndoHead
+                             + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\nida,CAD,2024-06-03 "
+                               "17:00,2024-06-03 17:30\nkai,CAD,soon,\n";
+    const QByteArray log =
+        "7:00:00 (v) TIMESTAMP 6/3/2024\n8:00:00 (v) OUT: \"CAD\" a@m\n8:30:00 (v) DENIED: \"CAD\" "
+        "b@n (Licensed number of users already reached.)\n9:00:00 (v) IN: \"CAD\" a@m\n";
+    const QByteArray list =
+        "Flexible License Manager status on Mon 6/3/2024 10:00\n"
+        "Users of CAD:  (Total of 5 licenses issued;  Total of 1 license in use)\n"
+        "    eve ws9 ws9 (v1) (lic1/27000 101), start Mon 6/3 8:12\n";
+    const auto stored = [this] {
+        return std::tuple(rows(), rows(UsageKind::Denials), load().caveats());
+    };
+    for (const QByteArray& file : {table, log, list}) {
+        startOver();
+        options = {.zone = metering::Zone()};
+        take(file);
+        const auto wanted = stored();
+        startOver();
+        options.zone = metering::Zone::called(text("Asia/Tokyo")).value();
+        EXPECT_TRUE(take(file).repeat.isEmpty());
+        options = {.zone = metering::Zone(), .isReplacement = true};
+        EXPECT_TRUE(take(file).hasReplaced);
+        EXPECT_EQ(stored(), wanted) << file.toStdString();
+    }
+}
+
+TEST_F(RepeatedImports, AreRecognisedWhenTheFileGrewButNotInTheNextExport)
+{
+    const QByteArray june = kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n";
+    take(june);
+    options.zone = metering::Zone::called(text("Asia/Tokyo")).value();
+    EXPECT_TRUE(take(june + "jon,CAD,2024-06-04 08:00,\n").mayCountTwice);
+    EXPECT_TRUE(take(kUndoHead + "ida,CAD,2024-07-03 08:00,\n").repeat.isEmpty());
+}
+
+TEST_F(RepeatedImports, DoNotReopenASessionThatTheNewSettingsLeaveUnchanged)
+{
+    const QByteArray open = kUndoHead + "ida,CAD,2024-06-03 08:00,\n";
+    take(open);
+    take(kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n", "later.csv");
+    options.dates = metering::YearFirst;
+    options.isReplacement = true;
+    EXPECT_TRUE(take(open).hasReplaced);
+    EXPECT_EQ(rows(), "ida@ CAD 03 08:00-03 09:00");
 }
 
 } // namespace

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/metering/Reading.h"
+#include "core/store/UsageDatabase.h"
+
+#include <QJsonObject>
+
+namespace quorate::store {
+
+/// Which file was imported, and how it was read. Read in another way, its rows would count twice.
+struct PastImport {
+    QString path{};
+    QString fingerprint{};  ///< of the content
+    qint64 start = 0;       ///< the earliest time, as written in the file
+    QJsonObject settings{}; ///< the ReadOptions that had an effect
+
+    [[nodiscard]] static Result<PastImport>
+    of(const QString& path, const metering::ReadOptions& options, const metering::Reading& reading);
+    [[nodiscard]] metering::ReadOptions options() const;
+};
+
+/// What the store remembers of imports, apart from their column mappings.
+struct ImportMemory {
+    std::vector<PastImport> imports{};
+    std::map<QString, QString> zones{}; ///< the last one used, by header; logs have an empty header
+
+    /// The imports of this file, or of an earlier version of it, that had other settings.
+    [[nodiscard]] std::vector<PastImport> conflictsWith(const PastImport& file) const;
+    /// "This file was already imported …"; empty if it was not.
+    [[nodiscard]] Text repeatText(const PastImport& file) const;
+};
+
+/// The import of a file and the earlier imports that it replaces.
+struct FileImport {
+    PastImport file{};
+    std::vector<std::pair<PastImport, metering::Reading>> replaced{};
+};
+
+[[nodiscard]] Result<ImportMemory> importMemory(UsageDatabase& database);
+/// Call it inside a transaction.
+[[nodiscard]] Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
+                                          const metering::Reading& reading);
+
+} // namespace quorate::store
