@@ -45,14 +45,16 @@ Summary concluded(Summary summary, TextList sentences, int waiting = 0)
     summary.text = Text::sentences(sentences);
     return summary;
 }
-/// Worst first.
-TextList findingsOf(const std::map<RowStatus, QSet<QByteArray>>& groups)
+
+/// Certificates by their status, worst first.
+using StatusGroups = std::map<RowStatus, QSet<QByteArray>, std::greater<>>;
+
+TextList findingsOf(const StatusGroups& groups)
 {
     TextList sentences;
-    // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot compile std::views::reverse
-    for (auto group = groups.rbegin(); group != groups.rend(); ++group) {
-        const qsizetype count = group->second.size();
-        switch (group->first) {
+    for (const auto& [status, certificates] : groups) {
+        const qsizetype count = certificates.size();
+        switch (status) {
         case RowStatus::Expired:
             sentences.append(
                 Text::tr("%n certificates have expired", "%n certificate has expired", count));
@@ -155,7 +157,7 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     Summary out;
     QSet<QByteArray> all;
     QSet<QByteArray> rootless;
-    std::map<RowStatus, QSet<QByteArray>> groups;
+    StatusGroups groups;
     for (const BoardRow& row : rows) {
         addGaps(row.problems, out);
         if (row.chain.empty()) {

@@ -41,7 +41,7 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
                 const History& history = {});
 
 inline constexpr auto kRunReportFormat = "quorate-run-report/1";
-/// The same facts as JSON. The fields are stable and documented in docs/guide/evidence.md.
+/// The same facts as JSON. The fields are stable and documented in docs/guide/formats.md.
 QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
                     const History& history = {});
 
