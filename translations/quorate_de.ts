@@ -21,7 +21,7 @@
     </message>
     <message>
         <source>The certificate is not trusted</source>
-        <translation>Dem Zertifikat wird nicht vertraut</translation>
+        <translation>Das Zertifikat ist nicht vertrauenswürdig</translation>
     </message>
     <message>
         <source>No data was sent, including your password.</source>
@@ -379,11 +379,11 @@
     </message>
     <message>
         <source>Voters ready</source>
-        <translation>Bereite Stimmen</translation>
+        <translation>Verfügbare Stimmen</translation>
     </message>
     <message>
         <source>Nodes ready</source>
-        <translation>Bereite Knoten</translation>
+        <translation>Betriebsbereite Knoten</translation>
     </message>
     <message>
         <source>solid: observed</source>
@@ -414,7 +414,7 @@
     <name>PromptDialog</name>
     <message>
         <source>Enter a secret to continue</source>
-        <translation>Geheimen Wert eingeben, um fortzufahren</translation>
+        <translation>Zum Fortfahren vertraulichen Wert eingeben</translation>
     </message>
     <message>
         <source>Continue connecting to %1?</source>
@@ -430,7 +430,7 @@
     </message>
     <message>
         <source>Question from SSH</source>
-        <translation>Frage von SSH</translation>
+        <translation>SSH-Abfrage</translation>
     </message>
     <message>
         <source>Continue only if this fingerprint matches the one on the host&apos;s console.</source>
@@ -677,7 +677,7 @@
     </message>
     <message>
         <source>Disk free</source>
-        <translation>Speicher frei</translation>
+        <translation>Freier Speicher</translation>
     </message>
     <message>
         <source>Load</source>
@@ -685,7 +685,7 @@
     </message>
     <message>
         <source>Seen by peers</source>
-        <translation>Gesehen von</translation>
+        <translation>Erreichbar für</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -761,7 +761,7 @@
     </message>
     <message>
         <source>Ready nodes</source>
-        <translation>Bereite Knoten</translation>
+        <translation>Betriebsbereite Knoten</translation>
     </message>
     <message>
         <source>%1: %2 (%3 needed)</source>
@@ -809,7 +809,7 @@
     </message>
     <message>
         <source>held by %1 for %2</source>
-        <translation>seit %2 von %1 gehalten</translation>
+        <translation>seit %2 belegt von %1</translation>
     </message>
     <message>
         <source>not held</source>
@@ -853,11 +853,11 @@
     </message>
     <message>
         <source>Draining</source>
-        <translation>Wird geleert</translation>
+        <translation>Wird evakuiert</translation>
     </message>
     <message>
         <source>Drained</source>
-        <translation>Geleert</translation>
+        <translation>Evakuiert</translation>
     </message>
     <message>
         <source>Updating</source>
@@ -885,7 +885,7 @@
     </message>
     <message>
         <source>Unreachable, peers waiting</source>
-        <translation>Nicht erreichbar, Frist läuft</translation>
+        <translation>Nicht erreichbar, Wartezeit läuft</translation>
     </message>
     <message>
         <source>No response yet</source>
@@ -1017,7 +1017,7 @@
     </message>
     <message>
         <source>Reconnect required</source>
-        <translation>Neu verbinden erforderlich</translation>
+        <translation>Neue Verbindung nötig</translation>
     </message>
     <message>
         <source>Connecting</source>
@@ -1057,7 +1057,7 @@
     </message>
     <message>
         <source>%1 (began after %2, while Quorate was not monitoring)</source>
-        <translation>%1 (Beginn nach %2, als Quorate nicht überwachte)</translation>
+        <translation>%1 (begann nach %2, während Quorate den Cluster nicht überwachte)</translation>
     </message>
     <message>
         <source>Denied</source>
@@ -1082,10 +1082,6 @@
     <message>
         <source>No usage recorded</source>
         <translation>Keine Nutzung erfasst</translation>
-    </message>
-    <message>
-        <source>May be too small</source>
-        <translation>Möglicherweise zu klein</translation>
     </message>
     <message>
         <source>Size unknown</source>
@@ -1121,7 +1117,7 @@
     </message>
     <message>
         <source>Reason</source>
-        <translation>Ursache</translation>
+        <translation>Grund</translation>
     </message>
     <message>
         <source>Time</source>
@@ -1142,10 +1138,6 @@
     <message>
         <source>Licences</source>
         <translation>Lizenzen</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>Ab</translation>
     </message>
     <message>
         <source>Host</source>
@@ -1329,7 +1321,7 @@
     </message>
     <message>
         <source>Times out at %1</source>
-        <translation>Zeitlimit endet um %1</translation>
+        <translation>Zeitlimit bis %1</translation>
     </message>
     <message>
         <source>Needs attention</source>
@@ -1349,7 +1341,7 @@
     </message>
     <message>
         <source>Impact</source>
-        <translation>Auswirkungen</translation>
+        <translation>Auswirkung</translation>
     </message>
     <message>
         <source>Waits for</source>
@@ -1393,11 +1385,27 @@
     </message>
     <message>
         <source>Quorum needs %1 of %2</source>
-        <translation>Quorum erfordert %1 von %2</translation>
+        <translation>Quorum: %1 von %2</translation>
     </message>
     <message>
         <source>Step %2 of %3: %1</source>
         <translation>Schritt %2 von %3: %1</translation>
+    </message>
+    <message>
+        <source>Requests denied</source>
+        <translation>Anfragen abgelehnt</translation>
+    </message>
+    <message>
+        <source>Data incomplete</source>
+        <translation>Daten unvollständig</translation>
+    </message>
+    <message>
+        <source>Start of period</source>
+        <translation>Beginn des Zeitraums</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
     </message>
 </context>
 <context>
@@ -2234,14 +2242,6 @@
         <translation>Dieses Zertifikat kann nicht installiert werden</translation>
     </message>
     <message numerus="yes">
-        <source>This certificate can be installed, but clients of %1 of %n endpoints will reject it</source>
-        <comment>This certificate can be installed, but clients of %1 of %n endpoint will reject it</comment>
-        <translation>
-            <numerusform>Dieses Zertifikat kann installiert werden, aber Clients an %1 von %n Endpunkt werden es ablehnen</numerusform>
-            <numerusform>Dieses Zertifikat kann installiert werden, aber Clients an %1 von %n Endpunkten werden es ablehnen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>This certificate can be installed, with %n warnings</source>
         <comment>This certificate can be installed, with %n warning</comment>
         <translation>
@@ -2307,11 +2307,11 @@
     </message>
     <message>
         <source>Drain</source>
-        <translation>Leeren</translation>
+        <translation>Evakuieren</translation>
     </message>
     <message>
         <source>Drain {node}</source>
-        <translation>{node} leeren</translation>
+        <translation>{node} evakuieren</translation>
     </message>
     <message>
         <source>{node} will move its work to the other nodes and accept no new users until you return it to service. It keeps running, but does not count as ready.</source>
@@ -2319,11 +2319,11 @@
     </message>
     <message>
         <source>Drain {node}: move its work to the other nodes and stop it from accepting new work.</source>
-        <translation>Leeren Sie {node}: Verlagern Sie seine Last auf die anderen Knoten und sperren Sie ihn für neue Last.</translation>
+        <translation>Evakuieren Sie {node}: Verlagern Sie seine Last auf die anderen Knoten und sperren Sie ihn für neue Last.</translation>
     </message>
     <message>
         <source>Is {node} drained?</source>
-        <translation>Ist {node} geleert?</translation>
+        <translation>Ist {node} evakuiert?</translation>
     </message>
     <message>
         <source>Return to service</source>
@@ -2355,7 +2355,7 @@
     </message>
     <message>
         <source>{node} will be drained and restarted. Its users move to the other nodes, and it rejoins automatically.</source>
-        <translation>{node} wird geleert und neu gestartet. Seine Benutzer wechseln auf die anderen Knoten, und er tritt dem Cluster automatisch wieder bei.</translation>
+        <translation>{node} wird evakuiert und neu gestartet. Seine Benutzer wechseln auf die anderen Knoten, und er tritt dem Cluster automatisch wieder bei.</translation>
     </message>
     <message>
         <source>Quorate cannot restart this machine and sends nothing to it. Reboot {node} manually (console, IPMI or SSH). Quorate blocks other maintenance on this cluster and waits up to 15 minutes for {node} to go offline, then up to 15 minutes for it to be ready.</source>
@@ -2379,7 +2379,7 @@
     </message>
     <message>
         <source>{node} will be drained and powered off. It stays offline until you start it manually.</source>
-        <translation>{node} wird geleert und ausgeschaltet. Er bleibt offline, bis Sie ihn manuell starten.</translation>
+        <translation>{node} wird evakuiert und ausgeschaltet. Er bleibt offline, bis Sie ihn manuell starten.</translation>
     </message>
     <message>
         <source>Quorate cannot power off this machine and sends nothing to it. Shut down {node} manually (console, IPMI or SSH). Quorate blocks other maintenance on this cluster and waits up to 15 minutes for {node} to go offline. It stays offline until you start it.</source>
@@ -2747,11 +2747,11 @@
     </message>
     <message>
         <source>Draining</source>
-        <translation>Wird geleert</translation>
+        <translation>Wird evakuiert</translation>
     </message>
     <message>
         <source>Drained</source>
-        <translation>Geleert</translation>
+        <translation>Evakuiert</translation>
     </message>
     <message>
         <source>Updating</source>
@@ -3031,7 +3031,7 @@
     </message>
     <message>
         <source>Reason</source>
-        <translation>Ursache</translation>
+        <translation>Grund</translation>
     </message>
     <message>
         <source>The data has more than %1 groups</source>
@@ -3092,10 +3092,6 @@
     <message>
         <source>Specify the date of its first line</source>
         <translation>Geben Sie das Datum der ersten Zeile an</translation>
-    </message>
-    <message>
-        <source>The file has no time zone, so %1 was assumed</source>
-        <translation>Die Datei enthält keine Zeitzone, daher wurde %1 angenommen</translation>
     </message>
     <message numerus="yes">
         <source>%n times fall in the hour that repeats when the clocks go back in %1. The first occurrence was used</source>
@@ -4431,15 +4427,15 @@
     </message>
     <message>
         <source>%1 was uncordoned before the drain finished and accepts new pods again</source>
-        <translation>%1 wurde entsperrt, bevor das Leeren abgeschlossen war, und nimmt wieder neue Pods an</translation>
+        <translation>%1 wurde entsperrt, bevor die Evakuierung abgeschlossen war, und nimmt wieder neue Pods an</translation>
     </message>
     <message>
         <source>Find out who uncordoned it, then drain it again</source>
-        <translation>Klären Sie, wer den Knoten entsperrt hat, und leeren Sie ihn dann erneut</translation>
+        <translation>Klären Sie, wer den Knoten entsperrt hat, und evakuieren Sie ihn dann erneut</translation>
     </message>
     <message>
         <source>The drain of %1 was stopped</source>
-        <translation>Das Leeren von %1 wurde gestoppt</translation>
+        <translation>Die Evakuierung von %1 wurde gestoppt</translation>
     </message>
     <message>
         <source>Evicted pods do not move back. %1 accepts no new pods until you return it to service</source>
@@ -4471,23 +4467,23 @@
     </message>
     <message>
         <source>Find out why the pods do not terminate, then drain the node again</source>
-        <translation>Klären Sie, warum die Pods nicht beendet werden, und leeren Sie den Knoten dann erneut</translation>
+        <translation>Klären Sie, warum die Pods nicht beendet werden, und evakuieren Sie den Knoten dann erneut</translation>
     </message>
     <message>
         <source>Start the kubelet on %1, then drain the node again</source>
-        <translation>Starten Sie das Kubelet auf %1 und leeren Sie den Knoten dann erneut</translation>
+        <translation>Starten Sie das Kubelet auf %1 und evakuieren Sie den Knoten dann erneut</translation>
     </message>
     <message>
         <source>Start more instances on other nodes or change the disruption budget, then drain the node again</source>
-        <translation>Starten Sie weitere Instanzen auf anderen Knoten oder ändern Sie das Disruption Budget, und leeren Sie den Knoten dann erneut</translation>
+        <translation>Starten Sie weitere Instanzen auf anderen Knoten oder ändern Sie das Disruption Budget, und evakuieren Sie den Knoten dann erneut</translation>
     </message>
     <message>
         <source>Fix what is blocking the pods, then drain the node again</source>
-        <translation>Beheben Sie die Ursache der Blockade und leeren Sie den Knoten dann erneut</translation>
+        <translation>Beheben Sie die Ursache der Blockade und evakuieren Sie den Knoten dann erneut</translation>
     </message>
     <message>
         <source>%1 was not drained after %2: %3</source>
-        <translation>%1 ist nach %2 noch nicht geleert: %3</translation>
+        <translation>%1 ist nach %2 noch nicht evakuiert: %3</translation>
     </message>
     <message>
         <source>%1 remains cordoned</source>
@@ -4497,8 +4493,8 @@
         <source>%1 is drained: %n pods evicted</source>
         <comment>%1 is drained: %n pod evicted</comment>
         <translation>
-            <numerusform>%1 ist geleert: %n Pod entfernt</numerusform>
-            <numerusform>%1 ist geleert: %n Pods entfernt</numerusform>
+            <numerusform>%1 ist evakuiert: %n Pod entfernt</numerusform>
+            <numerusform>%1 ist evakuiert: %n Pods entfernt</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4515,7 +4511,7 @@
     </message>
     <message>
         <source>Draining %1 requires your consent</source>
-        <translation>Das Leeren von %1 erfordert Ihre Zustimmung</translation>
+        <translation>Die Evakuierung von %1 erfordert Ihre Zustimmung</translation>
     </message>
     <message numerus="yes">
         <source>These pods have no controller and will not be recreated: %1</source>
@@ -4535,7 +4531,7 @@
     </message>
     <message>
         <source>Move the pods first, or drain the node again and accept the loss</source>
-        <translation>Verschieben Sie zuerst die Pods, oder leeren Sie den Knoten erneut und akzeptieren Sie den Verlust</translation>
+        <translation>Verschieben Sie zuerst die Pods, oder evakuieren Sie den Knoten erneut und akzeptieren Sie den Verlust</translation>
     </message>
     <message>
         <source>Namespace %1 is being deleted</source>
@@ -5915,7 +5911,7 @@
     </message>
     <message>
         <source>%1 is cordoned</source>
-        <translation>%1 ist für neue Pods gesperrt</translation>
+        <translation>%1 ist gesperrt</translation>
     </message>
     <message>
         <source>No node is busy with another operation</source>
@@ -6516,7 +6512,7 @@
     </message>
     <message>
         <source>Drain this node and return it to service separately</source>
-        <translation>Leeren Sie diesen Knoten separat und nehmen Sie ihn danach wieder in Betrieb</translation>
+        <translation>Evakuieren Sie diesen Knoten separat und nehmen Sie ihn danach wieder in Betrieb</translation>
     </message>
     <message>
         <source>The nodes do not report their version, so the parameter &quot;%1&quot; is required</source>
@@ -6556,7 +6552,7 @@
     </message>
     <message>
         <source>Quorate cannot verify which nodes vote, so the run will stop after draining a node and will not take it offline. To avoid this, connect with %1.</source>
-        <translation>Quorate kann nicht überprüfen, welche Knoten stimmberechtigt sind. Der Lauf hält daher nach dem Leeren eines Knotens an und nimmt ihn nicht außer Betrieb. Um das zu vermeiden, geben Sie beim Verbinden Folgendes an: %1.</translation>
+        <translation>Quorate kann nicht überprüfen, welche Knoten stimmberechtigt sind. Der Lauf hält daher nach der Evakuierung eines Knotens an und nimmt ihn nicht außer Betrieb. Um das zu vermeiden, geben Sie beim Verbinden Folgendes an: %1.</translation>
     </message>
     <message>
         <source>The speed %1 is not between 1 and %2</source>
@@ -6596,7 +6592,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; must run on all nodes, or the cluster would be left on mixed versions</source>
-        <translation>„%1“ muss auf allen Knoten ausgeführt werden, sonst bleibt der Cluster mit gemischten Versionen zurück</translation>
+        <translation>„%1“ muss auf allen Knoten ausgeführt werden, sonst haben sie danach unterschiedliche Versionen</translation>
     </message>
     <message>
         <source>Plan again without selecting nodes</source>
@@ -6852,11 +6848,11 @@
     </message>
     <message>
         <source>The quorum check will not let any node go offline: the cluster has %1 voters and needs %2 for quorum, plus a reserve of %3.</source>
-        <translation>Die Quorumprüfung wird keinen Knoten offline gehen lassen: Der Cluster hat %1 Stimmen und benötigt %2 für das Quorum sowie eine Reserve von %3.</translation>
+        <translation>Die Quorumprüfung wird nicht zulassen, dass ein Knoten offline geht: Der Cluster hat %1 Stimmen und benötigt %2 für das Quorum sowie eine Reserve von %3.</translation>
     </message>
     <message>
         <source>While a node is offline, one more failure would stop the cluster (%1 voters, %2 needed for quorum).</source>
-        <translation>Solange ein Knoten offline ist, würde ein weiterer Ausfall den Cluster stoppen (%1 Stimmen, %2 für das Quorum nötig).</translation>
+        <translation>Solange ein Knoten offline ist, würde ein weiterer Ausfall den Cluster zum Stillstand bringen (%1 Stimmen, %2 für das Quorum nötig).</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 steps are manual. An operator must be present for the whole run.</source>
@@ -6888,7 +6884,7 @@
     </message>
     <message>
         <source>The run is expected to take %1, but the maintenance window lasts only %2. The run will pause before any work that would not finish in time.</source>
-        <translation>Der Lauf dauert voraussichtlich %1, das Wartungsfenster aber nur %2. Der Lauf pausiert vor Arbeiten, die nicht rechtzeitig fertig würden.</translation>
+        <translation>Der Lauf dauert voraussichtlich %1, das Wartungsfenster aber nur %2. Der Lauf hält vor Arbeiten an, die nicht rechtzeitig fertig würden.</translation>
     </message>
     <message>
         <source>This system does not support a maintenance lease. Make sure that no other operator changes the cluster during the run.</source>
@@ -7377,11 +7373,11 @@
     </message>
     <message>
         <source>%1 is busy</source>
-        <translation>%1 ist beschäftigt</translation>
+        <translation>%1 führt einen Vorgang aus</translation>
     </message>
     <message>
         <source>%1 are busy</source>
-        <translation>%1 sind beschäftigt</translation>
+        <translation>%1 führen Vorgänge aus</translation>
     </message>
     <message>
         <source>reported by its peers</source>
@@ -7598,7 +7594,7 @@
     </message>
     <message>
         <source>Mixed versions: %1</source>
-        <translation>Gemischte Versionen: %1</translation>
+        <translation>Unterschiedliche Versionen: %1</translation>
     </message>
     <message>
         <source>An even number of voters adds no fault tolerance: %1 tolerate no more failures than %2</source>
@@ -7642,7 +7638,7 @@
     </message>
     <message>
         <source>%1 is not a ready voter, so quorum is not affected</source>
-        <translation>%1 zählt nicht zu den bereiten Stimmen, das Quorum bleibt daher unberührt</translation>
+        <translation>%1 zählt nicht zu den verfügbaren Stimmen, das Quorum bleibt daher unberührt</translation>
     </message>
     <message>
         <source>%1 does not vote, so quorum is not affected</source>
@@ -7686,7 +7682,7 @@
     </message>
     <message>
         <source>there may be other voters, so quorum may need all %1 ready voters</source>
-        <translation>es kann weitere stimmberechtigte Knoten geben, sodass das Quorum möglicherweise alle %1 bereiten Stimmen erfordert</translation>
+        <translation>es kann weitere stimmberechtigte Knoten geben, sodass das Quorum möglicherweise alle %1 verfügbaren Stimmen erfordert</translation>
     </message>
     <message numerus="yes">
         <source>%n voters remain</source>
@@ -7750,7 +7746,7 @@
     </message>
     <message>
         <source>During that time, one more failure will stop the cluster</source>
-        <translation>In dieser Zeit legt ein weiterer Ausfall den Cluster still</translation>
+        <translation>In dieser Zeit bringt ein weiterer Ausfall den Cluster zum Stillstand</translation>
     </message>
     <message numerus="yes">
         <source>During that time, the cluster tolerates %n more failures</source>
@@ -8114,7 +8110,7 @@
     </message>
     <message>
         <source>One more failure may stop the cluster</source>
-        <translation>Ein weiterer Ausfall kann den Cluster stilllegen</translation>
+        <translation>Bei einem weiteren Ausfall steht der Cluster möglicherweise still</translation>
     </message>
     <message>
         <source>These hosts do not form one cluster</source>
@@ -8142,19 +8138,19 @@
     </message>
     <message>
         <source>%1 is draining</source>
-        <translation>%1 wird geleert</translation>
+        <translation>%1 wird evakuiert</translation>
     </message>
     <message>
         <source>%1 are draining</source>
-        <translation>%1 werden geleert</translation>
+        <translation>%1 werden evakuiert</translation>
     </message>
     <message>
         <source>%1 is drained</source>
-        <translation>%1 ist geleert</translation>
+        <translation>%1 ist evakuiert</translation>
     </message>
     <message>
         <source>%1 are drained</source>
-        <translation>%1 sind geleert</translation>
+        <translation>%1 sind evakuiert</translation>
     </message>
     <message>
         <source>%1 is updating</source>
@@ -8294,11 +8290,11 @@
     </message>
     <message>
         <source>One more failure will stop the cluster</source>
-        <translation>Ein weiterer Ausfall legt den Cluster still</translation>
+        <translation>Bei einem weiteren Ausfall steht der Cluster still</translation>
     </message>
     <message>
         <source>A single failure will stop the cluster</source>
-        <translation>Schon ein Ausfall legt den Cluster still</translation>
+        <translation>Schon bei einem Ausfall steht der Cluster still</translation>
     </message>
     <message numerus="yes">
         <source>The cluster tolerates %n more failures</source>
@@ -8429,10 +8425,6 @@
         <translation>Spitzennutzung</translation>
     </message>
     <message>
-        <source>From</source>
-        <translation>Ab</translation>
-    </message>
-    <message>
         <source>Peak</source>
         <translation>Spitzenwert</translation>
     </message>
@@ -8495,10 +8487,6 @@
     <message>
         <source>The simulation does not cover the time before %1</source>
         <translation>Die Simulation deckt die Zeit vor dem %1 nicht ab</translation>
-    </message>
-    <message>
-        <source>Filtered by %1: %2</source>
-        <translation>Gefiltert nach %1: %2</translation>
     </message>
     <message>
         <source>Before %1, only hourly totals are available (deleted: %2 and %3)</source>
@@ -9007,7 +8995,7 @@
     </message>
     <message>
         <source>Find out why. Then drain the node from its own console and resume, or cancel this run and plan again.</source>
-        <translation>Klären Sie den Grund. Leeren Sie den Knoten dann über seine eigene Konsole und setzen Sie den Lauf fort, oder brechen Sie den Lauf ab und planen Sie neu.</translation>
+        <translation>Klären Sie den Grund. Evakuieren Sie den Knoten dann über seine eigene Konsole und setzen Sie den Lauf fort, oder brechen Sie den Lauf ab und planen Sie neu.</translation>
     </message>
     <message>
         <source>The planned package is not ready on %1</source>
@@ -9055,7 +9043,7 @@
     </message>
     <message>
         <source>Verify the new host key and update your known hosts file, then resume.</source>
-        <translation>Verifizieren Sie den neuen Hostschlüssel, aktualisieren Sie Ihre Datei der bekannten Hosts und setzen Sie den Lauf fort.</translation>
+        <translation>Verifizieren Sie den neuen Hostschlüssel, aktualisieren Sie Ihre known_hosts-Datei und setzen Sie den Lauf fort.</translation>
     </message>
     <message>
         <source>&quot;%2&quot; timed out on %1</source>
@@ -9131,7 +9119,7 @@
     </message>
     <message>
         <source>The outage was not started because a node is not responding</source>
-        <translation>Die geplante Ausfallzeit wurde nicht begonnen, weil ein Knoten nicht antwortet</translation>
+        <translation>Die geplante Ausfallzeit hat nicht begonnen, weil ein Knoten nicht antwortet</translation>
     </message>
     <message>
         <source>The connection to %1 was lost and cannot be reopened</source>
@@ -9151,7 +9139,7 @@
     </message>
     <message>
         <source>This run is working only on %1</source>
-        <translation>Dieser Lauf arbeitet nur an %1</translation>
+        <translation>Dieser Lauf betrifft nur %1</translation>
     </message>
     <message>
         <source>No further commands are being sent to the node</source>
@@ -9163,11 +9151,11 @@
     </message>
     <message>
         <source>This run is not keeping any node out of service</source>
-        <translation>Dieser Lauf hält keinen Knoten außer Betrieb</translation>
+        <translation>Durch diesen Lauf ist kein Knoten außer Betrieb</translation>
     </message>
     <message>
         <source>Its users were not interrupted</source>
-        <translation>Seine Benutzer wurden nicht unterbrochen</translation>
+        <translation>Für seine Benutzer gab es keine Unterbrechung</translation>
     </message>
     <message>
         <source>This step requires a value: %1</source>
@@ -9188,14 +9176,6 @@
     <message>
         <source>Confirmed by %1</source>
         <translation>Bestätigt von %1</translation>
-    </message>
-    <message>
-        <source>Abandoned because the run was ended</source>
-        <translation>Nicht abgeschlossen, weil der Lauf beendet wurde</translation>
-    </message>
-    <message>
-        <source>Failed, and the run was cancelled</source>
-        <translation>Fehlgeschlagen; der Lauf wurde abgebrochen</translation>
     </message>
     <message>
         <source>The run was cancelled</source>
@@ -9467,7 +9447,7 @@
     </message>
     <message>
         <source>%1 will stay on its current version. The cluster will be on mixed versions until it is upgraded</source>
-        <translation>%1 bleibt auf der aktuellen Version. Bis zum Upgrade dieses Knotens läuft der Cluster mit gemischten Versionen</translation>
+        <translation>%1 bleibt auf der aktuellen Version. Bis zum Upgrade dieses Knotens läuft der Cluster mit unterschiedlichen Versionen</translation>
     </message>
     <message>
         <source>There will be no backup to restore</source>
@@ -9511,7 +9491,7 @@
     </message>
     <message>
         <source>The cluster will be left on mixed versions (%1 of %2 nodes upgraded)</source>
-        <translation>Der Cluster bleibt auf gemischten Versionen (%1 von %2 Knoten aktualisiert)</translation>
+        <translation>Die Knoten haben danach unterschiedliche Versionen (%1 von %2 Knoten aktualisiert)</translation>
     </message>
     <message>
         <source>Quorate will stop without making further changes to the cluster</source>
@@ -9787,7 +9767,7 @@
     </message>
     <message>
         <source>The cluster was left on mixed versions (%1)</source>
-        <translation>Der Cluster ist auf gemischten Versionen geblieben (%1)</translation>
+        <translation>Die Knoten haben jetzt unterschiedliche Versionen (%1)</translation>
     </message>
     <message>
         <source>Pending cleanup: %1</source>
@@ -10007,7 +9987,7 @@
     </message>
     <message>
         <source>Run needs attention: %1</source>
-        <translation>Lauf wartet auf Sie: %1</translation>
+        <translation>Lauf erfordert Eingreifen: %1</translation>
     </message>
     <message>
         <source>Open run</source>
@@ -10071,7 +10051,7 @@
     </message>
     <message>
         <source>Pending cleanup</source>
-        <translation>Offene Aufräumaufgaben</translation>
+        <translation>Aufräumaufgaben</translation>
     </message>
     <message>
         <source>A run ended without returning it to service</source>
@@ -10343,7 +10323,7 @@
     </message>
     <message>
         <source>No changes were made. To use that certificate again, install it from its files</source>
-        <translation>Es wurde nichts geändert. Um dieses Zertifikat wieder zu verwenden, installieren Sie es aus seinen Dateien</translation>
+        <translation>Es wurden keine Änderungen vorgenommen. Um dieses Zertifikat wieder zu verwenden, installieren Sie es aus seinen Dateien</translation>
     </message>
     <message>
         <source>The previous certificate has expired. Clients will reject it</source>
@@ -10391,7 +10371,7 @@
     </message>
     <message>
         <source>No changes were made</source>
-        <translation>Es wurde nichts geändert</translation>
+        <translation>Es wurden keine Änderungen vorgenommen</translation>
     </message>
     <message>
         <source>Cluster certificate replacement started: %1</source>
@@ -10407,7 +10387,7 @@
     </message>
     <message>
         <source>No changes were made. Make the keychain available, or specify a backup folder</source>
-        <translation>Es wurde nichts geändert. Stellen Sie den Schlüsselbund bereit oder geben Sie einen Sicherungsordner an</translation>
+        <translation>Es wurden keine Änderungen vorgenommen. Stellen Sie den Schlüsselbund bereit oder geben Sie einen Sicherungsordner an</translation>
     </message>
     <message>
         <source>The previous certificate has changed since you confirmed the rollback</source>
@@ -10431,7 +10411,7 @@
     </message>
     <message>
         <source>On %1, copy %2 to the folder MSSData/certificates. In Administrative WebStation, open Security Setup &gt; Certificates and the list of trusted certificates. Click Import, enter the file name and a friendly name, and submit</source>
-        <translation>Kopieren Sie %2 auf %1 in den Ordner MSSData/certificates. Öffnen Sie in Administrative WebStation Security Setup &gt; Certificates und die Liste der vertrauenswürdigen Zertifikate. Klicken Sie auf Import, geben Sie den Dateinamen und einen Anzeigenamen ein und bestätigen Sie</translation>
+        <translation>Kopieren Sie %2 auf %1 in den Ordner MSSData/certificates. Öffnen Sie in Administrative WebStation Security Setup &gt; Certificates und die Liste der vertrauenswürdigen Zertifikate. Klicken Sie auf Import, geben Sie den Dateinamen und einen Anzeigenamen ein und bestätigen Sie die Eingabe</translation>
     </message>
     <message>
         <source>%1 already exists and would be overwritten by the key</source>
@@ -10539,11 +10519,11 @@
     </message>
     <message>
         <source>%1 accepts no new work. If it has not been drained yet, drain it first</source>
-        <translation>%1 nimmt keine neue Last an. Leeren Sie den Knoten zuerst, falls das noch nicht geschehen ist</translation>
+        <translation>%1 nimmt keine neue Last an. Evakuieren Sie den Knoten zuerst, falls das noch nicht geschehen ist</translation>
     </message>
     <message>
         <source>%1 still accepts work. Drain it first, or its workloads will be interrupted</source>
-        <translation>%1 nimmt noch Last an. Leeren Sie den Knoten zuerst, sonst werden seine Workloads unterbrochen</translation>
+        <translation>%1 nimmt noch Last an. Evakuieren Sie den Knoten zuerst, sonst werden seine Workloads unterbrochen</translation>
     </message>
     <message>
         <source>If you stop waiting or quit Quorate, there is nothing to undo</source>
@@ -10663,7 +10643,7 @@
     </message>
     <message>
         <source>You stopped draining %1</source>
-        <translation>Sie haben das Leeren von %1 gestoppt</translation>
+        <translation>Sie haben die Evakuierung von %1 gestoppt</translation>
     </message>
     <message>
         <source>Pods that have already moved stay where they are. %1 accepts no new work until you return it to service</source>
@@ -10851,7 +10831,7 @@
     </message>
     <message>
         <source>Voters ready</source>
-        <translation>Bereite Stimmen</translation>
+        <translation>Verfügbare Stimmen</translation>
     </message>
     <message>
         <source>Needed for quorum</source>
@@ -11451,7 +11431,7 @@
     </message>
     <message>
         <source>Fix these problems, then start again. No changes were made</source>
-        <translation>Beheben Sie diese Probleme und starten Sie erneut. Es wurde nichts geändert</translation>
+        <translation>Beheben Sie diese Probleme und starten Sie erneut. Es wurden keine Änderungen vorgenommen</translation>
     </message>
     <message>
         <source>%1 confirmed that the cleanup was completed manually</source>
@@ -11745,8 +11725,8 @@
         <source>Simulated %n runs with injected faults</source>
         <comment>Simulated %n run with injected faults</comment>
         <translation>
-            <numerusform>%n Lauf mit künstlichen Fehlern simuliert</numerusform>
-            <numerusform>%n Läufe mit künstlichen Fehlern simuliert</numerusform>
+            <numerusform>%n Lauf mit Störungen simuliert</numerusform>
+            <numerusform>%n Läufe mit Störungen simuliert</numerusform>
         </translation>
     </message>
     <message>
@@ -12397,16 +12377,16 @@
         <source>Degraded %n times, for less than a second in total.</source>
         <comment>Degraded once, for less than a second.</comment>
         <translation>
-            <numerusform>Einmal beeinträchtigt, für weniger als eine Sekunde.</numerusform>
-            <numerusform>%n-mal beeinträchtigt, insgesamt weniger als eine Sekunde.</numerusform>
+            <numerusform>Eine Einschränkung von weniger als einer Sekunde.</numerusform>
+            <numerusform>%n Einschränkungen, zusammen weniger als eine Sekunde.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Degraded %n times, for %1 in total.</source>
         <comment>Degraded once, for %1.</comment>
         <translation>
-            <numerusform>Einmal beeinträchtigt, für %1.</numerusform>
-            <numerusform>%n-mal beeinträchtigt, insgesamt %1.</numerusform>
+            <numerusform>Eine Einschränkung, Dauer %1.</numerusform>
+            <numerusform>%n Einschränkungen, Gesamtdauer %1.</numerusform>
         </translation>
     </message>
     <message>
@@ -12435,7 +12415,7 @@
     </message>
     <message>
         <source>You declined to enter a secret</source>
-        <translation>Sie haben die Eingabe eines geheimen Werts abgelehnt</translation>
+        <translation>Sie haben die Eingabe eines vertraulichen Werts abgelehnt</translation>
     </message>
     <message>
         <source>You declined a prompt while signing in to %1</source>
@@ -12465,8 +12445,8 @@
         <source>Degraded (tolerates %n failures)</source>
         <comment>Degraded (tolerates %n failure)</comment>
         <translation>
-            <numerusform>Beeinträchtigt (toleriert %n Ausfall)</numerusform>
-            <numerusform>Beeinträchtigt (toleriert %n Ausfälle)</numerusform>
+            <numerusform>Eingeschränkt (toleriert %n Ausfall)</numerusform>
+            <numerusform>Eingeschränkt (toleriert %n Ausfälle)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -12513,8 +12493,8 @@
         <source>%n items need attention</source>
         <comment>%n item needs attention</comment>
         <translation>
-            <numerusform>%n Problem erfordert Ihre Aufmerksamkeit</numerusform>
-            <numerusform>%n Probleme erfordern Ihre Aufmerksamkeit</numerusform>
+            <numerusform>Handlungsbedarf bei %n Problem</numerusform>
+            <numerusform>Handlungsbedarf bei %n Problemen</numerusform>
         </translation>
     </message>
     <message>
@@ -12583,14 +12563,6 @@
         <translation>
             <numerusform>%n Zeile wurde verworfen.</numerusform>
             <numerusform>%n Zeilen wurden verworfen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n days…</source>
-        <comment>%n day…</comment>
-        <translation>
-            <numerusform>%n Tag…</numerusform>
-            <numerusform>%n Tage…</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -12719,7 +12691,7 @@
     </message>
     <message>
         <source>Until then, %1 may stay drained and serve no users.</source>
-        <translation>Bis dahin möglicherweise geleert und für Benutzer nicht verfügbar: %1.</translation>
+        <translation>Bis dahin möglicherweise evakuiert und für Benutzer nicht verfügbar: %1.</translation>
     </message>
     <message numerus="yes">
         <source>Start downgrade of %n nodes</source>
@@ -13734,10 +13706,6 @@
         <translation>Aufbewahrungsdauer der Detaildaten in Tagen anzeigen oder festlegen</translation>
     </message>
     <message>
-        <source>Show or set the number of licences in each pool</source>
-        <translation>Lizenzanzahl der Pools anzeigen oder festlegen</translation>
-    </message>
-    <message>
         <source>Check that the folder is writable and has free space</source>
         <translation>Prüfen Sie, ob der Ordner beschreibbar ist und genug Speicherplatz frei ist</translation>
     </message>
@@ -13807,7 +13775,7 @@
     </message>
     <message>
         <source>Stopping…</source>
-        <translation>Wird angehalten…</translation>
+        <translation>Wird gestoppt…</translation>
     </message>
     <message>
         <source>%1 must be a number of seconds from 0 to %2</source>
@@ -13823,7 +13791,7 @@
     </message>
     <message>
         <source>Move work off a node and take it out of service</source>
-        <translation>Einen Knoten leeren und außer Betrieb nehmen</translation>
+        <translation>Einen Knoten evakuieren und außer Betrieb nehmen</translation>
     </message>
     <message>
         <source>also delete pods that will not be recreated on another node</source>
@@ -13839,11 +13807,11 @@
     </message>
     <message>
         <source>timeout for the whole drain (default: 10 minutes)</source>
-        <translation>Zeitlimit für das gesamte Leeren (Standard: 10 Minuten)</translation>
+        <translation>Zeitlimit für die gesamte Evakuierung (Standard: 10 Minuten)</translation>
     </message>
     <message>
         <source>Return a drained node to service</source>
-        <translation>Einen geleerten Knoten wieder in Betrieb nehmen</translation>
+        <translation>Einen evakuierten Knoten wieder in Betrieb nehmen</translation>
     </message>
     <message>
         <source>Reboot a node, or monitor a manual reboot if Quorate cannot do it</source>
@@ -14569,7 +14537,7 @@
     </message>
     <message>
         <source>cordoned, accepts no new work</source>
-        <translation>gesperrt, nimmt keine neue Arbeit an</translation>
+        <translation>gesperrt, nimmt keine neue Last an</translation>
     </message>
     <message>
         <source>Not polled yet</source>
@@ -14955,7 +14923,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The certificate is not trusted</source>
-        <translation>Dem Zertifikat wird nicht vertraut</translation>
+        <translation>Das Zertifikat ist nicht vertrauenswürdig</translation>
     </message>
     <message>
         <source>No password is saved for this cluster</source>
@@ -15147,7 +15115,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>This is expected if you are continuing an upgrade. Finish it soon, because mixed versions can cause errors.</source>
-        <translation>Das ist zu erwarten, wenn Sie ein Upgrade fortsetzen. Schließen Sie es bald ab, da gemischte Versionen Fehler verursachen können.</translation>
+        <translation>Das ist zu erwarten, wenn Sie ein Upgrade fortsetzen. Schließen Sie es bald ab, da unterschiedliche Versionen Fehler verursachen können.</translation>
     </message>
     <message>
         <source>Create and download a backup and its key</source>
@@ -15215,7 +15183,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Timeout for draining a node</source>
-        <translation>Zeitlimit für das Leeren eines Knotens</translation>
+        <translation>Zeitlimit für die Evakuierung eines Knotens</translation>
     </message>
     <message>
         <source>Node is cordoned</source>
@@ -15247,7 +15215,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Drain the node</source>
-        <translation>Knoten leeren</translation>
+        <translation>Knoten evakuieren</translation>
     </message>
     <message>
         <source>Quorum check before the maintenance work</source>
@@ -15467,7 +15435,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Drain the server</source>
-        <translation>Server leeren</translation>
+        <translation>Server evakuieren</translation>
     </message>
     <message>
         <source>Restart the server</source>
@@ -17219,7 +17187,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Save and clear the logs of {node}</source>
-        <translation>Protokolle von {node} speichern und leeren</translation>
+        <translation>Protokolle von {node} speichern und löschen</translation>
     </message>
     <message>
         <source>Under Log/Monitoring, click Save All Logs, and then Clear Log for each of the event, user access, administrator access and sensor logs. Under Log/Monitoring &gt; Client Logs &gt; Uploaded Logs, and under Maintenance &gt; Troubleshooting &gt; System Snapshot, download the files that you want to keep, and delete all of them.</source>
@@ -17358,10 +17326,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>%1 (zwischengespeichert)</translation>
     </message>
     <message>
-        <source>readyz does not answer</source>
-        <translation>readyz antwortet nicht</translation>
-    </message>
-    <message>
         <source>etcd is silent</source>
         <translation>etcd antwortet nicht</translation>
     </message>
@@ -17371,7 +17335,219 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The cluster will have %1 voters, and an even number adds no fault tolerance. Add or remove another voter afterwards</source>
-        <translation>Der Cluster wird %1 stimmberechtigte Knoten haben; eine gerade Anzahl erhöht die Ausfalltoleranz nicht. Fügen Sie danach einen weiteren hinzu oder entfernen Sie einen</translation>
+        <translation>Der Cluster wird %1 stimmberechtigte Knoten haben; eine gerade Anzahl erhöht die Ausfalltoleranz nicht. Entfernen oder ergänzen Sie danach einen weiteren Knoten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n certificates were checked on %1 endpoints</source>
+        <comment>%n certificate was checked on %1 endpoints</comment>
+        <translation>
+            <numerusform>%n Zertifikat wurde an %1 Endpunkten geprüft</numerusform>
+            <numerusform>%n Zertifikate wurden an %1 Endpunkten geprüft</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This certificate can be installed, but clients will reject it on every endpoint</source>
+        <translation>Dieses Zertifikat kann installiert werden, aber Clients werden es an allen Endpunkten ablehnen</translation>
+    </message>
+    <message numerus="yes">
+        <source>This certificate can be installed, but clients will reject it on %n endpoints</source>
+        <comment>This certificate can be installed, but clients will reject it on %n endpoint</comment>
+        <translation>
+            <numerusform>Dieses Zertifikat kann installiert werden, aber Clients werden es an %n Endpunkt ablehnen</numerusform>
+            <numerusform>Dieses Zertifikat kann installiert werden, aber Clients werden es an %n Endpunkten ablehnen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file has no time zone, so its times are read as %1</source>
+        <translation>Die Datei enthält keine Zeitzone, daher gelten ihre Zeiten als %1</translation>
+    </message>
+    <message>
+        <source>readyz does not respond</source>
+        <translation>readyz antwortet nicht</translation>
+    </message>
+    <message>
+        <source>This procedure is for older versions. Choose another one</source>
+        <translation>Dieses Verfahren ist für ältere Versionen bestimmt. Wählen Sie ein anderes</translation>
+    </message>
+    <message>
+        <source>%1 can be identified only by its original name. Rename it to %2</source>
+        <translation>%1 lässt sich nur am ursprünglichen Namen erkennen. Benennen Sie die Datei in %2 um</translation>
+    </message>
+    <message>
+        <source>Hour starting</source>
+        <translation>Stunde ab</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Datum</translation>
+    </message>
+    <message>
+        <source>Week starting</source>
+        <translation>Woche ab</translation>
+    </message>
+    <message>
+        <source>Month starting</source>
+        <translation>Monat ab</translation>
+    </message>
+    <message>
+        <source>Usage by user</source>
+        <translation>Nutzung nach Benutzer</translation>
+    </message>
+    <message>
+        <source>Usage by machine</source>
+        <translation>Nutzung nach Rechner</translation>
+    </message>
+    <message>
+        <source>Usage by address</source>
+        <translation>Nutzung nach Adresse</translation>
+    </message>
+    <message>
+        <source>Usage by host</source>
+        <translation>Nutzung nach Host</translation>
+    </message>
+    <message>
+        <source>Usage by product</source>
+        <translation>Nutzung nach Produkt</translation>
+    </message>
+    <message>
+        <source>Usage by version</source>
+        <translation>Nutzung nach Version</translation>
+    </message>
+    <message>
+        <source>Usage by pool</source>
+        <translation>Nutzung nach Pool</translation>
+    </message>
+    <message>
+        <source>%1 filter: %2</source>
+        <translation>Filter nach %1: %2</translation>
+    </message>
+    <message>
+        <source>report.html matches the journal and report.json</source>
+        <translation>report.html stimmt mit dem Journal und report.json überein</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 to restart</source>
+        <translation>Warten auf den Neustart von %1</translation>
+    </message>
+    <message>
+        <source>Refreshing the status of %1</source>
+        <translation>Status von %1 wird aktualisiert</translation>
+    </message>
+    <message>
+        <source>Checking whether this step is needed</source>
+        <translation>Es wird geprüft, ob dieser Schritt nötig ist</translation>
+    </message>
+    <message>
+        <source>Trusted CA added: %1</source>
+        <translation>Vertrauenswürdige CA hinzugefügt: %1</translation>
+    </message>
+    <message>
+        <source>Trusted CA removed: %1</source>
+        <translation>Vertrauenswürdige CA entfernt: %1</translation>
+    </message>
+    <message>
+        <source>%1 will be cordoned and its pods evicted, as their disruption budgets allow. DaemonSet pods and static pods keep running. No new pods are scheduled on it until you return it to service.</source>
+        <translation>%1 wird gesperrt, und seine Pods werden entfernt, soweit ihre Disruption Budgets es zulassen. DaemonSet-Pods und statische Pods laufen weiter. Der Knoten erhält keine neuen Pods, bis Sie ihn wieder in Betrieb nehmen.</translation>
+    </message>
+    <message>
+        <source>%1 will be uncordoned and accept new pods again. Evicted pods do not move back.</source>
+        <translation>%1 wird entsperrt und nimmt wieder neue Pods an. Verschobene Pods kehren nicht zurück.</translation>
+    </message>
+    <message>
+        <source>Check the state of the nodes and the logs of %1, then redeploy it again. The redeploy will start again from the first node</source>
+        <translation>Prüfen Sie den Zustand der Knoten und die Protokolle von %1 und rollen Sie den Dienst dann noch einmal neu aus. Das Ausrollen beginnt wieder beim ersten Knoten</translation>
+    </message>
+    <message>
+        <source>This file was already imported</source>
+        <translation>Diese Datei wurde bereits importiert</translation>
+    </message>
+    <message>
+        <source>This file was already imported with other settings</source>
+        <translation>Diese Datei wurde bereits mit anderen Einstellungen importiert</translation>
+    </message>
+    <message>
+        <source>This file was already imported with the time zone %1</source>
+        <translation>Diese Datei wurde bereits mit der Zeitzone %1 importiert</translation>
+    </message>
+    <message>
+        <source>This import replaces the earlier one, so that the usage is not counted twice</source>
+        <translation>Dieser Import ersetzt den früheren, damit die Nutzung nicht doppelt gezählt wird</translation>
+    </message>
+    <message>
+        <source>Rows that are already stored are not counted twice</source>
+        <translation>Bereits gespeicherte Zeilen werden nicht doppelt gezählt</translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n days…</source>
+        <comment>For %n day…</comment>
+        <translation>
+            <numerusform>%n Tag lang…</numerusform>
+            <numerusform>%n Tage lang…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The earlier import of this file was replaced</source>
+        <translation>Der frühere Import dieser Datei wurde ersetzt</translation>
+    </message>
+    <message>
+        <source>Its usage may now be counted twice</source>
+        <translation>Die Nutzung daraus wird jetzt möglicherweise doppelt gezählt</translation>
+    </message>
+    <message>
+        <source>The commands of quoratectl %1 are: %2</source>
+        <translation>Die Befehle von quoratectl %1 sind: %2</translation>
+    </message>
+    <message>
+        <source>%1 needs a command</source>
+        <translation>%1 erfordert einen Befehl</translation>
+    </message>
+    <message>
+        <source>Did you mean quoratectl %1?</source>
+        <translation>Meinten Sie quoratectl %1?</translation>
+    </message>
+    <message>
+        <source>Its usage may now be counted twice. To keep only this import, repeat the command with --replace</source>
+        <translation>Die Nutzung daraus wird jetzt möglicherweise doppelt gezählt. Um nur diesen Import zu behalten, wiederholen Sie den Befehl mit --replace</translation>
+    </message>
+    <message>
+        <source>A new pool &quot;%1&quot; was created, which has no usage data</source>
+        <translation>Ein neuer Pool „%1“ wurde angelegt, für den keine Nutzungsdaten vorliegen</translation>
+    </message>
+    <message>
+        <source>Existing pools, most similar first: %1</source>
+        <translation>Vorhandene Pools, die ähnlichsten zuerst: %1</translation>
+    </message>
+    <message>
+        <source>If the name is wrong, remove the pool with: quoratectl meter pools &quot;%1&quot; --remove</source>
+        <translation>Falls der Name falsch ist, entfernen Sie den Pool mit: quoratectl meter pools &quot;%1&quot; --remove</translation>
+    </message>
+    <message>
+        <source>--remove requires a pool and cannot be combined with --licences</source>
+        <translation>--remove erfordert einen Pool und kann nicht mit --licences kombiniert werden</translation>
+    </message>
+    <message>
+        <source>No matching licence count was found for &quot;%1&quot;</source>
+        <translation>Für „%1“ wurde keine passende Lizenzanzahl gefunden</translation>
+    </message>
+    <message>
+        <source>List the counts with: quoratectl meter pools</source>
+        <translation>Die Lizenzanzahlen zeigt: quoratectl meter pools</translation>
+    </message>
+    <message>
+        <source>replace earlier imports of this file that had another time zone or other settings</source>
+        <translation>frühere Importe dieser Datei mit anderer Zeitzone oder anderen Einstellungen ersetzen</translation>
+    </message>
+    <message>
+        <source>remove the pool&apos;s licence counts, or only the one that starts at --from</source>
+        <translation>die Lizenzanzahlen des Pools entfernen, oder nur die ab --from gültige</translation>
+    </message>
+    <message>
+        <source>Show, set or remove the number of licences in each pool</source>
+        <translation>Anzahl der Lizenzen je Pool anzeigen, festlegen oder entfernen</translation>
+    </message>
+    <message>
+        <source>Connect to one with quoratectl connect FILE or ADDRESS. For other ways, see quoratectl connect --help</source>
+        <translation>Verbinden Sie einen Cluster mit quoratectl connect FILE oder ADDRESS. Weitere Möglichkeiten zeigt quoratectl connect --help</translation>
     </message>
 </context>
 <context>
@@ -17640,6 +17816,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Every change made with Quorate on this computer is listed with its time and user.</source>
         <translation>Jede Änderung, die mit Quorate auf diesem Computer vorgenommen wird, erscheint hier mit Zeit und Benutzer.</translation>
     </message>
+    <message>
+        <source>Select an entry to read it in full.</source>
+        <translation>Wählen Sie einen Eintrag aus, um ihn vollständig zu lesen.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::AlertsDialog</name>
@@ -17857,10 +18037,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Zertifikate filtern</translation>
     </message>
     <message>
-        <source>This cluster only</source>
-        <translation>Nur dieser Cluster</translation>
-    </message>
-    <message>
         <source>Refresh</source>
         <translation>Aktualisieren</translation>
     </message>
@@ -17992,6 +18168,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>CSV files (*.csv)</source>
         <translation>CSV-Dateien (*.csv)</translation>
     </message>
+    <message>
+        <source>Only this cluster</source>
+        <translation>Nur dieser Cluster</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::CertificateView</name>
@@ -18082,7 +18262,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <name>quorate::ui::CleanupPage</name>
     <message>
         <source>Pending cleanup</source>
-        <translation>Offene Aufräumaufgaben</translation>
+        <translation>Aufräumaufgaben</translation>
     </message>
     <message>
         <source>No cleanup tasks are pending</source>
@@ -18161,7 +18341,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Confirm voters</source>
-        <translation>Knoten bestätigen</translation>
+        <translation>Stimmberechtigte Knoten bestätigen</translation>
     </message>
     <message>
         <source>Not now</source>
@@ -18263,7 +18443,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Pending cleanup</source>
-        <translation>Offene Aufräumaufgaben</translation>
+        <translation>Aufräumaufgaben</translation>
     </message>
     <message>
         <source>%1 open</source>
@@ -18356,10 +18536,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Fortfahren</translation>
     </message>
     <message>
-        <source>Hosts over SSH</source>
-        <translation>Hosts über SSH</translation>
-    </message>
-    <message>
         <source>Allow the commands of %1 to run on your hosts?</source>
         <translation>Dürfen die Befehle von %1 auf Ihren Hosts ausgeführt werden?</translation>
     </message>
@@ -18386,14 +18562,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>A cluster file lists the nodes and their CA, and never contains a password. %1 If you enter an address, Quorate shows that node&apos;s certificate and then discovers the other nodes. You can also drop a file here.</source>
         <translation>Eine Clusterdatei enthält die Knoten und ihre CA, aber nie ein Passwort. %1 Wenn Sie eine Adresse eingeben, zeigt Quorate das Zertifikat dieses Knotens und ermittelt dann die übrigen Knoten. Sie können auch eine Datei hierher ziehen.</translation>
-    </message>
-    <message>
-        <source>Hosts over SSH…</source>
-        <translation>Hosts über SSH…</translation>
-    </message>
-    <message>
-        <source>For MSS, Key Manager, CipherTrust Manager, Connect Secure, etcd and others. Quorate uses your SSH client, keys and known hosts.</source>
-        <translation>Für MSS, Key Manager, CipherTrust Manager, Connect Secure, etcd und andere. Quorate verwendet Ihren SSH-Client, Ihre Schlüssel und Ihre bekannten Hosts.</translation>
     </message>
     <message>
         <source>Choose a cluster file or a kubeconfig</source>
@@ -18430,6 +18598,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>In production, you must type a node&apos;s name to restart it or shut it down outside an upgrade. Until you choose, the cluster is treated as production. You can change this later in the Cluster menu.</source>
         <translation>In der Produktion müssen Sie den Namen eines Knotens eingeben, um ihn außerhalb eines Upgrades neu zu starten oder herunterzufahren. Bis Sie eine Umgebung wählen, gilt der Cluster als Produktion. Sie können das später im Menü „Cluster“ ändern.</translation>
+    </message>
+    <message>
+        <source>Choose a product…</source>
+        <translation>Produkt auswählen…</translation>
+    </message>
+    <message>
+        <source>For MSS, Key Manager, CipherTrust Manager, Pulse Secure (Ivanti Connect Secure), etcd, keepalived, Patroni and your own systems. Quorate connects over SSH or HTTPS, depending on the product.</source>
+        <translation>Für MSS, Key Manager, CipherTrust Manager, Pulse Secure (Ivanti Connect Secure), etcd, keepalived, Patroni und eigene Systeme. Quorate verbindet sich je nach Produkt über SSH oder HTTPS.</translation>
+    </message>
+    <message>
+        <source>Choose the product and enter its hosts</source>
+        <translation>Produkt auswählen und Hosts eingeben</translation>
     </message>
 </context>
 <context>
@@ -18658,6 +18838,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Text files (*.txt)</source>
         <translation>Textdateien (*.txt)</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>Abgedeckt</translation>
     </message>
 </context>
 <context>
@@ -19004,14 +19188,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Importieren</translation>
     </message>
     <message>
-        <source>Time zone</source>
-        <translation>Zeitzone</translation>
-    </message>
-    <message>
-        <source>Applies to times that have no time zone. The preview shows all times in %1.</source>
-        <translation>Gilt für Zeitangaben ohne Zeitzone. Die Vorschau zeigt alle Zeiten in %1.</translation>
-    </message>
-    <message>
         <source>Date format</source>
         <translation>Datumsformat</translation>
     </message>
@@ -19053,7 +19229,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Reason</source>
-        <translation>Ursache</translation>
+        <translation>Grund</translation>
     </message>
     <message>
         <source>No rows were rejected.</source>
@@ -19098,6 +19274,22 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Examples</source>
         <translation>Beispiele</translation>
+    </message>
+    <message>
+        <source>Time zone of the file</source>
+        <translation>Zeitzone der Datei</translation>
+    </message>
+    <message>
+        <source>Applies to times that have no time zone.</source>
+        <translation>Gilt für Zeiten ohne Zeitzone.</translation>
+    </message>
+    <message>
+        <source>Preview (times in %1)</source>
+        <translation>Vorschau (Zeiten in %1)</translation>
+    </message>
+    <message>
+        <source>Replace earlier import</source>
+        <translation>Früheren Import ersetzen</translation>
     </message>
 </context>
 <context>
@@ -19202,11 +19394,11 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Voters ready, observed: %1.</source>
-        <translation>Bereite Stimmen, beobachtet: %1.</translation>
+        <translation>Verfügbare Stimmen, beobachtet: %1.</translation>
     </message>
     <message>
         <source>Nodes ready, observed: %1.</source>
-        <translation>Bereite Knoten, beobachtet: %1.</translation>
+        <translation>Betriebsbereite Knoten, beobachtet: %1.</translation>
     </message>
     <message>
         <source>Forecast: %1.</source>
@@ -19463,7 +19655,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Impact</source>
-        <translation>Auswirkungen</translation>
+        <translation>Auswirkung</translation>
     </message>
     <message>
         <source>Select a node to see the impact of removing or adding it.</source>
@@ -19582,7 +19774,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Reco&amp;nnect…</source>
-        <translation>&amp;Erneut verbinden…</translation>
+        <translation>N&amp;eu verbinden…</translation>
     </message>
     <message>
         <source>&amp;Edit</source>
@@ -19764,7 +19956,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Reason</source>
-        <translation>Ursache</translation>
+        <translation>Grund</translation>
     </message>
     <message>
         <source>1 session</source>
@@ -19773,6 +19965,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1 sessions</source>
         <translation>%1 Sitzungen</translation>
+    </message>
+    <message>
+        <source>Total of %1 pools</source>
+        <translation>Summe aus %1 Pools</translation>
     </message>
 </context>
 <context>
@@ -19791,11 +19987,11 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Keeps the cluster</source>
-        <translation>Behält den Cluster bei</translation>
+        <translation>Cluster bleibt bestehen</translation>
     </message>
     <message>
         <source>Rebuilds the cluster</source>
-        <translation>Baut den Cluster neu auf</translation>
+        <translation>Cluster wird neu aufgebaut</translation>
     </message>
     <message>
         <source>Can skip versions</source>
@@ -19925,7 +20121,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>&amp;Drain…</source>
-        <translation>&amp;Leeren…</translation>
+        <translation>&amp;Evakuieren (Drain)…</translation>
     </message>
     <message>
         <source>&amp;Return to service…</source>
@@ -19965,7 +20161,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Stop &amp;draining</source>
-        <translation>Leeren &amp;abbrechen</translation>
+        <translation>Evakuierung &amp;abbrechen</translation>
     </message>
     <message>
         <source>Nothing was sent to the node, so there is nothing to undo</source>
@@ -19973,7 +20169,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Pods that have already moved stay where they are. The node accepts no new work until you return it to service</source>
-        <translation>Bereits verschobene Pods bleiben, wo sie sind. Der Knoten nimmt keine neue Arbeit an, bis Sie ihn wieder in Betrieb nehmen</translation>
+        <translation>Bereits verschobene Pods bleiben, wo sie sind. Der Knoten nimmt keine neue Last an, bis Sie ihn wieder in Betrieb nehmen</translation>
     </message>
     <message>
         <source>Start monitoring</source>
@@ -20025,6 +20221,21 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Connect manually: ssh %1</source>
         <translation>Verbinden Sie sich manuell: ssh %1</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::NodePages</name>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Sicherungen</translation>
     </message>
 </context>
 <context>
@@ -20115,11 +20326,11 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Scheduling</source>
-        <translation>Zuteilung</translation>
+        <translation>Scheduling</translation>
     </message>
     <message>
         <source>cordoned, accepts no new work</source>
-        <translation>gesperrt, nimmt keine neue Arbeit an</translation>
+        <translation>gesperrt, nimmt keine neue Last an</translation>
     </message>
     <message>
         <source>Staged</source>
@@ -20167,7 +20378,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Clear the filter to see all nodes.</source>
-        <translation>Leeren Sie den Filter, um alle Knoten zu sehen.</translation>
+        <translation>Löschen Sie den Filter, um alle Knoten zu sehen.</translation>
     </message>
     <message>
         <source>No node selected</source>
@@ -20198,7 +20409,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Voters ready</source>
-        <translation>Bereite Stimmen</translation>
+        <translation>Verfügbare Stimmen</translation>
     </message>
     <message>
         <source>Needs attention</source>
@@ -20222,7 +20433,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Nodes ready</source>
-        <translation>Bereite Knoten</translation>
+        <translation>Betriebsbereite Knoten</translation>
     </message>
     <message>
         <source>quorum needs %1</source>
@@ -20266,7 +20477,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Pending cleanup</source>
-        <translation>Offene Aufräumaufgaben</translation>
+        <translation>Aufräumaufgaben</translation>
     </message>
     <message>
         <source>Maintenance lease</source>
@@ -20413,6 +20624,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>No data from %1 to %2.</source>
         <translation>Keine Daten von %1 bis %2.</translation>
     </message>
+    <message>
+        <source>MMM yyyy</source>
+        <translation>MMM yyyy</translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <translation>d. MMM</translation>
+    </message>
+    <message>
+        <source>ddd HH:mm</source>
+        <translation>ddd HH:mm</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PhaseBoard</name>
@@ -20422,7 +20645,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Drain</source>
-        <translation>Leeren</translation>
+        <translation>Evakuieren</translation>
     </message>
     <message>
         <source>Install</source>
@@ -20434,7 +20657,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Verify</source>
-        <translation>Kontrolle</translation>
+        <translation>Verifizieren</translation>
     </message>
     <message>
         <source>Final steps</source>
@@ -20576,7 +20799,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Simulating the plan with injected faults…</source>
-        <translation>Plan wird mit künstlichen Fehlern simuliert…</translation>
+        <translation>Plan wird mit simulierten Störungen getestet…</translation>
     </message>
     <message>
         <source>Users will be disconnected during this run. Type &lt;b&gt;%1&lt;/b&gt; to confirm.</source>
@@ -20630,14 +20853,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Vom Cluster gemeldet</translation>
     </message>
     <message>
-        <source>Applies from now on.</source>
-        <translation>Gilt ab jetzt.</translation>
-    </message>
-    <message>
-        <source>Also applies to past usage.</source>
-        <translation>Gilt auch für die bisherige Nutzung.</translation>
-    </message>
-    <message>
         <source>Enter a whole number of 1 or more.</source>
         <translation>Geben Sie eine ganze Zahl ab 1 ein.</translation>
     </message>
@@ -20649,6 +20864,42 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Warning threshold: %1.</source>
         <translation>Warnschwelle: %1.</translation>
     </message>
+    <message>
+        <source>Valid from (%1)</source>
+        <translation>Gültig ab (%1)</translation>
+    </message>
+    <message>
+        <source>Editing a number also corrects past reports. If you bought or returned licences, add a change instead.</source>
+        <translation>Wenn Sie eine Zahl bearbeiten, korrigieren Sie auch frühere Berichte. Haben Sie Lizenzen gekauft oder zurückgegeben, fügen Sie stattdessen eine Änderung hinzu.</translation>
+    </message>
+    <message>
+        <source>Add change</source>
+        <translation>Änderung hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Valid from</source>
+        <translation>Gültig ab</translation>
+    </message>
+    <message>
+        <source>Start of the data</source>
+        <translation>Beginn der Daten</translation>
+    </message>
+    <message>
+        <source>Enter dates in the format 2026-03-31.</source>
+        <translation>Geben Sie das Datum im Format 2026-03-31 ein.</translation>
+    </message>
+    <message>
+        <source>Two numbers are valid from the same time. Change one date, or remove one.</source>
+        <translation>Zwei Zahlen gelten ab demselben Zeitpunkt. Ändern Sie ein Datum oder entfernen Sie eine Zahl.</translation>
+    </message>
+    <message>
+        <source>The number of licences will be unknown.</source>
+        <translation>Die Anzahl der Lizenzen ist danach unbekannt.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PracticeMenu</name>
@@ -20658,7 +20909,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Stays down after a restart</source>
-        <translation>Bleibt nach einem Neustart aus</translation>
+        <translation>Bleibt nach einem Neustart offline</translation>
     </message>
     <message>
         <source>Fails verification after an upgrade</source>
@@ -20729,16 +20980,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>&amp;Einschalten</translation>
     </message>
     <message>
-        <source>Starting a practice cluster with three nodes. This takes a few seconds.</source>
-        <translation>Ein Übungscluster mit drei Knoten wird gestartet. Das dauert einige Sekunden.</translation>
+        <source>Show members and spare nodes</source>
+        <translation>Mitglieder und Reserveknoten anzeigen</translation>
+    </message>
+    <message>
+        <source>Starting a practice cluster with three nodes and a spare. This takes a few seconds.</source>
+        <translation>Ein Übungscluster mit drei Knoten und einem Reserveknoten wird gestartet. Das dauert einige Sekunden.</translation>
     </message>
 </context>
 <context>
     <name>quorate::ui::ProductsPane</name>
-    <message>
-        <source>Pages</source>
-        <translation>Seiten</translation>
-    </message>
     <message>
         <source>Services</source>
         <translation>Dienste</translation>
@@ -20748,24 +20999,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Produkte</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Mitglieder</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Sicherungen</translation>
-    </message>
-    <message>
         <source>Replication</source>
         <translation>Replikation</translation>
     </message>
     <message>
         <source>Licences</source>
         <translation>Lizenzen</translation>
-    </message>
-    <message>
-        <source>Step %1 of %2 · %3 · %4</source>
-        <translation>Schritt %1 von %2 · %3 · %4</translation>
     </message>
 </context>
 <context>
@@ -21212,11 +21451,11 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Started %1 by %2</source>
-        <translation>Gestartet %1 von %2</translation>
+        <translation>Start %1 durch %2</translation>
     </message>
     <message>
         <source>Ended %1</source>
-        <translation>Beendet %1</translation>
+        <translation>Ende %1</translation>
     </message>
     <message>
         <source>Estimated end %1</source>
@@ -21601,7 +21840,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Maintain nodes…</source>
-        <translation>Knoten warten…</translation>
+        <translation>Knotenwartung…</translation>
     </message>
     <message>
         <source>No runs yet.</source>
@@ -21613,7 +21852,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Click Maintain nodes… to plan one.</source>
-        <translation>Klicken Sie auf „Knoten warten…“, um einen Lauf zu planen.</translation>
+        <translation>Klicken Sie auf „Knotenwartung…“, um einen Lauf zu planen.</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -21652,7 +21891,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>read-write</source>
-        <translation>Lesen und Schreiben</translation>
+        <translation>Schreibzugriff</translation>
     </message>
 </context>
 <context>
@@ -21667,19 +21906,19 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Voters ready over time</source>
-        <translation>Bereite Stimmen im Zeitverlauf</translation>
+        <translation>Verfügbare Stimmen im Zeitverlauf</translation>
     </message>
     <message>
         <source>Nodes ready over time</source>
-        <translation>Bereite Knoten im Zeitverlauf</translation>
+        <translation>Betriebsbereite Knoten im Zeitverlauf</translation>
     </message>
     <message>
         <source>Ready voters out of %1, with %2 needed for quorum.</source>
-        <translation>Bereite Stimmen von %1; das Quorum erfordert %2.</translation>
+        <translation>Verfügbare Stimmen von insgesamt %1; das Quorum erfordert %2.</translation>
     </message>
     <message>
         <source>Ready nodes out of %1, with %2 needed.</source>
-        <translation>Bereite Knoten von %1; nötig sind %2.</translation>
+        <translation>Betriebsbereite Knoten von insgesamt %1; nötig sind %2.</translation>
     </message>
     <message>
         <source>Observed: %1.</source>
@@ -21719,6 +21958,17 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Step %1</source>
         <translation>Schritt %1</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::TabbedPane</name>
+    <message>
+        <source>Pages</source>
+        <translation>Seiten</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2 · %3 · %4</source>
+        <translation>Schritt %1 von %2 · %3 · %4</translation>
     </message>
 </context>
 <context>
@@ -21885,7 +22135,7 @@ SHA-256 %4</translation>
     </message>
     <message>
         <source>Fix the failed checks to continue.</source>
-        <translation>Beheben Sie die Probleme aus den Prüfungen, um fortzufahren.</translation>
+        <translation>Beheben Sie die gefundenen Probleme, um fortzufahren.</translation>
     </message>
     <message>
         <source>No plan has been created.</source>
@@ -21924,7 +22174,7 @@ SHA-256 %4</translation>
     </message>
     <message>
         <source>Its nodes are maintained without a package. Select a method instead.</source>
-        <translation>Seine Knoten werden ohne Paket gewartet. Wählen Sie stattdessen ein Verfahren aus.</translation>
+        <translation>Die Wartung seiner Knoten erfordert kein Paket. Wählen Sie stattdessen ein Verfahren aus.</translation>
     </message>
 </context>
 <context>
@@ -21984,7 +22234,7 @@ SHA-256 %4</translation>
     </message>
     <message>
         <source>Continue staging</source>
-        <translation>Weiter bereitstellen</translation>
+        <translation>Bereitstellung fortsetzen</translation>
     </message>
     <message>
         <source>Data that has already been transferred stays on the nodes, so you can resume staging later.</source>
@@ -22028,10 +22278,6 @@ SHA-256 %4</translation>
     <message>
         <source>PDF</source>
         <translation>PDF</translation>
-    </message>
-    <message>
-        <source>Periods count back from the end of the data. Time zone: %1</source>
-        <translation>Zeiträume werden vom Ende der Daten an zurückgerechnet. Zeitzone: %1</translation>
     </message>
     <message>
         <source>All pools</source>
@@ -22118,14 +22364,6 @@ SHA-256 %4</translation>
         <translation>Pseudonyme statt Namen anzeigen</translation>
     </message>
     <message>
-        <source>Keep detailed records for</source>
-        <translation>Detaildaten aufbewahren</translation>
-    </message>
-    <message>
-        <source>An unlimited time</source>
-        <translation>Unbegrenzt</translation>
-    </message>
-    <message>
         <source>Delete older records</source>
         <translation>Ältere Daten löschen</translation>
     </message>
@@ -22204,6 +22442,38 @@ SHA-256 %4</translation>
     <message>
         <source>Use database</source>
         <translation>Datenbank verwenden</translation>
+    </message>
+    <message>
+        <source>Periods count back from the end of the data.</source>
+        <translation>Zeiträume werden vom Ende der Daten zurückgerechnet.</translation>
+    </message>
+    <message>
+        <source>Time zone of all periods, times and reports</source>
+        <translation>Zeitzone aller Zeiträume, Zeiten und Berichte</translation>
+    </message>
+    <message>
+        <source>This computer&apos;s time zone (%1)</source>
+        <translation>Zeitzone dieses Computers (%1)</translation>
+    </message>
+    <message>
+        <source>Other time zone…</source>
+        <translation>Andere Zeitzone…</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>Days and months begin at midnight in this time zone.</source>
+        <translation>Tage und Monate beginnen um Mitternacht in dieser Zeitzone.</translation>
+    </message>
+    <message>
+        <source>Keep detailed records</source>
+        <translation>Detaildaten aufbewahren</translation>
+    </message>
+    <message>
+        <source>Indefinitely</source>
+        <translation>Unbegrenzt</translation>
     </message>
 </context>
 <context>
@@ -22439,10 +22709,6 @@ SHA-256 %4</translation>
         <translation>Cluster verbinden…</translation>
     </message>
     <message>
-        <source>Use SSH hosts, the address of a node, or a cluster file.</source>
-        <translation>Über SSH-Hosts, die Adresse eines Knotens oder eine Clusterdatei.</translation>
-    </message>
-    <message>
         <source>Open file…</source>
         <translation>Datei öffnen…</translation>
     </message>
@@ -22470,6 +22736,10 @@ SHA-256 %4</translation>
         <source>Quorate logo</source>
         <translation>Quorate-Logo</translation>
     </message>
+    <message>
+        <source>Choose your product, or use the address of a node or a cluster file.</source>
+        <translation>Wählen Sie Ihr Produkt, die Adresse eines Knotens oder eine Clusterdatei.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::WorkWatch</name>
@@ -22487,7 +22757,7 @@ SHA-256 %4</translation>
     </message>
     <message>
         <source>Stopping…</source>
-        <translation>Wird angehalten…</translation>
+        <translation>Wird gestoppt…</translation>
     </message>
     <message>
         <source>Work already sent to a node continues there.</source>
@@ -22499,7 +22769,7 @@ SHA-256 %4</translation>
     </message>
     <message>
         <source>A drain stops where it is, and its node accepts no new work until you return it to service.</source>
-        <translation>Das Leeren wird angehalten, und der Knoten nimmt keine neue Last an, bis Sie ihn wieder in Betrieb nehmen.</translation>
+        <translation>Die Evakuierung wird angehalten, und der Knoten nimmt keine neue Last an, bis Sie ihn wieder in Betrieb nehmen.</translation>
     </message>
     <message>
         <source>Quorate stops monitoring manual work on nodes.</source>
