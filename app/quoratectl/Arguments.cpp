@@ -84,6 +84,10 @@ Error unknownCommand(const QStringList& words)
             names.append(group); // after the commands, which win a tie
         }
     }
+    if (!ofGroup.isEmpty()) { // "node drian" does not mean "nodes"
+        names.removeIf(
+            [&words](const QString& name) { return name.section(u' ', 0, 0) != words.first(); });
+    }
     const auto typos = [&words](const QString& name) {
         return editDistance(words.mid(0, name.count(u' ') + 1).join(u' '), name);
     };
