@@ -96,8 +96,8 @@ TEST(CtlMember, OneThatWasRemovedIsNotCountedThoughItStillAnswers)
                == 2;
     }));
     const QByteArray endpoints = ctl.run(test::text("cert list").split(u' ')).output;
-    EXPECT_TRUE(endpoints.contains("node-2.")) << endpoints.toStdString();
-    EXPECT_FALSE(endpoints.contains("node-3.")) << endpoints.toStdString();
+    EXPECT_TRUE(endpoints.contains(R"("endpoint":"node-2.)")) << endpoints.toStdString();
+    EXPECT_FALSE(endpoints.contains(R"("endpoint":"node-3.)")) << endpoints.toStdString();
 }
 
 TEST(CtlMember, ANewcomersMissingProductIsNamedAndCopiedBeforeItReplacesAMember)
