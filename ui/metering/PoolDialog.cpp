@@ -185,6 +185,7 @@ void PoolDialog::markFirst()
 {
     if (!m_counts.empty()) {
         m_counts.front().since->setEnabled(false);
+        m_counts.front().since->setReadOnly(true); // which the theme shades
         m_counts.front().since->setText(tr("Start of the data"));
     }
 }

@@ -216,22 +216,23 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
         {Text::tr("A new pool \"%1\" was created, which has no usage data").arg(pool),
          known.isEmpty() ? Text()
                          : Text::tr("Existing pools, most similar first: %1")
-                               .arg(known.mid(0, kPoolsNamedMax).join(QStringLiteral(", "))),
-         Text::tr(
-             "If the name is wrong, remove the pool with: quoratectl meter pools \"%1\" --remove")
-             .arg(pool)}));
+                               .arg(known.mid(0, kPoolsNamedMax).join(QStringLiteral(", ")))}));
+    printError(
+        Text::tr(
+            "If the name is wrong, remove the pool with: quoratectl meter pools \"%1\" --delete")
+            .arg(pool));
 }
 
-/// Handles --licences and --remove.
+/// Handles --licences and --delete.
 [[nodiscard]] Result<void> changePool(const Arguments& arguments, UsageStore& store,
                                       const metering::Names& names, const metering::Zone& zone)
 {
     const QString name = arguments.positional(0);
     const int licences = arguments.value("--licences").toInt();
-    const bool isRemoval = arguments.has("--remove");
+    const bool isRemoval = arguments.has("--delete");
     if (isRemoval && (name.isEmpty() || arguments.has("--licences"))) {
         return fail(
-            usage(Text::tr("--remove requires a pool and cannot be combined with --licences")));
+            usage(Text::tr("--delete requires a pool and cannot be combined with --licences")));
     }
     if (!isRemoval && (name.isEmpty() || licences < 1)) {
         return fail(usage(
@@ -268,7 +269,7 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
     if (!names) {
         return fail(names.error());
     }
-    if (arguments.has("--licences") || arguments.has("--remove")) {
+    if (arguments.has("--licences") || arguments.has("--delete")) {
         if (auto changed = changePool(arguments, store, *names, zone); !changed) {
             return fail(std::move(changed).error());
         }
@@ -385,7 +386,7 @@ Commands meterCommands()
                                   Text::tr("a denial is not a true denial if a licence was granted "
                                            "within this time (default: 10)")};
     const OptionSpec removeOption{
-        "--remove", "",
+        "--delete", "",
         Text::tr("remove the pool's licence counts, or only the one that starts at --from")};
     const OptionSpec licencesOption{
         "--licences", "N",

@@ -133,13 +133,13 @@ TEST_F(MeterCommand, WarnsOfANewPoolAndRemovesIt)
     const auto typo = run("meter pools Tern --licences 5");
     EXPECT_EQ(typo.exitCode, 0);
     EXPECT_THAT(typo.errors.toStdString(),
-                testing::ContainsRegex("new pool \"Tern\".*: Term, Draw.*--remove"));
-    EXPECT_FALSE(run("meter pools Tern --remove").output.contains("Tern"));
-    EXPECT_EQ(run("meter pools Tern --remove").exitCode, 1);
-    EXPECT_EQ(run("meter pools --remove").exitCode, 2);
+                testing::ContainsRegex("new pool \"Tern\".*: Term, Draw.*--delete"));
+    EXPECT_FALSE(run("meter pools Tern --delete").output.contains("Tern"));
+    EXPECT_EQ(run("meter pools Tern --delete").exitCode, 1);
+    EXPECT_EQ(run("meter pools --delete").exitCode, 2);
     run("meter pools Term --licences 9 --from 2024-06-01");
     const QJsonArray left =
-        json(run("meter pools Term --remove --from 2024-06-01 --json"))[text("pools")].toArray();
+        json(run("meter pools Term --delete --from 2024-06-01 --json"))[text("pools")].toArray();
     ASSERT_EQ(left.size(), 1);
     EXPECT_EQ(left[0][text("licences")], 5);
 }

@@ -104,7 +104,7 @@ void rememberColumns(UsageStore& store)
     EXPECT_EQ(known.at(text("Wer\nLos\nSchluss\nWas")), columns);
     const auto next = readingOf(QByteArray(file).replace("ida", "jan"),
                                 {.zone = metering::Zone(), .columnsOf = known});
-    EXPECT_TRUE(english(next.notes).join(QLatin1Char(' ')).contains(text("start=Los")))
+    EXPECT_TRUE(english(next.notes).join(QLatin1Char(' ')).contains(text("Los (start)")))
         << "it says so";
     EXPECT_EQ(store.add(next)->sessions.added, 1);
     EXPECT_EQ(store.columnsOf().value(), known);
