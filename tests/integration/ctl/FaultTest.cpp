@@ -62,6 +62,12 @@ void expectPausedAtFirst(const char* fault, const char* code)
     const Said second = ctl.upgrade(plan);
     EXPECT_EQ(second.exitCode, 1);
     EXPECT_EQ(second.error(), QStringLiteral("run-active"));
+    if (QLatin1String(code) == QLatin1String("wrong-version")) {
+        const Said cancelled = ctl.run({QStringLiteral("run"), QStringLiteral("cancel")});
+        EXPECT_EQ(cancelled.last().value(QStringLiteral("phase")).toString(),
+                  QStringLiteral("failed"))
+            << cancelled.output.toStdString();
+    }
 }
 
 /// A node that is no longer itself before the start.

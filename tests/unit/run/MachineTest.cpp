@@ -375,10 +375,13 @@ TEST(Machine, ARunEndedAfterAProblemHasFailed)
     bench.lookOn();
     EXPECT_EQ(backByCancel(bench), bench.state.nodeOut);
     EXPECT_TRUE(bench.state.nodeOut);
+    bench.node(3).state = NodeState::Drained;
     bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("ops")});
     bench.lookOn();
     EXPECT_EQ(bench.state.phase, RunPhase::Paused); // it is still not back
     EXPECT_EQ(backByCancel(bench), std::nullopt) << "to end now leaves it as it is";
+    bench.node(3).state = NodeState::Ready;
+    bench.look();
     bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("ops")});
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("failed"));
     const QString back = viewOf(bench.plan, bench.state, bench.now).sentence.english();

@@ -51,9 +51,6 @@ TEST(Phases, AFailedRunKeepsItsCause)
     EXPECT_FALSE(view().isEnding);
     bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("test")});
     bench.lookOn();
-    ASSERT_EQ(view().phase, RunPhase::Paused);
-    EXPECT_TRUE(view().isEnding);
-    bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("test")});
     EXPECT_EQ(view().phase, RunPhase::Failed);
     EXPECT_EQ(view().cause, stop.title);
 }
