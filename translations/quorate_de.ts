@@ -677,7 +677,7 @@
     </message>
     <message>
         <source>Disk free</source>
-        <translation>Freier Speicher</translation>
+        <translation>Speicher frei</translation>
     </message>
     <message>
         <source>Load</source>
@@ -15982,10 +15982,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>etcd aus einer Paketdatei aktualisieren</translation>
     </message>
     <message>
-        <source>Port on which HAProxy answers at the virtual address</source>
-        <translation>Port, auf dem HAProxy an der virtuellen Adresse antwortet</translation>
-    </message>
-    <message>
         <source>Virtual address (by default the first one in keepalived&apos;s configuration)</source>
         <translation>Virtuelle Adresse (Vorgabe: die erste in der Konfiguration von keepalived)</translation>
     </message>
@@ -17518,14 +17514,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Vorhandene Pools, die ähnlichsten zuerst: %1</translation>
     </message>
     <message>
-        <source>If the name is wrong, remove the pool with: quoratectl meter pools &quot;%1&quot; --remove</source>
-        <translation>Falls der Name falsch ist, entfernen Sie den Pool mit: quoratectl meter pools &quot;%1&quot; --remove</translation>
-    </message>
-    <message>
-        <source>--remove requires a pool and cannot be combined with --licences</source>
-        <translation>--remove erfordert einen Pool und kann nicht mit --licences kombiniert werden</translation>
-    </message>
-    <message>
         <source>No matching licence count was found for &quot;%1&quot;</source>
         <translation>Für „%1“ wurde keine passende Lizenzanzahl gefunden</translation>
     </message>
@@ -17548,6 +17536,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Connect to one with quoratectl connect FILE or ADDRESS. For other ways, see quoratectl connect --help</source>
         <translation>Verbinden Sie einen Cluster mit quoratectl connect FILE oder ADDRESS. Weitere Möglichkeiten zeigt quoratectl connect --help</translation>
+    </message>
+    <message>
+        <source>If the name is wrong, remove the pool with: quoratectl meter pools &quot;%1&quot; --delete</source>
+        <translation>Falls der Name falsch ist, entfernen Sie den Pool mit: quoratectl meter pools &quot;%1&quot; --delete</translation>
+    </message>
+    <message>
+        <source>--delete requires a pool and cannot be combined with --licences</source>
+        <translation>--delete erfordert einen Pool und kann nicht mit --licences kombiniert werden</translation>
+    </message>
+    <message>
+        <source>Port on which HAProxy responds at the virtual address</source>
+        <translation>Port, auf dem HAProxy an der virtuellen Adresse antwortet</translation>
     </message>
 </context>
 <context>

@@ -153,11 +153,11 @@ void PoolDialog::addCount(const metering::PoolSize& stored)
         m_grid->addWidget(part, line, place++);
         part->show(); // now, so that the dialog can grow to fit
     }
-    if (!m_counts.empty()) {
-        setTabOrder(m_counts.back().remove, row.since);
-    }
+    auto* add = page->findChild<QPushButton*>(QStringLiteral("addCountButton"));
+    setTabOrder(add, row.since); // the row takes the button's place, and the button follows it
     setTabOrder(row.since, row.licences);
     setTabOrder(row.licences, row.remove);
+    setTabOrder(row.remove, add);
     m_counts.push_back(row);
     markFirst();
     connect(row.since, &QLineEdit::textChanged, this, &PoolDialog::showMeaning);
