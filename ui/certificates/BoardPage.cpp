@@ -17,7 +17,6 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSplitter>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
@@ -154,11 +153,9 @@ void BoardPage::makeBar()
     m_onlyThis->setObjectName(QStringLiteral("onlyThisClusterCheck"));
     m_look = new QPushButton(tr("Refresh"), this);
     m_look->setObjectName(QStringLiteral("lookButton"));
-    auto* more = new QToolButton(this);
+    auto* more = new QPushButton(tr("More"), this);
     more->setObjectName(QStringLiteral("boardMenuButton"));
-    more->setText(tr("More"));
     more->setToolTip(tr("Additional endpoints, exports, signing requests"));
-    more->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(more);
     menu->addAction(tr("Additional &endpoints…"), this, &BoardPage::editEndpoints);
     menu->addAction(tr("Export &calendar…"), this, [this] { save(true); });

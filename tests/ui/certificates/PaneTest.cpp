@@ -22,7 +22,6 @@
 #include <QMenu>
 #include <QMimeData>
 #include <QPushButton>
-#include <QToolButton>
 
 namespace quorate::ui {
 namespace {
@@ -341,7 +340,7 @@ TEST_F(CertificatesPaneTest, AnyFileIsJudgedForAHostAnAuthorityAndATime)
 {
     const test::TempDir folder;
     pane->setCluster(nullptr);
-    find<QToolButton>("boardMenuButton")->menu()->actions().at(4)->trigger();
+    find<QPushButton>("boardMenuButton")->menu()->actions().at(4)->trigger();
     auto* notice = find<NoticeBar>("judgeNotice");
     EXPECT_EQ(notice->text(), QString());
     dialogs.fileAnswers = {folder.write(text("some"), fixtures::serverPem()),
