@@ -46,6 +46,7 @@ Text commandFor(const Error& error)
         {QStringLiteral("store-newer"), "--home DIR"},
         {QStringLiteral("request-file-taken"), "quoratectl cert request -o FILE"},
         {QStringLiteral("ambiguous-dates"), "--dates dmy|mdy|ymd"},
+        {QStringLiteral("counted-twice"), "--replace"},
         {QStringLiteral("no-columns"), "--column start=NAME --column end=NAME"},
     };
     // Undated lmstat output has the same code as an undated log, but no option helps there.

@@ -164,11 +164,23 @@ public:
     [[nodiscard]] const TimeReader& times() const { return m_times; }
 
 private:
+    [[nodiscard]] Text emptyColumn(int column) const
+    {
+        return Text::tr("The %1 column is empty").arg(m_head.cells.at(column));
+    }
     /// Returns what is wrong, if anything.
     [[nodiscard]] Text add(const std::vector<std::string_view>& cells, Session& session)
     {
         const TableEvent event =
             m_head.event < 0 ? TableEvent::Unknown : eventIn(cells[std::size_t(m_head.event)]);
+        if (event != TableEvent::Harmless && session.names[field::Product] == 0
+            && session.names[field::Pool] == 0) {
+            if (const int column = m_head.names[field::Product] >= 0 ? m_head.names[field::Product]
+                                                                     : m_head.names[field::Pool];
+                column >= 0) {
+                return emptyColumn(column);
+            }
+        }
         if (event == TableEvent::Denied || m_head.isOfDenials()) {
             m_into.addDenial(session);
             return {};
@@ -263,7 +275,8 @@ private:
             timeIn(cells, m_head.startColumn(), m_head.startClock, m_startText);
         const auto from = m_times.read(start);
         if (!from) {
-            return Text::tr("%1 is not a valid time").arg(quoted(start));
+            return isEmpty(start) ? emptyColumn(m_head.startColumn())
+                                  : Text::tr("%1 is not a valid time").arg(quoted(start));
         }
         if (*from < kTimeFirst || *from >= kTimeEnd) {
             return Text::tr("%1 is outside the years 1980 to 2099").arg(quoted(start));
@@ -372,8 +385,8 @@ void noteColumns(const TableHead& head, Collector& into)
     }
     if (!unused.isEmpty()) {
         into.addNote(unused.size() == 1
-                         ? Text::tr("The %1 column was skipped").arg(unused.front())
-                         : Text::tr("These columns were skipped: %1").arg(Text::list(unused)));
+                         ? Text::tr("The %1 column is skipped").arg(unused.front())
+                         : Text::tr("These columns are skipped: %1").arg(Text::list(unused)));
     }
     if (head.count >= 0) {
         into.addNote(Text::tr("The %1 column was read as the number of licences")

@@ -19,6 +19,7 @@ QString isoText(const QDateTime& local)
 
 } // namespace
 
+Text namelessPool() { return Text::tr("(no product)"); }
 QVariant moment(qint64 utc) { return utc == metering::kNever ? QVariant() : QVariant(atUtc(utc)); }
 
 QString isoIn(qint64 utc, const metering::Zone& zone)
@@ -47,8 +48,12 @@ QString cellText(const QVariant& cell, const metering::Zone& zone)
 TextList shownRow(const Sheet& sheet, std::size_t row, const metering::Zone& zone)
 {
     TextList texts;
+    const bool startsWithPool = sheet.keys.value(0) == QLatin1String("pool")
+                                || sheet.keys.value(0) == QLatin1String("product");
     for (const QVariant& cell : sheet.row(row)) {
-        if (cell.typeId() == QMetaType::Bool) {
+        if (startsWithPool && texts.isEmpty() && cell.toString().isEmpty()) {
+            texts.append(namelessPool());
+        } else if (cell.typeId() == QMetaType::Bool) {
             texts.append(cell.toBool() ? Text::tr("Yes") : Text::tr("No"));
         } else if (cell.typeId() == QMetaType::Double) {
             texts.append(QString::number(cell.toDouble(), 'f', 2));

@@ -26,6 +26,8 @@ struct Sheet {
     std::map<QString, Text> states{}; ///< how the stable words of the column "state" are displayed
 };
 
+/// Stands for the pool and product of sessions that name neither.
+[[nodiscard]] Text namelessPool();
 /// A time as a cell.
 [[nodiscard]] QVariant moment(qint64 utc);
 /// Formats a cell for display. Times look like "2024-03-01 10:00", in `zone`.

@@ -78,70 +78,28 @@ QString legendOf(const std::vector<UsageChart::Bar>& bars)
     return legend;
 }
 
-struct PoolDays {
-    QString fullest{}; ///< the first day with the peak that the summary shows
-    std::set<QString> exceeded{};
-};
-
-/// By pool. Like the verdict, it ignores the filters.
-std::map<QString, PoolDays> poolDays(const UsageReport& report, const std::vector<PoolUse>& pools)
+Sheet poolSummary(const UsageVerdict& verdict)
 {
-    const metering::Usage& usage = report.usage;
-    const std::vector<qint64> days =
-        boundsOf(usage, {report.selection.from, report.selection.until}, Period::Day, report.zone);
-    const auto groups = group(usage, {}, {metering::field::Pool});
-    std::map<QString, PoolDays> all;
-    if (!groups || days.empty()) {
-        return all;
-    }
-    std::set<qint64> bounds(days.begin(), days.end());
-    for (const metering::PoolSize& size : usage.pools()) {
-        bounds.insert(std::clamp(size.since, days.front(), days.back()));
-    }
-    const metering::PeakTable table = peaks(usage, *groups, {bounds.begin(), bounds.end()});
-    for (std::size_t number = 1; number < groups->size(); ++number) {
-        const QString pool = usage.names().text(metering::field::Pool, groups->names[number][0]);
-        const auto use = std::ranges::find(pools, pool, &PoolUse::pool);
-        PoolDays& own = all[pool];
-        for (std::size_t at = 0; use != pools.end() && at < table.periods(); ++at) {
-            const auto peak = int(table.at(at, number));
-            const int licences = licencesAt(usage, pool, table.bounds[at]);
-            const QString day = cellText(moment(table.bounds[at]), report.zone).section(u' ', 0, 0);
-            if (own.fullest.isEmpty() && peak == use->fullestPeak
-                && licences == use->fullestLicences) {
-                own.fullest = day;
-            }
-            if (poolState(peak, licences) == PoolState::Exceeded) {
-                own.exceeded.insert(day);
-            }
-        }
-    }
-    return all;
-}
-
-Sheet poolSummary(const UsageReport& report, const UsageVerdict& verdict)
-{
-    std::map<QString, PoolDays> days = poolDays(report, verdict.pools);
+    Sheet sheet{
+        .title = QStringLiteral("Summary by pool"),
+        .keys = QStringLiteral("pool date peak licences utilisation days state").split(u' '),
+        .heads = verbatim(
+            QStringLiteral("Pool|Date of peak|Peak|Licences|Utilisation (%)|Days exceeded|Status")
+                .split(u'|')),
+        .count = verdict.pools.size()};
     std::vector<QVariantList> rows;
     for (const PoolUse& use : verdict.pools) {
         constexpr qint64 kPercent = 100;
-        const int size = use.fullestLicences;
+        const int size = use.peakLicences;
         const auto ifSized = [size](qint64 value) {
             return size > 0 ? QVariant(value) : QVariant();
         };
-        rows.push_back({use.name, days[use.pool].fullest, use.fullestPeak, ifSized(size),
-                        ifSized(use.fullestPeak * kPercent / std::max(size, 1)),
-                        ifSized(qint64(days[use.pool].exceeded.size())), toString(use.state())});
+        rows.push_back({use.title().english(), use.peakDay, use.peak, ifSized(size),
+                        ifSized(use.peak * kPercent / std::max(size, 1)), ifSized(use.daysExceeded),
+                        statusCell(use, sheet)});
     }
-    return {.title = QStringLiteral("Summary by pool"),
-            .keys = QStringLiteral("pool date peak licences utilisation days state").split(u' '),
-            .heads = verbatim(
-                QStringLiteral(
-                    "Pool|Date of peak|Peak|Licences|Peak utilisation (%)|Days exceeded|Status")
-                    .split(u'|')),
-            .count = rows.size(),
-            .row = [rows](std::size_t at) { return rows[at]; },
-            .states = stateTexts()};
+    sheet.row = [rows](std::size_t at) { return rows[at]; };
+    return sheet;
 }
 
 } // namespace
@@ -150,7 +108,7 @@ Cover illustrated(Cover cover, const UsageReport& report, const UsageFacts& fact
 {
     const std::vector<PoolUse>& pools = facts.verdict.pools;
     cover.severity = severityOf(facts.verdict.level);
-    cover.summary = poolSummary(report, facts.verdict);
+    cover.summary = poolSummary(facts.verdict);
     cover.week = facts.week;
     const auto period = barPeriod(facts.hourly);
     const auto add = [&](const QString& title, const metering::Selection& of, const QString& pool) {
@@ -166,7 +124,7 @@ Cover illustrated(Cover cover, const UsageReport& report, const UsageFacts& fact
     }
     for (std::size_t at = 0; at < std::min(pools.size(), kChartsMax); ++at) {
         selection.only = {{metering::field::Pool, {pools[at].pool}}};
-        const QString name = pools[at].name.isEmpty() ? QStringLiteral("No pool") : pools[at].name;
+        const QString name = pools[at].title().english();
         add(isFiltered ? QStringLiteral("%1 (whole pool)").arg(name) : name, selection,
             pools[at].pool);
     }

@@ -117,7 +117,8 @@ private:
     {
         const qsizetype column =
             m_sheet.states.empty() ? -1 : m_sheet.keys.indexOf(QLatin1String("state"));
-        const QString state = column < 0 ? QString() : m_sheet.row(row).at(column).toString();
+        const QString state =
+            column < 0 ? QString() : m_sheet.row(row).at(column).toString().section(u' ', 0, 0);
         if (state == toString(PoolState::Exceeded) || state == toString(PoolState::Full)) {
             return colourOf(Severity::Critical);
         }

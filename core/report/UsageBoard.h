@@ -15,6 +15,7 @@ struct UsageData {
     metering::Usage denials{}; ///< shares its name tables with `sessions`
     qint64 keptDays = 0;       ///< retention of individual sessions; 0: forever
     Pseudonyms pseudonyms{};   ///< for viewers who must not see names
+    QStringList zones{};       ///< in which the imported files were read
 };
 using UsageDataPtr = std::shared_ptr<const UsageData>;
 

@@ -302,7 +302,7 @@ Sheet poolsSheet(const Names& names, std::vector<PoolSize> sizes,
     addColumn(sheet, QStringLiteral("licences"), Text::tr("Licences"));
     if (!terms.empty()) {
         addColumn(sheet, QStringLiteral("type"), Text::tr("Type"));
-        addColumn(sheet, QStringLiteral("number"), Text::tr("Licence number"));
+        addColumn(sheet, QStringLiteral("number"), Text::tr("Licence ID"));
         addColumn(sheet, QStringLiteral("majorVersion"), Text::tr("Version"));
         addColumn(sheet, QStringLiteral("enforcement"), Text::tr("Enforcement"));
     }

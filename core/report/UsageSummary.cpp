@@ -25,7 +25,7 @@ Result<TextList> whatIfLines(const UsageReport& report, const UsageFacts& facts,
             return fail(asked.error());
         }
         const Text line = whatIfText(licences, *asked);
-        lines.append(facts.verdict.pools.size() > 1 ? Text::layout("%1: %2").arg(use.name, line)
+        lines.append(facts.verdict.pools.size() > 1 ? Text::layout("%1: %2").arg(use.title(), line)
                                                     : line);
     }
     if (!lines.isEmpty() && facts.deleted.until != 0) {
@@ -175,7 +175,7 @@ Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const 
         cover.lines.append(Text::tr("No sessions were recorded for this selection"));
         return cover;
     }
-    if (facts.verdict.pools.size() <= 1) {
+    if (facts.verdict.pools.empty() || facts.needsPeakSentence()) {
         const QString when = cellText(moment(facts.peakAt), report.zone);
         cover.lines.append(facts.available > 0
                                ? Text::tr("Usage peaked at %1 of %n licences on %2",

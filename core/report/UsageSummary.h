@@ -18,6 +18,14 @@ struct UsageFacts {
     qint64 sessions = 0;
     qint64 open = 0;             ///< sessions that have not ended
     metering::Deleted deleted{}; ///< set if the selection overlaps a range with only sums
+    /// False if the peak is a total of several pools, or a finding already gives its figures.
+    [[nodiscard]] bool needsPeakSentence() const
+    {
+        return verdict.pools.size() == 1
+               && (verdict.pools.front().state() <= PoolState::Unknown
+                   || int(peak) != verdict.pools.front().fullestPeak
+                   || available != verdict.pools.front().fullestLicences);
+    }
 };
 [[nodiscard]] Result<UsageFacts> usageFacts(const UsageReport& report,
                                             const metering::Usage& denials);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace quorate::report {
 namespace {
@@ -17,9 +18,13 @@ constexpr qsizetype kNamedMax = 5; ///< in one finding; the table of pools has t
 Text someOf(QStringList names)
 {
     names.removeDuplicates();
-    const QString first = names.mid(0, kNamedMax).join(QStringLiteral(", "));
+    TextList shown;
+    for (const QString& name : names.mid(0, kNamedMax)) {
+        shown.append(name.isEmpty() ? namelessPool() : Text(name));
+    }
+    const Text first = Text::join(shown, ", ");
     return names.size() <= kNamedMax
-               ? Text(first)
+               ? first
                : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - kNamedMax));
 }
 
@@ -110,38 +115,90 @@ QStringList poolsWithTrueDenials(const UsageReport& report, const Usage& denials
     return pools;
 }
 
-Text findingOf(const PoolUse& use)
+QString dateIn(qint64 utc, const Zone& zone)
 {
-    const int size = use.fullestLicences;
-    const auto sentence = [&] {
-        switch (use.state()) {
-        case PoolState::Exceeded:
-            return Text::tr("%1 exceeded its limit, with a peak of %2 for %n licences",
-                            "%1 exceeded its limit, with a peak of %2 for %n licence", size);
-        case PoolState::Full:
-            return Text::tr("%1 was full, with a peak of %2 of %n licences",
-                            "%1 was full, with a peak of %2 of %n licence", size);
-        case PoolState::NearlyFull:
-            return Text::tr("%1 was nearly full, with a peak of %2 of %n licences",
-                            "%1 was nearly full, with a peak of %2 of %n licence", size);
-        case PoolState::Unknown:
-        case PoolState::Enough: break;
-        }
-        return Text::tr("%1 peaked at %2 of %n licences", "%1 peaked at %2 of %n licence", size);
-    };
-    return sentence().arg(use.name, use.fullestPeak);
+    return cellText(moment(utc), zone).section(u' ', 0, 0);
 }
 
-void addPoolFindings(UsageVerdict& verdict)
+/// A day, or the part of it in which a pool had one size.
+struct PoolDay {
+    QString date{};
+    int peak = 0;
+    int licences = 0;
+};
+
+void addPeaks(PoolUse& use, const std::vector<PoolDay>& days)
+{
+    for (const PoolDay& day : days) {
+        if (day.peak > use.peak) {
+            use.peak = day.peak;
+            use.peakLicences = day.licences;
+            use.peakDay = day.date;
+        }
+        if (std::pair(fullnessOf(day.peak, day.licences), day.peak)
+            > std::pair(fullnessOf(use.fullestPeak, use.fullestLicences), use.fullestPeak)) {
+            use.fullestPeak = day.peak;
+            use.fullestLicences = day.licences;
+            use.fullestDay = day.date;
+        }
+    }
+    std::set<QString> alike{use.fullestDay};
+    std::set<QString> exceeded;
+    for (const PoolDay& day : days) {
+        const PoolState state = poolState(day.peak, day.licences);
+        if (day.licences == use.fullestLicences
+            && state == poolState(use.fullestPeak, use.fullestLicences)) {
+            alike.insert(day.date);
+        }
+        if (state == PoolState::Exceeded) {
+            exceeded.insert(day.date);
+        }
+    }
+    use.otherDays = int(alike.size()) - 1;
+    use.daysExceeded = int(exceeded.size());
+}
+
+/// Empty unless the pool's size changed in the selected time.
+Text changeFinding(const PoolUse& use, const UsageReport& report)
+{
+    int changes = 0;
+    int before = 0;
+    Text last;
+    for (const PoolSize& size : report.usage.pools()) {
+        if (size.pool != use.pool) {
+            continue;
+        }
+        if (before > 0 && size.licences != before
+            && size.since > report.selection.from.value_or(report.usage.from())
+            && size.since < report.selection.until.value_or(kNever)) {
+            last =
+                (++changes == 1
+                     ? Text::tr("The number of licences for %1 changed from %2 to %3 on %4")
+                     : Text::tr("The number of licences for %1 last changed on %4, from %2 to %3"))
+                    .arg(use.title(), before, size.licences, dateIn(size.since, report.zone));
+        }
+        before = size.licences;
+    }
+    return last;
+}
+
+void addPoolFindings(UsageVerdict& verdict, const UsageReport& report)
 {
     QStringList unknown;
     QStringList others;
+    TextList changes;
+    int named = 0;
     for (const PoolUse& use : verdict.pools) {
+        changes.append(changeFinding(use, report));
         if (use.fullestLicences == 0) {
             unknown.append(use.name);
         } else if (use.state() > PoolState::Unknown) {
-            if (verdict.findings.size() < kNamedMax) {
-                verdict.findings.append(findingOf(use));
+            if (named++ < kNamedMax) {
+                verdict.findings << shortageText(use) << std::exchange(changes.back(), {});
+                // The summary of a single pool states its peak.
+                verdict.findings << (use.isFullestAtPeak() || verdict.pools.size() == 1
+                                         ? Text()
+                                         : peakText(use));
             } else {
                 others.append(use.name);
             }
@@ -159,24 +216,27 @@ void addPoolFindings(UsageVerdict& verdict)
             verdict.findings.append(
                 Text::tr("None of the %1 pools came close to its limit").arg(verdict.pools.size()));
         }
-        verdict.findings.append(findingOf(verdict.pools.front()));
+        verdict.findings.append(peakText(verdict.pools.front()));
     }
+    changes.removeAll(Text());
+    verdict.findings += changes.mid(0, kNamedMax);
+    verdict.findings.removeAll(Text());
 }
 
 /// Empty unless the forecast is a warning or `isWanted`.
 Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast, bool isWanted,
                      const Zone& zone)
 {
-    const auto day = [&zone](qint64 time) { return cellText(moment(time), zone).left(10); };
+    const auto day = [&zone](qint64 time) { return dateIn(time, zone); };
     switch (forecast.kind) {
     case Forecast::Kind::Reached:
         return Text::tr("%1 used all %n licences in the last full week of data",
                         "%1 used its only licence in the last full week of data", licences)
-            .arg(use.name);
+            .arg(use.title());
     case Forecast::Kind::At:
         return Text::tr("At the current growth rate, %1 will reach its limit of %2 around %3 "
                         "(between %4 and %5)")
-            .arg(use.name, licences, day(forecast.at), day(forecast.earliest),
+            .arg(use.title(), licences, day(forecast.at), day(forecast.earliest),
                  day(forecast.latest));
     case Forecast::Kind::TooShort:
         return isWanted ? Text::tr("A forecast needs 8 full weeks of data, but %n are available",
@@ -245,50 +305,6 @@ PoolState poolState(int peak, int licences)
                                             : PoolState::Enough;
 }
 
-QString toString(PoolState state)
-{
-    constexpr std::array kWords{"enough", "unknown", "nearly-full", "full", "exceeded"};
-    return QString::fromLatin1(kWords[std::size_t(state)]);
-}
-
-Text stateText(PoolState state)
-{
-    switch (state) {
-    case PoolState::Enough: return Text::tr("Within limit");
-    case PoolState::Unknown: return Text::tr("Unknown");
-    case PoolState::NearlyFull: return Text::tr("Nearly full");
-    case PoolState::Full: return Text::tr("Full");
-    case PoolState::Exceeded: break;
-    }
-    return Text::tr("Exceeded");
-}
-
-std::map<QString, Text> stateTexts()
-{
-    std::map<QString, Text> texts;
-    for (int state = 0; state <= int(PoolState::Exceeded); ++state) {
-        texts[toString(PoolState(state))] = stateText(PoolState(state));
-    }
-    return texts;
-}
-QString toString(UsageVerdict::Level level)
-{
-    constexpr std::array kWords{"good", "unknown", "warning", "critical"};
-    return QString::fromLatin1(kWords[std::size_t(level)]);
-}
-
-Text headlineFor(UsageVerdict::Level level)
-{
-    switch (level) {
-    case UsageVerdict::Level::Good: return Text::tr("There were enough licences");
-    case UsageVerdict::Level::Unknown:
-        return Text::tr("The data does not show whether there were enough licences");
-    case UsageVerdict::Level::Warning: return Text::tr("Warning: licences ran low");
-    case UsageVerdict::Level::Critical: break;
-    }
-    return Text::tr("Critical: licences ran out");
-}
-
 Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& denials)
 {
     const Usage& usage = report.usage;
@@ -307,7 +323,17 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
     for (std::size_t at = 1; at < groups->size(); ++at) {
         groupOf[usage.names().text(field::Pool, groups->names[at][0])] = at;
     }
+    const std::set<qint64> resizes = bounds;
+    for (const qint64 midnight :
+         report.zone.bounds(Period::Day, std::max(whole.front(), usage.from()),
+                            std::max(whole.back(), usage.from()))) {
+        bounds.insert(std::clamp(midnight, whole.front(), whole.back()));
+    }
     const PeakTable table = peaks(usage, *groups, {bounds.begin(), bounds.end()});
+    std::vector<PoolDay> days(table.periods());
+    for (std::size_t at = 0; at < days.size(); ++at) {
+        days[at].date = dateIn(table.bounds[at], report.zone);
+    }
     UsageReport unfiltered = report;
     unfiltered.selection.only.clear();
     const Coverage coverage = coverageOf(unfiltered);
@@ -319,16 +345,14 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
         const int licences = licencesAt(usage, pool, report.selection.until.value_or(kNever) - 1);
         PoolUse use{pool,    usage.names().shownPool(pool), licences, 0, usage.termsOf(pool), 0,
                     licences};
-        for (std::size_t at = 0; number != 0 && at < table.periods(); ++at) {
-            const auto peak = int(table.at(at, number));
-            const int size = licencesAt(usage, pool, table.bounds[at]);
-            use.peak = std::max(use.peak, peak);
-            if (std::pair(fullnessOf(peak, size), peak)
-                > std::pair(fullnessOf(use.fullestPeak, use.fullestLicences), use.fullestPeak)) {
-                use.fullestPeak = peak;
-                use.fullestLicences = size;
-            }
+        for (std::size_t at = 0; at < days.size(); ++at) {
+            days[at].peak = number == 0 ? 0 : int(table.at(at, number));
+            days[at].licences = resizes.contains(table.bounds[at])
+                                    ? licencesAt(usage, pool, table.bounds[at])
+                                    : days[at - 1].licences;
         }
+        use.peakLicences = licences;
+        addPeaks(use, days);
         use.mayBeFuller = coverage.isIncomplete || hasGaps || doubtful.contains(pool);
         use.hasDenials = denied.contains(pool);
         all.push_back(use);
@@ -427,7 +451,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
     std::ranges::sort(verdict.pools, std::greater(), [](const PoolUse& use) {
         return std::tuple(use.state(), fullnessOf(use.fullestPeak, use.fullestLicences), use.name);
     });
-    addPoolFindings(verdict);
+    addPoolFindings(verdict, report);
     if (verdict.pools.empty() && !verdict.coverage.isIncomplete) {
         verdict.findings.append(Text::tr("No licences were in use in this selection"));
     }
@@ -455,25 +479,6 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
         addForecasts(verdict, report, *byPool);
     }
     return verdict;
-}
-
-Sheet verdictSheet(const UsageVerdict& verdict)
-{
-    return {.name = QStringLiteral("pools"),
-            .title = Text::tr("Licence pools"),
-            .keys = {QStringLiteral("pool"), QStringLiteral("peak"), QStringLiteral("licences"),
-                     QStringLiteral("state")},
-            .heads = {Text::tr("Pool"), Text::tr("Peak"), Text::tr("Licences"), Text::tr("Status")},
-            .count = verdict.pools.size(),
-            .row =
-                [pools = verdict.pools](std::size_t at) {
-                    const PoolUse& use = pools[at];
-                    return QVariantList{use.name, use.fullestPeak,
-                                        use.fullestLicences > 0 ? QVariant(use.fullestLicences)
-                                                                : QVariant(),
-                                        toString(use.state())};
-                },
-            .states = stateTexts()};
 }
 
 Sheet withWarnings(Sheet sheet, const Coverage& coverage)

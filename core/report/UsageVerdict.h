@@ -26,6 +26,11 @@ struct PoolUse {
     /// If the pool was resized, the peak and size of the stretch in which it was fullest.
     int fullestPeak = 0;
     int fullestLicences = 0;
+    int peakLicences = 0; ///< at the time of `peak`
+    QString peakDay{};    ///< "2024-03-31"
+    QString fullestDay{};
+    int otherDays = 0; ///< with the state and size of `fullestDay`
+    int daysExceeded = 0;
     bool mayBeFuller =
         false; ///< data is missing or users were denied, so it cannot be called large enough
     bool hasDenials = false; ///< true denials
@@ -34,8 +39,20 @@ struct PoolUse {
         return std::max(poolState(fullestPeak, fullestLicences),
                         mayBeFuller ? PoolState::Unknown : PoolState::Enough);
     }
+    [[nodiscard]] bool isFullestAtPeak() const
+    {
+        return peak == fullestPeak && peakLicences == fullestLicences;
+    }
+    [[nodiscard]] Text title() const; ///< the name, or a placeholder if it has none
     bool operator==(const PoolUse&) const = default;
 };
+/// "Data incomplete", "Full", or "Full on 2024-03-31" if that was not at the peak.
+[[nodiscard]] Text statusText(const PoolUse& use);
+/// A cell for the column "state" that `sheet` displays as statusText. Not for JSON or CSV.
+[[nodiscard]] QString statusCell(const PoolUse& use, Sheet& sheet);
+[[nodiscard]] Text peakText(const PoolUse& use);
+/// Says when a pool was nearly full, full or exceeded.
+[[nodiscard]] Text shortageText(const PoolUse& use);
 /// Every pool, by name. How full a pool is does not depend on the selection's filters.
 [[nodiscard]] Result<std::vector<PoolUse>> poolUses(const UsageReport& report,
                                                     const metering::Usage& denials);
@@ -65,7 +82,7 @@ struct UsageVerdict {
                                              const std::vector<PoolUse>& pools);
 
 /// The peak, licences and state of each pool of the verdict.
-[[nodiscard]] Sheet verdictSheet(const UsageVerdict& verdict);
+[[nodiscard]] Sheet verdictSheet(const UsageVerdict& verdict, bool isForPeople);
 /// CSV has no place for notes, so warnings get a last column, in the first row.
 [[nodiscard]] Sheet withWarnings(Sheet sheet, const Coverage& coverage);
 

@@ -83,6 +83,16 @@ metering::ReadOptions PastImport::options() const
     return options;
 }
 
+const PastImport* ImportMemory::find(const PastImport& file) const
+{
+    auto found = std::ranges::find(imports, file.fingerprint, &PastImport::fingerprint);
+    if (found == imports.end()) {
+        found = std::ranges::find_if(imports, [&file](const PastImport& past) {
+            return past.path == file.path && past.start == file.start;
+        });
+    }
+    return found == imports.end() ? nullptr : &*found;
+}
 std::vector<PastImport> ImportMemory::conflictsWith(const PastImport& file) const
 {
     std::vector<PastImport> found;

@@ -25,6 +25,8 @@ struct ImportMemory {
     std::vector<PastImport> imports{};
     std::map<QString, QString> zones{}; ///< the last one used, by header; logs have an empty header
 
+    /// The import of this file, or else of an earlier version of it. Null if there is none.
+    [[nodiscard]] const PastImport* find(const PastImport& file) const;
     /// The imports of this file, or of an earlier version of it, that had other settings.
     [[nodiscard]] std::vector<PastImport> conflictsWith(const PastImport& file) const;
     /// "This file was already imported …"; empty if it was not.
@@ -35,6 +37,10 @@ struct ImportMemory {
 struct FileImport {
     PastImport file{};
     std::vector<std::pair<PastImport, metering::Reading>> replaced{};
+    /// The file as earlier imports that are not replaced read it. If they would count any of its
+    /// rows again, the import fails with `refusal`.
+    std::vector<metering::Reading> kept{};
+    Error refusal{};
 };
 
 [[nodiscard]] Result<ImportMemory> importMemory(UsageDatabase& database);

@@ -7,16 +7,20 @@ namespace quorate::store {
 namespace {
 
 /// Reads the file as the earlier imports did, to find the rows that they added.
-Result<void> addReplaced(FileImport& import, QFile& file, const std::vector<PastImport>& earlier)
+Result<void> addEarlier(FileImport& import, QFile& file, const std::vector<PastImport>& earlier,
+                        bool isReplacement)
 {
     for (const PastImport& past : earlier) {
         file.seek(0);
         auto reading = metering::readUsage(file, past.options());
-        if (!reading) {
+        if (reading && isReplacement) {
+            reading->source = past.path;
+            import.replaced.emplace_back(past, *std::move(reading));
+        } else if (reading) {
+            import.kept.push_back(*std::move(reading));
+        } else if (isReplacement) {
             return fail(reading.error().withContext(file.fileName()));
         }
-        reading->source = past.path;
-        import.replaced.emplace_back(past, *std::move(reading));
     }
     return {};
 }
@@ -43,10 +47,14 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     if (!memory) {
         return fail(memory.error());
     }
-    FileImport import{*self};
+    FileImport import{.file = *self,
+                      .refusal = makeError(
+                          ErrorKind::Conflict, QStringLiteral("counted-twice"),
+                          memory->repeatText(*self),
+                          Text::tr("Nothing was stored, because its usage would be counted twice. "
+                                   "Use the same settings, or replace the earlier import"))};
     const std::vector<PastImport> conflicts = memory->conflictsWith(*self);
-    const auto found =
-        options.isReplacement ? addReplaced(import, file, conflicts) : Result<void>();
+    const auto found = addEarlier(import, file, conflicts, options.isReplacement);
     const bool hasUsage = reading->rows > reading->unreadable;
     // The key is made now, because colleagues who may only read cannot make it.
     const auto key = found ? store.pseudonymKey() : fail(found.error());
@@ -67,12 +75,13 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         reading->notes.prepend(Text::tr("The file contains no readable usage data"));
     }
     const bool hasAdded = added->sessions.added + added->denials.added > 0;
-    return ImportedFile{.outcome = outcome,
-                        .reading = *std::move(reading),
-                        .added = *added,
-                        .repeat = memory->repeatText(*self),
-                        .mayCountTwice = hasAdded && conflicts.size() > import.replaced.size(),
-                        .hasReplaced = hasUsage && !import.replaced.empty()};
+    return ImportedFile{
+        .outcome = outcome,
+        .reading = *std::move(reading),
+        .added = *added,
+        .repeat = memory->repeatText(*self),
+        .mayCountTwice = hasAdded && conflicts.size() > import.replaced.size() + import.kept.size(),
+        .hasReplaced = hasUsage && !import.replaced.empty()};
 }
 
 } // namespace quorate::store

@@ -16,11 +16,12 @@ struct ImportedFile {
     metering::Reading reading{};
     UsageAdded added{};
     Text repeat{};              ///< says that the file was imported before
-    bool mayCountTwice = false; ///< an earlier import with other settings is still stored
+    bool mayCountTwice = false; ///< an earlier import with other settings could not be compared
     bool hasReplaced = false;
 };
 
 /// Reads a file of usage, with the column mappings that the store remembers, and stores it.
+/// Conflict error "counted-twice" if an earlier import read its rows differently and stays.
 [[nodiscard]] Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                                               metering::ReadOptions options,
                                               UsageUndo* undo = nullptr);

@@ -133,18 +133,21 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo*
             const auto merged = merge(reading, file, added);
             return merged && file != nullptr ? rememberImport(m_database, *file, reading) : merged;
         };
-        return undo != nullptr ? recordImport(m_database, *undo, import) : import();
+        const bool isReplacement = file != nullptr && !file->replaced.empty();
+        return undo != nullptr ? recordImport(m_database, *undo, isReplacement, import) : import();
     });
     return done ? Result<UsageAdded>(added) : fail(std::move(done).error());
 }
 
-/// Removes what the file added when it was read as `earlier`.
-Result<void> UsageImport::withdraw(const metering::Reading& earlier, const Import& import)
+/// Removes what the file added when it was read as `earlier`. False if `import` has all of it.
+Result<bool> UsageImport::withdraw(const metering::Reading& earlier, const Import& import,
+                                   bool isDryRun)
 {
     Import old{.reading = earlier, .names = import.names};
     if (!old.learn()) {
-        return {}; // so it was never stored
+        return false; // so it was never stored
     }
+    bool differs = false;
     using metering::Reading;
     // Sessions are also derived from marks.
     for (const auto& [kind, part] : {std::pair(UsageKind::Sessions, &Reading::sessions),
@@ -160,14 +163,33 @@ Result<void> UsageImport::withdraw(const metering::Reading& earlier, const Impor
             const Sessions left = metering::withdrawn(
                 *stored, old.translated(rows),
                 fresh.contains(number) ? import.translated(fresh.at(number)) : Sessions());
+            const bool isLess = left.size() < stored->size();
+            differs = differs || isLess;
             auto written =
-                left.size() < stored->size() ? m_days.writeDay(kind, number, left) : Result<void>();
+                isLess && !isDryRun ? m_days.writeDay(kind, number, left) : Result<void>();
             if (!written) {
-                return written;
+                return fail(std::move(written).error());
             }
         }
     }
-    return m_sources.forgetCaveats(earlier);
+    return isDryRun ? Result<bool>(differs)
+                    : m_sources.forgetCaveats(earlier).map([differs] { return differs; });
+}
+
+/// Withdraws the imports that are replaced. True if one that stays read rows differently.
+Result<bool> UsageImport::handleEarlier(const FileImport& file, const Import& import)
+{
+    for (const auto& replaced : file.replaced) {
+        if (auto removed = withdraw(replaced.second, import, false); !removed) {
+            return removed;
+        }
+    }
+    for (const metering::Reading& kept : file.kept) {
+        if (auto differs = withdraw(kept, import, true); !differs || *differs) {
+            return differs;
+        }
+    }
+    return false;
 }
 
 Result<void> UsageImport::merge(const metering::Reading& reading, const FileImport* file,
@@ -201,15 +223,17 @@ Result<void> UsageImport::merge(const metering::Reading& reading, const FileImpo
                     Text::tr("Import fewer columns as attributes"));
     }
     written = m_names.addNames(import.names, before);
-    for (std::size_t at = 0; written && file != nullptr && at < file->replaced.size(); ++at) {
-        written = withdraw(file->replaced[at].second, import);
-    }
-    written = written ? addMarks(import, added) : written;
+    const auto isDoubled = written && file != nullptr ? handleEarlier(*file, import)
+                                                      : written.map([] { return false; });
+    written = isDoubled ? addMarks(import, added) : fail(isDoubled.error());
     written = written ? addDays(import, UsageKind::Sessions, added) : written;
     written = written && (reading.seenAt || reading.isPoolList) ? closeGone(import, added.sessions)
                                                                 : written;
     written = written && reading.cluster.isEmpty() ? settle(import, added.sessions) : written;
     written = written ? addDays(import, UsageKind::Denials, added) : written;
+    if (written && *isDoubled && added.sessions.added + added.denials.added > 0) {
+        return fail(file->refusal);
+    }
     for (metering::PoolSize size : reading.pools) {
         size.pool = metering::PoolKey{size.pool, reading.cluster}.text();
         written = written ? m_pools.setPool(size) : written;

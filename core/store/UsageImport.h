@@ -40,7 +40,9 @@ private:
     struct Import; ///< state of one file's import
     [[nodiscard]] Result<void> merge(const metering::Reading& reading, const FileImport* file,
                                      UsageAdded& added);
-    [[nodiscard]] Result<void> withdraw(const metering::Reading& earlier, const Import& import);
+    [[nodiscard]] Result<bool> withdraw(const metering::Reading& earlier, const Import& import,
+                                        bool isDryRun);
+    [[nodiscard]] Result<bool> handleEarlier(const FileImport& file, const Import& import);
     [[nodiscard]] Result<void> addMarks(const Import& import, UsageAdded& added);
     [[nodiscard]] Result<void> settle(const Import& import, metering::MergeCounts& counts);
     [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);

@@ -19,12 +19,18 @@ struct UndoTable {
 
 /// What an import writes, except names and spans. Clusters change those with every poll, so they
 /// are derived again instead. The period that earlier releases covered is never the import's own.
-/// Column mappings stay, because the user is likely to import the file again.
-constexpr std::array<UndoTable, 3> kUndoTables{{
+constexpr std::array<UndoTable, 4> kUndoTables{{
     {"meter_days", "kind,day,last,sessions,columns", 2, ""},
     {"meter_pools", "pool,since,licences", 2, ""},
     {"meter_facts", "name,value", 1, R"(WHERE name NOT LIKE 'covers/["all"%')"},
+    {"meter_columns", "head,place,name,source", 2, ""},
 }};
+
+/// Remembered zones are in the same table, at a negative place.
+bool isColumnMapping(const UsageUndo::Key& key)
+{
+    return key.first + 1 == kUndoTables.size() && key.second.back().toInt() >= 0;
+}
 
 Result<UsageUndo::Rows> undoableRows(UsageDatabase& database)
 {
@@ -81,7 +87,7 @@ Result<void> replaceRow(UsageDatabase& database, const UndoTable& table, const Q
 
 } // namespace
 
-Result<void> recordImport(UsageDatabase& database, UsageUndo& undo,
+Result<void> recordImport(UsageDatabase& database, UsageUndo& undo, bool isReplacement,
                           const std::function<Result<void>()>& import)
 {
     const auto names = UsageNames(database).names();
@@ -99,7 +105,8 @@ Result<void> recordImport(UsageDatabase& database, UsageUndo& undo,
         after->try_emplace(key);
     }
     for (const auto& [key, row] : *after) {
-        if ((*before)[key] != row) {
+        // The mapping of a first import stays, because the user is likely to import the file again.
+        if ((*before)[key] != row && (isReplacement || !isColumnMapping(key))) {
             undo.before[key] = (*before)[key];
             undo.after[key] = row;
         }

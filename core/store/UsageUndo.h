@@ -20,6 +20,7 @@ struct UsageUndo {
 
 /// Runs `import` and records its changes. Call it inside a transaction.
 [[nodiscard]] Result<void> recordImport(UsageDatabase& database, UsageUndo& undo,
+                                        bool isReplacement,
                                         const std::function<Result<void>()>& import);
 /// See UsageStore::undo.
 [[nodiscard]] Result<void> undoImport(UsageDatabase& database, const UsageUndo& undo);

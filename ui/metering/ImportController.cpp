@@ -74,7 +74,7 @@ void ImportController::look()
                 return;
             }
             m_error = found ? std::nullopt : std::optional(found.error());
-            if (found && recallZone(*found->preview)) {
+            if (found && recall(*found->preview, found->file)) {
                 return;
             }
             if (found) {
@@ -87,8 +87,20 @@ void ImportController::look()
         });
 }
 
-bool ImportController::recallZone(const metering::Preview& preview)
+bool ImportController::recall(const metering::Preview& preview, const store::PastImport& file)
 {
+    if (!m_mayRecall) {
+        return false;
+    }
+    if (const store::PastImport* own = m_memory.find(file); own != nullptr && m_round == 1) {
+        metering::ReadOptions options = own->options();
+        options.columnsOf = m_options.columnsOf;
+        const metering::Zone zone =
+            own->settings[u"zone"].toString().isEmpty() ? m_options.zone : options.zone;
+        m_options = std::move(options);
+        setZone(zone);
+        return true;
+    }
     const auto known = m_memory.zones.find(preview.reading.head);
     if (preview.error || known == m_memory.zones.end() || known->second == m_options.zone.name()) {
         return false;
@@ -123,7 +135,7 @@ void ImportController::setDates(quint8 order)
 void ImportController::setZone(const metering::Zone& zone)
 {
     m_options.zone = zone;
-    m_memory.zones.clear(); // they no longer apply
+    m_mayRecall = false;
     look();
 }
 

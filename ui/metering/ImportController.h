@@ -46,8 +46,9 @@ Q_SIGNALS:
     void changed();
 
 private:
-    /// Switches to the zone last used with this header and reads again. False if there is no need.
-    [[nodiscard]] bool recallZone(const metering::Preview& preview);
+    /// Once, switches to the settings of the file's own import, or else to the zone last used with
+    /// its header, and reads again. False if there is no need.
+    [[nodiscard]] bool recall(const metering::Preview& preview, const store::PastImport& file);
 
     QString m_path;
     metering::ReadOptions m_options;
@@ -56,7 +57,8 @@ private:
     service::Pool m_pool;
     std::shared_ptr<const metering::Preview> m_preview;
     std::optional<Error> m_error;
-    int m_round = 0; ///< used to drop outdated results
+    int m_round = 0;         ///< used to drop outdated results
+    bool m_mayRecall = true; ///< false once a zone was recalled or chosen
 };
 
 /// The first rows as they will be imported: headers and cells formatted for display.

@@ -163,7 +163,7 @@ QWidget* ImportDialog::makeOptions()
     dates->addItem(tr("Day first"), metering::DayFirst);
     dates->addItem(tr("Month first"), metering::MonthFirst);
     dates->addItem(tr("Year first"), metering::YearFirst);
-    dates->setCurrentIndex(dates->findData(m_controller.options().dates));
+    m_dates = dates;
     m_firstDay = new QLineEdit(page);
     m_firstDay->setObjectName(QStringLiteral("importFirstDayEdit"));
     m_firstDay->setAccessibleName(tr("Date of the first line"));
@@ -222,6 +222,12 @@ void ImportDialog::showState()
         m_zones->insertItem(0, zone);
     }
     m_zones->setCurrentText(zone);
+    m_dates->setCurrentIndex(m_dates->findData(m_controller.options().dates));
+    if (const auto day = m_controller.options().firstDay; day && m_firstDay->isHidden()) {
+        const QSignalBlocker quiet(m_firstDay);
+        m_firstDay->setText(wallClock(*day * metering::kDayMs, {}).date().toString(Qt::ISODate));
+        m_options->setRowVisible(m_firstDay, true);
+    }
     if (m_controller.preview()) {
         showColumns();
         showRows();

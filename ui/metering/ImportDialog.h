@@ -55,6 +55,7 @@ private:
     std::vector<QComboBox*> m_meanings; ///< one per column
     QFormLayout* m_options = nullptr;
     QComboBox* m_zones = nullptr;
+    QComboBox* m_dates = nullptr;
     QLineEdit* m_firstDay = nullptr; ///< shown only for a log without dates
     NoticeBar* m_notice = nullptr;
     QTabBar* m_tabs = nullptr;

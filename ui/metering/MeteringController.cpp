@@ -48,12 +48,20 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     auto sessions = (*store)->load(UsageStore::Kind::Sessions);
     auto denials = sessions ? (*store)->load(UsageStore::Kind::Denials)
                             : Result<metering::Usage>(fail(sessions.error()));
-    if (!denials) {
-        return fail(std::move(denials).error());
+    const auto memory = denials ? (*store)->imports() : fail(denials.error());
+    if (!memory) {
+        return fail(memory.error());
     }
+    QStringList zones;
+    for (const store::PastImport& past : memory->imports) {
+        zones.append(past.settings[u"zone"].toString());
+    }
+    zones.removeAll(QString());
+    zones.removeDuplicates();
+    zones.sort();
     const report::Pseudonyms pseudonyms(*key, denials->names());
     return std::make_shared<const UsageData>(
-        UsageData{*std::move(sessions), *std::move(denials), *days, pseudonyms});
+        UsageData{*std::move(sessions), *std::move(denials), *days, pseudonyms, zones});
 }
 
 [[nodiscard]] Result<QByteArray> csvOf(const Result<report::Sheet>& sheet,
@@ -110,6 +118,7 @@ MeteringController::MeteringController(QString place, metering::Zone zone, const
     : QObject(parent)
     , m_place(std::move(place))
     , m_zone(std::move(zone))
+    , m_defaultZone(m_zone)
     , m_clock(clock)
 {}
 
@@ -205,6 +214,10 @@ void MeteringController::readAll()
 void MeteringController::setData(UsageDataPtr data)
 {
     m_data = std::move(data);
+    if (const QStringList& zones = m_data->zones; m_defaultZone && !zones.contains(m_zone.name())) {
+        m_zone = zones.isEmpty() ? *m_defaultZone
+                                 : metering::Zone::called(zones.front()).value_or(*m_defaultZone);
+    }
     const bool isEmpty = m_data->sessions.isEmpty() && m_data->denials.sessions().size() == 0;
     setState(isEmpty ? State::Empty : State::Ready);
     answer();
@@ -221,6 +234,7 @@ void MeteringController::ask(const report::UsageQuestion& question)
 void MeteringController::setZone(const metering::Zone& zone)
 {
     m_zone = zone;
+    m_defaultZone.reset();
     answer();
     Q_EMIT stateChanged();
 }
@@ -325,6 +339,9 @@ void MeteringController::importFile(const QString& path, const metering::ReadOpt
                     return;
                 }
                 m_undo = place == m_place ? done->undo : nullptr;
+                if (m_defaultZone && !done->file.reading.zone.isEmpty()) {
+                    m_zone = metering::Zone::called(done->file.reading.zone).value_or(m_zone);
+                }
                 Q_EMIT imported(done->file);
                 load();
             });

@@ -25,7 +25,8 @@ public:
     void setPlace(const QString& place); ///< discards the data and loads from `place`
     void setData(report::UsageDataPtr data);
     void ask(const report::UsageQuestion& question);
-    void setZone(const metering::Zone& zone);       ///< of periods and of all times that are shown
+    /// Of periods and of all times that are shown. Until it is set, the zone follows the imports.
+    void setZone(const metering::Zone& zone);
     void filterBy(int field, const QString& shown); ///< a name or its pseudonym; empty: all
     /// The defaults for an import, with the column mappings that the store remembers.
     [[nodiscard]] Async<ImportDefaults> importOptions();
@@ -78,6 +79,8 @@ private:
 
     QString m_place;
     metering::Zone m_zone;
+    std::optional<metering::Zone>
+        m_defaultZone; ///< while there are no imports; unset once a zone was chosen
     const Clock& m_clock;
     service::Pool m_pool;
     State m_state = State::Empty;

@@ -91,8 +91,10 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     connect(m_controller, &MeteringController::stateChanged, this, &MeteringPane::showState);
     connect(m_controller, &MeteringController::boardChanged, this, &MeteringPane::showBoard);
     connect(m_controller, &MeteringController::imported, this, &MeteringPane::showImported);
-    connect(m_controller, &MeteringController::importUndone, this,
-            [this] { startAfresh(tr("The import was undone.")); });
+    connect(m_controller, &MeteringController::importUndone, this, [this] {
+        startAfresh(tr("The import was undone."));
+        m_rejectedRows = m_rejectedBefore;
+    });
     connect(m_outcome, &NoticeBar::actionChosen, m_controller, &MeteringController::undoImport);
     connect(m_headline, &NoticeBar::actionChosen, this, &MeteringPane::showRejected);
     connect(m_controller, &MeteringController::workEnded, this,
@@ -100,7 +102,7 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
                 if (error) {
                     m_outcome->setError(*error);
                 } else {
-                    m_outcome->setNotice(Glyph::Check, Tone::Ok, outcome);
+                    showOutcome(Glyph::Check, Tone::Ok, outcome);
                 }
             });
     showState();
@@ -111,12 +113,16 @@ QWidget* MeteringPane::makeBar()
     auto* bar = new UsageBar(m_context, *m_controller, this);
     connect(bar, &UsageBar::importWanted, this, &MeteringPane::askImport);
     connect(bar, &UsageBar::placeChanged, this, [this] { startAfresh({}); });
-    connect(bar, &UsageBar::answered, this, [this](const QString& sentence) {
-        m_outcome->setNotice(Glyph::Ring, Tone::Plain, sentence);
-    });
+    connect(bar, &UsageBar::answered, this,
+            [this](const QString& sentence) { showOutcome(Glyph::Ring, Tone::Plain, sentence); });
     return bar;
 }
 
+void MeteringPane::showOutcome(Glyph glyph, Tone tone, const QString& text)
+{
+    m_outcome->setNotice(glyph, tone, text,
+                         m_controller->canUndoImport() ? tr("Undo import") : QString());
+}
 void MeteringPane::startAfresh(const QString& notice)
 {
     for (auto& [id, news] : m_news) {
@@ -303,7 +309,8 @@ void MeteringPane::previewImport(const QString& path)
             }
             auto* dialog = new ImportDialog(m_context, m_controller->zone(), path, *defaults, this);
             connect(dialog, &ImportDialog::chosen, this,
-                    [this, path](const metering::ReadOptions& options) {
+                    [this, path, dialog](const metering::ReadOptions& options) {
+                        m_previewedNotes = dialog->controller().preview()->reading.notes;
                         m_outcome->setNotice(Glyph::Ring, Tone::Unknown, tr("Importing…"));
                         m_controller->importFile(path, options);
                     });
@@ -315,9 +322,9 @@ void MeteringPane::showImported(const store::ImportedFile& file)
 {
     const metering::Reading& reading = file.reading;
     const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete;
-    m_outcome->setNotice(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
-                         importWords(file),
-                         m_controller->canUndoImport() ? tr("Undo import") : QString());
+    showOutcome(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
+                importWords(file, std::exchange(m_previewedNotes, {})));
+    m_rejectedBefore = m_rejectedRows;
     const auto listed = qint64(reading.troubles.size());
     m_rejectedRows = {
         .tone = Tone::Warn,

@@ -4,6 +4,7 @@
 #include "core/platform/feature/Metering.h"
 #include "ui/cluster/Pane.h"
 #include "ui/cluster/Reading.h"
+#include "ui/common/theme/Glyph.h"
 #include "ui/metering/MeteringController.h"
 
 namespace quorate::ui {
@@ -46,6 +47,8 @@ private:
     void previewImport(const QString& path);
     void showImported(const store::ImportedFile& file);
     void showRejected();
+    void showOutcome(Glyph glyph, Tone tone,
+                     const QString& text);   ///< offers to undo the last import
     void startAfresh(const QString& notice); ///< after the stored data was replaced
     void noteUnreached();
 
@@ -53,6 +56,8 @@ private:
     MeteringController* m_controller = nullptr;
     bool m_isLoaded = false;
     Message m_rejectedRows;                             ///< of the last import
+    Message m_rejectedBefore;                           ///< restored when the last import is undone
+    TextList m_previewedNotes;                          ///< not repeated after the import
     Reading<std::vector<platform::LiveSession>> m_live; ///< what the cluster itself lists
     /// Polls each cluster for new usage. Each Reading's value is the next cursor.
     std::map<ClusterId, Reading<QString>> m_news;

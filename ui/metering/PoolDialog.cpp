@@ -56,7 +56,7 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
 {
     setObjectName(QStringLiteral("poolDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Licences for %1").arg(m_use.name));
+    setWindowTitle(tr("Licences for %1").arg(m_use.title().translated()));
     const Theme& theme = context.theme;
     setMinimumWidth(theme.px(kPoolWidth));
     auto* column = new QVBoxLayout(this);
@@ -133,7 +133,7 @@ QWidget* PoolDialog::makeCounts()
 void PoolDialog::addCount(const metering::PoolSize& stored)
 {
     QWidget* page = m_grid->parentWidget();
-    const bool isNew = stored.pool.isEmpty();
+    const bool isNew = stored == metering::PoolSize();
     const metering::Zone& zone = m_controller.zone();
     const QString today = wallClock(m_context.clock.now().time_since_epoch().count(), zone)
                               .date()
@@ -243,7 +243,7 @@ QWidget* PoolDialog::makeFields()
                              terms.enforcement, fields);
     const bool isOfCluster = !metering::PoolKey::from(m_use.pool).cluster.isEmpty();
     const std::vector<std::pair<QString, QWidget*>> rows{{tr("Type"), m_type},
-                                                         {tr("Licence number"), m_number},
+                                                         {tr("Licence ID"), m_number},
                                                          {tr("Major version"), m_version},
                                                          {tr("Enforcement"), m_enforcement}};
     for (const auto& [label, field] : rows) {
@@ -280,7 +280,9 @@ void PoolDialog::showMeaning()
                 m_meaning->setText(
                     sentences({tr("Peak usage was %1.").arg(numberText(m_use.peak)),
                                report::whatIfText(wanted, *found).translated(),
-                               tr("Warning threshold: %1.").arg(numberText(threshold))}));
+                               Text::tr("Quorate warns when %n or more licences are in use.",
+                                        "Quorate warns when %n licence is in use.", threshold)
+                                   .translated()}));
             });
 }
 

@@ -7,7 +7,6 @@
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/metering/UsageWords.h"
 
-#include <QComboBox>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -162,7 +161,9 @@ void UsageBar::refresh()
     for (const auto& [field, values] : m_controller->question().only) {
         for (const QString& value : hasData ? values : QStringList()) {
             if (field == metering::field::Pool) {
-                pools.append(m_controller->data()->sessions.names().shownPool(value));
+                pools.append(value.isEmpty()
+                                 ? report::namelessPool().translated()
+                                 : m_controller->data()->sessions.names().shownPool(value));
             } else {
                 others.append(m_controller->names().shown(field, value));
             }
@@ -219,18 +220,14 @@ void UsageBar::fillZoneMenu(QMenu* menu)
     const QString own = QString::fromUtf8(QTimeZone::systemTimeZoneId());
     addChoice(menu, tr("This computer's time zone (%1)").arg(own), m_zone->text() == own,
               [this] { setZone({}); });
+    for (const QString& zone : m_controller->data() ? m_controller->data()->zones : QStringList()) {
+        if (zone != own) {
+            addChoice(menu, zone, m_zone->text() == zone, [this, zone] { setZone(zone); });
+        }
+    }
     menu->addAction(tr("Other time zone…"), this, [this] {
-        auto* dialog = new PlainDialog(m_context.theme, this, tr("Time zone"), Tone::Plain);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->addText(tr("Days and months begin at midnight in this time zone."));
-        QComboBox* zones = makeZoneCombo(dialog);
-        zones->setCurrentText(m_zone->text());
-        dialog->addWidget(zones);
-        dialog->addAnswer(tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
-        dialog->addAnswer(tr("Apply"), QDialog::Accepted, QStringLiteral("useZoneButton"))
-            ->setDefault(true);
-        connect(dialog, &QDialog::accepted, this, [this, zones] { setZone(zones->currentText()); });
-        dialog->open();
+        askZone(m_context.theme, m_zone->text(), this,
+                [this](const QString& name) { setZone(name); });
     });
 }
 
@@ -263,17 +260,17 @@ void UsageBar::askDates()
 
 void UsageBar::fillPoolMenu(QMenu* menu)
 {
-    const auto& only = m_controller->question().only;
-    const auto chosen = only.find(metering::field::Pool);
-    const auto isChosen = [&](const QString& pool) {
-        return chosen == only.end() ? pool.isEmpty() : chosen->second.contains(pool);
-    };
-    addChoice(menu, tr("All pools"), isChosen({}),
+    const QStringList chosen = m_controller->board().selection.pools();
+    addChoice(menu, tr("All pools"), chosen.isEmpty(),
               [this] { m_controller->filterBy(metering::field::Pool, {}); });
     menu->addSeparator();
     for (const report::PoolUse& use : m_controller->board().facts.pools) {
-        addChoice(menu, use.name, isChosen(use.pool),
-                  [this, pool = use.pool] { m_controller->filterBy(metering::field::Pool, pool); });
+        addChoice(menu, use.title().translated(), chosen.contains(use.pool),
+                  [this, pool = use.pool] {
+                      report::UsageQuestion question = m_controller->question();
+                      question.only[metering::field::Pool] = {pool};
+                      m_controller->ask(question);
+                  });
     }
 }
 

@@ -63,7 +63,7 @@ struct PoolLook {
 
 PoolLook lookOf(const report::PoolUse& use)
 {
-    const QString word = report::stateText(use.state()).translated();
+    const QString word = report::statusText(use).translated();
     switch (use.state()) {
     case report::PoolState::Exceeded:
     case report::PoolState::Full: return {Glyph::Cross, Tone::Bad, word};
@@ -74,20 +74,16 @@ PoolLook lookOf(const report::PoolUse& use)
                    : PoolLook{Glyph::Ring, Tone::Unknown, QObject::tr("No usage recorded")};
     case report::PoolState::Unknown: break;
     }
-    if (use.licences == 0) {
-        return {Glyph::Ring, Tone::Unknown, QObject::tr("Size unknown")};
-    }
-    return {Glyph::Ring, Tone::Unknown,
-            use.hasDenials ? QObject::tr("Requests denied") : QObject::tr("Data incomplete")};
+    return {Glyph::Ring, Tone::Unknown, word};
 }
 
 QString licencesText(const report::PoolUse& use)
 {
-    if (use.licences == use.fullestLicences) {
+    if (use.licences == use.peakLicences) {
         return use.licences > 0 ? numberText(use.licences) : QString(QChar(0x2013));
     }
-    return QObject::tr("%1 (%2 at peak utilisation)")
-        .arg(numberText(use.licences), numberText(use.fullestLicences));
+    return QObject::tr("%1 (%2 at the peak)")
+        .arg(numberText(use.licences), numberText(use.peakLicences));
 }
 
 QString sheetText(const QVariant& cell, const metering::Zone& zone)
@@ -106,7 +102,7 @@ QString termsText(const metering::PoolTerms& terms)
 {
     QStringList parts{termWord(terms.type)};
     if (!terms.number.isEmpty()) {
-        parts.append(QObject::tr("No. %1").arg(terms.number));
+        parts.append(QObject::tr("ID %1").arg(terms.number));
     }
     if (!terms.version.isEmpty()) {
         parts.append(QObject::tr("Version %1").arg(terms.version));
@@ -158,7 +154,7 @@ PoolTableModel* makePoolTableModel(QObject* parent)
     std::vector<Column<Row>> columns;
     columns.push_back(
         {.info = {.id = QStringLiteral("pool"), .title = QObject::tr("Pool"), .stretch = true},
-         .text = [](const Row& row) { return row.use.name; }});
+         .text = [](const Row& row) { return row.use.title().translated(); }});
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("Status")},
                        .text = [](const Row& row) { return lookOf(row.use).word; },
                        .sortValue =
@@ -227,8 +223,12 @@ std::vector<SheetRow> sheetRows(report::UsageTable table, const report::Sheet& s
             named.insert(sheet.keys[column], cells[column]);
         }
         const QString name = cells.front().toString();
+        const bool isNameless = name.isEmpty()
+                                && (sheet.keys.front() == QLatin1String("pool")
+                                    || sheet.keys.front() == QLatin1String("product"));
         named.insert(QStringLiteral("name"),
-                     dotted({name, named.value(QStringLiteral("cluster")).toString()}));
+                     dotted({isNameless ? report::namelessPool().translated() : name,
+                             named.value(QStringLiteral("cluster")).toString()}));
         rows[at].id = table == report::UsageTable::Peaks ? QString::number(at) : name;
     }
     return rows;

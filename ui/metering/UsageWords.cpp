@@ -3,11 +3,13 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
+#include "ui/common/dialog/DialogParts.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
+#include <QPushButton>
 #include <QTimeZone>
 
 namespace quorate::ui {
@@ -23,6 +25,25 @@ QComboBox* makeZoneCombo(QWidget* parent)
     return zones;
 }
 
+void askZone(const Theme& theme, const QString& current, QWidget* parent,
+             const std::function<void(const QString&)>& chosen)
+{
+    auto* dialog = new PlainDialog(theme, parent, QObject::tr("Time zone"), Tone::Plain);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->addText(QObject::tr("Days and months begin at midnight in this time zone."));
+    QComboBox* zones = makeZoneCombo(dialog);
+    if (zones->findText(current) < 0) { // an alias, such as Etc/UTC
+        zones->insertItem(0, current);
+    }
+    zones->setCurrentText(current);
+    dialog->addWidget(zones);
+    dialog->addAnswer(QObject::tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
+    dialog->addAnswer(QObject::tr("Apply"), QDialog::Accepted, QStringLiteral("useZoneButton"))
+        ->setDefault(true);
+    QObject::connect(dialog, &QDialog::accepted, parent,
+                     [zones, chosen] { chosen(zones->currentText()); });
+    dialog->open();
+}
 QDateTime wallClock(qint64 utc, const metering::Zone& zone)
 {
     return QDateTime::fromMSecsSinceEpoch(zone.toLocal(utc), Qt::UTC);
@@ -37,7 +58,7 @@ UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& 
 {
     const report::UsageFacts& facts = board.facts;
     QStringList parts{report::headlineFor(facts.verdict.level).translated()};
-    if (facts.verdict.pools.size() == 1) {
+    if (facts.needsPeakSentence()) {
         const QString when = QLocale().toString(wallClock(facts.peakAt, zone),
                                                 QObject::tr("dddd d MMMM yyyy, HH:mm"));
         parts.append(facts.available > 0
@@ -70,7 +91,7 @@ QString deletedWords(const metering::Deleted& deleted, const metering::Zone& zon
     return Text::sentences({report::deletedText(deleted, zone)}).translated();
 }
 
-QString importWords(const store::ImportedFile& file)
+QString importWords(const store::ImportedFile& file, const TextList& seen)
 {
     metering::MergeCounts all = file.added.sessions;
     all += file.added.denials;
@@ -84,9 +105,9 @@ QString importWords(const store::ImportedFile& file)
         parts.append(
             Text::tr("%n rows were rejected.", "%n row was rejected.", file.reading.unreadable));
     }
-    if (all.known > 0) {
+    if (const qint64 stored = all.known - all.repeated; stored > 0) {
         parts.append(
-            Text::tr("%n records were already stored", "%n record was already stored", all.known));
+            Text::tr("%n records were already stored", "%n record was already stored", stored));
     }
     if (all.ended > 0) {
         parts.append(Text::tr("%n open sessions have now ended", "%n open session has now ended",
@@ -97,7 +118,9 @@ QString importWords(const store::ImportedFile& file)
                               "%n record is older than the retention period and was skipped",
                               file.added.late));
     }
-    return visibleText(Text::sentences(parts + file.reading.notes).translated());
+    std::ranges::copy_if(file.reading.notes, std::back_inserter(parts),
+                         [&seen](const Text& note) { return !seen.contains(note); });
+    return visibleText(Text::sentences(parts).translated());
 }
 
 QString termWord(const QString& term)

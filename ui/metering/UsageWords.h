@@ -11,6 +11,7 @@ class QWidget;
 
 namespace quorate::ui {
 
+class Theme;
 /// The headline above the figures: the peak and the verdict.
 struct UsageHeadline {
     Glyph glyph = Glyph::None;
@@ -20,6 +21,9 @@ struct UsageHeadline {
 [[nodiscard]] UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& zone);
 
 [[nodiscard]] QComboBox* makeZoneCombo(QWidget* parent); ///< lists all time zones
+/// Opens a dialog with `current` selected. `chosen` is called only if it is accepted.
+void askZone(const Theme& theme, const QString& current, QWidget* parent,
+             const std::function<void(const QString&)>& chosen);
 /// "2026-03-02 22:34"
 [[nodiscard]] QString timeIn(qint64 utc, const metering::Zone& zone);
 /// The local date and time, for QLocale to format.
@@ -27,8 +31,8 @@ struct UsageHeadline {
 
 /// Says which period has only sums and what was deleted; empty if nothing was.
 [[nodiscard]] QString deletedWords(const metering::Deleted& deleted, const metering::Zone& zone);
-/// "1,204 records were added.", with what was skipped or assumed.
-[[nodiscard]] QString importWords(const store::ImportedFile& file);
+/// "1,204 records were added.", with what was skipped or assumed, except the notes `seen`.
+[[nodiscard]] QString importWords(const store::ImportedFile& file, const TextList& seen);
 /// A licence type or enforcement for display.
 [[nodiscard]] QString termWord(const QString& term);
 /// "With 80 licences, 14 requests would have been denied, on 3 different days. …"

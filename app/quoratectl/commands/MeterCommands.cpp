@@ -112,7 +112,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     printHead(Text::tr("%n records added", "%n record added", all.added),
               Text::layout(" (%1)").arg(
                   Text::tr("rows read: %1, already stored: %2, sessions ended: %3, rejected: %4")
-                      .arg(reading.rows, all.known, all.ended, reading.unreadable)));
+                      .arg(reading.rows, all.known - all.repeated, all.ended, reading.unreadable)));
     TextList notes = reading.notes;
     if (!repeat.isEmpty() && !file.mayCountTwice) {
         notes.prepend(repeat);
@@ -283,7 +283,7 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
         return fail(terms.error());
     }
     const report::Sheet sheet = report::poolsSheet(*names, *known, *terms);
-    return writeSheets(arguments, {.title = sheet.title}, {sheet}, zone);
+    return writeSheets(arguments, {.title = sheet.title, .period = zone.name()}, {sheet}, zone);
 }
 
 /// Sets the age at which sessions are reduced to sums, applies it and prints what was deleted.

@@ -104,7 +104,11 @@ void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, con
         for (std::size_t at = 0; at < std::min(sheet.count, kRowsShown); ++at) {
             rows.push_back(report::shownRow(sheet, at, zone));
         }
-        printTable(sheet.heads, rows);
+        TextList heads = sheet.heads;
+        if (const qsizetype since = sheet.keys.indexOf(QLatin1String("since")); since >= 0) {
+            heads[since] = Text::layout("%1 (%2)").arg(heads.at(since), zone.name());
+        }
+        printTable(heads, rows);
         if (sheet.count > kRowsShown) {
             print(Text::tr("%n more rows are not shown. Use --csv or --json to get all rows",
                            "%n more row is not shown. Use --csv or --json to get all rows",
@@ -249,7 +253,7 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
             cover = report::illustrated(std::move(cover), asked, *facts);
         } else { // scripts expect the peaks first in CSV
             sheets.insert(arguments.has("--csv") ? sheets.end() : sheets.begin(),
-                          verdictSheet(verdict));
+                          verdictSheet(verdict, !arguments.has("--csv") && !arguments.json()));
         }
     }
     const auto written = writeSheets(arguments, cover, sheets, asked.zone, more);

@@ -23,10 +23,10 @@ namespace {
 TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
 {
     open({.days = 6, .peak = 115, .until = clock.now()});
-    EXPECT_TRUE(
-        headline().startsWith(text("Critical: licences ran out. Terminal emulator, production was "
-                                   "full, with a peak of 100 of 100 licences. ")))
+    EXPECT_TRUE(headline().startsWith(
+        text("Critical: licences ran out. Terminal emulator, production was full on ")))
         << headline().toStdString();
+    EXPECT_TRUE(headline().contains(text(", with all 100 licences in use. ")));
     EXPECT_EQ(pane->controller().board().facts.available, 0) << "two pools are not added up";
     EXPECT_TRUE(std::ranges::any_of(pane->findChildren<TextLabel*>(), [](const TextLabel* label) {
         return label->text().endsWith(text("Total of 2 pools"));
@@ -92,8 +92,8 @@ TEST_F(Metering, AsksForTheLicencesOfOnePoolAndTakesOnlyANumber)
         << meaning().toStdString();
     find<QLineEdit>("poolLicencesEdit").setText(text("900"));
     ASSERT_TRUE(test::waitUntil([&] {
-        return meaning().contains(
-            text("With 900 licences, no requests would have been denied. Warning threshold: 720."));
+        return meaning().contains(text("With 900 licences, no requests would have been denied. "
+                                       "Quorate warns when 720 or more licences are in use."));
     }));
 }
 
@@ -112,14 +112,14 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     EXPECT_EQ(find<TableView>("importRejected").proxy()->rowCount(), 2);
     EXPECT_FALSE(pane->controller().hasData()) << "a preview stores nothing";
     pick("importZoneCombo", find<QComboBox>("importZoneCombo").findText(text("Asia/Tokyo")));
+    ASSERT_TRUE(test::waitUntil(
+        [this] { return find<NoticeBar>("importNotice").text().contains(text("Asia/Tokyo")); }));
     confirmImport(1);
     EXPECT_EQ(pane->controller().data()->sessions.sessions().start(0) % metering::kDayMs, 0)
         << "09:00 in Tokyo";
     EXPECT_EQ(pane->controller().board().facts.peak, 1U);
     EXPECT_EQ(find<NoticeBar>("meteringNotice").text(),
-              text("1 record was added. 2 rows were rejected. The file has no time zone, so its "
-                   "times are read as Asia/Tokyo. The "
-                   "Department column was skipped."));
+              text("1 record was added. 2 rows were rejected."));
     EXPECT_TRUE(headline().contains(text("2 rows of usage.csv could not be imported")));
     auto* showRejected = find<NoticeBar>("usageHeadline").findChild<QPushButton*>();
     EXPECT_EQ(std::ranges::count_if(pane->findChildren<NoticeBar*>(Qt::FindDirectChildrenOnly),
@@ -310,7 +310,9 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     ASSERT_TRUE(test::waitUntil([&] {
         return controller.isWhole() && controller.board().facts.pools.at(0).licences == 9;
     }));
-    EXPECT_TRUE(headline().contains(text("peaked at 4 of 4"))) << headline().toStdString();
+    EXPECT_TRUE(headline().contains(text("full on 2025-04-01, with all 4 licences")))
+        << headline().toStdString();
+    EXPECT_FALSE(headline().contains(text("peaked"))) << "it would repeat the figure";
     controller.filterBy(metering::field::User, text("u0"));
     settle();
     EXPECT_EQ(controller.board().facts.pools.at(0).peak, 4)

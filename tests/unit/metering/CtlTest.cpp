@@ -85,7 +85,8 @@ TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
     EXPECT_EQ(report[text("pools")][0][text("state")], text("exceeded"));
     EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 0);
     const QByteArray said = run("meter report").output;
-    EXPECT_TRUE(said.contains("Term exceeded its limit, with a peak of 26 for 20 licences"))
+    EXPECT_TRUE(
+        said.contains("Term exceeded its limit of 20 licences on 2024-05-01, with up to 26 in use"))
         << said.toStdString();
     EXPECT_FALSE(said.contains("of 60"));
     EXPECT_TRUE(run("meter peaks --csv").output.contains("26,20,exceeded"));
@@ -138,21 +139,23 @@ TEST_F(MeterCommand, WarnsOfANewPoolAndRemovesIt)
     EXPECT_EQ(run("meter pools Tern --delete").exitCode, 1);
     EXPECT_EQ(run("meter pools --delete").exitCode, 2);
     run("meter pools Term --licences 9 --from 2024-06-01");
+    EXPECT_TRUE(run("meter pools --zone Asia/Tokyo").output.contains("Since (Asia/Tokyo)"));
     const QJsonArray left =
         json(run("meter pools Term --delete --from 2024-06-01 --json"))[text("pools")].toArray();
     ASSERT_EQ(left.size(), 1);
     EXPECT_EQ(left[0][text("licences")], 5);
 }
 
-TEST_F(MeterCommand, WarnsOfAFileImportedInAnotherZoneAndReplacesIt)
+TEST_F(MeterCommand, RefusesAFileImportedInAnotherZoneUnlessItIsReplaced)
 {
     folder.write(text("use.csv"),
                  "user,product,start,end\na,P,2024-05-01 08:00,2024-05-01 09:00\n");
     run("meter import use.csv --zone Asia/Tokyo");
     EXPECT_EQ(run("meter import use.csv --zone Asia/Tokyo").errors, "");
     const auto again = run("meter import use.csv --zone Europe/Berlin --json");
-    EXPECT_EQ(again.exitCode, 0);
-    EXPECT_EQ(json(again)[text("mayCountTwice")], true);
+    EXPECT_EQ(again.exitCode, 1);
+    EXPECT_EQ(json(again)[text("error")][text("code")], text("counted-twice"));
+    EXPECT_EQ(json(run("meter sessions --json"))[text("sessions")].toArray().size(), 1);
     EXPECT_THAT(again.errors.toStdString(), testing::ContainsRegex("Asia/Tokyo.*--replace"));
     EXPECT_EQ(run("meter import use.csv --zone Europe/Berlin --replace").errors, "");
     const QJsonArray sessions = json(run("meter sessions --json"))[text("sessions")].toArray();

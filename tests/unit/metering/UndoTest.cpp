@@ -94,8 +94,11 @@ TEST_F(UndoneImports, RestoreTheImportThatTheyReplaced)
     take(file);
     const std::string before = rows();
     options = {.zone = metering::Zone::called(text("Asia/Tokyo")).value(), .isReplacement = true};
+    options.columns = {{text("machine"), text("user")}};
     ASSERT_TRUE(usage->undo(takeUndoably(file)));
     EXPECT_EQ(rows(), before);
+    EXPECT_EQ(usage->imports()->zones.begin()->second, text("UTC"));
+    EXPECT_TRUE(usage->columnsOf()->empty());
     EXPECT_TRUE(take(file).hasReplaced);
 }
 
@@ -124,6 +127,10 @@ TEST_F(RepeatedImports, ReplaceTheEarlierOneInEveryFormat)
         startOver();
         options.zone = metering::Zone::called(text("Asia/Tokyo")).value();
         EXPECT_TRUE(take(file).repeat.isEmpty());
+        const std::string first = rows();
+        options.zone = metering::Zone();
+        EXPECT_FALSE(tryImport(file)) << file.toStdString();
+        EXPECT_EQ(rows(), first);
         options = {.zone = metering::Zone(), .isReplacement = true};
         EXPECT_TRUE(take(file).hasReplaced);
         EXPECT_EQ(stored(), wanted) << file.toStdString();
@@ -135,10 +142,18 @@ TEST_F(RepeatedImports, AreRecognisedWhenTheFileGrewButNotInTheNextExport)
     const QByteArray june = kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n";
     take(june);
     options.zone = metering::Zone::called(text("Asia/Tokyo")).value();
-    EXPECT_TRUE(take(june + "jon,CAD,2024-06-04 08:00,\n").mayCountTwice);
+    EXPECT_EQ(tryImport(june + "jon,CAD,2024-06-04 08:00,\n").error().code, text("counted-twice"));
     EXPECT_TRUE(take(kUndoHead + "ida,CAD,2024-07-03 08:00,\n").repeat.isEmpty());
 }
 
+TEST_F(RepeatedImports, AreAcceptedIfTheOtherSettingsChangeNoRow)
+{
+    const QByteArray june = kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n";
+    take(june);
+    options.dates = metering::YearFirst;
+    EXPECT_FALSE(take(june + "jon,CAD,2024-06-04 08:00,\n").mayCountTwice);
+    EXPECT_EQ(load().sessions().size(), 2U);
+}
 TEST_F(RepeatedImports, DoNotReopenASessionThatTheNewSettingsLeaveUnchanged)
 {
     const QByteArray open = kUndoHead + "ida,CAD,2024-06-03 08:00,\n";

@@ -37,7 +37,8 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
         EXPECT_EQ(verdict().level, level) << licences;
     }
     EXPECT_EQ(verdict().findings,
-              TextList({text("Term exceeded its limit, with a peak of 26 for 20 licences")}));
+              TextList({text(
+                  "Term exceeded its limit of 20 licences on 2024-06-03, with up to 26 in use")}));
     EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Draw")}}}}).level, Level::Good);
     EXPECT_EQ(verdict({.only = {{metering::field::User, {text("a")}}}}).level, Level::Critical);
 
@@ -66,10 +67,39 @@ TEST_F(UsageVerdicts, RememberAnOverrunFromBeforeThePoolGrew)
     size("Term", 20);
     size("Term", 100, kThirdOfJune + metering::kDayMs);
     EXPECT_EQ(verdict().findings.value(0),
-              text("Term exceeded its limit, with a peak of 26 for 20 licences"));
+              text("Term exceeded its limit of 20 licences on 2024-06-03, with up to 26 in use"));
     EXPECT_EQ(verdict({.from = kThirdOfJune + metering::kDayMs}).level, Level::Good);
 }
 
+TEST_F(UsageVerdicts, TellThePeakFromAShortageBeforeThePoolGrew)
+{
+    take(kCountedHead + use("CAD", 5, "06-01") + use("CAD", 5, "06-02") + use("CAD", 8, "06-05")
+         + use("Sim", 1, "06-01") + use("Sim", 1, "06-05"));
+    size("Sim", 10);
+    size("CAD", 5);
+    size("CAD", 12, kThirdOfJune + metering::kDayMs);
+    EXPECT_EQ(
+        verdict().findings,
+        TextList({text("CAD was full on 2024-06-01 and 1 other day, with all 5 licences in use"),
+                  text("The number of licences for CAD changed from 5 to 12 on 2024-06-04"),
+                  text("CAD peaked at 8 of 12 licences on 2024-06-05")}));
+    EXPECT_EQ(verdictSheet(verdict(), false).row(0),
+              (QVariantList{text("CAD"), 8, 12, text("full"), text("2024-06-05"),
+                            text("2024-06-01"), 5, 5}));
+    const metering::Usage all = load();
+    const Sheet summary = illustrated({}, {all}, usageFacts({all}, {}).value()).summary;
+    EXPECT_EQ(english(shownRow(summary, 0, {})).join(u'|'),
+              text("CAD|2024-06-05|8|12|66|0|Full on 2024-06-01"));
+}
+
+TEST_F(UsageVerdicts, NameThePoolOfAFileWithoutProducts)
+{
+    take("user,start,end\na,2024-06-03 08:00,2024-06-03 09:00\n");
+    EXPECT_EQ(verdict().findings,
+              TextList({text("The number of licences is unknown for (no product)")}));
+    EXPECT_EQ(english(shownRow(verdictSheet(verdict(), true), 0, {})).join(u'|'),
+              text("(no product)|1||Size unknown|2024-06-03"));
+}
 TEST_F(UsageVerdicts, AreNotGoodUntilTheLogWithTheCheckoutsIsImportedToo)
 {
     size("CAD", 20);
