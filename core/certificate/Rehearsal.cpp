@@ -199,8 +199,9 @@ void checkFormerNames(const RehearsalInput& input, Rehearsal& out)
         }
     }
     if (!lost.isEmpty()) {
-        out.warnings.append(Text::tr("The new certificate does not cover %1; the current one does")
-                                .arg(lost.join(QStringLiteral(", "))));
+        out.warnings.append(
+            Text::tr("The new certificate does not cover %1, unlike the one it replaces")
+                .arg(lost.join(QStringLiteral(", "))));
     }
 }
 
@@ -211,7 +212,8 @@ void checkLife(const Certificate& leaf, const RehearsalInput& input, Rehearsal& 
     });
     if (longer != input.places.end()) {
         out.warnings.append(
-            Text::tr("The new certificate expires on %1, earlier than the one on %2 (%3)")
+            Text::tr(
+                "The new certificate expires on %1, earlier than the one it replaces on %2 (%3)")
                 .arg(day(leaf.notAfter), longer->place.endpoint,
                      day(longer->chain.front().notAfter)));
     }

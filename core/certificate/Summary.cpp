@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/Summary.h"
 
+#include "core/certificate/Judge.h"
 #include <QSet>
 
 #include <algorithm>
@@ -217,14 +218,22 @@ Summary summarize(const Rehearsal& rehearsal)
                 .invalid = int(rehearsal.blocking.size()),
                 .expiring = int(rehearsal.warnings.size())};
     addGaps(rehearsal.problems, out);
+    bool isNameMissing = false;
     for (const Forecast& forecast : rehearsal.places) {
         out.untrusted += forecast.outlook == Outlook::Bad ? 1 : 0;
+        const QString& host = forecast.now.place.host;
+        isNameMissing |=
+            !host.isEmpty() && !rehearsal.chain.empty() && !covers(rehearsal.chain.front(), host);
         if (forecast.now.chain.empty()) {
             out.unchecked.append(placeText(forecast.now));
         }
     }
     TextList sentences{
         !rehearsal.isGood() ? Text::tr("This certificate cannot be installed")
+        : out.untrusted > 0 && !isNameMissing && !rehearsal.chain.empty()
+            ? Text::tr("This certificate can be installed, but clients that do not trust %1 will "
+                       "reject it")
+                  .arg(rehearsal.chain.back().issuerName)
         : out.untrusted > 0 && out.untrusted == int(rehearsal.places.size()) ? Text::tr(
               "This certificate can be installed, but clients will reject it on every endpoint")
         : out.untrusted > 0 ? Text::tr(

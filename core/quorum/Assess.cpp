@@ -104,7 +104,8 @@ Said tellPeersWord(const Evidence& evidence, const PeerWords& words, VoterReason
 Text peersWait(const PeerWords& words)
 {
     return words.graceEndsAt
-               ? Text::tr("its peers will wait for it until %1").arg(clockText(*words.graceEndsAt))
+               ? Text::tr("its peers will consider it down if it has not responded by %1")
+                     .arg(clockText(*words.graceEndsAt))
                : Text::tr("its peers are still waiting for it");
 }
 

@@ -29,6 +29,7 @@ public:
     void setCluster(const service::ClusterService* cluster);
     void refresh();
     void focusFilter();
+    void addAuthority();
 
 Q_SIGNALS:
     /// Both name the cluster of the selected row, or else the current one.
@@ -49,7 +50,6 @@ private:
     void showActions();
     [[nodiscard]] ClusterId target() const;
     void editEndpoints();
-    void addAuthority();
     void confirmAuthorities(const certificate::Bundle& found);
     void listAuthorities(QMenu* menu);
     void save(bool asCalendar);

@@ -13,6 +13,18 @@
 #include <algorithm>
 
 namespace quorate::ui {
+namespace {
+
+/// The results of a finished replacement may be out of date by the time the next one starts.
+ExchangePage& withoutOldResults(ExchangePage& page)
+{
+    if (page.controller().phase() == ExchangeController::Phase::Ended) {
+        page.controller().clear();
+    }
+    return page;
+}
+
+} // namespace
 
 CertificatesPane::CertificatesPane(const UiContext& context, QWidget* parent)
     : Pane(parent)
@@ -29,12 +41,12 @@ CertificatesPane::CertificatesPane(const UiContext& context, QWidget* parent)
     column->addWidget(m_pages);
     connect(m_board, &BoardPage::exchangeRequested, this, [this](const ClusterId& id) {
         if (turnTo(id)) {
-            exchange();
+            withoutOldResults(exchange());
         }
     });
     connect(m_board, &BoardPage::restoreRequested, this, [this](const ClusterId& id) {
         if (turnTo(id)) {
-            exchange().rollBack();
+            withoutOldResults(exchange()).rollBack();
         }
     });
     connect(m_board, &BoardPage::judgeRequested, this,
@@ -51,6 +63,7 @@ CertificatesPane::Work& CertificatesPane::work()
         m_pages->addWidget(own.exchange);
         m_pages->addWidget(own.trust);
         connect(own.exchange, &ExchangePage::left, this, [this] { showPage(m_board); });
+        connect(own.exchange, &ExchangePage::authorityRequested, m_board, &BoardPage::addAuthority);
         connect(own.trust, &TrustPage::left, this, [this] { showPage(m_board); });
     }
     return own;

@@ -225,6 +225,8 @@ QWidget* ExchangePage::makeFooter(QWidget* parent)
         row->addWidget(button);
         return button;
     };
+    m_addAuthority = add(tr("Add CA…"), "exchangeAuthorityButton");
+    connect(m_addAuthority, &QPushButton::clicked, this, &ExchangePage::authorityRequested);
     m_save = add(tr("Save report…"), "saveRehearsalButton");
     m_restore = add(tr("Roll back…"), "restoreCertificateButton");
     m_stop = add(tr("Stop monitoring"), "stopWatchingButton");
@@ -339,6 +341,11 @@ void ExchangePage::showFooter()
     }
     m_apply->setEnabled(m_controller.canApply());
     m_save->setEnabled(m_controller.preview().has_value());
+    m_addAuthority->setVisible(m_controller.phase() == Phase::Rehearsed && m_controller.preview()
+                               && std::ranges::count(m_controller.preview()->rehearsal.problems,
+                                                     QStringLiteral("unknown-authority"),
+                                                     &certificate::Problem::code)
+                                      > 0);
     m_stop->setVisible(m_controller.phase() == Phase::Applying && m_controller.progress());
     m_restore->setVisible(m_controller.canGoBack());
     m_restore->setEnabled(m_controller.phase() != Phase::Applying);
@@ -398,9 +405,10 @@ void ExchangePage::confirmApply()
         .quorumSentence = verdict.text,
         .quorumTone = verdict.tone,
         .consequence =
-            (places == 0 ? Text::tr("This certificate will be installed:")
-                         : Text::tr("This certificate will be installed on %n endpoints:",
-                                    "This certificate will be installed on %n endpoint:", places))
+            (places == 0
+                 ? Text::tr("The following certificate will be installed.")
+                 : Text::tr("The following certificate will be installed on %n endpoints.",
+                            "The following certificate will be installed on %n endpoint.", places))
                 .translated(),
         .whatIsSent = translated(preview.differences).join(QLatin1Char('\n')),
         .typedName = service::countsAsProduction(m_environment) ? m_clusterName : QString(),

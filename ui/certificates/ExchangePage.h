@@ -33,6 +33,7 @@ public:
 
 Q_SIGNALS:
     void left();
+    void authorityRequested();
 
 private:
     [[nodiscard]] QWidget* makeCandidate();
@@ -64,6 +65,7 @@ private:
     TableView* m_table = nullptr;
     TextLabel* m_hint = nullptr;
     QPushButton* m_save = nullptr;
+    QPushButton* m_addAuthority = nullptr;
     QPushButton* m_restore = nullptr;
     QPushButton* m_stop = nullptr;
     QPushButton* m_apply = nullptr;

@@ -248,6 +248,26 @@ bool isDip(const store::HistoryPoint& point)
     return isKnown(point) && point.ready < point.voters;
 }
 
+/// Explains the dips of the chart in which the cluster was smaller, but not degraded.
+Text smallerText(const service::ClusterStatus& status, TimePoint now)
+{
+    const int most = historyOf(status, now).voters;
+    Millis smaller{0};
+    TimePoint until = now;
+    for (auto point = status.history.rbegin(); point != status.history.rend(); ++point) {
+        if (isKnown(*point) && !isDip(*point) && point->voters < most) {
+            smaller += std::max(Millis(0), until - point->at);
+        }
+        until = point->at;
+    }
+    return smaller < Seconds(1) ? Text()
+                                : (countsVoters(status.identity.rules)
+                                       ? Text::tr("The cluster had fewer than %1 voters for %2.")
+                                       : Text::tr("The cluster had fewer than %1 nodes for %2."))
+                                      .arg(most)
+                                      .arg(durationText(smaller));
+}
+
 } // namespace
 
 StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
@@ -289,18 +309,16 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
     if (status.history.empty()) {
         return QObject::tr("No history has been recorded yet.");
     }
-    if (dips == 0) {
-        return countsVoters(status.identity.rules)
-                   ? QObject::tr("All voters were ready while monitored.")
-                   : QObject::tr("All nodes were ready while monitored.");
-    }
     const Text text =
-        below < Seconds(1)
+        dips == 0 ? (countsVoters(status.identity.rules)
+                         ? Text::tr("All voters were ready while monitored.")
+                         : Text::tr("All nodes were ready while monitored."))
+        : below < Seconds(1)
             ? Text::tr("Degraded %n times, for less than a second in total.",
                        "Degraded once, for less than a second.", dips)
             : Text::tr("Degraded %n times, for %1 in total.", "Degraded once, for %1.", dips)
                   .arg(durationText(below));
-    return text.translated();
+    return Text::sentences({text, smallerText(status, now)}).translated();
 }
 
 QString versionsText(const ClusterSnapshot& snapshot)

@@ -173,8 +173,9 @@ void OverviewPane::refresh()
         attention.insert(attention.end(), more.begin(), more.end());
     }
     const bool live = status->assessment.state != quorum::ClusterState::Unknown;
-    m_attention->setEmptyText(live ? tr("No problems found.")
-                                   : tr("Unknown until the nodes respond."));
+    m_attention->setEmptyText(
+        live ? tr("No problems found on the nodes. This list does not cover services.")
+             : tr("Unknown until the nodes respond."));
     m_attention->setItems(attention);
     m_table->fitHeight(
         std::clamp(static_cast<int>(status->snapshot->nodes.size()), 1, kTableRowsShown));

@@ -52,7 +52,7 @@ KindText kindText(ErrorKind kind)
                 ErrorWords::tr("It may have been removed. Refresh and try again.")};
     case ErrorKind::Conflict:
         return {
-            ErrorWords::tr("Not possible right now"),
+            ErrorWords::tr("The action was not completed"),
             ErrorWords::tr("Completed steps were not rolled back."),
             ErrorWords::tr("Wait for the cluster's current operation to finish, then try again.")};
     case ErrorKind::Server:

@@ -90,7 +90,7 @@ MemberRow rowOf(const quorum::Candidate& candidate, bool wasMember)
         return row;
     } else if (!isSame) {
         row.state = candidate.ready ? MembersPage::tr("Out of sync") : row.state;
-        row.note = MembersPage::tr("Its products or version differ from the members'");
+        row.note = MembersPage::tr("It has different products or a different version");
     }
     if (candidate.ready && isSame) {
         row.tone = Tone::Muted;

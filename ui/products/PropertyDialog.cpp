@@ -105,7 +105,7 @@ void PropertyDialog::makeTable()
     m_table->setItemDelegate(new PropertyDelegate(
         theme, [this](int row, const QString& text) { onTyped(row, text); }, this));
     connect(m_table->itemDelegate(), &QAbstractItemDelegate::closeEditor, this,
-            &PropertyDialog::showChanges);
+            [this] { showChanges(); });
     connect(m_table, &QTableWidget::itemClicked, this, [this](QTableWidgetItem* item) {
         if (item->column() == ValueColumn) {
             m_table->editItem(item);
@@ -178,19 +178,13 @@ void PropertyDialog::refill()
 
 void PropertyDialog::onTyped(int row, const QString& text)
 {
-    showChanges();
-    const product::Property* property = m_editor->set().find(m_table->item(row, KeyColumn)->text());
-    if (const Text problem = property != nullptr ? product::problemOf(*property, text) : Text();
-        !problem.isEmpty()) {
-        m_diff->setText(problem.translated());
-        m_diff->setTone(Tone::Bad);
-    }
+    showChanges({{m_table->item(row, KeyColumn)->text(), text}});
 }
 
-void PropertyDialog::showChanges()
+void PropertyDialog::showChanges(const product::PropertyEdits& typed)
 {
-    const auto changes = m_editor->changes();
-    const QString problem = m_editor->problem();
+    const auto changes = m_editor->changes(typed);
+    const QString problem = m_editor->problem(typed);
     m_diff->setText(!problem.isEmpty() ? problem
                     : changes.empty()
                         ? tr("No changes. Click a value to edit it.")

@@ -31,7 +31,7 @@ private:
     void makeButtons();
     void read();
     void refill();
-    void showChanges();
+    void showChanges(const product::PropertyEdits& typed = {});
     void onTyped(int row, const QString& text);
     void fillRow(int row, const product::Property& property);
     void onCellChanged(int row, int column);

@@ -77,14 +77,15 @@ QStringList PropertyEditor::addedKeys() const
     return keys;
 }
 
-std::vector<product::PropertyChange> PropertyEditor::changes() const
+std::vector<product::PropertyChange> PropertyEditor::changes(product::PropertyEdits typed) const
 {
-    return product::changesOf(set(), m_edits);
+    typed.insert(m_edits.begin(), m_edits.end());
+    return product::changesOf(set(), typed);
 }
 
-QString PropertyEditor::problem() const
+QString PropertyEditor::problem(const product::PropertyEdits& typed) const
 {
-    for (const product::PropertyChange& change : changes()) {
+    for (const product::PropertyChange& change : changes(typed)) {
         const product::Property* property = set().find(change.key);
         const QString wrong = property != nullptr && change.after
                                   ? product::problemOf(*property, *change.after).translated()

@@ -31,8 +31,11 @@ public:
     [[nodiscard]] QString valueOf(const QString& key) const; ///< including edits
     [[nodiscard]] bool isRemoved(const QString& key) const;
     [[nodiscard]] QStringList addedKeys() const; ///< added by edits, not in the set
-    [[nodiscard]] std::vector<product::PropertyChange> changes() const;
-    [[nodiscard]] QString problem() const; ///< the first validation error; empty if none
+    /// `typed` is input that is still being edited; it overrides the edits.
+    [[nodiscard]] std::vector<product::PropertyChange>
+    changes(product::PropertyEdits typed = {}) const;
+    /// The first validation error; empty if none.
+    [[nodiscard]] QString problem(const product::PropertyEdits& typed = {}) const;
     /// `theirs`: changes by others since the first read. `clashes`: keys that both sides changed.
     [[nodiscard]] const std::vector<product::PropertyChange>& theirs() const { return m_theirs; }
     [[nodiscard]] QStringList clashes() const { return product::clashes(m_theirs, m_edits); }

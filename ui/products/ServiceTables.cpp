@@ -37,14 +37,28 @@ QString readyText(const Workload& workload)
     if (workload.wanted == 0 && workload.ready == 0) {
         return QObject::tr("Not running");
     }
-    const bool needsRedeploy = workload.kind == QLatin1String("service")
-                               && !workload.progress.isEmpty() && workload.updated < workload.ready;
-    return (needsRedeploy ? QObject::tr("%1 of %2, redeploy needed") : QObject::tr("%1 of %2"))
+    return (needsRedeploy(workload) ? QObject::tr("%1 of %2, redeploy needed")
+                                    : QObject::tr("%1 of %2"))
         .arg(workload.ready)
         .arg(workload.wanted);
 }
 
+/// A node's own events name the node and then their subject.
+QString objectText(const ClusterEvent& event)
+{
+    const QString node = event.source + QLatin1Char(' ');
+    return event.object.startsWith(node)
+               ? QObject::tr("%1 (from %2)").arg(event.object.mid(node.size()), event.source)
+               : event.object;
+}
+
 } // namespace
+
+bool needsRedeploy(const Workload& workload)
+{
+    return workload.kind == QLatin1String("service") && !workload.progress.isEmpty()
+           && workload.updated < workload.ready;
+}
 
 std::vector<WorkloadRow> workloadRows(const Inventory& inventory)
 {
@@ -182,7 +196,7 @@ EventTableModel* makeEventTableModel(QObject* parent)
          .glyph =
              [](const Row& row) { return row.event.warning ? Glyph::Triangle : Glyph::None; }});
     columns.push_back({.info = {.id = QStringLiteral("object"), .title = QObject::tr("Object")},
-                       .text = [](const Row& row) { return row.event.object; }});
+                       .text = [](const Row& row) { return objectText(row.event); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("count"), .title = QObject::tr("Count"), .numeric = true},
          .text = [](const Row& row) { return QString::number(row.event.count); },

@@ -18,6 +18,8 @@ struct EventRow {
 };
 
 [[nodiscard]] std::vector<WorkloadRow> workloadRows(const Inventory& inventory);
+/// Whether a service still runs with its old properties on some node.
+[[nodiscard]] bool needsRedeploy(const Workload& workload);
 /// `warningsOnly` omits informational events.
 [[nodiscard]] std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly);
 

@@ -46,6 +46,11 @@ bool hasServices(const ClusterSnapshot& snapshot)
     });
 }
 
+product::ServiceId serviceIdOf(const Workload& workload)
+{
+    return {workload.kind, workload.nameSpace, workload.name};
+}
+
 } // namespace
 
 ServicesPage::ServicesPage(const UiContext& context, QWidget* parent)
@@ -98,7 +103,16 @@ ServicesPage::ServicesPage(const UiContext& context, QWidget* parent)
     });
     connect(m_filter, &FilterBar::leaveDown, this, [this] { m_workloads->setFocus(); });
     connect(m_warningsOnly, &QCheckBox::toggled, this, &ServicesPage::showInventory);
-    connect(m_redeploy, &QPushButton::clicked, this, &ServicesPage::askRedeploy);
+    connect(m_redeploy, &QPushButton::clicked, this, [this] {
+        if (const auto service = chosenService()) {
+            askRedeploy(*service);
+        }
+    });
+    connect(m_notice, &NoticeBar::actionChosen, this, [this] {
+        if (const auto pending = pendingRedeploy()) {
+            askRedeploy(serviceIdOf(*pending));
+        }
+    });
     connect(m_logs, &QPushButton::clicked, this, [this] {
         openDialog([this](const product::ServiceId& service) -> QDialog* {
             return new LogDialog(m_context, *cluster(), service, this);
@@ -186,9 +200,16 @@ void ServicesPage::onRead()
     const QString silence = m_hasWorkloads || cluster() == nullptr
                                 ? QString()
                                 : service::silenceText(*cluster()->status()).translated();
-    const bool hadError = std::exchange(m_hadError, error || !silence.isEmpty());
+    const std::optional<Workload> pending = pendingRedeploy();
+    const bool hadError = std::exchange(m_hadError, error || !silence.isEmpty() || pending);
     if (!error && !silence.isEmpty()) {
         m_notice->setNotice(Glyph::Triangle, Tone::Warn, silence);
+    } else if (!error && pending) {
+        m_notice->setNotice(
+            Glyph::Triangle, Tone::Warn,
+            Text::sentences({Text::layout("%1: %2").arg(pending->name, pending->progress)})
+                .translated(),
+            tr("Redeploy…"));
     } else if (!error) {
         if (hadError) { // an act's result stays until another notice replaces it
             m_notice->setNotice(Glyph::None, Tone::Plain, {});
@@ -260,10 +281,18 @@ void ServicesPage::refreshAge()
 std::optional<product::ServiceId> ServicesPage::chosenService() const
 {
     const WorkloadRow* row = m_workloadModel->find(m_workloads->chosenId());
-    return row == nullptr || cluster() == nullptr
-               ? std::nullopt
-               : std::optional(product::ServiceId{row->workload.kind, row->workload.nameSpace,
-                                                  row->workload.name});
+    return row == nullptr || cluster() == nullptr ? std::nullopt
+                                                  : std::optional(serviceIdOf(row->workload));
+}
+
+std::optional<Workload> ServicesPage::pendingRedeploy() const
+{
+    if (cluster() == nullptr || usesSsh(cluster()->status()->identity) || !m_inventory.value()) {
+        return std::nullopt;
+    }
+    const std::vector<Workload>& all = m_inventory.value()->workloads;
+    const auto found = std::ranges::find_if(all, needsRedeploy);
+    return found == all.end() ? std::nullopt : std::optional(*found);
 }
 
 void ServicesPage::openDialog(const std::function<QDialog*(const product::ServiceId&)>& make)
@@ -276,19 +305,16 @@ void ServicesPage::openDialog(const std::function<QDialog*(const product::Servic
     }
 }
 
-void ServicesPage::askRedeploy()
+void ServicesPage::askRedeploy(const product::ServiceId& service)
 {
-    const auto service = chosenService();
-    if (!service) {
-        return;
-    }
     const ClusterId id = cluster()->status()->identity.id;
-    const auto change = service::redeployService(*service, *cluster()->status());
+    const auto change = service::redeployService(service, *cluster()->status());
     const Text title = change.title;
     askChange(m_context, this, {id, change, tr("Redeploy")},
               [this, id, title](const Result<int>& done) {
                   if (cluster() != nullptr && cluster()->status()->identity.id == id) {
                       showOutcome(*m_notice, title, done.has_value());
+                      m_hadError = false;
                   }
                   m_inventory.askSoon();
               });

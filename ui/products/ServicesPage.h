@@ -39,7 +39,9 @@ private:
     [[nodiscard]] QString whyNotRedeploy() const; ///< empty if a redeploy is allowed
     [[nodiscard]] std::optional<product::ServiceId> chosenService() const;
     void openDialog(const std::function<QDialog*(const product::ServiceId&)>& make);
-    void askRedeploy();
+    [[nodiscard]] std::optional<Workload>
+    pendingRedeploy() const; ///< the first, if several need one
+    void askRedeploy(const product::ServiceId& service);
 
     const UiContext& m_context;
     FilterBar* m_filter = nullptr;

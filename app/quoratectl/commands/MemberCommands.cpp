@@ -163,7 +163,7 @@ void listMembers(Session& session)
                             each.learns ? Text::tr("Learner: it does not vote yet")
                             : each.sameProducts.value_or(true)
                                 ? Text()
-                                : Text::tr("Its products or version differ from the members'")});
+                                : Text::tr("It has different products or a different version")});
         }
         if (session.arguments().json()) {
             printJson(

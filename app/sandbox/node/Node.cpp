@@ -68,6 +68,11 @@ void Node::tick()
         m_host.starting = false;
         m_services.rememberStartTags();
     }
+    const bool isVoter = m_host.consensus.isVoter(m_host.id);
+    if (!std::exchange(m_wasVoter, isVoter) && isVoter && !m_host.starting) {
+        m_services
+            .rememberStartTags(); // a new member starts its services with the cluster's properties
+    }
     m_members.promoteNewcomer(now);
     m_operations.progress(now);
     m_views.publishChanges(now);

@@ -66,7 +66,8 @@ private:
     Backups m_backups{m_host};
     Views m_views{m_host, m_products, m_members, m_services};
     Operations m_operations{m_host, m_products, m_services, m_software, m_backups, m_views};
-    TimePoint m_settledAt; ///< when the settling time after startup ends
+    TimePoint m_settledAt;  ///< when the settling time after startup ends
+    bool m_wasVoter = true; ///< at the last tick
     std::atomic_int m_exitCode = 0;
 };
 

@@ -102,7 +102,7 @@ Async<LogLines> together(std::vector<Async<LogLines>> asked)
 struct Gathered {
     Workload workload;
     int instances = 0;
-    int outdated = 0; ///< instances that have not read their new properties
+    QStringList outdated; ///< nodes whose instance has not read its new properties
 };
 
 void gather(Gathered& into, const QString& node, const ServiceAnswer& service)
@@ -112,7 +112,9 @@ void gather(Gathered& into, const QString& node, const ServiceAnswer& service)
     workload.name = service.id;
     workload.restarts += service.restarts;
     into.instances += 1;
-    into.outdated += service.redeployNeeded ? 1 : 0;
+    if (service.redeployNeeded) {
+        into.outdated.append(node);
+    }
     if (!workload.images.contains(service.version)) {
         workload.images.append(service.version);
     }
@@ -132,7 +134,10 @@ ClusterEvent eventOf(const QString& node, const OperationAnswer& operation)
     event.warning = failed;
     event.reason = operation.kind;
     event.object = operation.subject.isEmpty() ? node : node + QLatin1Char(' ') + operation.subject;
-    event.message = operation.status.message.english();
+    const bool isSilentSuccess = operation.status.state == OperationStatus::State::Succeeded
+                                 && operation.status.message.isEmpty();
+    event.message =
+        isSilentSuccess ? QStringLiteral("Completed") : operation.status.message.english();
     event.source = node;
     return event;
 }
@@ -186,13 +191,13 @@ Inventory inventoryOf(const std::vector<NodeServices>& nodes, TimePoint now)
     for (auto& [id, each] : services) {
         // A service that runs nowhere is disabled on purpose, like ssh.
         each.workload.wanted = each.workload.ready == 0 ? 0 : each.instances;
-        if (each.outdated > 0 && each.workload.ready > 0) {
+        if (!each.outdated.isEmpty() && each.workload.ready > 0) {
+            each.outdated.sort();
             each.workload.progress =
-                Text::tr(
-                    "%n of %1 instances use the old properties until the service is redeployed",
-                    "%n of %1 instances uses the old properties until the service is redeployed",
-                    each.outdated)
-                    .arg(each.instances);
+                Text::tr("%1 use the old properties until the service is redeployed",
+                         "%1 uses the old properties until the service is redeployed",
+                         each.outdated.size())
+                    .arg(Text::list(each.outdated));
         }
         each.workload.nodes.sort();
         out.workloads.push_back(std::move(each.workload));

@@ -137,10 +137,11 @@ Error ChangeWords::explained(Error error) const
     }
     if (done > 0) {
         const Text before =
-            Text::tr("%n of %1 steps completed and were not rolled back. The last was \"%2\"",
-                     "%n of %1 steps completed and was not rolled back: \"%2\"", done)
+            Text::tr("The change stopped after step %1 of %2, \"%3\"")
+                .arg(done)
                 .arg(change.steps.size(), change.steps[std::size_t(done) - 1].title);
-        error.cure = Text::join({error.cure, before}, ". ");
+        error.cure = Text::join(
+            {error.cure, before, Text::tr("Completed steps were not rolled back")}, ". ");
     }
     if (error.kind != ErrorKind::Precondition && error.kind != ErrorKind::Cancelled) {
         error.cure = Text::join({error.cure, step.remedy}, ". ");

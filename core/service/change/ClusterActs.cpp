@@ -286,8 +286,12 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
         change.destructive && countsAsProduction(m_link.profile().file.environment);
     TextList sent;
     bool isFirst = true;
+    QStringList following;
     for (const ChangeStep& step : change.steps) {
         sent.append(step.request);
+        if (step.leaving) {
+            following.append(nameOf(step.leaving->leaving));
+        }
         if (step.leaving
             && std::exchange(isFirst, false)) { // later steps depend on this one's result
             const auto gate = quorum::decideLeave(*status()->snapshot, m_context.clock->now(),
@@ -295,6 +299,14 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
             preview.sentence = gate.sentence;
             preview.refusal = gate.refusal;
         }
+    }
+    following.removeDuplicates();
+    if (following.size() > 1 && preview.refusal.isEmpty()) {
+        following.removeFirst();
+        preview.sentence =
+            Text::sentences({preview.sentence, Text::tr("%1 will follow, one at a time",
+                                                        "%1 will follow", following.size())
+                                                   .arg(Text::list(following))});
     }
     preview.whatIsSent = Text::join(sent, "\n");
     if (!change.steps.empty() && change.steps.front().refusal) {

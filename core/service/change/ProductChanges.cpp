@@ -456,6 +456,15 @@ Change changeProperties(const product::ServiceId& service, const product::Proper
     change.consequence = redeploy || set.redeploysItself
                              ? redeployConsequence(service)
                              : Text::tr("The service keeps the old values until it is redeployed.");
+    change.table.head = {Text::tr("Property"), Text::tr("Old value"), Text::tr("New value")};
+    for (const product::PropertyChange& each : changes) {
+        const auto shown = [&each](const std::optional<QString>& value) {
+            return !value                                ? Text::tr("(not set)")
+                   : product::isSecret(each.key, *value) ? Text::tr("(hidden)")
+                                                         : Text::layout("\"%1\"").arg(*value);
+        };
+        change.table.rows.push_back({each.key, shown(each.before), shown(each.after)});
+    }
     ChangeStep step;
     step.title = Text::layout("%1: %2").arg(change.title, product::diffText(changes, "; "));
     step.request =

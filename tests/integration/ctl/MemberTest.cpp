@@ -49,6 +49,23 @@ TEST(CtlMember, ALostNodeIsReplacedAndTheConsoleFollows)
     EXPECT_EQ(nodes[2].toObject().value(test::text("id")).toString(), test::text("node-4"));
 }
 
+TEST(CtlMember, ANewMemberStartsWithTheCurrentProperties)
+{
+    PracticeCluster cluster(test::text("mss"), 3, 600, 1);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const auto run = [&ctl](const char* line) { return ctl.run(test::text(line).split(u' ')); };
+    ASSERT_TRUE(sandboxtest::eventually(
+        [&] { return run("member replace node-3 node-4 --dry-run").exitCode == 0; }));
+    const Said set = run("service set session-server session.timeout.minutes=45 --redeploy --yes");
+    ASSERT_EQ(set.exitCode, 0);
+    EXPECT_TRUE(set.output.contains("will follow, one at a time")) << set.output.toStdString();
+    ASSERT_EQ(run("member replace node-3 node-4 --yes").exitCode, 0);
+    EXPECT_TRUE(sandboxtest::eventually([&] {
+        const QByteArray listed = run("service list").output;
+        return listed.contains("\"node-4\"") && !listed.contains("the old properties");
+    }));
+}
 TEST(CtlMember, NobodyIsRemovedForANewcomerWhoCannotJoin)
 {
     PracticeCluster cluster(test::text("mss"), 3, 600, 1);

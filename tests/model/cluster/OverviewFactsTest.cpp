@@ -191,6 +191,17 @@ TEST(History, DescribesAVeryShortDip)
     EXPECT_EQ(historyCaption(status, sceneTime()),
               QStringLiteral("Degraded once, for less than a second."));
 }
+
+TEST(History, ExplainsADipInWhichTheClusterWasOnlySmaller)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    status.history = {{sceneTime() - Seconds(12), 2, 3, QStringLiteral("at-risk")},
+                      {sceneTime() - Seconds(10), 2, 2, QStringLiteral("at-risk")},
+                      {sceneTime(), 3, 3, QStringLiteral("quorate")}};
+    EXPECT_EQ(
+        historyCaption(status, sceneTime()),
+        QStringLiteral("Degraded once, for 2 s. The cluster had fewer than 3 voters for 10 s."));
+}
 TEST(Versions, AreNamedByNode)
 {
     EXPECT_EQ(versionsText(*fixtures::gatewayProd().snapshot),

@@ -170,7 +170,8 @@ TEST_F(CertificatesPaneTest, TheConfirmationSetsWarningsApart)
     const Confirmation& asked = dialogs.confirmations.at(0);
     EXPECT_EQ(asked.risks, QStringList({text("One."), text("Two.")}));
     EXPECT_EQ(asked.quorumSentence, QString()) << "it would only count the warnings";
-    EXPECT_EQ(asked.consequence, text("This certificate will be installed on 4 endpoints:"));
+    EXPECT_EQ(asked.consequence,
+              text("The following certificate will be installed on 4 endpoints."));
     EXPECT_EQ(asked.table.rows.at(0).at(1), text("gateway.example.com"));
 }
 
@@ -425,6 +426,35 @@ TEST_F(CertificatesPaneTest, AddingACaRepeatsTheDryRun)
     ASSERT_TRUE(
         certificates.addAuthorities(certificate::readBundle(fixtures::rootPem()).certificates));
     EXPECT_TRUE(test::waitUntil([&] { return pane->exchange().controller().canApply(); }));
+}
+
+TEST_F(CertificatesPaneTest, AnUntrustedRootCanBeAddedFromTheDryRun)
+{
+    choose(false);
+    auto* add = find<QPushButton>("exchangeAuthorityButton");
+    EXPECT_FALSE(add->isVisible());
+    exchanges.nextPreview->rehearsal.problems = {{.code = text("unknown-authority")}};
+    pane->exchange().controller().addText(fixtures::serverPem());
+    ASSERT_TRUE(test::waitUntil([&] { return add->isVisible(); }));
+    const test::TempDir folder;
+    dialogs.fileAnswers = {folder.write(text("ca"), fixtures::rootPem())};
+    dialogs.confirmAnswers = {true};
+    add->click();
+    EXPECT_FALSE(certificates.trusted.empty());
+}
+
+TEST_F(CertificatesPaneTest, ARollbackFromTheListShowsNoEarlierResults)
+{
+    choose(false);
+    exchanges.nextProgress = fixtures::gatewayProgress();
+    ExchangeController& controller = pane->exchange().controller();
+    controller.apply();
+    ASSERT_TRUE(
+        test::waitUntil([&] { return controller.phase() == ExchangeController::Phase::Ended; }));
+    dialogs.confirmAnswers = {false};
+    find<QPushButton>("boardRestoreButton")->click();
+    test::drainEvents();
+    EXPECT_FALSE(controller.progress());
 }
 
 TEST_F(CertificatesPaneTest, AFinishedReplacementTakesItsTrustFromTheList)

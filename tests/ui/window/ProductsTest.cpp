@@ -271,6 +271,34 @@ TEST_F(ProductsWindow, AJoiningNodeStaysListedAndARemovedOneIsNotCalledReady)
     EXPECT_TRUE(memberRow(test::text("node-4")).contains(test::text("Joining")));
 }
 
+TEST_F(ProductsWindow, ACorrectedValueCanBeAppliedAtOnceAndIsListedInTheConfirmation)
+{
+    open(fixtures::gatewayProd());
+    clusters->at(0).offline().sets = {{.id = test::text("properties"),
+                                       .properties = {{.key = test::text("limit"),
+                                                       .value = test::text("30"),
+                                                       .type = product::PropertyType::Number}}}};
+    PropertyDialog dialog(*context, clusters->at(0), {test::text("service"), {}, test::text("web")},
+                          nullptr);
+    auto* table = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
+    ASSERT_TRUE(test::waitUntil([&] { return table->rowCount() == 1; }));
+    table->item(0, 1)->setText(test::text("x"));
+    test::drainEvents();
+    auto* apply = dialog.findChild<QAbstractButton*>(test::text("applyPropertiesButton"));
+    EXPECT_FALSE(apply->isEnabled());
+    table->editItem(table->item(0, 1));
+    auto* field = table->findChild<QLineEdit*>();
+    field->selectAll();
+    QTest::keyClicks(field, test::text("45"));
+    ASSERT_TRUE(apply->isEnabled());
+    QTest::keyClick(field, Qt::Key_Return);
+    test::drainEvents();
+    dialogs.confirmAnswers = {false};
+    apply->click();
+    ASSERT_TRUE(test::waitUntil([&] { return !dialogs.confirmations.empty(); }));
+    EXPECT_EQ(dialogs.confirmations[0].table.rows.at(0).join(u' '),
+              test::text("limit \"30\" \"45\""));
+}
 TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy)
 {
     open(fixtures::gatewayProd());

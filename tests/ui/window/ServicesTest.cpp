@@ -193,5 +193,28 @@ TEST_F(Services, APendingRedeployAndAStoppedServiceAreSaidInWords)
         line("workloadTable", "service /web").contains(QStringLiteral("3 of 3, redeploy needed")));
 }
 
+TEST_F(Services, APendingRedeployReplacesAnEarlierResultAndOffersTheRedeploy)
+{
+    openShop();
+    auto* notice = find<NoticeBar>("servicesNotice");
+    notice->setNotice(Glyph::Check, Tone::Ok, QStringLiteral("Redeploy web: done"));
+    Workload web{.kind = QStringLiteral("service"),
+                 .name = QStringLiteral("web"),
+                 .wanted = 3,
+                 .ready = 3,
+                 .progress = QStringLiteral("old properties")};
+    platform().nextInventory = Inventory{.workloads = {web}};
+    readAgain();
+    ASSERT_TRUE(
+        test::waitUntil([&] { return notice->text() == QStringLiteral("web: old properties."); }));
+    dialogs.confirmAnswers = {false};
+    notice->findChild<QAbstractButton*>()->click();
+    EXPECT_EQ(dialogs.confirmations.at(0).title, QStringLiteral("Redeploy web"));
+    web.progress = {};
+    platform().nextInventory = Inventory{.workloads = {web}};
+    readAgain();
+    EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); }));
+}
+
 } // namespace
 } // namespace quorate::ui

@@ -155,15 +155,22 @@ TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
         out.blocking[0].english().startsWith(text("The certificate does not cover 10.0.0.1")));
     EXPECT_EQ(out.places[0].outlook, Outlook::Bad) << "all clients trust only Root";
     EXPECT_FALSE(rehearse(readBundle(next.pem()), input, kForged).isGood()) << "without a key";
+    RehearsalInput nameless = input;
+    nameless.names.clear();
+    EXPECT_TRUE(summarize(rehearse(readBundle(next.pem() + stranger.pem() + next.keyPem()),
+                                   nameless, kForged))
+                    .text.english()
+                    .contains(text("clients that do not trust Stranger will reject it")));
 
     const Forged good =
         serverUntil(200, &root, "DNS:a.example.org,DNS:*.b.example.org,IP:10.0.0.1");
     const Rehearsal fine = rehearse(readBundle(good.pem() + good.keyPem()), input, kForged);
     EXPECT_TRUE(fine.isGood()) << english(fine.blocking).join(QLatin1Char('\n')).toStdString();
     EXPECT_EQ(fine.places[0].outlook, Outlook::Good);
-    EXPECT_EQ(english(fine.warnings),
-              QStringList(text(
-                  "The new certificate does not cover old.example.org; the current one does")));
+    EXPECT_EQ(
+        english(fine.warnings),
+        QStringList(text(
+            "The new certificate does not cover old.example.org, unlike the one it replaces")));
 
     BoardRow front = place;
     front.place.endpoint = text("front.example.net:443");

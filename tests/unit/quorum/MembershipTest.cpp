@@ -85,5 +85,13 @@ TEST_F(Membership, AnEvenNumberAtTheEndIsSaidButAllowed)
     EXPECT_TRUE(all.checks.back().text.english().contains(text("4 voters, and an even number")));
 }
 
+TEST_F(Membership, TwoVotersAreAdvisedOnlyToGrow)
+{
+    EXPECT_TRUE(forecast(3, 0, "node-3", false)
+                    .checks.back()
+                    .text.english()
+                    .endsWith(text("Add another voter afterwards")));
+}
+
 } // namespace
 } // namespace quorate::quorum

@@ -69,7 +69,7 @@ TEST_F(ChangeRunTest, AFailureEndsItAndSaysWhatStays)
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("older"));
     EXPECT_TRUE(ended.error().cure.english().contains(
-        text("1 of 3 steps completed and was not rolled back")));
+        text("stopped after step 1 of 3, \"one\". Completed steps were not rolled back")));
     EXPECT_EQ(keys.size(), 2);
     EXPECT_EQ(notes.last(), text("two: failed: a newer one is there"));
 }
