@@ -160,14 +160,15 @@ public:
                                     "%n event is neither usage nor a denial and was ignored",
                                     m_ignored));
         }
+        if (m_nameless > 0) {
+            m_into.addNote(Text::tr(
+                "%n rows name no product and are counted under \"(no product)\"",
+                "%n row names no product and is counted under \"(no product)\"", m_nameless));
+        }
     }
     [[nodiscard]] const TimeReader& times() const { return m_times; }
 
 private:
-    [[nodiscard]] Text emptyColumn(int column) const
-    {
-        return Text::tr("The %1 column is empty").arg(m_head.cells.at(column));
-    }
     /// Returns what is wrong, if anything.
     [[nodiscard]] Text add(const std::vector<std::string_view>& cells, Session& session)
     {
@@ -175,11 +176,7 @@ private:
             m_head.event < 0 ? TableEvent::Unknown : eventIn(cells[std::size_t(m_head.event)]);
         if (event != TableEvent::Harmless && session.names[field::Product] == 0
             && session.names[field::Pool] == 0) {
-            if (const int column = m_head.names[field::Product] >= 0 ? m_head.names[field::Product]
-                                                                     : m_head.names[field::Pool];
-                column >= 0) {
-                return emptyColumn(column);
-            }
+            ++m_nameless;
         }
         if (event == TableEvent::Denied || m_head.isOfDenials()) {
             m_into.addDenial(session);
@@ -275,7 +272,8 @@ private:
             timeIn(cells, m_head.startColumn(), m_head.startClock, m_startText);
         const auto from = m_times.read(start);
         if (!from) {
-            return isEmpty(start) ? emptyColumn(m_head.startColumn())
+            return isEmpty(start) ? Text::tr("The %1 column is empty")
+                                        .arg(m_head.cells.at(m_head.startColumn()))
                                   : Text::tr("%1 is not a valid time").arg(quoted(start));
         }
         if (*from < kTimeFirst || *from >= kTimeEnd) {
@@ -324,6 +322,7 @@ private:
     std::map<std::string, TableEvent, std::less<>> m_eventOf;
     std::vector<Session> m_events; ///< check-outs have no end
     qint64 m_ignored = 0;
+    qint64 m_nameless = 0;
     qint64 m_uncounted = 0;
 };
 

@@ -157,7 +157,7 @@ TEST_F(TableFiles, ReadEverySheetOfAWorkbook)
     const auto sheet = [](const QByteArray& start) -> QByteArray {
         return "<row r='2'><c r='B2' t='s'><v>0</v></c><c t='s'><v>1</v></c>"
                "<c r='E2' t='inlineStr'><is><t>duration</t></is></c><c "
-               "t='str'><f>X</f><v>version</v></c></row>"
+               "t='str'><f>X</f><v>product</v></c></row>"
                "<row r='5'><c r='B5' t='s'><v>2</v></c><c s='1'><v>"
                + start + "</v></c><c r='E5' s='2'><v>6.25E-2</v></c></row>";
     };

@@ -109,16 +109,19 @@ TEST(Tables, TellOfEachRowThatCannotBeRead)
     EXPECT_EQ(reading->troubles[4].text, text("The row has an unclosed quote"));
 }
 
-TEST(Tables, NameTheEmptyColumnOfARejectedRow)
+TEST(Tables, SayWhichCellsAreEmpty)
 {
     const auto reading = readBytes("user,product,pool,start,end\n"
                                    "a, ,,2024-03-01 09:00,\n"
                                    "b,,Q,2024-03-01 09:00,\n"
                                    "Total,,,,\n");
-    EXPECT_EQ(sessionsOf(reading), "b   540-");
-    EXPECT_EQ(reading->troubles, (std::vector<Trouble>{{2, text("The product column is empty")},
-                                                       {4, text("The start column is empty")}}));
+    EXPECT_EQ(reading->rows - reading->unreadable, 2);
+    EXPECT_TRUE(
+        english(reading->notes)
+            .contains(text("1 row names no product and is counted under \"(no product)\"")));
+    EXPECT_EQ(reading->troubles, (std::vector<Trouble>{{4, text("The start column is empty")}}));
 }
+
 TEST(Tables, TakeNoYearsThatNobodyCanCount)
 {
     const auto reading = readBytes("user,machine,product,start,end\n"
