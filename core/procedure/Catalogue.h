@@ -25,6 +25,7 @@ struct Finding {
     CheckOutcome outcome = CheckOutcome::Unknown;
     std::optional<NodeId> node;
     Text text;
+    Text cure{}; ///< if not empty, replaces the procedure's
 };
 
 /// Either all failed and unknown findings, or a single passed one.
@@ -51,5 +52,6 @@ Findings checkOddVoters(const CheckInput& in);
 Findings checkMixedVersions(const CheckInput& in);
 Findings checkBackup(const CheckInput& in);
 Findings checkSnapshotTaken(const CheckInput& in);
+Text keepSnapshots(); ///< its cure once a node runs the target version
 
 } // namespace quorate::procedure::detail

@@ -84,14 +84,23 @@ const CatalogueEntry* entryOf(const QString& id)
 
 CheckResult resultOf(const CheckSpec& spec, const detail::Finding& finding)
 {
-    return CheckResult{spec.id,      spec.title,   spec.severity, finding.outcome,
-                       finding.node, finding.text, spec.cure};
+    return CheckResult{spec.id,
+                       spec.title,
+                       spec.severity,
+                       finding.outcome,
+                       finding.node,
+                       finding.text,
+                       finding.cure.isEmpty() ? spec.cure : finding.cure};
 }
 
 } // namespace
 
 Text consentText(const CheckResult& result)
 {
+    if (result.cure == detail::keepSnapshots()) {
+        return Text::tr("I have kept the snapshots from before the first node was upgraded, and "
+                        "will not replace them. (Quorate cannot verify this.)");
+    }
     return result.id == QLatin1String("snapshot-taken")
                ? Text::tr("I have taken a snapshot of every node. (Quorate cannot verify this.)")
                : Text::sentences({result.text});

@@ -203,8 +203,30 @@ Findings checkBackup(const CheckInput& in)
     return {failed(Text::tr("This run has not downloaded a backup and its key yet"))};
 }
 
-Findings checkSnapshotTaken(const CheckInput&)
+Text keepSnapshots()
 {
+    return Text::tr(
+        "Keep the snapshots from before the first node was upgraded. Do not replace them.");
+}
+
+Findings checkSnapshotTaken(const CheckInput& in)
+{
+    const Version& target = in.context.targetVersion;
+    QStringList changed;
+    for (const NodeRecord& node : in.snapshot.nodes) {
+        if (!target.isNull() && node.last && node.last->self.version == target) {
+            changed.append(in.nameOf(node.id));
+        }
+    }
+    if (!changed.isEmpty()) {
+        Finding finding =
+            unknown(Text::tr("%1 already run %2, so new snapshots cannot roll the cluster back",
+                             "%1 already runs %2, so new snapshots cannot roll the cluster back",
+                             changed.size())
+                        .arg(Text::list(changed), target.toString()));
+        finding.cure = keepSnapshots();
+        return {finding};
+    }
     return {unknown(Text::tr("Quorate cannot verify that snapshots exist"))};
 }
 

@@ -150,6 +150,29 @@ QString obligationsTable(const run::RunView& view)
         rows);
 }
 
+namespace {
+
+/// Several buttons send the same command, and the journal records only the command.
+QString decisionSentence(const QString& command)
+{
+    using enum run::RunCommand;
+    for (const auto& [each, sentence] :
+         {std::pair{Resume, "The operator asked the run to continue."},
+          {Pause, "The operator asked the run to pause."},
+          {Cancel, "The operator asked to end the run."},
+          {RetryStep, "The operator asked to retry the step."},
+          {SkipStep, "The operator skipped the step or overrode its check."},
+          {ConfirmDone, "The operator marked the step as done."},
+          {ConfirmNotDone, "The operator marked the step as not done."}}) {
+        if (run::toString(each) == command) {
+            return QString::fromLatin1(sentence);
+        }
+    }
+    return command;
+}
+
+} // namespace
+
 QString momentsTable(const History& history)
 {
     if (history.moments.empty()) {
@@ -158,7 +181,7 @@ QString momentsTable(const History& history)
     QString rows;
     for (const Moment& moment : history.moments) {
         const QString event = moment.kind == QLatin1String("command")
-                                  ? QStringLiteral("Command: %1").arg(moment.text)
+                                  ? decisionSentence(moment.text)
                               : moment.kind == QLatin1String("attention")
                                   ? QStringLiteral("Stopped: %1").arg(moment.text)
                                   : moment.text;

@@ -285,10 +285,15 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
                             "verified that they are running %1")
                 .arg(plan.targetVersion.toString());
         }
-        return isUpgraded(plan, state) ? Text::tr("Finished: %n nodes on %1",
-                                                  "Finished: %n node on %1", plan.order.size())
-                                             .arg(plan.targetVersion.toString())
-                                       : Text::tr("Finished");
+        if (!isUpgraded(plan, state)) {
+            return Text::tr("Finished");
+        }
+        return (plan.isDowngrade()
+                    ? Text::tr("Finished: %n nodes downgraded to %1",
+                               "Finished: %n node downgraded to %1", plan.order.size())
+                    : Text::tr("Finished: %n nodes upgraded to %1",
+                               "Finished: %n node upgraded to %1", plan.order.size()))
+            .arg(plan.targetVersion.toString());
     case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
     case RunPhase::Cancelled: return Text::join({phase, leftBehind(plan, state)}, ". ");
     }

@@ -87,7 +87,7 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
-    auto* form = new QFormLayout;
+    auto* form = m_form = new QFormLayout;
     form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     column->addLayout(form);
     m_system = new QComboBox(this);
@@ -102,7 +102,6 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     m_hosts = new CodeView(theme, CodeView::Mode::Input, 3, this);
     m_hosts->setObjectName(QStringLiteral("hostsEdit"));
     m_hosts->setAccessibleName(tr("Hosts"));
-    m_hosts->setPlaceholderText(tr("All hosts of the cluster: host, user@host or host:port"));
     form->addRow(tr("Hosts"), m_hosts);
     m_name = makeField(tr("Cluster name"), QStringLiteral("clusterNameEdit"));
     form->addRow(tr("Cluster name"), m_name);
@@ -231,6 +230,10 @@ void HostsPage::showSystem()
     while (m_settingsForm->rowCount() > 0) {
         m_settingsForm->removeRow(0);
     }
+    m_form->setRowVisible(m_config->parentWidget(), hasSsh());
+    m_hosts->setPlaceholderText(hasSsh()
+                                    ? tr("All hosts of the cluster: host, user@host or host:port")
+                                    : tr("All hosts of the cluster: host or host:port"));
     m_invalid->setNotice(Glyph::None, Tone::Plain, {});
     if (const systems::DefinitionPtr chosen = definition()) {
         addFields(*chosen);
@@ -274,6 +277,12 @@ systems::DefinitionPtr HostsPage::definition() const
     return index < 0 ? nullptr : m_entries[static_cast<size_t>(index)].definition.value_or(nullptr);
 }
 
+bool HostsPage::hasSsh() const
+{
+    const systems::DefinitionPtr chosen = definition();
+    return !chosen || chosen->shell != systems::Shell::None;
+}
+
 QString HostsPage::system() const { return m_system->currentData().toString(); }
 
 service::HostList HostsPage::hostList() const
@@ -281,7 +290,7 @@ service::HostList HostsPage::hostList() const
     static const QRegularExpression separator(QStringLiteral("(?:[\\s,;]|#.*)+"));
     service::HostList list{.name = m_name->text().trimmed(),
                            .hosts = m_hosts->toPlainText().split(separator, Qt::SkipEmptyParts),
-                           .sshConfig = m_config->text().trimmed()};
+                           .sshConfig = hasSsh() ? m_config->text().trimmed() : QString()};
     for (const auto& [id, field] : m_settings) {
         if (const QString value = field->text().trimmed(); !value.isEmpty()) {
             list.settings[id] = value;

@@ -40,9 +40,11 @@ private:
     void addFields(const systems::Definition& chosen);
     void showSystem();
     [[nodiscard]] systems::DefinitionPtr definition() const; ///< null if it is invalid
+    [[nodiscard]] bool hasSsh() const;
 
     const UiContext& m_context;
     std::vector<service::Systems::Entry> m_entries;
+    QFormLayout* m_form = nullptr;
     QComboBox* m_system = nullptr;
     NoticeBar* m_invalid = nullptr;
     CodeView* m_hosts = nullptr;

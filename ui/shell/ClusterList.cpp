@@ -5,6 +5,7 @@
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/shell/CleanupPage.h"
+#include "ui/shell/ClusterHeader.h"
 #include "ui/shell/SideDelegate.h"
 
 #include <QEvent>
@@ -197,12 +198,17 @@ void ClusterList::refreshItem(QListWidgetItem& item)
         return;
     }
     const auto status = service->status();
-    const StateMark mark = markOf(status->assessment.state);
+    const bool isInUse = status->assessment.state == quorum::ClusterState::Quorate
+                         && voterTakenByRun(m_context.runs, *status);
+    const StateMark mark =
+        isInUse ? StateMark{Glyph::Triangle, Tone::Warn, markOf(status->assessment.state).word}
+                : markOf(status->assessment.state);
     const auto needs = m_context.attention.needsOf(status->identity.id);
     const bool waits =
         std::ranges::find(needs, service::Need::Kind::Run, &service::Need::kind) != needs.end();
-    const QString caption =
-        waits ? tr("needs attention") : captionOf(*status, m_context.clock.now());
+    const QString caption = waits     ? tr("needs attention")
+                            : isInUse ? tr("run active")
+                                      : captionOf(*status, m_context.clock.now());
     item.setText(visibleText(clusterName(m_context.clusters, status->identity)));
     item.setData(kSideGlyphRole, static_cast<int>(mark.glyph));
     item.setData(kSideToneRole, static_cast<int>(mark.tone));

@@ -62,8 +62,9 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     setMenuBar(m_menus = new MenuBar(context, *this, *m_stack, *m_actions));
     setStatusBar(m_strip = new StatusStrip(context, this));
 
-    connect(new WindowInput(this), &WindowInput::fileDropped, m_links, &Links::openFile,
-            Qt::QueuedConnection);
+    auto* input = new WindowInput(this);
+    connect(input, &WindowInput::helpRequested, m_menus, &MenuBar::showGuideOver);
+    connect(input, &WindowInput::fileDropped, m_links, &Links::openFile, Qt::QueuedConnection);
     connect(&context.runs, &service::RunService::runsChanged, this, &MainWindow::refreshBars);
     connect(&context.runs, &service::RunService::runChanged, this, &MainWindow::refreshBars);
     connect(m_actions, &ClusterActions::changed, this, &MainWindow::refreshBars);

@@ -4,6 +4,8 @@
 #include "core/service/cluster/ConfirmedVoters.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
+#include "ui/connect/ConnectDialog.h"
+#include "ui/connect/HostsPage.h"
 #include "ui/products/NodePages.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/shell/ClusterActions.h"
@@ -284,14 +286,25 @@ void MenuBar::makeHelpMenu()
             this, [this] { showAbout(m_context, &m_window); });
 }
 
-void MenuBar::showGuide()
+void MenuBar::showGuide() { showGuideOver(&m_window); }
+
+void MenuBar::showGuideOver(QWidget* owner)
 {
-    if (m_guide == nullptr) {
-        m_guide = new GuideWindow(m_context.theme, &m_window);
+    if (m_guide == nullptr
+        || m_guide->parent() != owner) { // a modal dialog blocks all but its children
+        delete m_guide;
+        m_guide = new GuideWindow(m_context.theme, owner);
     }
-    m_guide->openPage(m_panes.isVisible() ? m_panes.entry(m_panes.currentIndex()).guidePage
-                      : m_context.clusters.clusters().empty() ? QStringLiteral("getting-started")
-                                                              : QStringLiteral("window"));
+    QString page = m_panes.isVisible() ? m_panes.entry(m_panes.currentIndex()).guidePage
+                   : m_context.clusters.clusters().empty() ? QStringLiteral("getting-started")
+                                                           : QStringLiteral("window");
+    if (qobject_cast<ConnectDialog*>(owner) != nullptr) {
+        page = owner->findChild<HostsPage*>()->isVisible() ? QStringLiteral("ssh")
+                                                           : QStringLiteral("connect");
+    } else if (qobject_cast<AlertsDialog*>(owner) != nullptr) {
+        page = QStringLiteral("alerts");
+    }
+    m_guide->openPage(page);
     m_guide->show();
     m_guide->raise();
     m_guide->activateWindow();

@@ -28,6 +28,7 @@ public:
     [[nodiscard]] PracticeMenu& practice() { return *m_practice; }
     void askForFile();
     void showGuide();
+    void showGuideOver(QWidget* owner); ///< the window, or a dialog
     void showAlerts();
 
 private:

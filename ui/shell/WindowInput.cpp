@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/WindowInput.h"
 
+#include "ui/shell/GuideWindow.h"
+
 #include <QApplication>
 #include <QDropEvent>
 #include <QKeyEvent>
@@ -41,6 +43,12 @@ bool WindowInput::eventFilter(QObject* watched, QEvent* event)
     // In Qt, Enter presses a button only in dialogs, and not always the focused one.
     if (event->type() == QEvent::KeyPress) {
         const auto* key = static_cast<QKeyEvent*>(event);
+        if (auto* dialog = qobject_cast<QDialog*>(widget->window());
+            key->matches(QKeySequence::HelpContents) && dialog != nullptr
+            && qobject_cast<GuideWindow*>(dialog) == nullptr) {
+            Q_EMIT helpRequested(dialog);
+            return true;
+        }
         const bool isEnter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
         const bool isButton =
             qobject_cast<QPushButton*>(widget) != nullptr || qobject_cast<QToolButton*>(widget);

@@ -5,8 +5,8 @@
 
 namespace quorate::ui {
 
-/// Makes Enter press the focused button in every window, and accepts a file dropped anywhere on
-/// `window`.
+/// Makes Enter press the focused button in every window, reports F1 in dialogs, and accepts a file
+/// dropped anywhere on `window`.
 class WindowInput final : public QObject {
     Q_OBJECT
 
@@ -15,6 +15,7 @@ public:
 
 Q_SIGNALS:
     void fileDropped(const QString& path); ///< the drag source blocks until this returns
+    void helpRequested(QWidget* dialog);
 
 private:
     bool eventFilter(QObject* watched, QEvent* event) override;

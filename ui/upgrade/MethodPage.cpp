@@ -241,7 +241,9 @@ void MethodPage::refresh()
         {tr("Supported versions"), pathsText(*method)},
         {tr("Stabilisation time"),
          method->stabilisationFrom.isEmpty()
-             ? tr("%1 after each node").arg(durationText(method->stabilisation))
+             ? tr("%1 after each node")
+                   .arg(durationText(std::chrono::ceil<Millis>(
+                       method->stabilisation / m_controller.cluster().status()->speed)))
              : QString()},
         {tr("Rollback"), method->undo.translated()},
         {tr("Source"), dotted({method->sourceDocument, method->sourceSection})},

@@ -10,6 +10,7 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/GuidedStep.h"
 #include "ui/upgrade/RunProgress.h"
+#include "ui/upgrade/RunWords.h"
 #include "ui/upgrade/SaveReport.h"
 
 #include <QApplication>
@@ -25,63 +26,15 @@
 namespace quorate::ui {
 namespace {
 
-bool stoppedBecause(const run::RunView& view, const char* code)
+bool isAnotherRunActive(const UiContext& context, const run::RunView& view)
 {
-    return view.attention && view.attention->code == QLatin1String(code);
+    return context.runs.activeRun(view.cluster.id).value_or(view.id) != view.id;
 }
 
 /// The retry of a step that is known to have failed, which needs no second question.
 bool isPlainRetry(const run::RunView& view, const run::CommandOffer& offer)
 {
     return offer.command == run::RunCommand::RetryStep && stoppedBecause(view, "operation-failed");
-}
-
-/// Once a run has ended, its steps can no longer close obligations.
-QString stateText(const run::ObligationView& obligation, bool ended)
-{
-    if (obligation.closedAt) {
-        return RunPage::tr("Completed at %1").arg(clockText(*obligation.closedAt));
-    }
-    return obligation.closesAtStep && !ended
-               ? RunPage::tr("Planned for step %1").arg(obligation.closesAtStep->value.toInt())
-               : RunPage::tr("Pending since %1").arg(clockText(*obligation.openedAt));
-}
-
-/// Empty while the run needs nothing from the operator.
-QString choicesText(const run::RunView& view)
-{
-    if (!run::isEnded(view.phase)) {
-        TextList lines;
-        for (const auto& each : view.offers) {
-            lines.append(Text::sentences({Text::join({each.title, each.consequence}, ": ")}));
-        }
-        const bool hasStopped = view.attention && !stoppedBecause(view, "manual");
-        return hasStopped ? Text::join(lines, "\n").translated() : QString();
-    }
-    if (std::ranges::any_of(view.obligations, &run::ObligationView::isOpen)) {
-        return RunPage::tr(
-            "Complete the pending cleanup tasks manually, then mark them as completed.");
-    }
-    if (view.nodeOut) {
-        return RunPage::tr("Make sure that %1 returns to service.").arg(view.nodeOut->value);
-    }
-    return view.phase == run::RunPhase::Succeeded
-               ? RunPage::tr("No cleanup is needed. Save the report for your records.")
-               : RunPage::tr("No cleanup is needed. If any work remains, plan again.");
-}
-
-/// Does not repeat the banner.
-QString positionText(const run::RunView& view)
-{
-    const run::StepView* step = run::currentStep(view);
-    if (run::isEnded(view.phase) || (view.attention && step == nullptr)) {
-        return {};
-    }
-    return view.attention ? RunPage::tr("Step %1 of %2: %3")
-                                .arg(view.stepNumber)
-                                .arg(view.steps.size())
-                                .arg(step->title.translated())
-                          : view.sentence.translated();
 }
 
 } // namespace
@@ -235,7 +188,7 @@ void RunPage::refresh()
     }
     meta.append(tr("Run %1").arg(view->id.value.left(8)));
     m_meta->setText(dotted(meta));
-    const bool hasStopped = view->attention && view->attention->isFailure() && !view->isEnding;
+    const bool hasStopped = canEndAndPlan(*view);
     m_planAgain->setText(hasStopped ? tr("End and plan again…") : tr("Plan again…"));
     const QString kind = hasStopped && stoppedBecause(*view, "wrong-version")
                              ? QStringLiteral("primary")
@@ -245,8 +198,9 @@ void RunPage::refresh()
         m_planAgain->style()->unpolish(m_planAgain);
         m_planAgain->style()->polish(m_planAgain);
     }
-    m_planAgain->setVisible(
-        hasStopped || (run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded));
+    m_planAgain->setVisible(hasStopped
+                            || (run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded
+                                && !isAnotherRunActive(m_context, *view)));
     m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);
     refreshOffers(*view);
     refreshAttention(*view);
@@ -367,8 +321,10 @@ void RunPage::refreshSide(const run::RunView& view)
 {
     m_nowCard->setTitle(run::isEnded(view.phase)  ? QString()
                         : !view.nodesDown.empty() ? tr("Planned outage")
-                        : view.nodeOut            ? tr("Working on %1").arg(view.nodeOut->value)
-                                                  : tr("Current step"));
+                        : view.nodeOut ? (view.phase == run::RunPhase::Paused ? tr("Stopped on %1")
+                                                                              : tr("Working on %1"))
+                                             .arg(view.nodeOut->value)
+                                       : tr("Current step"));
     m_now->setText(localTimes(positionText(view), m_context.clock.now()));
     m_now->setVisible(!m_now->text().isEmpty());
     std::vector<KeyValueItem> items;
@@ -380,7 +336,7 @@ void RunPage::refreshSide(const run::RunView& view)
         m_values->setItems(items);
     }
     m_values->setVisible(!items.empty());
-    m_undo->setText(choicesText(view));
+    m_undo->setText(choicesText(view, isAnotherRunActive(m_context, view)));
     m_undo->setVisible(!m_undo->text().isEmpty());
     m_choicesTitle->setVisible(!m_undo->text().isEmpty());
 }

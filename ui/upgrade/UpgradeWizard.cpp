@@ -11,6 +11,8 @@
 #include <QApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QScrollBar>
+#include <QTimer>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
@@ -232,6 +234,12 @@ void UpgradeWizard::takeFocus()
         next = m_back->isEnabled() ? static_cast<QWidget*>(m_back) : page;
     }
     next->setFocus(Qt::OtherFocusReason);
+    // Once the page is laid out, shows as much of its top as the focus allows.
+    QTimer::singleShot(
+        0, next, [scroll = findChild<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly), next] {
+            scroll->verticalScrollBar()->setValue(0);
+            scroll->ensureWidgetVisible(next, 0, 0);
+        });
 }
 
 } // namespace quorate::ui

@@ -324,6 +324,7 @@ void StagingPage::refreshRows()
             shown.state = isThere                    ? tr("Staged and verified")
                           : m_controller.isStaging() ? tr("Waiting")
                                                      : tr("Not staged");
+            shown.done = shown.total = isThere ? 1 : 0;
             shown.tone = isThere ? Tone::Ok : shown.tone;
             row->setProgress(shown);
             continue;
@@ -338,6 +339,7 @@ void StagingPage::refreshRows()
         case Phase::Verifying: shown.state = tr("Verifying"); break;
         case Phase::Done:
             shown.state = tr("Staged and verified");
+            shown.done = shown.total = 1;
             shown.tone = Tone::Ok;
             break;
         case Phase::Failed:

@@ -10,6 +10,8 @@
 #include <QDateTime>
 #include <QJsonArray>
 
+#include <algorithm>
+
 namespace quorate::ctl {
 namespace {
 
@@ -78,6 +80,14 @@ void writePlan(Session& session, const procedure::Plan& plan)
                                                       : Text::tr("  warning %1: %2"))
                       .arg(warning.id, warning.text));
         }
+    }
+    if (std::ranges::count(plan.checks, QLatin1String("snapshot-taken"), &procedure::CheckSpec::id)
+            > 0
+        && std::ranges::count(plan.warnings, QLatin1String("on-target-already"),
+                              &procedure::PlanWarning::id)
+               > 0) {
+        printError(Text::tr(
+            "Keep the snapshots from before the first node was upgraded. Do not replace them."));
     }
     session.end(kDone);
 }

@@ -79,7 +79,7 @@ bool Conditions::meetsWhen()
     case When::NotOnTarget: return isNotOnTarget();
     case When::Leader: return self.leader || skip(Text::tr("The node is not the leader"));
     case When::RestartedSinceGate: {
-        const Text none = Text::tr("The node has not restarted");
+        const Text none = Text::tr("There is no new restart to wait for");
         const auto atGate = m_state.bootIdAtGate.find(*m_step.node);
         if (atGate == m_state.bootIdAtGate.end()) {
             return skip(none);

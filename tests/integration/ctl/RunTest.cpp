@@ -173,4 +173,19 @@ TEST_F(CtlRun, isPausedAndCancelledFromBeside)
     EXPECT_EQ(textOf(lease()), "{}");
 }
 
+TEST(CtlPlan, forTheRemainingNodesSaysToKeepTheFirstSnapshots)
+{
+    PracticeCluster cluster(QStringLiteral("mss"), 3, kSpeed);
+    Ctl ctl(cluster);
+    const QString package = cluster.package(QStringLiteral("14.2.0"));
+    const QString plan = ctl.plan(package);
+    EXPECT_FALSE(ctl.heard().contains("Keep the snapshots"));
+    Followed upgrade(ctl, Ctl::upgradeArguments(plan));
+    ASSERT_TRUE(upgrade.reach(QLatin1String(kInstall), nodeName(orderOf(plan).front())));
+    EXPECT_EQ(ctl.run({QStringLiteral("run"), QStringLiteral("cancel")}).exitCode, 0);
+    EXPECT_EQ(upgrade.end().exitCode, 1);
+    ctl.plan(package);
+    EXPECT_TRUE(ctl.heard().contains("Keep the snapshots"));
+}
+
 } // namespace quorate::ctltest

@@ -211,7 +211,7 @@ TEST_F(RunPageTest, WhatAnEndedRunLeftOpenIsSaidToBeRestored)
     ASSERT_TRUE(press("restoredButton"));
     EXPECT_EQ(runs.restored, std::vector{view.id});
     EXPECT_FALSE(button->isVisible());
-    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Completed")));
+    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Reverted")));
     EXPECT_FALSE(header->text().contains(QStringLiteral("SSH")));
 }
 

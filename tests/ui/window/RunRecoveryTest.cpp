@@ -10,6 +10,8 @@
 #include "ui/upgrade/UpgradeWizard.h"
 
 #include <QAction>
+#include <QLabel>
+#include <QListWidget>
 #include <QPushButton>
 
 namespace quorate::ui {
@@ -157,6 +159,61 @@ TEST_F(RunRecovery, PlanningAgainLeadsStraightToThePlanButGivesNoConsent)
     again.goBack();
     test::drainEvents();
     EXPECT_EQ(again.page(), UpgradeController::Page::Checks);
+}
+
+TEST_F(RunRecovery, TheRecommendedWayOnIsTheFirstOfTheNextSteps)
+{
+    show(fixtures::runPausedWrongVersion());
+    EXPECT_TRUE(find<QLabel>("runChoices")->text().startsWith(u"End and plan again"));
+}
+
+TEST_F(RunRecovery, AFailedRunIsNotPlannedAgainDuringANewerOne)
+{
+    run::RunView failed = fixtures::runSucceeded();
+    failed.id = RunId{QStringLiteral("older")};
+    failed.phase = run::RunPhase::Failed;
+    runs.add(fixtures::runAtNodeTwo());
+    show(failed);
+    EXPECT_FALSE(find<QWidget>("planAgainButton")->isVisible());
+    EXPECT_TRUE(find<QLabel>("runChoices")->text().startsWith(u"A newer run"));
+}
+
+TEST_F(RunRecovery, TheHeaderOffersNoToleranceThatTheRunIsUsing)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    show(view);
+    clusters->at(0).setStatus(fixtures::gatewayProd());
+    const auto* banner = find<QuorumBanner>("quorumBanner");
+    EXPECT_TRUE(banner->sentence().contains(u"A run is working on node-2"));
+    EXPECT_FALSE(banner->sentence().contains(u"tolerates"));
+    EXPECT_EQ(banner->text().tone, Tone::Warn);
+    EXPECT_TRUE(find<QListWidget>("clusterList")
+                    ->item(0)
+                    ->data(Qt::AccessibleTextRole)
+                    .toString()
+                    .endsWith(u"run active"));
+    view.nodeOut.reset();
+    run::StepView& before = view.steps[std::size_t(view.stepNumber) - 2];
+    before.kind = procedure::StepKind::Gate;
+    runs.update(view);
+    EXPECT_TRUE(banner->sentence().contains(u"A run is working on node-2"));
+    before.kind = procedure::StepKind::WaitBack;
+    runs.update(view);
+    EXPECT_TRUE(banner->sentence().contains(u"tolerates 1 failure"));
+}
+
+TEST_F(RunRecovery, TheHeaderCallsAnOutagePlannedUntilTheRunStops)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    show(view);
+    service::ClusterStatus status = fixtures::gatewayProdUpgrading();
+    status.assessment = quorum::assess(*status.snapshot, status.assessedAt);
+    clusters->at(0).setStatus(status);
+    const auto* banner = find<QuorumBanner>("quorumBanner");
+    EXPECT_TRUE(banner->sentence().contains(u"(planned)"));
+    view.phase = run::RunPhase::Paused;
+    runs.update(view);
+    EXPECT_FALSE(banner->sentence().contains(u"(planned)"));
 }
 
 } // namespace

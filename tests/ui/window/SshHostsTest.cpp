@@ -11,6 +11,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/connect/ConnectDialog.h"
+#include "ui/connect/HostsPage.h"
 #include "ui/connect/PromptDialog.h"
 #include "ui/shell/Links.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -19,6 +20,7 @@
 #include <QAction>
 #include <QComboBox>
 #include <QFile>
+#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QTest>
 
@@ -305,6 +307,30 @@ TEST_F(SshHosts, AFailedStepShowsItsOutputAsPlainText)
     runs.update(failed);
     EXPECT_EQ(textOf("stepCommandText"), failed.steps[1].command);
     EXPECT_EQ(textOf("stepOutputText"), QLatin1String("<b>one</b>\n\\x1b[2Jtwo"));
+}
+
+TEST_F(SshHosts, ASystemWithoutSshDoesNotAskAboutIt)
+{
+    enterHosts("a b");
+    auto* config = find<QLineEdit>("sshConfigEdit");
+    EXPECT_TRUE(config->isVisible());
+    config->setText(QStringLiteral("left-over"));
+    auto* system = find<QComboBox>("systemCombo");
+    system->setCurrentIndex(system->findData(QStringLiteral("pulse-secure")));
+    EXPECT_FALSE(config->isVisible());
+    EXPECT_FALSE(find<QPlainTextEdit>("hostsEdit")->placeholderText().contains(u'@'));
+    EXPECT_TRUE(window->findChild<HostsPage*>()->hostList().sshConfig.isEmpty());
+}
+
+TEST_F(SshHosts, F1OpensTheGuideOverTheDialog)
+{
+    enterHosts("a b");
+    QTest::keyClick(find<QWidget>("hostsEdit"), Qt::Key_F1);
+    const auto* pages =
+        find<QWidget>("connectDialog")->findChild<QListWidget*>(QStringLiteral("guidePages"));
+    ASSERT_NE(pages, nullptr);
+    EXPECT_TRUE(pages->isVisible());
+    EXPECT_EQ(pages->currentItem()->text(), u"Hosts over SSH");
 }
 
 } // namespace

@@ -9,6 +9,9 @@
 
 #include <QCheckBox>
 #include <QDateTimeEdit>
+#include <QProgressBar>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QTest>
 
 namespace quorate::ui {
@@ -296,6 +299,8 @@ TEST_F(Wizard, OnlyTheSamePackageOnEveryNodeNeedsNoStaging)
         clusters->at(0).setStatus(status);
         ASSERT_TRUE(next());
         EXPECT_EQ(find<ProgressRow>("staging-node-1")->figures(), u"Staged and verified");
+        const auto* bar = find<ProgressRow>("staging-node-1")->findChild<QProgressBar*>();
+        EXPECT_EQ(bar->value(), bar->maximum());
         EXPECT_EQ(controller().canGoOn(), isSame);
         controller().goBack();
     }
@@ -349,6 +354,32 @@ TEST_F(Wizard, AnotherPackageDropsThePlanThatBelongedToTheFirst)
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
     EXPECT_FALSE(controller().plan().has_value());
     EXPECT_TRUE(controller().checks().empty());
+}
+
+TEST_F(Wizard, ThePlanOpensAtItsHeadlineIfTheFirstWarningFitsBelow)
+{
+    toPlan();
+    UpgradeWizard* wizard = window->upgradePane().wizard();
+    const auto* scroll = wizard->findChild<QScrollArea*>();
+    const auto* warning =
+        wizard->findChild<QWidget*>(u"accept-"_qs + controller().warnings().front().id);
+    const auto spare = [&] {
+        return scroll->viewport()->height()
+               - warning->mapTo(scroll->widget(), warning->rect().bottomLeft()).y();
+    };
+    window->activateWindow();
+    ASSERT_TRUE(
+        test::waitUntil([&] { return window->isActiveWindow() && controller().simulation(); }));
+    test::drainEvents();
+    window->setMinimumHeight(0);
+    window->resize(window->width(), window->height() - spare() + warning->height());
+    test::drainEvents();
+    ASSERT_GT(spare(), 0);
+    find<QWidget>("wizardBackButton")->setFocus();
+    wizard->takeFocus();
+    test::drainEvents();
+    EXPECT_TRUE(warning->hasFocus());
+    EXPECT_EQ(scroll->verticalScrollBar()->value(), 0);
 }
 
 } // namespace

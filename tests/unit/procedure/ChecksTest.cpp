@@ -64,6 +64,19 @@ TEST(Checks, HealthyClusterPassesAllButThePersonsOwn)
     }
 }
 
+TEST(Checks, AContinuedUpgradeKeepsItsFirstSnapshots)
+{
+    World world;
+    world.self(1).version = kNew;
+    const std::vector<CheckResult> all = world.all();
+    const auto result = std::ranges::find(all, key("snapshot-taken"), &CheckResult::id);
+    ASSERT_NE(result, all.end());
+    EXPECT_EQ(result->outcome, CheckOutcome::Unknown);
+    EXPECT_TRUE(result->text.english().startsWith(u"node-1 already runs"));
+    EXPECT_TRUE(result->cure.english().startsWith(u"Keep the snapshots from before"));
+    EXPECT_TRUE(consentText(*result).english().startsWith(u"I have kept"));
+}
+
 TEST(Checks, DiskFreeNamesNodeAndBothFigures)
 {
     World world;

@@ -104,10 +104,17 @@ TEST(RunHtml, IsOneFileWithoutScriptOrLink)
          {"<script", "http://", "https://", "<img", "<link", "url(", "@import"}) {
         EXPECT_FALSE(page.contains(QLatin1String(banned), Qt::CaseInsensitive)) << banned;
     }
-    EXPECT_TRUE(
-        page.contains(QStringLiteral("<b>Succeeded</b></p><p>Finished: 3 nodes on 14.2.0")));
+    EXPECT_TRUE(page.contains(
+        QStringLiteral("<b>Succeeded</b></p><p>Finished: 3 nodes upgraded to 14.2.0")));
     EXPECT_TRUE(page.contains(procedure::planHash(upgradedRun().plan)));
     EXPECT_TRUE(page.contains(QStringLiteral("<td>14.1.0</td><td>14.2.0</td>")));
+}
+
+TEST(RunHtml, DecisionsAreSentences)
+{
+    History history;
+    history.moments.push_back({{}, QStringLiteral("command"), QStringLiteral("cancel"), {}});
+    EXPECT_TRUE(detail::momentsTable(history).contains(u"The operator asked to end the run."));
 }
 
 TEST(RunHtml, NamesEveryStepOnce)

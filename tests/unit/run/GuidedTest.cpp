@@ -210,7 +210,7 @@ TEST(Spread, PeersThatLeaveAreFollowedUntilAllRunTheTarget)
         bench.node(number).version = bench.plan.targetVersion;
     }
     bench.lookOn();
-    EXPECT_EQ(bench.view().sentence, QStringLiteral("Finished: 3 nodes on 14.2.0"));
+    EXPECT_EQ(bench.view().sentence, QStringLiteral("Finished: 3 nodes upgraded to 14.2.0"));
     bench.plan.warnings.push_back({QStringLiteral("version-unverified"), Severity::Warning, {}});
     EXPECT_TRUE(bench.view().sentence.english().contains(QStringLiteral("has not verified")));
 }

@@ -203,7 +203,7 @@ TEST(LeftOut, ANodeThatIsOnTheTargetAlreadyIsNotLeftOut)
     bench.start();
     finish(bench);
     EXPECT_EQ(toString(bench.state.phase), QStringLiteral("succeeded"));
-    EXPECT_EQ(sentence(bench), QStringLiteral("Finished: 3 nodes on 14.2.0"));
+    EXPECT_EQ(sentence(bench), QStringLiteral("Finished: 3 nodes upgraded to 14.2.0"));
 }
 
 TEST(LeftOut, AVersionIsNamedOnlyWhenOneWasInstalled)
