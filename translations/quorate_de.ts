@@ -76,10 +76,6 @@
         <translation>Das Element wurde möglicherweise entfernt. Aktualisieren Sie die Ansicht und versuchen Sie es erneut.</translation>
     </message>
     <message>
-        <source>Not possible right now</source>
-        <translation>Derzeit nicht möglich</translation>
-    </message>
-    <message>
         <source>Wait for the cluster&apos;s current operation to finish, then try again.</source>
         <translation>Warten Sie, bis der laufende Vorgang im Cluster abgeschlossen ist, und versuchen Sie es erneut.</translation>
     </message>
@@ -194,6 +190,10 @@
     <message>
         <source>This package cannot be used</source>
         <translation>Dieses Paket kann nicht verwendet werden</translation>
+    </message>
+    <message>
+        <source>The action was not completed</source>
+        <translation>Die Aktion wurde nicht abgeschlossen</translation>
     </message>
 </context>
 <context>
@@ -792,14 +792,6 @@
         <translation>Es wurde noch kein Verlauf aufgezeichnet.</translation>
     </message>
     <message>
-        <source>All voters were ready while monitored.</source>
-        <translation>Während der Überwachung waren alle Stimmen bereit.</translation>
-    </message>
-    <message>
-        <source>All nodes were ready while monitored.</source>
-        <translation>Während der Überwachung waren alle Knoten bereit.</translation>
-    </message>
-    <message>
         <source>%1 on all nodes</source>
         <translation>%1 auf allen Knoten</translation>
     </message>
@@ -1082,18 +1074,6 @@
     <message>
         <source>No usage recorded</source>
         <translation>Keine Nutzung erfasst</translation>
-    </message>
-    <message>
-        <source>Size unknown</source>
-        <translation>Größe unbekannt</translation>
-    </message>
-    <message>
-        <source>%1 (%2 at peak utilisation)</source>
-        <translation>%1 (%2 bei höchster Auslastung)</translation>
-    </message>
-    <message>
-        <source>No. %1</source>
-        <translation>Nr. %1</translation>
     </message>
     <message>
         <source>Version %1</source>
@@ -1392,20 +1372,36 @@
         <translation>Schritt %2 von %3: %1</translation>
     </message>
     <message>
-        <source>Requests denied</source>
-        <translation>Anfragen abgelehnt</translation>
-    </message>
-    <message>
-        <source>Data incomplete</source>
-        <translation>Daten unvollständig</translation>
-    </message>
-    <message>
         <source>Start of period</source>
         <translation>Beginn des Zeitraums</translation>
     </message>
     <message>
         <source>Time zone</source>
         <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>%1 (%2 at the peak)</source>
+        <translation>%1 (%2 beim Spitzenwert)</translation>
+    </message>
+    <message>
+        <source>ID %1</source>
+        <translation>ID %1</translation>
+    </message>
+    <message>
+        <source>Days and months begin at midnight in this time zone.</source>
+        <translation>Tage und Monate beginnen um Mitternacht in dieser Zeitzone.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>%1 (from %2)</source>
+        <translation>%1 (von %2)</translation>
     </message>
 </context>
 <context>
@@ -2028,14 +2024,6 @@
     <message>
         <source>The certificate was issued for %1 and covers none of the required names: %2</source>
         <translation>Das Zertifikat wurde für %1 ausgestellt und deckt keinen der erforderlichen Namen ab: %2</translation>
-    </message>
-    <message>
-        <source>The new certificate does not cover %1; the current one does</source>
-        <translation>Das neue Zertifikat deckt %1 nicht ab, das aktuelle dagegen schon</translation>
-    </message>
-    <message>
-        <source>The new certificate expires on %1, earlier than the one on %2 (%3)</source>
-        <translation>Das neue Zertifikat läuft am %1 ab, früher als das auf %2 (%3)</translation>
     </message>
     <message>
         <source>Install there manually</source>
@@ -3168,14 +3156,6 @@
     <message>
         <source>The end (%1) is before the start (%2)</source>
         <translation>Das Ende (%1) liegt vor dem Beginn (%2)</translation>
-    </message>
-    <message>
-        <source>The %1 column was skipped</source>
-        <translation>Die Spalte %1 wurde übersprungen</translation>
-    </message>
-    <message>
-        <source>These columns were skipped: %1</source>
-        <translation>Diese Spalten wurden übersprungen: %1</translation>
     </message>
     <message>
         <source>The %1 column was read as the number of licences</source>
@@ -5809,14 +5789,6 @@
         <source>Fix the problem, then test again</source>
         <translation>Beheben Sie das Problem und wiederholen Sie den Test</translation>
     </message>
-    <message numerus="yes">
-        <source>%n of %1 instances use the old properties until the service is redeployed</source>
-        <comment>%n of %1 instances uses the old properties until the service is redeployed</comment>
-        <translation>
-            <numerusform>%n von %1 Instanzen verwendet die alten Eigenschaften, bis der Dienst neu ausgerollt wird</numerusform>
-            <numerusform>%n von %1 Instanzen verwenden die alten Eigenschaften, bis der Dienst neu ausgerollt wird</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Properties</source>
         <translation>Eigenschaften</translation>
@@ -7400,10 +7372,6 @@
         <translation>gemeldet von %1</translation>
     </message>
     <message>
-        <source>its peers will wait for it until %1</source>
-        <translation>die anderen Knoten warten bis %1 auf ihn</translation>
-    </message>
-    <message>
         <source>its peers are still waiting for it</source>
         <translation>die anderen Knoten warten noch auf ihn</translation>
     </message>
@@ -8445,10 +8413,6 @@
         <translation>Typ</translation>
     </message>
     <message>
-        <source>Licence number</source>
-        <translation>Lizenznummer</translation>
-    </message>
-    <message>
         <source>Enforcement</source>
         <translation>Durchsetzung</translation>
     </message>
@@ -8579,38 +8543,6 @@
         <translation>
             <numerusform>%n Sitzung hat keine Endzeit und gilt bis zum Ende der Daten als aktiv</numerusform>
             <numerusform>%n Sitzungen haben keine Endzeit und gelten bis zum Ende der Daten als aktiv</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 exceeded its limit, with a peak of %2 for %n licences</source>
-        <comment>%1 exceeded its limit, with a peak of %2 for %n licence</comment>
-        <translation>
-            <numerusform>%1 hat das Limit überschritten: Spitzenwert %2 bei %n Lizenz</numerusform>
-            <numerusform>%1 hat das Limit überschritten: Spitzenwert %2 bei %n Lizenzen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 was full, with a peak of %2 of %n licences</source>
-        <comment>%1 was full, with a peak of %2 of %n licence</comment>
-        <translation>
-            <numerusform>%1 war ausgeschöpft: Spitzenwert %2 von %n Lizenz</numerusform>
-            <numerusform>%1 war ausgeschöpft: Spitzenwert %2 von %n Lizenzen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 was nearly full, with a peak of %2 of %n licences</source>
-        <comment>%1 was nearly full, with a peak of %2 of %n licence</comment>
-        <translation>
-            <numerusform>%1 war fast ausgeschöpft: Spitzenwert %2 von %n Lizenz</numerusform>
-            <numerusform>%1 war fast ausgeschöpft: Spitzenwert %2 von %n Lizenzen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 peaked at %2 of %n licences</source>
-        <comment>%1 peaked at %2 of %n licence</comment>
-        <translation>
-            <numerusform>%1 erreichte einen Spitzenwert von %2 bei %n Lizenz</numerusform>
-            <numerusform>%1 erreichte einen Spitzenwert von %2 bei %n Lizenzen</numerusform>
         </translation>
     </message>
     <message>
@@ -9218,10 +9150,6 @@
         <translation>Der Knoten ist nicht der Leader</translation>
     </message>
     <message>
-        <source>The node has not restarted</source>
-        <translation>Der Knoten wurde nicht neu gestartet</translation>
-    </message>
-    <message>
         <source>%2 does not report the fact &quot;%1&quot;</source>
         <translation>%2 meldet das Merkmal „%1“ nicht</translation>
     </message>
@@ -9812,14 +9740,6 @@
     <message>
         <source>Finished. The nodes do not report a version, so Quorate has not verified that they are running %1</source>
         <translation>Abgeschlossen. Die Knoten melden keine Version. Quorate hat daher nicht verifiziert, dass sie mit %1 laufen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Finished: %n nodes on %1</source>
-        <comment>Finished: %n node on %1</comment>
-        <translation>
-            <numerusform>Abgeschlossen: %n Knoten auf %1</numerusform>
-            <numerusform>Abgeschlossen: %n Knoten auf %1</numerusform>
-        </translation>
     </message>
     <message>
         <source>Finished</source>
@@ -10660,14 +10580,6 @@
     <message>
         <source>An earlier request got no clear response. Check the cluster before you try again</source>
         <translation>Eine frühere Anfrage blieb ohne eindeutige Antwort. Prüfen Sie den Cluster, bevor Sie es erneut versuchen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 steps completed and were not rolled back. The last was &quot;%2&quot;</source>
-        <comment>%n of %1 steps completed and was not rolled back: &quot;%2&quot;</comment>
-        <translation>
-            <numerusform>%n von %1 Schritten wurde abgeschlossen und nicht zurückgesetzt: „%2“</numerusform>
-            <numerusform>%n von %1 Schritten wurden abgeschlossen und nicht zurückgesetzt. Der letzte war „%2“</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1: refused, nothing was sent: %2</source>
@@ -12330,18 +12242,6 @@
         </translation>
     </message>
     <message>
-        <source>This certificate will be installed:</source>
-        <translation>Dieses Zertifikat wird installiert:</translation>
-    </message>
-    <message numerus="yes">
-        <source>This certificate will be installed on %n endpoints:</source>
-        <comment>This certificate will be installed on %n endpoint:</comment>
-        <translation>
-            <numerusform>Dieses Zertifikat wird auf %n Endpunkt installiert:</numerusform>
-            <numerusform>Dieses Zertifikat wird auf %n Endpunkten installiert:</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The server also has a second certificate: %1</source>
         <translation>Der Server hat außerdem ein zweites Zertifikat: %1</translation>
     </message>
@@ -13492,10 +13392,6 @@
     <message>
         <source>Learner: it does not vote yet</source>
         <translation>Learner: noch nicht stimmberechtigt</translation>
-    </message>
-    <message>
-        <source>Its products or version differ from the members&apos;</source>
-        <translation>Produkte oder Version weichen von den Mitgliedern ab</translation>
     </message>
     <message>
         <source>ROLE</source>
@@ -17549,6 +17445,264 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Port on which HAProxy responds at the virtual address</source>
         <translation>Port, auf dem HAProxy an der virtuellen Adresse antwortet</translation>
     </message>
+    <message>
+        <source>The new certificate does not cover %1, unlike the one it replaces</source>
+        <translation>Das neue Zertifikat deckt %1 nicht ab, anders als das bisherige</translation>
+    </message>
+    <message>
+        <source>The new certificate expires on %1, earlier than the one it replaces on %2 (%3)</source>
+        <translation>Das neue Zertifikat läuft am %1 ab, früher als das bisherige auf %2 (%3)</translation>
+    </message>
+    <message>
+        <source>This certificate can be installed, but clients that do not trust %1 will reject it</source>
+        <translation>Dieses Zertifikat kann installiert werden, aber Clients, die %1 nicht vertrauen, werden es ablehnen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows name no product and are counted under &quot;(no product)&quot;</source>
+        <comment>%n row names no product and is counted under &quot;(no product)&quot;</comment>
+        <translation>
+            <numerusform>%n Zeile nennt kein Produkt und wird unter „(kein Produkt)“ gezählt</numerusform>
+            <numerusform>%n Zeilen nennen kein Produkt und werden unter „(kein Produkt)“ gezählt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The %1 column is empty</source>
+        <translation>Die Spalte %1 ist leer</translation>
+    </message>
+    <message>
+        <source>The %1 column is skipped</source>
+        <translation>Die Spalte %1 wird übersprungen</translation>
+    </message>
+    <message>
+        <source>These columns are skipped: %1</source>
+        <translation>Diese Spalten werden übersprungen: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 use the old properties until the service is redeployed</source>
+        <comment>%1 uses the old properties until the service is redeployed</comment>
+        <translation>
+            <numerusform>%1 verwendet die alten Eigenschaften, bis der Dienst neu ausgerollt wird</numerusform>
+            <numerusform>%1 verwenden die alten Eigenschaften, bis der Dienst neu ausgerollt wird</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>I have kept the snapshots from before the first node was upgraded, and will not replace them. (Quorate cannot verify this.)</source>
+        <translation>Ich habe die Snapshots aus der Zeit vor dem Upgrade des ersten Knotens behalten und ersetze sie nicht. (Quorate kann das nicht überprüfen.)</translation>
+    </message>
+    <message>
+        <source>Keep the snapshots from before the first node was upgraded. Do not replace them.</source>
+        <translation>Behalten Sie die Snapshots aus der Zeit vor dem Upgrade des ersten Knotens. Ersetzen Sie sie nicht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 already run %2, so new snapshots cannot roll the cluster back</source>
+        <comment>%1 already runs %2, so new snapshots cannot roll the cluster back</comment>
+        <translation>
+            <numerusform>Auf %1 läuft bereits %2, daher lässt sich der Cluster mit neuen Snapshots nicht zurücksetzen</numerusform>
+            <numerusform>Auf %1 läuft bereits %2, daher lässt sich der Cluster mit neuen Snapshots nicht zurücksetzen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>its peers will consider it down if it has not responded by %1</source>
+        <translation>die anderen Knoten betrachten ihn als ausgefallen, wenn er bis %1 nicht antwortet</translation>
+    </message>
+    <message>
+        <source>The cluster will have 2 voters and tolerate no failure. Add another voter afterwards</source>
+        <translation>Der Cluster hat dann 2 stimmberechtigte Knoten und toleriert keinen Ausfall. Fügen Sie danach einen weiteren hinzu</translation>
+    </message>
+    <message>
+        <source>(no product)</source>
+        <translation>(kein Produkt)</translation>
+    </message>
+    <message>
+        <source>Licence ID</source>
+        <translation>Lizenz-ID</translation>
+    </message>
+    <message>
+        <source>The number of licences for %1 changed from %2 to %3 on %4</source>
+        <translation>Die Anzahl der Lizenzen für %1 hat sich am %4 von %2 auf %3 geändert</translation>
+    </message>
+    <message>
+        <source>The number of licences for %1 last changed on %4, from %2 to %3</source>
+        <translation>Die Anzahl der Lizenzen für %1 hat sich zuletzt am %4 geändert, von %2 auf %3</translation>
+    </message>
+    <message>
+        <source>Size unknown</source>
+        <translation>Größe unbekannt</translation>
+    </message>
+    <message>
+        <source>Requests denied</source>
+        <translation>Anfragen abgelehnt</translation>
+    </message>
+    <message>
+        <source>Data incomplete</source>
+        <translation>Daten unvollständig</translation>
+    </message>
+    <message>
+        <source>Full on %1</source>
+        <extracomment>%1 is a date.</extracomment>
+        <translation>Ausgeschöpft am %1</translation>
+    </message>
+    <message>
+        <source>Exceeded on %1</source>
+        <translation>Überschritten am %1</translation>
+    </message>
+    <message>
+        <source>Nearly full on %1</source>
+        <translation>Fast ausgeschöpft am %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 peaked at %2 of %n licences on %3</source>
+        <comment>%1 peaked at %2 of %n licence on %3</comment>
+        <translation>
+            <numerusform>%1 erreichte am %3 den Spitzenwert von %2 bei %n Lizenz</numerusform>
+            <numerusform>%1 erreichte am %3 den Spitzenwert von %2 bei %n Lizenzen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %n other days</source>
+        <comment>%1 and %n other day</comment>
+        <extracomment>%1 is a date.</extracomment>
+        <translation>
+            <numerusform>%1 und an %n weiteren Tag</numerusform>
+            <numerusform>%1 und an %n weiteren Tagen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 was full on %2, with all %n licences in use</source>
+        <comment>%1 was full on %2, with its only licence in use</comment>
+        <translation>
+            <numerusform>%1 war am %2 ausgeschöpft; die einzige Lizenz war belegt</numerusform>
+            <numerusform>%1 war am %2 ausgeschöpft; alle %n Lizenzen waren belegt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 exceeded its limit of %n licences on %2, with up to %3 in use</source>
+        <comment>%1 exceeded its limit of %n licence on %2, with up to %3 in use</comment>
+        <translation>
+            <numerusform>%1 überschritt am %2 das Limit von %n Lizenz; bis zu %3 waren belegt</numerusform>
+            <numerusform>%1 überschritt am %2 das Limit von %n Lizenzen; bis zu %3 waren belegt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 was nearly full on %2, with up to %3 of %n licences in use</source>
+        <comment>%1 was nearly full on %2, with up to %3 of %n licence in use</comment>
+        <translation>
+            <numerusform>%1 war am %2 fast ausgeschöpft, mit bis zu %3 von %n Lizenz</numerusform>
+            <numerusform>%1 war am %2 fast ausgeschöpft, mit bis zu %3 von %n Lizenzen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Date of peak</source>
+        <translation>Datum des Spitzenwerts</translation>
+    </message>
+    <message>
+        <source>There is no new restart to wait for</source>
+        <translation>Es ist kein weiterer Neustart abzuwarten</translation>
+    </message>
+    <message numerus="yes">
+        <source>Finished: %n nodes downgraded to %1</source>
+        <comment>Finished: %n node downgraded to %1</comment>
+        <translation>
+            <numerusform>Abgeschlossen: Downgrade von %n Knoten auf %1</numerusform>
+            <numerusform>Abgeschlossen: Downgrade von %n Knoten auf %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Finished: %n nodes upgraded to %1</source>
+        <comment>Finished: %n node upgraded to %1</comment>
+        <translation>
+            <numerusform>Abgeschlossen: Upgrade von %n Knoten auf %1</numerusform>
+            <numerusform>Abgeschlossen: Upgrade von %n Knoten auf %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The change stopped after step %1 of %2, &quot;%3&quot;</source>
+        <translation>Die Änderung wurde nach Schritt %1 von %2, „%3“, abgebrochen</translation>
+    </message>
+    <message>
+        <source>Completed steps were not rolled back</source>
+        <translation>Abgeschlossene Schritte wurden nicht zurückgesetzt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 will follow, one at a time</source>
+        <comment>%1 will follow</comment>
+        <translation>
+            <numerusform>Danach folgt %1</numerusform>
+            <numerusform>Danach folgen nacheinander %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Property</source>
+        <translation>Eigenschaft</translation>
+    </message>
+    <message>
+        <source>Old value</source>
+        <translation>Alter Wert</translation>
+    </message>
+    <message>
+        <source>New value</source>
+        <translation>Neuer Wert</translation>
+    </message>
+    <message>
+        <source>(not set)</source>
+        <translation>(nicht gesetzt)</translation>
+    </message>
+    <message>
+        <source>Nothing was stored, because its usage would be counted twice. Use the same settings, or replace the earlier import</source>
+        <translation>Es wurde nichts gespeichert, weil die Nutzung sonst doppelt gezählt würde. Verwenden Sie dieselben Einstellungen oder ersetzen Sie den früheren Import</translation>
+    </message>
+    <message>
+        <source>The following certificate will be installed.</source>
+        <translation>Das folgende Zertifikat wird installiert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The following certificate will be installed on %n endpoints.</source>
+        <comment>The following certificate will be installed on %n endpoint.</comment>
+        <translation>
+            <numerusform>Das folgende Zertifikat wird auf %n Endpunkt installiert.</numerusform>
+            <numerusform>Das folgende Zertifikat wird auf %n Endpunkten installiert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The cluster had fewer than %1 voters for %2.</source>
+        <translation>Der Cluster hatte %2 lang weniger als %1 stimmberechtigte Knoten.</translation>
+    </message>
+    <message>
+        <source>The cluster had fewer than %1 nodes for %2.</source>
+        <translation>Der Cluster hatte %2 lang weniger als %1 Knoten.</translation>
+    </message>
+    <message>
+        <source>All voters were ready while monitored.</source>
+        <translation>Während der Überwachung waren alle Stimmen bereit.</translation>
+    </message>
+    <message>
+        <source>All nodes were ready while monitored.</source>
+        <translation>Während der Überwachung waren alle Knoten bereit.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Quorate warns when %n or more licences are in use.</source>
+        <comment>Quorate warns when %n licence is in use.</comment>
+        <translation>
+            <numerusform>Quorate warnt, wenn %n Lizenz belegt ist.</numerusform>
+            <numerusform>Quorate warnt, wenn mindestens %n Lizenzen belegt sind.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A run has stopped on %1. Keep the other nodes in service</source>
+        <translation>Ein Lauf wurde bei %1 angehalten. Lassen Sie die anderen Knoten in Betrieb</translation>
+    </message>
+    <message>
+        <source>A run is working on %1, which may go offline at any time. Keep the other nodes in service</source>
+        <translation>Ein Lauf arbeitet an %1; der Knoten kann jederzeit offline gehen. Lassen Sie die anderen Knoten in Betrieb</translation>
+    </message>
+    <message>
+        <source>End and plan again: The run ends, and a new plan opens for the remaining nodes.</source>
+        <translation>Beenden und neu planen: Der Lauf wird beendet, und ein neuer Plan für die übrigen Knoten wird geöffnet.</translation>
+    </message>
+    <message>
+        <source>It has different products or a different version</source>
+        <translation>Er hat andere Produkte oder eine andere Version</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -18453,6 +18607,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Activity</source>
         <translation>Aktivität</translation>
     </message>
+    <message>
+        <source>run active</source>
+        <translation>Lauf aktiv</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::CommandsPage</name>
@@ -18843,6 +19001,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Covers</source>
         <translation>Abgedeckt</translation>
     </message>
+    <message>
+        <source>Add CA…</source>
+        <translation>CA hinzufügen…</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::FilterBar</name>
@@ -19103,6 +19265,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>leader</source>
         <translation>Leader</translation>
+    </message>
+    <message>
+        <source>All hosts of the cluster: host or host:port</source>
+        <translation>Alle Hosts des Clusters: host oder host:port</translation>
     </message>
 </context>
 <context>
@@ -19594,10 +19760,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Nicht synchron</translation>
     </message>
     <message>
-        <source>Its products or version differ from the members&apos;</source>
-        <translation>Produkte oder Version weichen von den Mitgliedern ab</translation>
-    </message>
-    <message>
         <source>Learner</source>
         <translation>Learner</translation>
     </message>
@@ -19700,6 +19862,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Add to cluster</source>
         <translation>Zum Cluster hinzufügen</translation>
+    </message>
+    <message>
+        <source>It has different products or a different version</source>
+        <translation>Er hat andere Produkte oder eine andere Version</translation>
     </message>
 </context>
 <context>
@@ -20448,10 +20614,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>&lt;b&gt;Version&lt;/b&gt;&amp;nbsp; %1</translation>
     </message>
     <message>
-        <source>No problems found.</source>
-        <translation>Keine Probleme gefunden.</translation>
-    </message>
-    <message>
         <source>Unknown until the nodes respond.</source>
         <translation>Unbekannt, bis die Knoten antworten.</translation>
     </message>
@@ -20482,6 +20644,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Maintenance lease</source>
         <translation>Wartungssperre</translation>
+    </message>
+    <message>
+        <source>No problems found on the nodes. This list does not cover services.</source>
+        <translation>Auf den Knoten wurden keine Probleme gefunden. Dienste sind in dieser Liste nicht enthalten.</translation>
     </message>
 </context>
 <context>
@@ -20837,10 +21003,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Typ</translation>
     </message>
     <message>
-        <source>Licence number</source>
-        <translation>Lizenznummer</translation>
-    </message>
-    <message>
         <source>Major version</source>
         <translation>Hauptversion</translation>
     </message>
@@ -20859,10 +21021,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Peak usage was %1.</source>
         <translation>Der Spitzenwert lag bei %1.</translation>
-    </message>
-    <message>
-        <source>Warning threshold: %1.</source>
-        <translation>Warnschwelle: %1.</translation>
     </message>
     <message>
         <source>Valid from (%1)</source>
@@ -20899,6 +21057,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The number of licences will be unknown.</source>
         <translation>Die Anzahl der Lizenzen ist danach unbekannt.</translation>
+    </message>
+    <message>
+        <source>Licence ID</source>
+        <translation>Lizenz-ID</translation>
     </message>
 </context>
 <context>
@@ -21398,10 +21560,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
 <context>
     <name>quorate::ui::RunPage</name>
     <message>
-        <source>Completed at %1</source>
-        <translation>Erledigt um %1</translation>
-    </message>
-    <message>
         <source>Planned for step %1</source>
         <translation>Geplant für Schritt %1</translation>
     </message>
@@ -21544,6 +21702,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>No cleanup is needed. If any work remains, plan again.</source>
         <translation>Es ist nichts aufzuräumen. Falls noch Arbeit aussteht, planen Sie neu.</translation>
+    </message>
+    <message>
+        <source>Stopped on %1</source>
+        <translation>Angehalten bei %1</translation>
+    </message>
+    <message>
+        <source>Reverted at %1</source>
+        <translation>Zurückgenommen um %1</translation>
+    </message>
+    <message>
+        <source>A newer run is in progress. To open it, click All runs.</source>
+        <translation>Ein neuerer Lauf ist aktiv. Sie finden ihn unter „Alle Läufe“.</translation>
     </message>
 </context>
 <context>
@@ -22458,14 +22628,6 @@ SHA-256 %4</translation>
     <message>
         <source>Other time zone…</source>
         <translation>Andere Zeitzone…</translation>
-    </message>
-    <message>
-        <source>Time zone</source>
-        <translation>Zeitzone</translation>
-    </message>
-    <message>
-        <source>Days and months begin at midnight in this time zone.</source>
-        <translation>Tage und Monate beginnen um Mitternacht in dieser Zeitzone.</translation>
     </message>
     <message>
         <source>Keep detailed records</source>
