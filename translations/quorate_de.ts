@@ -1365,7 +1365,7 @@
     </message>
     <message>
         <source>Quorum needs %1 of %2</source>
-        <translation>Quorum: %1 von %2</translation>
+        <translation>Quorum erfordert %1 von %2</translation>
     </message>
     <message>
         <source>Step %2 of %3: %1</source>
@@ -15215,7 +15215,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Every node has a snapshot</source>
-        <translation>Jeder Knoten hat einen Snapshot</translation>
+        <translation>Snapshot von jedem Knoten</translation>
     </message>
     <message>
         <source>Take a snapshot of every node. Snapshots are the only way to roll back.</source>
@@ -17702,6 +17702,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>It has different products or a different version</source>
         <translation>Er hat andere Produkte oder eine andere Version</translation>
+    </message>
+    <message>
+        <source>Some rows of this file were already imported with another time zone (%1)</source>
+        <translation>Einige Zeilen dieser Datei wurden bereits mit einer anderen Zeitzone importiert (%1)</translation>
+    </message>
+    <message numerus="yes">
+        <source>The service does not list the properties %1. Check the spelling, because a misspelt property is saved but has no effect.</source>
+        <comment>The service does not list the property %1. Check the spelling, because a misspelt property is saved but has no effect.</comment>
+        <translation>
+            <numerusform>Der Dienst führt die Eigenschaft %1 nicht auf. Prüfen Sie die Schreibweise, denn eine falsch geschriebene Eigenschaft wird gespeichert, bleibt aber wirkungslos.</numerusform>
+            <numerusform>Der Dienst führt die Eigenschaften %1 nicht auf. Prüfen Sie die Schreibweise, denn eine falsch geschriebene Eigenschaft wird gespeichert, bleibt aber wirkungslos.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21319,6 +21331,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Redeploy</source>
         <translation>Neu ausrollen</translation>
+    </message>
+    <message>
+        <source>Nothing was saved.</source>
+        <translation>Es wurde nichts gespeichert.</translation>
     </message>
 </context>
 <context>

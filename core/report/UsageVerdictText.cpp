@@ -119,12 +119,12 @@ Sheet verdictSheet(const UsageVerdict& verdict, bool isForPeople)
 {
     Sheet sheet{.name = QStringLiteral("pools"),
                 .title = Text::tr("Licence pools"),
-                .keys = QStringLiteral("pool peak licences state peakDate").split(u' '),
+                .keys = QStringLiteral("pool,peak,licences,state,peakDate").split(u','),
                 .heads = {Text::tr("Pool"), Text::tr("Peak"), Text::tr("Licences"),
                           Text::tr("Status"), Text::tr("Date of peak")},
                 .count = verdict.pools.size()};
     if (!isForPeople) {
-        sheet.keys += QStringLiteral("fullestDate fullestUsage fullestLicences").split(u' ');
+        sheet.keys += QStringLiteral("fullestDate,fullestUsage,fullestLicences").split(u',');
     }
     const auto known = [](int licences) { return licences > 0 ? QVariant(licences) : QVariant(); };
     std::vector<QVariantList> rows;

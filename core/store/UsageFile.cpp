@@ -3,6 +3,8 @@
 
 #include "core/base/PlainFile.h"
 
+#include <algorithm>
+
 namespace quorate::store {
 namespace {
 
@@ -23,6 +25,27 @@ Result<void> addEarlier(FileImport& import, QFile& file, const std::vector<PastI
         }
     }
     return {};
+}
+
+/// Adds `file` as it would be read in each other zone that was ever used, because another export
+/// may have contained the same rows. Returns those zones.
+QStringList addOtherZones(std::vector<PastImport>& earlier, const ImportMemory& memory,
+                          const PastImport& file)
+{
+    const QString key = QStringLiteral("zone");
+    const QString own = file.settings[key].toString();
+    QStringList zones;
+    for (const PastImport& past : memory.imports) {
+        const QString zone = past.settings[key].toString();
+        PastImport other = file;
+        other.settings[key] = zone;
+        if (!own.isEmpty() && !zone.isEmpty() && zone != own
+            && std::ranges::count(earlier, other.settings, &PastImport::settings) == 0) {
+            earlier.push_back(other);
+            zones.append(zone);
+        }
+    }
+    return zones;
 }
 
 } // namespace
@@ -47,13 +70,18 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     if (!memory) {
         return fail(memory.error());
     }
+    std::vector<PastImport> conflicts = memory->conflictsWith(*self);
+    const Text repeat = memory->repeatText(*self);
+    const QStringList zones = addOtherZones(conflicts, *memory, *self);
+    const Text overlap =
+        Text::tr("Some rows of this file were already imported with another time zone (%1)")
+            .arg(Text::list(zones));
     FileImport import{.file = *self,
                       .refusal = makeError(
                           ErrorKind::Conflict, QStringLiteral("counted-twice"),
-                          memory->repeatText(*self),
+                          repeat.isEmpty() ? overlap : repeat,
                           Text::tr("Nothing was stored, because its usage would be counted twice. "
                                    "Use the same settings, or replace the earlier import"))};
-    const std::vector<PastImport> conflicts = memory->conflictsWith(*self);
     const auto found = addEarlier(import, file, conflicts, options.isReplacement);
     const bool hasUsage = reading->rows > reading->unreadable;
     // The key is made now, because colleagues who may only read cannot make it.
@@ -79,7 +107,7 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         .outcome = outcome,
         .reading = *std::move(reading),
         .added = *added,
-        .repeat = memory->repeatText(*self),
+        .repeat = repeat,
         .mayCountTwice = hasAdded && conflicts.size() > import.replaced.size() + import.kept.size(),
         .hasReplaced = hasUsage && !import.replaced.empty()};
 }

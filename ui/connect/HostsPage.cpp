@@ -230,7 +230,9 @@ void HostsPage::showSystem()
     while (m_settingsForm->rowCount() > 0) {
         m_settingsForm->removeRow(0);
     }
-    m_form->setRowVisible(m_config->parentWidget(), hasSsh());
+    // After setRowVisible, Qt 6.4 lets the next layout overlap the last visible row.
+    m_config->parentWidget()->setVisible(hasSsh());
+    m_form->labelForField(m_config->parentWidget())->setVisible(hasSsh());
     m_hosts->setPlaceholderText(hasSsh()
                                     ? tr("All hosts of the cluster: host, user@host or host:port")
                                     : tr("All hosts of the cluster: host or host:port"));

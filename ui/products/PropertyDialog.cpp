@@ -24,6 +24,16 @@ enum PropertyColumn { KeyColumn, ValueColumn, WhatColumn, ColumnCount };
 
 QString hidden() { return PropertyDialog::tr("(hidden)"); }
 
+Text unknownNamesText(const QStringList& keys)
+{
+    return Text::tr("The service does not list the properties %1. Check the spelling, because a "
+                    "misspelt property is saved but has no effect.",
+                    "The service does not list the property %1. Check the spelling, because a "
+                    "misspelt property is saved but has no effect.",
+                    keys.size())
+        .arg(Text::list(keys));
+}
+
 } // namespace
 
 PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService& cluster,
@@ -232,6 +242,12 @@ void PropertyDialog::addProperty()
         [guard = QPointer(this)](const QString& key) {
             if (guard && !key.trimmed().isEmpty()) {
                 guard->m_editor->edit(key.trimmed(), QString());
+                guard->refill();
+                for (const auto* item :
+                     guard->m_table->findItems(key.trimmed(), Qt::MatchExactly)) {
+                    guard->m_table->setCurrentCell(item->row(), ValueColumn);
+                }
+                guard->m_table->setFocus();
             }
         });
 }
@@ -246,7 +262,11 @@ void PropertyDialog::removeProperty()
 void PropertyDialog::tryOut()
 {
     deliver(m_editor->tryOut(), this, [this](const Result<bool>& taken) {
-        if (taken) {
+        if (const QStringList added = m_editor->addedKeys(); taken && !added.isEmpty()) {
+            m_notice->setNotice(
+                Glyph::Triangle, Tone::Warn,
+                Text::sentences({unknownNamesText(added), tr("Nothing was saved.")}).translated());
+        } else if (taken) {
             m_notice->setNotice(
                 Glyph::Check, Tone::Ok,
                 tr("Dry run passed: the cluster would accept the changes. Nothing was saved."));
@@ -284,7 +304,11 @@ void PropertyDialog::send()
 {
     const auto changes = m_editor->changes();
     const bool isActivated = m_redeploy->isChecked() || m_editor->set().redeploysItself;
-    askChange(m_context, this, {m_cluster, m_editor->change(m_redeploy->isChecked()), tr("Apply")},
+    service::Change change = m_editor->change(m_redeploy->isChecked());
+    if (const QStringList added = m_editor->addedKeys(); !added.isEmpty()) {
+        change.risks.append(unknownNamesText(added));
+    }
+    askChange(m_context, this, {m_cluster, std::move(change), tr("Apply")},
               [this, changes, isActivated](const Result<int>& done) {
                   onSent(changes, done);
                   if (done) {

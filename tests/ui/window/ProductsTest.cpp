@@ -299,6 +299,29 @@ TEST_F(ProductsWindow, ACorrectedValueCanBeAppliedAtOnceAndIsListedInTheConfirma
     EXPECT_EQ(dialogs.confirmations[0].table.rows.at(0).join(u' '),
               test::text("limit \"30\" \"45\""));
 }
+
+TEST_F(ProductsWindow, AnAddedPropertyThatTheServiceDoesNotListIsARisk)
+{
+    open(fixtures::gatewayProd());
+    clusters->at(0).offline().sets = {
+        {.id = test::text("properties"), .properties = {{.key = test::text("limit")}}}};
+    PropertyDialog dialog(*context, clusters->at(0), {test::text("service"), {}, test::text("web")},
+                          nullptr);
+    auto* table = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
+    ASSERT_TRUE(test::waitUntil([&] { return table->rowCount() == 1; }));
+    dialogs.textAnswers = {test::text("limt")};
+    dialog.findChild<QAbstractButton*>(test::text("addPropertyButton"))->click();
+    ASSERT_TRUE(test::waitUntil([&] { return table->rowCount() == 2; }));
+    ASSERT_EQ(table->currentItem(), table->item(1, 1));
+    table->currentItem()->setText(test::text("45"));
+    test::drainEvents();
+    dialogs.confirmAnswers = {false};
+    dialog.findChild<QAbstractButton*>(test::text("applyPropertiesButton"))->click();
+    ASSERT_TRUE(test::waitUntil([&] { return !dialogs.confirmations.empty(); }));
+    EXPECT_TRUE(dialogs.confirmations[0].risks.join(u' ').contains(
+        test::text("does not list the property limt")));
+}
+
 TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy)
 {
     open(fixtures::gatewayProd());

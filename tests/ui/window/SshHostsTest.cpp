@@ -20,6 +20,8 @@
 #include <QAction>
 #include <QComboBox>
 #include <QFile>
+#include <QLabel>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
 #include <QTest>
@@ -318,6 +320,13 @@ TEST_F(SshHosts, ASystemWithoutSshDoesNotAskAboutIt)
     auto* system = find<QComboBox>("systemCombo");
     system->setCurrentIndex(system->findData(QStringLiteral("pulse-secure")));
     EXPECT_FALSE(config->isVisible());
+    test::drainEvents();
+    const auto* name = find<QLineEdit>("clusterNameEdit");
+    for (const auto* label :
+         name->parentWidget()->findChildren<QLabel*>(Qt::FindDirectChildrenOnly)) {
+        EXPECT_FALSE(label->isVisible() && label->geometry().intersects(name->geometry()))
+            << label->text().toStdString();
+    }
     EXPECT_FALSE(find<QPlainTextEdit>("hostsEdit")->placeholderText().contains(u'@'));
     EXPECT_TRUE(window->findChild<HostsPage*>()->hostList().sshConfig.isEmpty());
 }

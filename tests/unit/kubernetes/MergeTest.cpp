@@ -326,8 +326,8 @@ TEST(KubeMerge, OneOfThreePoweredOff)
     const auto* gone = a.verdictOf(NodeId{text("node-3")});
     EXPECT_EQ(gone->reason, quorum::VoterReason::CannotReach);
     EXPECT_EQ(gone->graceEndsAt, std::optional(kNow + Seconds(37)));
-    EXPECT_TRUE(
-        gone->text.english().endsWith(text("its peers will consider it down if it has not responded by 10:00:37 UTC")))
+    EXPECT_TRUE(gone->text.english().endsWith(
+        text("its peers will consider it down if it has not responded by 10:00:37 UTC")))
         << gone->text.english().toStdString();
     quorum::GateRequest request;
     request.leaving = NodeId{text("node-1")};

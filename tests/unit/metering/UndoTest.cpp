@@ -146,6 +146,19 @@ TEST_F(RepeatedImports, AreRecognisedWhenTheFileGrewButNotInTheNextExport)
     EXPECT_TRUE(take(kUndoHead + "ida,CAD,2024-07-03 08:00,\n").repeat.isEmpty());
 }
 
+TEST_F(RepeatedImports, AreRecognisedInAnOverlappingExportWithAnotherName)
+{
+    const QByteArray shared = "jon,CAD,2024-06-04 08:00,2024-06-04 09:00\n";
+    take(kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n" + shared, "monday.csv");
+    options.zone = metering::Zone::called(text("Asia/Tokyo")).value();
+    const auto refused = tryImport(kUndoHead + shared + "eva,CAD,2024-06-05 08:00,\n");
+    ASSERT_FALSE(refused);
+    EXPECT_TRUE(refused.error().message.english().contains(text("another time zone (UTC)")));
+    EXPECT_EQ(load().sessions().size(), 2U);
+    take(kUndoHead + "ken,CAD,2024-06-04 08:00,2024-06-04 09:00\n", "tokyo.csv");
+    EXPECT_EQ(load().sessions().size(), 3U);
+}
+
 TEST_F(RepeatedImports, AreAcceptedIfTheOtherSettingsChangeNoRow)
 {
     const QByteArray june = kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n";
@@ -154,6 +167,7 @@ TEST_F(RepeatedImports, AreAcceptedIfTheOtherSettingsChangeNoRow)
     EXPECT_FALSE(take(june + "jon,CAD,2024-06-04 08:00,\n").mayCountTwice);
     EXPECT_EQ(load().sessions().size(), 2U);
 }
+
 TEST_F(RepeatedImports, DoNotReopenASessionThatTheNewSettingsLeaveUnchanged)
 {
     const QByteArray open = kUndoHead + "ida,CAD,2024-06-03 08:00,\n";
