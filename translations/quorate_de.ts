@@ -17648,10 +17648,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>(nicht gesetzt)</translation>
     </message>
     <message>
-        <source>Nothing was stored, because its usage would be counted twice. Use the same settings, or replace the earlier import</source>
-        <translation>Es wurde nichts gespeichert, weil die Nutzung sonst doppelt gezählt würde. Verwenden Sie dieselben Einstellungen oder ersetzen Sie den früheren Import</translation>
-    </message>
-    <message>
         <source>The following certificate will be installed.</source>
         <translation>Das folgende Zertifikat wird installiert.</translation>
     </message>
@@ -17714,6 +17710,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <numerusform>Der Dienst führt die Eigenschaft %1 nicht auf. Prüfen Sie die Schreibweise, denn eine falsch geschriebene Eigenschaft wird gespeichert, bleibt aber wirkungslos.</numerusform>
             <numerusform>Der Dienst führt die Eigenschaften %1 nicht auf. Prüfen Sie die Schreibweise, denn eine falsch geschriebene Eigenschaft wird gespeichert, bleibt aber wirkungslos.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Its usage would be counted twice, so import it with the earlier settings. If those were wrong, import the earlier file again to replace them</source>
+        <translation>Die Nutzung würde doppelt gezählt. Importieren Sie die Datei mit den früheren Einstellungen. Falls diese falsch waren, importieren Sie die frühere Datei erneut, um sie zu ersetzen</translation>
     </message>
 </context>
 <context>
@@ -21333,8 +21333,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Neu ausrollen</translation>
     </message>
     <message>
-        <source>Nothing was saved.</source>
-        <translation>Es wurde nichts gespeichert.</translation>
+        <source>Dry run: nothing was saved.</source>
+        <translation>Probelauf: Es wurde nichts gespeichert.</translation>
     </message>
 </context>
 <context>

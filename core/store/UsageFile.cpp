@@ -76,12 +76,13 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     const Text overlap =
         Text::tr("Some rows of this file were already imported with another time zone (%1)")
             .arg(Text::list(zones));
-    FileImport import{.file = *self,
-                      .refusal = makeError(
-                          ErrorKind::Conflict, QStringLiteral("counted-twice"),
-                          repeat.isEmpty() ? overlap : repeat,
-                          Text::tr("Nothing was stored, because its usage would be counted twice. "
-                                   "Use the same settings, or replace the earlier import"))};
+    FileImport import{
+        .file = *self,
+        .refusal = makeError(
+            ErrorKind::Validation, QStringLiteral("counted-twice"),
+            repeat.isEmpty() ? overlap : repeat,
+            Text::tr("Its usage would be counted twice, so import it with the earlier settings. If "
+                     "those were wrong, import the earlier file again to replace them"))};
     const auto found = addEarlier(import, file, conflicts, options.isReplacement);
     const bool hasUsage = reading->rows > reading->unreadable;
     // The key is made now, because colleagues who may only read cannot make it.

@@ -265,7 +265,8 @@ void PropertyDialog::tryOut()
         if (const QStringList added = m_editor->addedKeys(); taken && !added.isEmpty()) {
             m_notice->setNotice(
                 Glyph::Triangle, Tone::Warn,
-                Text::sentences({unknownNamesText(added), tr("Nothing was saved.")}).translated());
+                Text::sentences({tr("Dry run: nothing was saved."), unknownNamesText(added)})
+                    .translated());
         } else if (taken) {
             m_notice->setNotice(
                 Glyph::Check, Tone::Ok,
