@@ -56,7 +56,7 @@ PeakChart::PeakChart(const Theme& theme, const metering::Zone& zone, QWidget* pa
     chart()->addAxis(m_times, Qt::AlignBottom);
     chart()->addAxis(m_counts, Qt::AlignLeft);
     m_times->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
-    m_times->setTruncateLabels(false);
+    m_times->setProperty("truncateLabels", false); // older versions of Qt Charts have no setter
     m_counts->setLabelFormat(QStringLiteral("%d"));
     m_counts->setTickInterval(1); // with 0, older versions of Qt Charts add ticks forever
     m_counts->setTickType(QValueAxis::TicksDynamic);
