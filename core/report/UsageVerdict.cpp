@@ -142,19 +142,19 @@ void addPeaks(PoolUse& use, const std::vector<PoolDay>& days)
             use.fullestDay = day.date;
         }
     }
-    std::set<QString> alike{use.fullestDay};
+    std::set<QString> sameState{use.fullestDay};
     std::set<QString> exceeded;
     for (const PoolDay& day : days) {
         const PoolState state = poolState(day.peak, day.licences);
         if (day.licences == use.fullestLicences
             && state == poolState(use.fullestPeak, use.fullestLicences)) {
-            alike.insert(day.date);
+            sameState.insert(day.date);
         }
         if (state == PoolState::Exceeded) {
             exceeded.insert(day.date);
         }
     }
-    use.otherDays = int(alike.size()) - 1;
+    use.otherDays = int(sameState.size()) - 1;
     use.daysExceeded = int(exceeded.size());
 }
 
