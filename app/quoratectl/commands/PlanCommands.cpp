@@ -3,6 +3,7 @@
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "core/base/PlainFile.h"
+#include "core/procedure/Catalogue.h"
 #include "core/procedure/Planner.h"
 #include "core/procedure/Words.h"
 #include "core/service/cluster/Systems.h"
@@ -81,13 +82,13 @@ void writePlan(Session& session, const procedure::Plan& plan)
                       .arg(warning.id, warning.text));
         }
     }
-    if (std::ranges::count(plan.checks, QLatin1String("snapshot-taken"), &procedure::CheckSpec::id)
-            > 0
-        && std::ranges::count(plan.warnings, QLatin1String("on-target-already"),
-                              &procedure::PlanWarning::id)
-               > 0) {
-        printError(Text::tr(
-            "Keep the snapshots from before the first node was upgraded. Do not replace them."));
+    if (const procedure::CheckSpec* check = snapshotCheckOf(plan)) {
+        const bool hasBegun = std::ranges::count(plan.warnings, QLatin1String("on-target-already"),
+                                                 &procedure::PlanWarning::id)
+                              > 0;
+        if (hasBegun || !check->cure.isEmpty()) {
+            printError(hasBegun ? procedure::detail::keepSnapshots() : check->cure);
+        }
     }
     session.end(kDone);
 }
@@ -260,6 +261,13 @@ void showSummary(Session& session, const simulate::Summary& summary)
 }
 
 } // namespace
+
+const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan)
+{
+    const auto found =
+        std::ranges::find(plan.checks, QLatin1String("snapshot-taken"), &procedure::CheckSpec::id);
+    return found == plan.checks.end() ? nullptr : &*found;
+}
 
 Result<procedure::Plan> readPlan(const QString& path)
 {

@@ -8,4 +8,7 @@ namespace quorate::ctl {
 /// Reads a plan that `quoratectl plan` or the wizard wrote.
 [[nodiscard]] Result<procedure::Plan> readPlan(const QString& path);
 
+/// The plan's check that the operator has taken snapshots; null if it has none.
+[[nodiscard]] const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan);
+
 } // namespace quorate::ctl

@@ -30,12 +30,18 @@ void relocate(procedure::PlanPackage& package, const QStringList& paths)
 
 void startPlan(Session& session, const procedure::Plan& plan)
 {
+    const QStringList accepted = session.arguments().values("--accept");
     service::StartRequest request;
     request.plan = plan;
     request.consented = session.arguments().has("--yes");
     request.startedBy = session.services().userName();
-    for (const QString& warning : session.arguments().values("--accept")) {
-        request.acceptedWarnings.push_back(warning);
+    request.acceptedWarnings.assign(accepted.begin(), accepted.end());
+    // Only a warning, because scripts without this option must keep working.
+    if (const auto* check = snapshotCheckOf(plan);
+        check != nullptr && !accepted.contains(check->id)) {
+        printError(Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
+                            "exist. Without them, this upgrade cannot be rolled back.")
+                       .arg(check->id));
     }
     session.whenReady<RunId>(session.services().runs().start(std::move(request)),
                              [&session](const RunId& id) { followRun(session, id, From::Start); });

@@ -179,6 +179,7 @@ TEST(CtlPlan, forTheRemainingNodesSaysToKeepTheFirstSnapshots)
     Ctl ctl(cluster);
     const QString package = cluster.package(QStringLiteral("14.2.0"));
     const QString plan = ctl.plan(package);
+    EXPECT_TRUE(ctl.heard().contains("Take a snapshot of every node"));
     EXPECT_FALSE(ctl.heard().contains("Keep the snapshots"));
     Followed upgrade(ctl, Ctl::upgradeArguments(plan));
     ASSERT_TRUE(upgrade.reach(QLatin1String(kInstall), nodeName(orderOf(plan).front())));
@@ -186,6 +187,21 @@ TEST(CtlPlan, forTheRemainingNodesSaysToKeepTheFirstSnapshots)
     EXPECT_EQ(upgrade.end().exitCode, 1);
     ctl.plan(package);
     EXPECT_TRUE(ctl.heard().contains("Keep the snapshots"));
+}
+
+TEST(CtlUpgrade, warnsUnlessSnapshotsAreConfirmed)
+{
+    PracticeCluster cluster(QStringLiteral("mss"), 3, kSpeed);
+    Ctl ctl(cluster);
+    // The other warnings are not accepted, so no run starts.
+    const QStringList upgrade{QStringLiteral("upgrade"), QStringLiteral("--yes"),
+                              QStringLiteral("--plan"),
+                              ctl.plan(cluster.package(QStringLiteral("14.2.0")))};
+    EXPECT_TRUE(ctl.run(upgrade).errors.contains("you have not confirmed"));
+    const Said confirmed =
+        ctl.run(upgrade + QStringList{QStringLiteral("--accept=snapshot-taken")});
+    EXPECT_EQ(confirmed.error(), QStringLiteral("warnings-not-accepted"));
+    EXPECT_FALSE(confirmed.errors.contains("you have not confirmed"));
 }
 
 } // namespace quorate::ctltest
