@@ -349,23 +349,24 @@ TEST(Tamper, PageOfAnotherVersionIsProvedByAKnownSignerOnly)
     EXPECT_EQ(judged(entries, later).standing(), Standing::Intact);
 }
 
-/// An archive that version 0.2.0 wrote, in which `change` is made before a stranger signs it.
+/// An archive that an earlier release wrote, in which `change` is made before a stranger signs it.
 EvidenceVerdict judgedFormer(const char* run, const std::function<void(Entries&)>& change)
 {
-    QFile file(test::sourcePath(
-        QStringLiteral("tests/golden/evidence/0.2.0-%1.zip").arg(QLatin1String(run))));
+    QFile file(
+        test::sourcePath(QStringLiteral("tests/golden/evidence/%1.zip").arg(QLatin1String(run))));
     EXPECT_TRUE(file.open(QIODevice::ReadOnly));
     Entries entries = detail::unpackZip(file.readAll()).value();
     entries.push_back({QString::fromLatin1(detail::kSignatureName), {}});
     entries.push_back({QString::fromLatin1(detail::kSignerName), {}});
     change(entries);
     signAgain(entries);
-    return judged(entries, {.program = QStringLiteral("quorate 0.3.0")});
+    return judged(entries, {.program = QStringLiteral("quorate 0.3.1")});
 }
 
 TEST(Tamper, EvidenceOfAnEarlierReleaseStaysIntact)
 {
-    for (const char* run : {"succeeded", "failed", "waiting", "interrupted"}) {
+    for (const char* run : {"0.2.0-succeeded", "0.2.0-failed", "0.2.0-waiting", "0.2.0-interrupted",
+                            "0.3.0-succeeded", "0.3.0-failed", "0.3.0-waiting"}) {
         const EvidenceVerdict verdict = judgedFormer(run, [](Entries&) {});
         EXPECT_EQ(verdict.standing(), Standing::Intact)
             << run << ": " << verdict.sentence().english().toStdString();
@@ -382,7 +383,7 @@ TEST(Tamper, ChangedPageOfAnEarlierReleaseIsNotIntact)
         {"<b>Cause:</b> ", "<b>Cause:</b> <h1>None</h1>"},
         {"</body>", "<p>Approved</p></body>"}};
     for (const auto& change : changes) {
-        const EvidenceVerdict verdict = judgedFormer("failed", [&change](Entries& entries) {
+        const EvidenceVerdict verdict = judgedFormer("0.2.0-failed", [&change](Entries& entries) {
             contentOf(entries, detail::kPageName).replace(change.first, change.second);
         });
         EXPECT_EQ(verdict.standing(), Standing::Unproven) << change.second;
