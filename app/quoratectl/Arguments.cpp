@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Arguments.h"
 
+#include "app/quoratectl/EditDistance.h"
 #include "core/base/PlainFile.h"
 
 #include <QFileInfo>
@@ -9,7 +10,6 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <map>
-#include <numeric>
 
 namespace quorate::ctl {
 namespace {
@@ -50,22 +50,6 @@ const CommandSpec* match(const QStringList& words)
         }
     }
     return best;
-}
-
-/// The number of letters to insert, delete or replace to turn one text into the other.
-qsizetype editDistance(const QString& from, const QString& to)
-{
-    QList<qsizetype> row(to.size() + 1);
-    std::iota(row.begin(), row.end(), 0);
-    for (const QChar letter : from) {
-        qsizetype diagonal = row[0]++;
-        for (qsizetype at = 1; at < row.size(); ++at) {
-            const qsizetype replaced = diagonal + (letter == to[at - 1] ? 0 : 1);
-            diagonal = row[at];
-            row[at] = std::min({replaced, row[at] + 1, row[at - 1] + 1});
-        }
-    }
-    return row.last();
 }
 
 /// Suggests the most similar command or group, or else lists the commands of the given group.
@@ -311,6 +295,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     result.m_command = match(plain);
     if (!result.m_command) {
         if (plain.isEmpty() || result.has("--help") || result.has("--version")) {
+            result.m_positionals = plain;
             return result;
         }
         return fail(unknownCommand(plain));

@@ -4,7 +4,6 @@
 #include "app/quoratectl/Json.h"
 #include "core/base/Log.h"
 #include "core/base/VisibleText.h"
-#include "core/metering/Reading.h"
 #include "core/os/Os.h"
 
 #include <QHash>
@@ -47,14 +46,21 @@ Text commandFor(const Error& error)
         {QStringLiteral("request-file-taken"), "quoratectl cert request -o FILE"},
         {QStringLiteral("ambiguous-dates"), "--dates dmy|mdy|ymd"},
         {QStringLiteral("counted-twice"), "--replace"},
+        {QStringLiteral("no-date"), "--date YYYY-MM-DD"},
         {QStringLiteral("no-columns"), "--column start=NAME --column end=NAME"},
     };
-    // Undated lmstat output has the same code as an undated log, but no option helps there.
-    const char* command = error.message == metering::undatedLog().message
-                              ? "--date YYYY-MM-DD"
-                              : commands.value(error.code);
+    const char* command = commands.value(error.code);
     return command != nullptr ? Text::tr("On the command line: %1").arg(QLatin1String(command))
                               : Text();
+}
+
+/// Undated lmstat output is reported with the code of an undated log, though no option helps.
+Error published(Error error)
+{
+    if (error.code == QLatin1String("undated-lmstat")) {
+        error.code = QStringLiteral("no-date");
+    }
+    return error;
 }
 
 } // namespace
@@ -120,13 +126,14 @@ void reportError(const Error& error, const Text& lead)
     // A usage error quotes the command line, which can hold secrets.
     log::failure(error.code == QLatin1String("usage") ? makeError(error.kind, error.code, {})
                                                       : error);
-    printError(Text::join({lead, Text::join({describe(error), commandFor(error)}, ". ")}, ""));
+    printError(
+        Text::join({lead, Text::join({describe(published(error)), commandFor(error)}, ". ")}, ""));
 }
 
 void sayError(const Error& error, bool json)
 {
     if (json) {
-        printJson({{QStringLiteral("error"), toJson(error)}});
+        printJson({{QStringLiteral("error"), toJson(published(error))}});
     }
     reportError(error, QStringLiteral("quoratectl: "));
 }

@@ -78,6 +78,18 @@ QString legendOf(const std::vector<UsageChart::Bar>& bars)
     return legend;
 }
 
+/// Rounded, but 0 only for an unused pool and 100 only for one that is exactly full.
+qint64 utilisationOf(int peak, int licences)
+{
+    constexpr qint64 kPercent = 100;
+    const qint64 rounded = qRound64(double(peak * kPercent) / std::max(licences, 1));
+    if (peak == 0 || peak == licences) {
+        return rounded;
+    }
+    return peak < licences ? std::clamp<qint64>(rounded, 1, kPercent - 1)
+                           : std::max(rounded, kPercent + 1);
+}
+
 Sheet poolSummary(const UsageVerdict& verdict)
 {
     Sheet sheet{
@@ -89,13 +101,12 @@ Sheet poolSummary(const UsageVerdict& verdict)
         .count = verdict.pools.size()};
     std::vector<QVariantList> rows;
     for (const PoolUse& use : verdict.pools) {
-        constexpr qint64 kPercent = 100;
         const int size = use.peakLicences;
         const auto ifSized = [size](qint64 value) {
             return size > 0 ? QVariant(value) : QVariant();
         };
         rows.push_back({use.title().english(), use.peakDay, use.peak, ifSized(size),
-                        ifSized(use.peak * kPercent / std::max(size, 1)), ifSized(use.daysExceeded),
+                        ifSized(utilisationOf(use.peak, size)), ifSized(use.daysExceeded),
                         statusCell(use, sheet)});
     }
     sheet.row = [rows](std::size_t at) { return rows[at]; };

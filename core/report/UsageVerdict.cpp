@@ -4,6 +4,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -34,6 +35,26 @@ Text somePools(const Names& names, QStringList keys)
         key = names.shownPool(key);
     }
     return someOf(keys);
+}
+
+/// Exports can overlap and contain the same rows, so their counts are not added up.
+Text rejectedWarning(const std::vector<Caveat>& caveats)
+{
+    const auto file = [](const Caveat& caveat) { return QFileInfo(caveat.source).fileName(); };
+    if (caveats.size() == 1) {
+        return Text::tr(
+                   "Usage may be higher than shown, because %n rows of %1 could not be imported",
+                   "Usage may be higher than shown, because %n row of %1 could not be imported",
+                   caveats.front().lines)
+            .arg(file(caveats.front()));
+    }
+    QStringList counts;
+    for (const Caveat& caveat : caveats) {
+        counts.append(QStringLiteral("%1 (%2)").arg(file(caveat), QString::number(caveat.lines)));
+    }
+    return Text::tr(
+               "Usage may be higher than shown, because rows were rejected in several imports: %1")
+        .arg(someOf(counts));
 }
 
 double fullnessOf(int peak, int licences) { return licences > 0 ? double(peak) / licences : 0; }
@@ -190,7 +211,11 @@ void addPoolFindings(UsageVerdict& verdict, const UsageReport& report)
     int named = 0;
     for (const PoolUse& use : verdict.pools) {
         changes.append(changeFinding(use, report));
-        if (use.fullestLicences == 0) {
+        if (use.isUnassigned) {
+            verdict.findings << Text::tr(
+                "Some sessions name no product, so they are not counted against "
+                "the licences of any pool");
+        } else if (use.fullestLicences == 0) {
             unknown.append(use.name);
         } else if (use.state() > PoolState::Unknown) {
             if (named++ < kNamedMax) {
@@ -284,14 +309,9 @@ void addForecasts(UsageVerdict& verdict, const UsageReport& report, const Groups
 
 Level levelOf(PoolState state)
 {
-    switch (state) {
-    case PoolState::Enough: return Level::Good;
-    case PoolState::Unknown: return Level::Unknown;
-    case PoolState::NearlyFull: return Level::Warning;
-    case PoolState::Full:
-    case PoolState::Exceeded: break;
-    }
-    return Level::Critical;
+    constexpr std::array kByState{Level::Good, Level::Unknown, Level::Warning, Level::Critical,
+                                  Level::Critical};
+    return kByState.at(std::size_t(state));
 }
 
 } // namespace
@@ -355,6 +375,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
         addPeaks(use, days);
         use.mayBeFuller = coverage.isIncomplete || hasGaps || doubtful.contains(pool);
         use.hasDenials = denied.contains(pool);
+        use.isUnassigned = pool.isEmpty() && licences == 0 && groupOf.size() > 1;
         all.push_back(use);
     }
     std::ranges::sort(all, {}, &PoolUse::name);
@@ -367,8 +388,7 @@ Coverage coverageOf(const UsageReport& report)
     const qint64 from = report.selection.from.value_or(0);
     const qint64 until = report.selection.until.value_or(kNever);
     const auto pools = report.selection.only.find(field::Pool);
-    qint64 lines = 0;
-    QStringList files;
+    std::vector<Caveat> rejected;
     Coverage coverage;
     QStringList crowded;
     QStringList begunEarlier;
@@ -377,8 +397,7 @@ Coverage coverageOf(const UsageReport& report)
             continue;
         }
         if (caveat.pool.isEmpty()) {
-            lines += caveat.lines;
-            files.append(QFileInfo(caveat.source).fileName());
+            rejected.push_back(caveat);
         } else if (pools == report.selection.only.end() || pools->second.contains(caveat.pool)) {
             if (caveat.lines == 0) {
                 crowded.append(caveat.pool);
@@ -394,12 +413,8 @@ Coverage coverageOf(const UsageReport& report)
     if (hasNoData) {
         warnings.append(Text::tr("There is no usage data for this period"));
     }
-    if (lines > 0) {
-        warnings.append(
-            Text::tr("Usage may be higher than shown, because %n rows of %1 could not be imported",
-                     "Usage may be higher than shown, because %n row of %1 could not be imported",
-                     lines)
-                .arg(someOf(files)));
+    if (!rejected.empty()) {
+        warnings.append(rejectedWarning(rejected));
     }
     if (!report.unreached.isEmpty()) {
         warnings.append(
@@ -479,18 +494,6 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
         addForecasts(verdict, report, *byPool);
     }
     return verdict;
-}
-
-Sheet withWarnings(Sheet sheet, const Coverage& coverage)
-{
-    if (!coverage.isIncomplete) {
-        return sheet;
-    }
-    sheet.row = [row = sheet.row, text = english(coverage.warnings).join(QStringLiteral(". "))](
-                    std::size_t at) { return row(at) << QVariant(at == 0 ? text : QString()); };
-    sheet.keys.append(QStringLiteral("warning"));
-    sheet.heads.append(Text::tr("Warning"));
-    return sheet;
 }
 
 } // namespace quorate::report

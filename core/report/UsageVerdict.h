@@ -34,6 +34,8 @@ struct PoolUse {
     bool mayBeFuller =
         false; ///< data is missing or users were denied, so it cannot be called large enough
     bool hasDenials = false; ///< true denials
+    /// The sessions without a product, beside real pools. It needs no number of licences.
+    bool isUnassigned = false;
     [[nodiscard]] PoolState state() const
     {
         return std::max(poolState(fullestPeak, fullestLicences),

@@ -62,6 +62,9 @@ Text PoolUse::title() const { return name.isEmpty() ? namelessPool() : Text(name
 Text statusText(const PoolUse& use)
 {
     if (use.state() == PoolState::Unknown) {
+        if (use.isUnassigned) {
+            return Text::tr("Not in a pool");
+        }
         if (use.licences == 0) {
             return Text::tr("Size unknown");
         }
@@ -136,6 +139,18 @@ Sheet verdictSheet(const UsageVerdict& verdict, bool isForPeople)
         }
     }
     sheet.row = [rows](std::size_t at) { return rows[at]; };
+    return sheet;
+}
+
+Sheet withWarnings(Sheet sheet, const Coverage& coverage)
+{
+    if (!coverage.isIncomplete) {
+        return sheet;
+    }
+    sheet.row = [row = sheet.row, text = english(coverage.warnings).join(QStringLiteral(". "))](
+                    std::size_t at) { return row(at) << QVariant(at == 0 ? text : QString()); };
+    sheet.keys.append(QStringLiteral("warning"));
+    sheet.heads.append(Text::tr("Warning"));
     return sheet;
 }
 

@@ -25,8 +25,6 @@ QString importFact(const PastImport& import)
            + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
 }
 
-QString zoneOfImport(const PastImport& import) { return import.settings[u"zone"].toString(); }
-
 qint64 earliestIn(const metering::Reading& reading)
 {
     qint64 earliest = metering::kNever;
@@ -67,12 +65,12 @@ Result<PastImport> PastImport::of(const QString& path, const metering::ReadOptio
                         options.firstDay ? QJsonValue(*options.firstDay) : QJsonValue()}}};
 }
 
+QString PastImport::zone() const { return settings[u"zone"].toString(); }
 metering::ReadOptions PastImport::options() const
 {
-    metering::ReadOptions options{
-        .zone = metering::Zone::called(zoneOfImport(*this)).value_or(metering::Zone()),
-        .dates = quint8(settings[u"dates"].toInt()),
-        .encoding = settings[u"encoding"].toString()};
+    metering::ReadOptions options{.zone = metering::Zone::called(zone()).value_or(metering::Zone()),
+                                  .dates = quint8(settings[u"dates"].toInt()),
+                                  .encoding = settings[u"encoding"].toString()};
     const QJsonArray columns = settings[u"columns"].toArray();
     for (const auto& column : columns) {
         options.columns.emplace_back(column[0].toString(), column[1].toString());
@@ -112,10 +110,32 @@ Text ImportMemory::repeatText(const PastImport& file) const
                    ? Text::tr("This file was already imported")
                    : Text();
     }
-    const QString zone = zoneOfImport(conflicts.front());
-    return zone.isEmpty() || zone == zoneOfImport(file)
+    const QString zone = conflicts.front().zone();
+    return zone.isEmpty() || zone == file.zone()
                ? Text::tr("This file was already imported with other settings")
                : Text::tr("This file was already imported with the time zone %1").arg(zone);
+}
+
+QStringList ImportMemory::importZones() const
+{
+    QStringList names;
+    std::ranges::transform(imports, std::back_inserter(names), &PastImport::zone);
+    names.removeAll(QString());
+    names.removeDuplicates();
+    names.sort();
+    return names;
+}
+
+QStringList zonesUnlike(QStringList zones, const metering::Zone& zone,
+                        const std::vector<qint64>& times)
+{
+    zones.removeAll(zone.name());
+    zones.removeIf([&](const QString& name) {
+        const metering::Zone other = metering::Zone::called(name).value_or(zone);
+        return std::ranges::all_of(
+            times, [&](qint64 time) { return other.toLocal(time) == zone.toLocal(time); });
+    });
+    return zones;
 }
 
 Result<ImportMemory> importMemory(UsageDatabase& database)

@@ -18,6 +18,8 @@ struct PastImport {
     [[nodiscard]] static Result<PastImport>
     of(const QString& path, const metering::ReadOptions& options, const metering::Reading& reading);
     [[nodiscard]] metering::ReadOptions options() const;
+    /// In which times without a zone were read; empty: the file had none.
+    [[nodiscard]] QString zone() const;
 };
 
 /// What the store remembers of imports, apart from their column mappings.
@@ -31,7 +33,13 @@ struct ImportMemory {
     [[nodiscard]] std::vector<PastImport> conflictsWith(const PastImport& file) const;
     /// "This file was already imported …"; empty if it was not.
     [[nodiscard]] Text repeatText(const PastImport& file) const;
+    /// The zones of all imports, sorted.
+    [[nodiscard]] QStringList importZones() const;
 };
+
+/// Those of `zones` whose offset differs from that of `zone` at any of the `times`.
+[[nodiscard]] QStringList zonesUnlike(QStringList zones, const metering::Zone& zone,
+                                      const std::vector<qint64>& times);
 
 /// The import of a file and the earlier imports that it replaces.
 struct FileImport {

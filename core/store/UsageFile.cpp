@@ -32,14 +32,12 @@ Result<void> addEarlier(FileImport& import, QFile& file, const std::vector<PastI
 QStringList addOtherZones(std::vector<PastImport>& earlier, const ImportMemory& memory,
                           const PastImport& file)
 {
-    const QString key = QStringLiteral("zone");
-    const QString own = file.settings[key].toString();
+    const QString own = file.zone();
     QStringList zones;
-    for (const PastImport& past : memory.imports) {
-        const QString zone = past.settings[key].toString();
+    for (const QString& zone : memory.importZones()) {
         PastImport other = file;
-        other.settings[key] = zone;
-        if (!own.isEmpty() && !zone.isEmpty() && zone != own
+        other.settings[u"zone"] = zone;
+        if (!own.isEmpty() && zone != own
             && std::ranges::count(earlier, other.settings, &PastImport::settings) == 0) {
             earlier.push_back(other);
             zones.append(zone);
@@ -48,7 +46,46 @@ QStringList addOtherZones(std::vector<PastImport>& earlier, const ImportMemory& 
     return zones;
 }
 
+/// `repeat` is empty if the rows came from another file, read in one of `zones`.
+Error countedTwice(const Text& repeat, const QStringList& zones)
+{
+    const Text overlap =
+        Text::tr("Some rows of this file were already imported with another time zone (%1)")
+            .arg(Text::list(zones));
+    return makeError(
+        ErrorKind::Validation, QStringLiteral("counted-twice"), repeat.isEmpty() ? overlap : repeat,
+        Text::tr("Its usage would be counted twice, so import it with the earlier settings. If "
+                 "those were wrong, import the earlier file again to replace them"));
+}
+
 } // namespace
+
+Result<void> checkPreview(UsageStore& store, const PastImport& file,
+                          const metering::Reading& preview)
+{
+    if (preview.head.isEmpty() && preview.rows > metering::Preview::kRowsMax) {
+        return {};
+    }
+    QFile source(file.path);
+    const auto opened = openPlainFile(source, "unreadable-file", QIODevice::Unbuffered);
+    const auto memory = opened ? store.imports() : fail(opened.error());
+    if (!memory) {
+        return fail(memory.error());
+    }
+    std::vector<PastImport> others;
+    addOtherZones(others, *memory, file);
+    for (const PastImport& other : others) {
+        metering::ReadOptions options = other.options();
+        options.rowsMax = metering::Preview::kRowsMax;
+        source.seek(0);
+        const auto reading = metering::readUsage(source, options);
+        const auto isStored = reading ? store.hasRowsOf(*reading, preview) : false;
+        if (!isStored || *isStored) {
+            return fail(isStored ? countedTwice({}, {other.zone()}) : isStored.error());
+        }
+    }
+    return {};
+}
 
 Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                                 metering::ReadOptions options, UsageUndo* undo)
@@ -73,16 +110,7 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     std::vector<PastImport> conflicts = memory->conflictsWith(*self);
     const Text repeat = memory->repeatText(*self);
     const QStringList zones = addOtherZones(conflicts, *memory, *self);
-    const Text overlap =
-        Text::tr("Some rows of this file were already imported with another time zone (%1)")
-            .arg(Text::list(zones));
-    FileImport import{
-        .file = *self,
-        .refusal = makeError(
-            ErrorKind::Validation, QStringLiteral("counted-twice"),
-            repeat.isEmpty() ? overlap : repeat,
-            Text::tr("Its usage would be counted twice, so import it with the earlier settings. If "
-                     "those were wrong, import the earlier file again to replace them"))};
+    FileImport import{.file = *self, .refusal = countedTwice(repeat, zones)};
     const auto found = addEarlier(import, file, conflicts, options.isReplacement);
     const bool hasUsage = reading->rows > reading->unreadable;
     // The key is made now, because colleagues who may only read cannot make it.

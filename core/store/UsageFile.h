@@ -26,4 +26,9 @@ struct ImportedFile {
                                               metering::ReadOptions options,
                                               UsageUndo* undo = nullptr);
 
+/// Fails with "counted-twice" if rows in the preview of `file` were imported in another time zone.
+/// Writes nothing. A log that is longer than a table's preview is not checked.
+[[nodiscard]] Result<void> checkPreview(UsageStore& store, const PastImport& file,
+                                        const metering::Reading& preview);
+
 } // namespace quorate::store

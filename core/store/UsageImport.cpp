@@ -139,6 +139,15 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo*
     return done ? Result<UsageAdded>(added) : fail(std::move(done).error());
 }
 
+Result<bool> UsageImport::hasRowsOf(const metering::Reading& other,
+                                    const metering::Reading& reading)
+{
+    return m_names.names().and_then([&](const Names& names) {
+        Import import{.reading = reading, .names = names};
+        return import.learn() ? withdraw(other, import, true) : false;
+    });
+}
+
 /// Removes what the file added when it was read as `earlier`. False if `import` has all of it.
 Result<bool> UsageImport::withdraw(const metering::Reading& earlier, const Import& import,
                                    bool isDryRun)

@@ -35,6 +35,9 @@ public:
     /// Fills `undo`, if given.
     [[nodiscard]] Result<UsageAdded> add(const metering::Reading& reading, UsageUndo* undo,
                                          const FileImport* file);
+    /// Whether any rows are stored as `other` reads the file of `reading`. Writes nothing.
+    [[nodiscard]] Result<bool> hasRowsOf(const metering::Reading& other,
+                                         const metering::Reading& reading);
 
 private:
     struct Import; ///< state of one file's import

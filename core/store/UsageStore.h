@@ -27,6 +27,11 @@ public:
     {
         return m_import.add(reading, undo, file);
     }
+    [[nodiscard]] Result<bool> hasRowsOf(const metering::Reading& other,
+                                         const metering::Reading& reading)
+    {
+        return m_import.hasRowsOf(other, reading);
+    }
     /// Atomic. Practice data is not restored. Conflict error "undo-outdated" if what the import
     /// wrote has changed since.
     [[nodiscard]] Result<void> undo(const UsageUndo& undo) { return undoImport(m_database, undo); }

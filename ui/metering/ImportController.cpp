@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/metering/Merge.h"
 #include "core/report/UsageSheets.h"
+#include "core/store/UsageFile.h"
 
 #include <QDateTime>
 #include <algorithm>
@@ -16,11 +17,12 @@ constexpr std::size_t kRowsShown = 20;
 struct PreviewedFile {
     std::shared_ptr<const metering::Preview> preview{};
     store::PastImport file{};
+    std::optional<Error> overlap{}; ///< why the store would refuse these rows
 };
 
-[[nodiscard]] Result<PreviewedFile> previewOf(const QString& path,
-                                              const metering::ReadOptions& options)
+[[nodiscard]] Result<PreviewedFile> previewOf(const QString& path, const ImportDefaults& given)
 {
+    const metering::ReadOptions& options = given.options;
     QFile file(path);
     if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
         return fail(std::move(opened).error());
@@ -31,7 +33,15 @@ struct PreviewedFile {
     if (!import) {
         return fail(import.error());
     }
-    return PreviewedFile{std::make_shared<const metering::Preview>(*std::move(preview)), *import};
+    Result<void> checked;
+    if (!preview->error && !given.memory.imports.empty()
+        && given.memory.repeatText(*import).isEmpty()) {
+        checked = store::UsageStore::open(given.place).and_then([&](const auto& usage) {
+            return store::checkPreview(*usage, *import, preview->reading);
+        });
+    }
+    return PreviewedFile{std::make_shared<const metering::Preview>(*std::move(preview)), *import,
+                         checked ? std::nullopt : std::optional(checked.error())};
 }
 
 /// The earliest sessions, in order. In lmstat output, these are the check-outs that were seen.
@@ -60,31 +70,34 @@ ImportController::ImportController(QString path, ImportDefaults defaults, QObjec
     , m_path(std::move(path))
     , m_options(std::move(defaults.options))
     , m_memory(std::move(defaults.memory))
+    , m_place(std::move(defaults.place))
 {}
 
 void ImportController::look()
 {
     const int round = ++m_round;
-    deliver(
-        m_pool.run<PreviewedFile>([path = m_path, options = m_options](
-                                      const std::stop_token&) { return previewOf(path, options); },
-                                  {}),
-        this, [this, round](const Result<PreviewedFile>& found) {
-            if (round != m_round) {
-                return;
-            }
-            m_error = found ? std::nullopt : std::optional(found.error());
-            if (found && recall(*found->preview, found->file)) {
-                return;
-            }
-            if (found) {
-                m_preview = found->preview;
-                const bool isRead = !m_preview->error;
-                m_repeat = isRead ? m_memory.repeatText(found->file) : Text();
-                m_options.isReplacement = isRead && !m_memory.conflictsWith(found->file).empty();
-            }
-            Q_EMIT changed();
-        });
+    deliver(m_pool.run<PreviewedFile>(
+                [path = m_path, given = ImportDefaults{m_options, m_memory, m_place}](
+                    const std::stop_token&) { return previewOf(path, given); },
+                {}),
+            this, [this, round](const Result<PreviewedFile>& found) {
+                if (round != m_round) {
+                    return;
+                }
+                m_error = found ? std::nullopt : std::optional(found.error());
+                if (found && recall(*found->preview, found->file)) {
+                    return;
+                }
+                if (found) {
+                    m_preview = found->preview;
+                    m_error = found->overlap;
+                    const bool isRead = !m_preview->error;
+                    m_repeat = isRead ? m_memory.repeatText(found->file) : Text();
+                    m_options.isReplacement =
+                        isRead && !m_memory.conflictsWith(found->file).empty();
+                }
+                Q_EMIT changed();
+            });
 }
 
 bool ImportController::recall(const metering::Preview& preview, const store::PastImport& file)
@@ -95,8 +108,7 @@ bool ImportController::recall(const metering::Preview& preview, const store::Pas
     if (const store::PastImport* own = m_memory.find(file); own != nullptr && m_round == 1) {
         metering::ReadOptions options = own->options();
         options.columnsOf = m_options.columnsOf;
-        const metering::Zone zone =
-            own->settings[u"zone"].toString().isEmpty() ? m_options.zone : options.zone;
+        const metering::Zone zone = own->zone().isEmpty() ? m_options.zone : options.zone;
         m_options = std::move(options);
         setZone(zone);
         return true;

@@ -12,6 +12,7 @@ namespace quorate::ui {
 struct ImportDefaults {
     metering::ReadOptions options{};
     store::ImportMemory memory{};
+    QString place{}; ///< of the UsageStore
 };
 
 /// Maps a table's columns to fields and previews its first rows. Stores nothing and has no widgets.
@@ -53,6 +54,7 @@ private:
     QString m_path;
     metering::ReadOptions m_options;
     store::ImportMemory m_memory;
+    QString m_place;
     Text m_repeat;
     service::Pool m_pool;
     std::shared_ptr<const metering::Preview> m_preview;

@@ -337,7 +337,7 @@ void ImportDialog::showProblems()
         m_notice->setNotice(Glyph::Ring, Tone::Accent,
                             tr("Select the columns that contain the start and end of each session. "
                                "Quorate remembers your choice for files with the same header."));
-    } else if (const bool isUndated = why.message == metering::undatedLog().message;
+    } else if (const bool isUndated = why.code == QLatin1String("no-date");
                isUndated || why.code == QLatin1String("ambiguous-dates")) {
         m_options->setRowVisible(m_firstDay, isUndated || !m_firstDay->isHidden());
         m_notice->setNotice(Glyph::Ring, Tone::Accent,

@@ -52,16 +52,9 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     if (!memory) {
         return fail(memory.error());
     }
-    QStringList zones;
-    for (const store::PastImport& past : memory->imports) {
-        zones.append(past.settings[u"zone"].toString());
-    }
-    zones.removeAll(QString());
-    zones.removeDuplicates();
-    zones.sort();
     const report::Pseudonyms pseudonyms(*key, denials->names());
-    return std::make_shared<const UsageData>(
-        UsageData{*std::move(sessions), *std::move(denials), *days, pseudonyms, zones});
+    return std::make_shared<const UsageData>(UsageData{*std::move(sessions), *std::move(denials),
+                                                       *days, pseudonyms, memory->importZones()});
 }
 
 [[nodiscard]] Result<QByteArray> csvOf(const Result<report::Sheet>& sheet,
@@ -320,7 +313,7 @@ Async<ImportDefaults> MeteringController::importOptions()
             const auto known = store ? (*store)->columnsOf() : fail(store.error());
             const auto memory = known ? (*store)->imports() : fail(known.error());
             return memory.map([&](const store::ImportMemory& imports) {
-                return ImportDefaults{{.zone = zone, .columnsOf = *known}, imports};
+                return ImportDefaults{{.zone = zone, .columnsOf = *known}, imports, place};
             });
         },
         {});

@@ -77,11 +77,16 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     m_headline = new NoticeBar(theme, board);
     m_headline->setObjectName(QStringLiteral("usageHeadline"));
     rows->addWidget(m_headline);
-    m_deleted = new TextLabel(theme, TextStyle::Body, {}, board, Tone::Muted);
-    m_deleted->setObjectName(QStringLiteral("deletedUsage"));
-    m_deleted->setWordWrap(true);
-    m_deleted->hide();
-    rows->addWidget(m_deleted);
+    const auto addNote = [&](const QString& name) {
+        auto* note = new TextLabel(theme, TextStyle::Body, {}, board, Tone::Muted);
+        note->setObjectName(name);
+        note->setWordWrap(true);
+        note->hide();
+        rows->addWidget(note);
+        return note;
+    };
+    m_deleted = addNote(QStringLiteral("deletedUsage"));
+    m_otherZones = addNote(QStringLiteral("otherZones"));
     rows->addWidget(makeCharts(), 3);
     rows->addWidget(makeTables(), 2);
     m_pages->addWidget(m_empty);
@@ -278,6 +283,13 @@ void MeteringPane::showBoard()
                           m_rejectedRows.table.rows.empty() ? QString() : tr("Show rejected rows"));
     m_deleted->setText(deletedWords(facts.deleted, m_controller->zone()));
     m_deleted->setVisible(facts.deleted.until != 0);
+    const QStringList zones =
+        store::zonesUnlike(m_controller->data()->zones, m_controller->zone(), facts.hourly.bounds);
+    m_otherZones->setText(
+        tr("Days and times are shown in %1, but usage was imported in %2. Daily and monthly peaks "
+           "depend on the time zone, which you can change above.")
+            .arg(m_controller->zone().name(), Text::list(zones).translated()));
+    m_otherZones->setVisible(!zones.isEmpty());
     m_chartCard->setCaption(dotted(
         {facts.sessions == 1 ? tr("1 session") : tr("%1 sessions").arg(numberText(facts.sessions)),
          facts.available > 0 ? Text::tr("%n licences", "%n licence", facts.available).translated()

@@ -66,7 +66,8 @@ private:
     EmptyState* m_empty = nullptr;
     NoticeBar* m_outcome = nullptr; ///< an import's result, or an error
     NoticeBar* m_headline = nullptr;
-    TextLabel* m_deleted = nullptr; ///< says which period has only sums
+    TextLabel* m_deleted = nullptr;    ///< says which period has only sums
+    TextLabel* m_otherZones = nullptr; ///< says that imports had another time zone than the view
     Card* m_chartCard = nullptr;
     PeakChart* m_chart = nullptr;
     WeekMap* m_week = nullptr;

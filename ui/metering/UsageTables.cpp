@@ -223,12 +223,10 @@ std::vector<SheetRow> sheetRows(report::UsageTable table, const report::Sheet& s
             named.insert(sheet.keys[column], cells[column]);
         }
         const QString name = cells.front().toString();
-        const bool isNameless = name.isEmpty()
-                                && (sheet.keys.front() == QLatin1String("pool")
-                                    || sheet.keys.front() == QLatin1String("product"));
-        named.insert(QStringLiteral("name"),
-                     dotted({isNameless ? report::namelessPool().translated() : name,
-                             named.value(QStringLiteral("cluster")).toString()}));
+        named.insert(
+            QStringLiteral("name"),
+            dotted({name.isEmpty() ? report::shownRow(sheet, at, {}).front().translated() : name,
+                    named.value(QStringLiteral("cluster")).toString()}));
         rows[at].id = table == report::UsageTable::Peaks ? QString::number(at) : name;
     }
     return rows;

@@ -51,7 +51,7 @@ QDateTime wallClock(qint64 utc, const metering::Zone& zone)
 
 QString timeIn(qint64 utc, const metering::Zone& zone)
 {
-    return wallClock(utc, zone).toString(QStringLiteral("yyyy-MM-dd HH:mm"));
+    return report::cellText(report::moment(utc), zone);
 }
 
 UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& zone)
@@ -73,7 +73,9 @@ UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& 
     for (const Text& finding : facts.verdict.findings) {
         parts.append(visibleText(finding.translated()));
     }
-    if (std::ranges::count(facts.verdict.pools, 0, &report::PoolUse::licences) > 0) {
+    if (std::ranges::any_of(facts.verdict.pools, [](const report::PoolUse& use) {
+            return use.licences == 0 && !use.isUnassigned;
+        })) {
         parts.append(QObject::tr("Enter the number of licences on the Pools tab."));
     }
     switch (facts.verdict.level) {

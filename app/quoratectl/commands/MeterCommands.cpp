@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/EditDistance.h"
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/MeterReport.h"
@@ -141,6 +142,25 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
 
 [[nodiscard]] qint64 nowUtc() { return SystemClock().now().time_since_epoch().count(); }
 
+void warnOfImportZone(const Arguments& arguments, UsageStore& store, const Reading& reading,
+                      const metering::Zone& zone)
+{
+    std::vector<qint64> days;
+    for (const metering::Days* part : {&reading.sessions, &reading.denials, &reading.marks}) {
+        for (const auto& day : *part) {
+            days.push_back(day.first * metering::kDayMs);
+        }
+    }
+    const QStringList zones = overlookedZones(arguments, store, zone, days);
+    if (reading.zone == zone.name() && !zones.isEmpty()) {
+        printError(
+            Text::tr(
+                "Warning: The file was read in this computer's time zone (%1), but earlier usage "
+                "was imported in %2. If that is wrong, repeat the command with --zone %3 --replace")
+                .arg(zone.name(), Text::list(zones), zones.front()));
+    }
+}
+
 [[nodiscard]] Result<int> import(const Arguments& arguments, const metering::Zone& zone)
 {
     auto options = readOptions(arguments, zone);
@@ -157,6 +177,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         return fail(reduced.error());
     }
     sayImport(arguments, *file);
+    warnOfImportZone(arguments, **store, file->reading, zone);
     switch (file->outcome) {
     case store::ImportedFile::Outcome::Complete: return kDone;
     case store::ImportedFile::Outcome::Partial: return kCouldNotTell;
@@ -184,16 +205,6 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     return keys.value(0, name);
 }
 
-/// The number of pairs of adjacent letters in `name` that `other` has too.
-int likeness(const QString& name, const QString& other)
-{
-    int shared = 0;
-    for (qsizetype at = 1; at < name.size(); ++at) {
-        shared += other.contains(name.mid(at - 1, 2), Qt::CaseInsensitive) ? 1 : 0;
-    }
-    return shared;
-}
-
 /// Warns if `pool` is new, because its name may be mistyped.
 void warnOfNewPool(const QString& pool, const metering::Names& names,
                    const std::vector<metering::PoolSize>& sizes)
@@ -210,8 +221,11 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
     known.removeDuplicates();
     std::ranges::transform(known, known.begin(),
                            [&names](const QString& key) { return names.shownPool(key); });
-    std::ranges::stable_sort(known, std::greater(),
-                             [&pool](const QString& other) { return likeness(pool, other); });
+    // Typos count first, so that "CAD" is closer to "CAD Pro" than to "Sim".
+    std::ranges::stable_sort(known, {}, [&pool](const QString& other) {
+        const qsizetype edits = editDistance(pool.toLower(), other.toLower());
+        return std::pair(edits - std::max<qsizetype>(other.size() - pool.size(), 0), edits);
+    });
     printError(Text::sentences(
         {Text::tr("A new pool \"%1\" was created, which has no usage data").arg(pool),
          known.isEmpty() ? Text()
@@ -282,6 +296,10 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
     if (!terms) {
         return fail(terms.error());
     }
+    std::vector<qint64> changes;
+    std::ranges::transform(*known, std::back_inserter(changes), &metering::PoolSize::since);
+    std::erase(changes, 0);
+    warnOfZones(overlookedZones(arguments, store, zone, changes), zone);
     const report::Sheet sheet = report::poolsSheet(*names, *known, *terms);
     return writeSheets(arguments, {.title = sheet.title, .period = zone.name()}, {sheet}, zone);
 }

@@ -256,6 +256,9 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
                           verdictSheet(verdict, !arguments.has("--csv") && !arguments.json()));
         }
     }
+    if (!arguments.has("--pdf")) { // a PDF has the zone in its subtitle
+        cover.lines.append(Text::tr("Days and times are shown in %1").arg(asked.zone.name()));
+    }
     const auto written = writeSheets(arguments, cover, sheets, asked.zone, more);
     if (written && (arguments.has("--csv") || arguments.has("--pdf"))) {
         std::ranges::for_each(coverage.warnings, printError);
@@ -283,6 +286,26 @@ Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char*
     }
     const bool isDay = written->clock < 0 && !written->utc && !written->local;
     return edge == Edge::End && isDay ? zone.bounds(metering::Period::Day, *time, *time)[1] : *time;
+}
+
+QStringList overlookedZones(const Arguments& arguments, UsageStore& store, const Zone& zone,
+                            const std::vector<qint64>& times)
+{
+    return arguments.has("--zone")
+               ? QStringList()
+               : store::zonesUnlike(store.imports().value_or(store::ImportMemory()).importZones(),
+                                    zone, times);
+}
+
+void warnOfZones(const QStringList& overlooked, const Zone& zone)
+{
+    if (!overlooked.isEmpty()) {
+        printError(
+            Text::tr(
+                "Warning: Days and months begin at midnight in this computer's time zone (%1), but "
+                "usage was imported in %2. To use that time zone instead, add --zone %3")
+                .arg(zone.name(), Text::list(overlooked), overlooked.front()));
+    }
 }
 
 Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
@@ -356,7 +379,18 @@ Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zon
     if (!sheets) {
         return fail(sheets.error());
     }
-    return writeUsage(arguments, asked, *denials, *sheets);
+    auto days = metering::boundsOf(*usage, *selection, metering::Period::Day, zone);
+    for (const auto& time :
+         {*from, *until, denials->isEmpty() ? std::nullopt : std::optional(denials->from())}) {
+        if (time) {
+            days.push_back(*time);
+        }
+    }
+    auto written = writeUsage(arguments, asked, *denials, *sheets);
+    if (written) { // last, so that a long table does not push it out of sight
+        warnOfZones(overlookedZones(arguments, store, zone, days), zone);
+    }
+    return written;
 }
 
 } // namespace quorate::ctl

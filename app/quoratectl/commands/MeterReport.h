@@ -12,6 +12,12 @@ enum class Edge { Begin, End };
 [[nodiscard]] Result<std::optional<qint64>>
 timeOption(const Arguments& arguments, const char* option, const metering::Zone& zone, Edge edge);
 
+/// Without --zone: the zones of imports whose offset differs from `zone` at any of the `times`.
+[[nodiscard]] QStringList overlookedZones(const Arguments& arguments, store::UsageStore& store,
+                                          const metering::Zone& zone,
+                                          const std::vector<qint64>& times);
+/// Names those zones on standard error, if there are any.
+void warnOfZones(const QStringList& overlooked, const metering::Zone& zone);
 /// Writes the sheets as --json, --csv, --pdf or a text table, to the -o file or standard output.
 /// Returns the exit code. The members of `more` are added to the JSON object.
 [[nodiscard]] Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the metering pane remembers of an import, and what undoing one restores.
+#include "core/metering/Zone.h"
 #include "tests/support/Test.h"
 #include "tests/ui/metering/MeteringFixture.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 
 #include <QComboBox>
@@ -75,6 +77,43 @@ TEST_F(Reimport, PreselectsTheFilesOwnZoneAndKeepsTheChosenView)
               text("1 record was added. 1 duplicate row was ignored."));
     preview("u.csv", kOneSession);
     EXPECT_EQ(find<QComboBox>("importZoneCombo").currentText(), text("Europe/Berlin"));
+}
+
+TEST_F(Reimport, SaysIfTheViewHasOtherOffsetsThanAnImport)
+{
+    importIn("Europe/Berlin", "u.csv", kOneSession);
+    const auto& note = find<TextLabel>("otherZones");
+    EXPECT_FALSE(note.isVisible());
+    pane->controller().setZone(metering::Zone::called(text("Europe/Paris")).value());
+    settle();
+    EXPECT_FALSE(note.isVisible());
+    pane->controller().setZone({});
+    settle();
+    EXPECT_TRUE(note.isVisible());
+    EXPECT_TRUE(note.text().contains(text("in UTC, but usage was imported in Europe/Berlin")));
+}
+
+TEST_F(Reimport, ThePreviewRefusesAnExportThatOverlapsOneInAnotherZone)
+{
+    importIn("Europe/Berlin", "u.csv", kOneSession);
+    preview("v.csv", QByteArray(kOneSession) + "b,P,2026-03-02 09:00,2026-03-02 10:00\n");
+    const auto& button = find<QPushButton>("importButton");
+    EXPECT_TRUE(button.isEnabled());
+    importDialog()->controller().setZone({});
+    ASSERT_TRUE(test::waitUntil([&] { return !button.isEnabled(); }));
+    EXPECT_TRUE(
+        find<NoticeBar>("importNotice").text().contains(text("another time zone (Europe/Berlin)")));
+    importDialog()->controller().setZone(metering::Zone::called(text("Europe/Berlin")).value());
+    confirmImport(2);
+}
+
+TEST_F(Reimport, AsksForNoLicencesForSessionsWithoutAProduct)
+{
+    importIn("Europe/Berlin", "u.csv",
+             QByteArray(kOneSession) + "b,,2026-03-01 09:00,2026-03-01 10:00\n");
+    EXPECT_TRUE(headline().contains(text("Enter the number of licences")));
+    pane->controller().setPool({}, {{.pool = text("P"), .licences = 2}}, {.pool = text("P")});
+    EXPECT_TRUE(test::waitUntil([&] { return !headline().contains(text("number of licences")); }));
 }
 
 } // namespace

@@ -97,7 +97,7 @@ TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
     qsizetype at = 0;
     for (const char* part : {"Created 20", "Critical: licences ran out", "Summary by pool",
                              "Term 2024-05-01 26 20 130 1 Exceeded",
-                             "Draw 2024-05-01 9 40 22 0 Within limit", "1 May 08:00", "26.00"}) {
+                             "Draw 2024-05-01 9 40 23 0 Within limit", "1 May 08:00", "26.00"}) {
         at = pdf.indexOf(part, at);
         ASSERT_GE(at, 0) << part << " in " << pdf.toStdString();
     }
@@ -161,6 +161,39 @@ TEST_F(MeterCommand, RefusesAFileImportedInAnotherZoneUnlessItIsReplaced)
     const QJsonArray sessions = json(run("meter sessions --json"))[text("sessions")].toArray();
     ASSERT_EQ(sessions.size(), 1);
     EXPECT_EQ(sessions[0][text("start")], text("2024-05-01T06:00:00Z"));
+}
+
+TEST_F(MeterCommand, WarnsIfTheComputersZoneDiffersFromThatOfAnImport)
+{
+    folder.write(text("use.csv"),
+                 "user,product,start,end\na,P,2024-05-01 00:30,2024-05-01 01:00\n");
+    folder.write(text("june.csv"),
+                 "user,product,start,end\na,P,2024-06-01 08:00,2024-06-01 09:00\n");
+    run("meter import use.csv --zone Pacific/Chatham");
+    for (const char* command :
+         {"meter report", "meter peaks --json", "meter sessions --csv",
+          "meter pools P --licences 5 --from 2024-05-01", "meter import june.csv"}) {
+        const auto said = run(command);
+        EXPECT_EQ(said.exitCode, 0) << command;
+        EXPECT_EQ(said.errors.count("--zone Pacific/Chatham"), 1) << command;
+        EXPECT_FALSE(said.output.contains("Chatham")) << command;
+    }
+    const auto chosen = run("meter peaks --zone Asia/Tokyo");
+    EXPECT_EQ(chosen.errors, "");
+    EXPECT_TRUE(chosen.output.contains("Days and times are shown in Asia/Tokyo"));
+}
+
+TEST_F(MeterCommand, OffersADateForAnUndatedLogButNotForLmstatOutput)
+{
+    folder.write(text("log.csv"), "9:00:00 (acme) OUT: \"CAD\" a@w\n");
+    folder.write(text("list.csv"),
+                 "Users of SIM:  (Total of 10 licenses issued;  Total of 0 licenses in use)\n");
+    const auto log = run("meter import log.csv --json");
+    const auto list = run("meter import list.csv --json");
+    EXPECT_EQ(json(log)[text("error")][text("code")], text("no-date"));
+    EXPECT_EQ(json(list)[text("error")][text("code")], text("no-date"));
+    EXPECT_TRUE(log.errors.contains("--date"));
+    EXPECT_FALSE(list.errors.contains("--date"));
 }
 
 TEST_F(MeterCommand, RemembersWhichColumnHasWhat)

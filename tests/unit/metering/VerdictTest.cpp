@@ -89,7 +89,7 @@ TEST_F(UsageVerdicts, TellThePeakFromAShortageBeforeThePoolGrew)
     const metering::Usage all = load();
     const Sheet summary = illustrated({}, {all}, usageFacts({all}, {}).value()).summary;
     EXPECT_EQ(english(shownRow(summary, 0, {})).join(u'|'),
-              text("CAD|2024-06-05|8|12|66|0|Full on 2024-06-01"));
+              text("CAD|2024-06-05|8|12|67|0|Full on 2024-06-01"));
 }
 
 TEST_F(UsageVerdicts, NameThePoolOfAFileWithoutProducts)
@@ -99,6 +99,38 @@ TEST_F(UsageVerdicts, NameThePoolOfAFileWithoutProducts)
               TextList({text("The number of licences is unknown for (no product)")}));
     EXPECT_EQ(english(shownRow(verdictSheet(verdict(), true), 0, {})).join(u'|'),
               text("(no product)|1||Size unknown|2024-06-03"));
+}
+
+TEST_F(UsageVerdicts, AskForNoLicencesForSessionsWithoutAProductBesideRealPools)
+{
+    take(kCountedHead + use("Term", 1) + use("", 1));
+    size("Term", 20);
+    EXPECT_EQ(verdict().level, Level::Unknown);
+    EXPECT_EQ(verdict().findings, TextList({text("Some sessions name no product, so they are not "
+                                                 "counted against the licences of any pool")}));
+    EXPECT_EQ(statusText(verdict().pools.at(0)), text("Not in a pool"));
+    EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Term")}}}}).level, Level::Good);
+}
+
+TEST_F(UsageVerdicts, DoNotAddUpTheRejectedRowsOfOverlappingFiles)
+{
+    const QByteArray rows = kCountedHead + use("Term", 1) + "b,Term,soon,,1\n";
+    take(rows, "a.csv");
+    take(rows + use("Term", 1, "06-04"), "b.csv");
+    EXPECT_TRUE(mentions(verdict().findings, "rejected in several imports: a.csv (1), b.csv (1)"));
+}
+
+TEST_F(UsageVerdicts, RoundUtilisationButNeverToEmptyOrFull)
+{
+    for (const auto& [peak, percent] :
+         {std::pair(1, 1), {666, 67}, {999, 99}, {1000, 100}, {1001, 101}}) {
+        startOver();
+        take(kCountedHead + use("Term", peak));
+        size("Term", 1000);
+        const metering::Usage all = load();
+        const Sheet sheet = illustrated({}, {all}, usageFacts({all}, {}).value()).summary;
+        EXPECT_EQ(sheet.row(0).at(sheet.keys.indexOf(text("utilisation"))).toInt(), percent);
+    }
 }
 TEST_F(UsageVerdicts, AreNotGoodUntilTheLogWithTheCheckoutsIsImportedToo)
 {
