@@ -308,9 +308,12 @@ Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoi
     const Certificate& leaf = verdict.chain.front();
     // Worst first: problems that need another certificate, then those that another file fixes.
     checkNames(input, out);
-    for (const Problem& problem : out.problems) {
+    for (Problem& problem : out.problems) {
         if (forbids(problem)) {
             out.blocking.append(Text::join({problem.text, problem.cure}, ". "));
+        } else if (problem.code == QLatin1String("wrong-order")) { // `out.chain` is in order
+            problem.text = Text::tr("Quorate has sorted the certificates into the correct order");
+            problem.cure = Text::tr("No action is needed");
         } else if (!problem.isError) {
             out.warnings.append(problem.text);
         }

@@ -34,13 +34,15 @@ Glyph readyGlyph(const Workload& workload)
 
 QString readyText(const Workload& workload)
 {
-    if (workload.wanted == 0 && workload.ready == 0) {
-        return QObject::tr("Not running");
-    }
-    return (needsRedeploy(workload) ? QObject::tr("%1 of %2, redeploy needed")
-                                    : QObject::tr("%1 of %2"))
-        .arg(workload.ready)
-        .arg(workload.wanted);
+    const QString count = workload.wanted == 0 && workload.ready == 0
+                              ? QObject::tr("Not running")
+                              : (needsRedeploy(workload) ? QObject::tr("%1 of %2, redeploy needed")
+                                                         : QObject::tr("%1 of %2"))
+                                    .arg(workload.ready)
+                                    .arg(workload.wanted);
+    // Unless a redeploy is needed, a service's progress names the nodes that did not respond.
+    const bool isPartial = workload.kind == QLatin1String("service") && !needsRedeploy(workload);
+    return dotted({count, isPartial ? workload.progress.translated() : QString()});
 }
 
 /// A node's own events name the node and then their subject.
@@ -60,18 +62,40 @@ bool needsRedeploy(const Workload& workload)
            && workload.updated < workload.ready;
 }
 
-std::vector<WorkloadRow> workloadRows(const Inventory& inventory)
+std::vector<WorkloadRow> workloadRows(const Inventory& inventory, bool isStale)
 {
     std::vector<WorkloadRow> rows;
     rows.reserve(inventory.workloads.size());
     for (const Workload& workload : inventory.workloads) {
         rows.push_back(
             {QStringLiteral("%1 %2/%3").arg(workload.kind, workload.nameSpace, workload.name),
-             workload});
+             workload, isStale});
     }
     return rows;
 }
 
+ClusterEvent operatorEvent(TimePoint at, const QString& actor, const Text& text)
+{
+    const QString note = text.english();
+    const auto says = [&note](const Text& outcome) {
+        return note.contains(outcome.arg(QString(), QString()).english());
+    };
+    ClusterEvent event{
+        .lastAt = at, .warning = true, .object = actor, .message = text.translated()};
+    if (says(Text::tr("%1: failed: %2"))) {
+        event.reason = QObject::tr("Action failed");
+    } else if (says(Text::tr("%1: refused, nothing was sent: %2"))) {
+        event.reason = QObject::tr("Action refused");
+    } else if (says(Text::tr("%1: stopped: %2"))) {
+        event.reason = QObject::tr("Action stopped");
+    } else {
+        event.warning = false;
+        event.reason = note.endsWith(Text::tr("%1: done").arg(QString()).english())
+                           ? QObject::tr("Action completed")
+                           : QObject::tr("Operator action");
+    }
+    return event;
+}
 std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly)
 {
     std::vector<EventRow> rows;
@@ -89,8 +113,9 @@ std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly)
 
 namespace {
 
-/// The columns that services and workloads share; only `readyTitle` differs.
-std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
+/// The columns that services and workloads share; only the titles differ.
+std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle,
+                                                 const QString& restartsTitle)
 {
     using Row = WorkloadRow;
     std::vector<Column<Row>> columns;
@@ -99,13 +124,16 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
          .text = [](const Row& row) { return readyText(row.workload); },
          .sortValue =
              [](const Row& row) { return QVariant(row.workload.ready - row.workload.wanted); },
-         .tone = [](const Row& row) { return readyTone(row.workload); },
-         .glyph = [](const Row& row) { return readyGlyph(row.workload); },
+         .tone = [](const Row& row) { return row.isStale ? Tone::Muted : readyTone(row.workload); },
+         .glyph =
+             [](const Row& row) { return row.isStale ? Glyph::None : readyGlyph(row.workload); },
          .toolTip = [](const Row& row) { return row.workload.progress.translated(); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("restarts"),
-                  .title = QObject::tr("Restarts"),
-                  .numeric = true},
+                  .title = restartsTitle,
+                  .numeric = true,
+                  .toolTip = QObject::tr("The total for the current instances. Removed and "
+                                         "unreachable nodes are not counted.")},
          .text =
              [](const Row& row) {
                  return row.workload.restarts < 0 ? QString()
@@ -114,7 +142,10 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
          .sortValue = [](const Row& row) { return QVariant(row.workload.restarts); },
          .tone =
              [](const Row& row) { return row.workload.restarts > 0 ? Tone::Warn : Tone::Plain; }});
-    columns.push_back({.info = {.id = QStringLiteral("since"), .title = QObject::tr("Since")},
+    columns.push_back({.info = {.id = QStringLiteral("since"),
+                                .title = QObject::tr("Latest start"),
+                                .toolTip = QObject::tr("When the newest instance started. The "
+                                                       "others may have been running for longer.")},
                        .text =
                            [](const Row& row) {
                                return row.workload.since ? dateTimeText(*row.workload.since)
@@ -149,7 +180,8 @@ WorkloadTableModel* modelOf(std::vector<Column<WorkloadRow>> columns, QObject* p
 
 WorkloadTableModel* makeServiceTableModel(QObject* parent)
 {
-    std::vector<Column<WorkloadRow>> columns = instanceColumns(QObject::tr("Running"));
+    std::vector<Column<WorkloadRow>> columns =
+        instanceColumns(QObject::tr("Running"), QObject::tr("Restarts (current nodes)"));
     columns.insert(
         columns.begin(),
         {.info = {.id = QStringLiteral("name"), .title = QObject::tr("Name"), .stretch = true},
@@ -171,7 +203,8 @@ WorkloadTableModel* makeWorkloadTableModel(QObject* parent)
          .text = [](const Row& row) { return row.workload.nameSpace; }});
     columns.push_back({.info = {.id = QStringLiteral("kind"), .title = QObject::tr("Kind")},
                        .text = [](const Row& row) { return row.workload.kind; }});
-    std::ranges::move(instanceColumns(QObject::tr("Ready")), std::back_inserter(columns));
+    std::ranges::move(instanceColumns(QObject::tr("Ready"), QObject::tr("Restarts")),
+                      std::back_inserter(columns));
     columns.push_back(imageColumn(QObject::tr("Image")));
     return modelOf(std::move(columns), parent);
 }

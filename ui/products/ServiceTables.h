@@ -9,6 +9,7 @@ namespace quorate::ui {
 struct WorkloadRow {
     QString id; ///< "deployment shop/web"
     Workload workload;
+    bool isStale = false; ///< the latest refresh failed
     bool operator==(const WorkloadRow&) const = default;
 };
 struct EventRow {
@@ -17,11 +18,14 @@ struct EventRow {
     bool operator==(const EventRow&) const = default;
 };
 
-[[nodiscard]] std::vector<WorkloadRow> workloadRows(const Inventory& inventory);
+[[nodiscard]] std::vector<WorkloadRow> workloadRows(const Inventory& inventory, bool isStale);
 /// Whether a service still runs with its old properties on some node.
 [[nodiscard]] bool needsRedeploy(const Workload& workload);
 /// `warningsOnly` omits informational events.
 [[nodiscard]] std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly);
+/// An entry of the activity log as an event. The outcome is its reason, since a long message is
+/// cut.
+[[nodiscard]] ClusterEvent operatorEvent(TimePoint at, const QString& actor, const Text& text);
 
 using WorkloadTableModel = SnapshotTableModel<WorkloadRow>;
 using EventTableModel = SnapshotTableModel<EventRow>;

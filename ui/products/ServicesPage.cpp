@@ -228,13 +228,10 @@ void ServicesPage::showInventory()
         if (cluster() != nullptr && entry.cluster == cluster()->status()->identity.id
             && m_context.clock.now() - entry.at < kOwnEventsAge
             && !service::isSupersededBy(entry.text, std::exchange(later, entry.text))) {
-            shown.events.push_back({.lastAt = entry.at,
-                                    .reason = tr("Operator action"),
-                                    .object = entry.actor,
-                                    .message = entry.text.translated()});
+            shown.events.push_back(operatorEvent(entry.at, entry.actor, entry.text));
         }
     }
-    m_workloadModel->setRows(workloadRows(shown));
+    m_workloadModel->setRows(workloadRows(shown, m_inventory.error().has_value()));
     m_eventModel->setRows(eventRows(shown, m_warningsOnly->isChecked()));
     m_filter->setCounts(m_workloads->proxy()->rowCount(), m_workloadModel->rowCount());
     refreshAge();

@@ -126,6 +126,20 @@ void gather(Gathered& into, const QString& node, const ServiceAnswer& service)
     }
 }
 
+/// A node that did not respond still counts, so that no service looks complete without it.
+Inventory withSilentNodes(Inventory inventory, const QStringList& silent)
+{
+    if (silent.isEmpty()) {
+        return inventory;
+    }
+    const Text silence = Text::tr("No response from %1").arg(Text::list(silent));
+    for (Workload& workload : inventory.workloads) {
+        workload.wanted += workload.wanted == 0 ? 0 : static_cast<int>(silent.size());
+        workload.progress = Text::join({silence, workload.progress}, ". ");
+    }
+    return inventory;
+}
+
 ClusterEvent eventOf(const QString& node, const OperationAnswer& operation)
 {
     const bool failed = operation.status.state == OperationStatus::State::Failed;
@@ -224,18 +238,24 @@ Result<product::PropertySet> decodePropertySet(const QJsonObject& object)
 Async<Inventory> ServicesApi::inventory(std::stop_token stop)
 {
     std::vector<Async<NodeServices>> asked;
+    QStringList names;
     const std::vector<ClusterFileNode> members = m_nodes->members();
     for (const NodeClientPtr& node : m_nodes->all()) {
         // A removed node keeps responding until it is reset. A standalone server lists only itself.
         if (members.size() < 2
             || std::ranges::count(members, node->id(), &ClusterFileNode::id) > 0) {
             asked.push_back(askNode(node, stop));
+            names.append(node->label());
         }
     }
     return andThen(
         whoAnswers<NodeServices>(std::move(asked)),
-        [nodes = m_nodes](const std::vector<NodeServices>& answers) -> Result<Inventory> {
-            return inventoryOf(answers, nodes->clock().now());
+        [nodes = m_nodes, names](const std::vector<NodeServices>& answers) -> Result<Inventory> {
+            QStringList silent = names;
+            for (const NodeServices& answer : answers) {
+                silent.removeOne(answer.node);
+            }
+            return withSilentNodes(inventoryOf(answers, nodes->clock().now()), silent);
         });
 }
 

@@ -9,6 +9,8 @@ namespace {
 
 /// Timeout for a cluster to list its certificate endpoints; its nodes are known anyway.
 constexpr Millis kSitesMax = Seconds(5);
+constexpr Millis kMembersMax =
+    Seconds(2);                   ///< our own choice: a hung node must not hold up the list
 constexpr Millis kPartEvery{250}; ///< our own choice: four times a second looks alive
 
 using Sites = std::vector<platform::CertificateSite>;
@@ -139,7 +141,22 @@ void BoardLook::learn(const ClusterService& service)
         identity.name, certificate::readBundle(service.clusterFile().caPem).certificates};
 }
 
+/// An appliance is polled first, because its saved node list may be out of date.
 void BoardLook::askCluster(const ClusterId& id)
+{
+    ClusterService* service = m_registry.service(id);
+    if (service == nullptr || factsOf(service->clusterFile().platform).usesSsh
+        || factsOf(service->clusterFile().platform).listsWorkloads) {
+        listSites(id);
+        return;
+    }
+    const Resolver<bool> polled;
+    QTimer::singleShot(kMembersMax, this, [polled] { polled.resolve(false); });
+    deliver(service->refresh(), this, [polled](const Result<StatusPtr>&) { polled.resolve(true); });
+    deliver(polled.future(), this, [this, id](const Result<bool>&) { listSites(id); });
+}
+
+void BoardLook::listSites(const ClusterId& id)
 {
     ClusterService* service = m_registry.service(id);
     if (service == nullptr) {

@@ -41,6 +41,7 @@ private:
         std::vector<certificate::Certificate> authorities;
     };
     void askCluster(const ClusterId& id);
+    void listSites(const ClusterId& id);
     void learn(const ClusterService& service);
     void addSites(const ClusterId& id, std::vector<platform::CertificateSite> sites);
     /// Starts one handshake; the next starts after pending events are handled. If 300 start at

@@ -268,6 +268,7 @@ void ChangeRun::onFollowed(const Result<OperationStatus>& answer)
     if (m_progress.ended) {
         return;
     }
+    m_isSilent = !answer && isNoAnswer(answer.error());
     if (answer) {
         take(*answer);
     } else if (answer.error().kind == ErrorKind::NotFound && step().act) {
@@ -387,7 +388,16 @@ void ChangeRun::beginAfresh()
     }
 }
 
-void ChangeRun::onLimit() { finish(fail(words().timeoutError(limit()))); }
+void ChangeRun::onLimit()
+{
+    Error error = words().timeoutError(limit());
+    if (m_isSilent && !step().act && !words().whom().isEmpty()) { // an act may restart its node
+        error.message = Text::tr("%1 stopped responding, so \"%2\" timed out after %3")
+                            .arg(words().whom(), step().title, toDurationText(limit()));
+        error.cure = Text::tr("Check %1. The action may still be running").arg(words().whom());
+    }
+    finish(fail(std::move(error)));
+}
 
 Millis ChangeRun::limit() const { return scaled(step().limit, m_environment.speed); }
 

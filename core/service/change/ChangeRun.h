@@ -104,6 +104,7 @@ private:
     int m_leaseTries = 0;              ///< failed attempts before sending
     int m_sends = 0;
     bool m_isLeftOver = false; ///< from a crash, and no probe has said yet what became of it
+    bool m_isSilent = false;   ///< the latest poll of the operation got no response
     double m_farthest = 0;     ///< highest progress reported
 
     bool m_leaseAsked = false; ///< a lease request is in flight

@@ -4,6 +4,7 @@
 #include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/service/change/ActWords.h"
+#include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ChangeRun.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
@@ -50,6 +51,16 @@ ActProgress progressOf(const ChangeRun& run)
             .canStop = step.canStop};
 }
 
+QStringList silentNodes(const ClusterSnapshot& snapshot)
+{
+    QStringList names;
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (node.error && isNoAnswer(*node.error)) {
+            names.append(node.name.isEmpty() ? node.id.value : node.name);
+        }
+    }
+    return names;
+}
 /// The first reason to refuse a step, given a fresh status.
 std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& status, TimePoint now,
                                const quorum::Policy& policy)
@@ -66,10 +77,17 @@ std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& stat
     qCInfo(log::gate).noquote() << QStringLiteral("%1: %2. %3 %4")
                                        .arg(step.title.english(), toString(gate.verdict),
                                             gate.sentence.english(), gate.refusal.english());
-    return gate.verdict == quorum::Verdict::Yes
-               ? std::nullopt
-               : std::optional(makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"),
-                                         gate.refusal));
+    if (gate.verdict == quorum::Verdict::Yes) {
+        return std::nullopt;
+    }
+    Error error = makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"), gate.refusal);
+    const QStringList silent = silentNodes(*status.snapshot);
+    if (!step.act && step.leaving->drainOnly && !silent.isEmpty()) { // no vote is at stake
+        error.message = Text::tr("%1 are not responding", "%1 is not responding", silent.size())
+                            .arg(Text::list(silent));
+        error.cure = Text::tr("Return %1 to service first").arg(Text::list(silent));
+    }
+    return error;
 }
 
 } // namespace

@@ -165,9 +165,7 @@ ChangeStep redeployStep(const product::ServiceId& service, const std::optional<N
     step.target.node = node;
     if (node) {
         step.leaving = withoutProduct(*node, kRedeployExpected);
-        step.remedy = Text::tr("Check the state of the nodes and the logs of %1, then redeploy it "
-                               "again. The redeploy will start again from the first node")
-                          .arg(service.name);
+        step.remedy = Text::tr("Redeploy %1 again when every node is ready").arg(service.name);
     }
     step.send = [service, node](platform::Platform& platform, const platform::IdempotencyKey& key,
                                 const std::stop_token& stop) {

@@ -117,6 +117,23 @@ TEST(CtlMember, OneThatWasRemovedIsNotCountedThoughItStillAnswers)
     EXPECT_FALSE(endpoints.contains(R"("endpoint":"node-3.)")) << endpoints.toStdString();
 }
 
+TEST(CtlMember, TheCertificateListFollowsAReplacementAtOnce)
+{
+    PracticeCluster cluster(test::text("mss"), 3, 600, 1);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const auto run = [&ctl](const char* line) { return ctl.run(test::text(line).split(u' ')); };
+    ASSERT_TRUE(sandboxtest::eventually(
+        [&] { return run("member replace node-1 node-4 --dry-run").exitCode == 0; }));
+    ASSERT_EQ(run("member replace node-1 node-4 --yes").exitCode, 0);
+    const Said listed = run("cert list");
+    EXPECT_EQ(listed.exitCode, 0) << listed.output.toStdString();
+    for (const char* removed : {R"("name":"node-1")", R"("endpoint":"node-1.)"}) {
+        EXPECT_FALSE(listed.output.contains(removed)) << listed.output.toStdString();
+    }
+    EXPECT_TRUE(listed.output.contains(R"("name":"node-4")")) << listed.output.toStdString();
+}
+
 TEST(CtlMember, ANewcomersMissingProductIsNamedAndCopiedBeforeItReplacesAMember)
 {
     PracticeCluster cluster(test::text("mss"), 3, 600, 1);

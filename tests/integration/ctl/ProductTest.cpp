@@ -172,6 +172,43 @@ TEST_F(CtlProduct, APropertyHoldsForAllNodesAndIsReadAfterTheRedeploy)
                     .output.contains("restarted with the current properties"));
 }
 
+TEST_F(CtlProduct, ANodeThatIsDownStillCountsInTheServiceList)
+{
+    cluster.power(3, "off");
+    const QJsonValue service = run("service list").last().value(u"workloads")[0];
+    EXPECT_EQ(service[u"ready"].toInt(), 2);
+    EXPECT_EQ(service[u"wanted"].toInt(), 3);
+    EXPECT_EQ(service[u"progress"].toString(), text("No response from node-3"));
+}
+
+TEST(CtlRedeploy, ANodeThatFailsMeanwhileIsNamedFirst)
+{
+    PracticeCluster cluster(text("mss"), 3, 15); // slow enough to fail a node during the first step
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const QStringList redeploy = text("service redeploy session-server").split(u' ');
+    QStringList words = redeploy + ctl.options();
+    words.removeAll(text("--json"));
+    const QString preview = QString::fromUtf8(test::runProgram(Ctl::program(), words).output);
+    const QStringList order = preview.split(text("redeploy → node-"));
+    ASSERT_EQ(order.size(), 4) << preview.toStdString();
+    const int first = order[1].front().digitValue();
+    const int second = order[2].front().digitValue();
+    Followed running(ctl, redeploy + QStringList{text("--yes")});
+    ASSERT_TRUE(sandboxtest::eventually([&] {
+        return !cluster.node(first)
+                    .get(text("/operations"))
+                    .json()
+                    .value(u"items")
+                    .toArray()
+                    .empty();
+    }));
+    cluster.power(second, "off");
+    const Said said = running.end();
+    EXPECT_EQ(said.error(), text("gate-refused"));
+    EXPECT_EQ(said.error("message"), text("node-%1 is not responding").arg(second));
+}
+
 TEST_F(CtlProduct, TheLogsOfOneNodeAreClearedAfterAYes)
 {
     const auto linesOf = [this](int node) {

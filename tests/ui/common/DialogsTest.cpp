@@ -163,6 +163,28 @@ TEST_F(RealDialogs, RisksAndFactsAreSetApart)
     EXPECT_EQ(window.findChild<NoticeBar*>(text("riskNotice"))->text(), question.risks.front());
     EXPECT_EQ(window.findChild<QWidget*>(text("dialogTable"))->findChildren<QLabel*>().size(), 4);
 }
+
+TEST_F(RealDialogs, AFingerprintIsOnOneLineIfTheWindowIsWideEnough)
+{
+    const QString half = QString::fromLatin1(QByteArray(16, '\xab').toHex(':').toUpper());
+    Confirmation question = destructive();
+    question.table = {.rows = {{text("SHA-256"), half + u'\n' + half}}};
+    const auto shownAt = [&](int width) {
+        window.resize(width, window.height());
+        dialogs->confirm(question, {});
+        test::drainEvents();
+        auto* dialog = window.findChildren<QDialog*>().back();
+        const auto* label =
+            dialog->findChild<QWidget*>(text("dialogTable"))->findChildren<QLabel*>().back();
+        const QString shown = label->text();
+        EXPECT_LE(label->mapTo(dialog, QPoint(label->sizeHint().width(), 0)).x(), dialog->width());
+        dialog->reject();
+        test::drainEvents();
+        return shown;
+    };
+    EXPECT_EQ(shownAt(1280), QString(half + u':' + half));
+    EXPECT_EQ(shownAt(700), QString(half + u'\n' + half));
+}
 TEST_F(RealDialogs, OneAtATimeAndNoneAfterTheFacadeIsGone)
 {
     int closed = 0;

@@ -63,7 +63,9 @@ TEST_F(Services, AnAppliancesServicesAreCalledSo)
     };
     openUnpainted(fixtures::gatewayProd(), {fixtures::shopKube()});
     window->showPane(QStringLiteral("productsPane"));
-    EXPECT_EQ(titles(), QStringLiteral("Services Name Running Restarts Since Nodes Version"));
+    EXPECT_EQ(titles(),
+              QStringLiteral(
+                  "Services Name Running Restarts (current nodes) Latest start Nodes Version"));
     window->showCluster(clusters->clusters()[1]);
     EXPECT_TRUE(titles().startsWith(QStringLiteral("Workloads Name Namespace")))
         << titles().toStdString();
@@ -140,6 +142,11 @@ TEST_F(Services, WhatCannotBeReadAnyMoreKeepsItsRowsAndSaysWhy)
                                     QStringLiteral("This user may not list deployments"));
     readAgain();
     EXPECT_EQ(rows("workloadTable"), 5);
+    constexpr int kReadyColumn = 3;
+    for (int row = 0; row < rows("workloadTable"); ++row) {
+        EXPECT_EQ(table("workloadTable").proxy()->index(row, kReadyColumn).data(ToneRole),
+                  int(Tone::Muted));
+    }
     EXPECT_TRUE(find<NoticeBar>("servicesNotice")
                     ->text()
                     .contains(QStringLiteral("may not list deployments")));
@@ -216,5 +223,36 @@ TEST_F(Services, APendingRedeployReplacesAnEarlierResultAndOffersTheRedeploy)
     EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); }));
 }
 
+TEST_F(Services, ANodeThatDidNotRespondIsNamedInTheRow)
+{
+    openShop();
+    platform().nextInventory =
+        Inventory{.workloads = {{.kind = QStringLiteral("service"),
+                                 .name = QStringLiteral("web"),
+                                 .wanted = 3,
+                                 .ready = 2,
+                                 .updated = 2,
+                                 .progress = QStringLiteral("No response from node-2")}}};
+    readAgain();
+    ASSERT_TRUE(test::waitUntil([&] { return rows("workloadTable") == 1; }));
+    EXPECT_TRUE(line("workloadTable", "service /web")
+                    .contains(QStringLiteral("2 of 3 · No response from node-2")));
+}
+
+TEST_F(Services, TheOutcomeOfAnActionComesBeforeItsMessage)
+{
+    openShop();
+    const ClusterId id = clusters->clusters().front();
+    log = {{.sequence = 2,
+            .at = clock.now(),
+            .cluster = id,
+            .text = QStringLiteral("Two: failed: no")},
+           {.sequence = 1, .at = clock.now(), .cluster = id, .text = QStringLiteral("One: done")}};
+    readAgain();
+    ASSERT_TRUE(test::waitUntil([&] { return rows("eventTable") == 5; }));
+    EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Action completed")));
+    find<QCheckBox>("warningsOnlyCheck")->setChecked(true);
+    EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Action failed")));
+}
 } // namespace
 } // namespace quorate::ui

@@ -180,6 +180,20 @@ TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
     ASSERT_EQ(shared.places.size(), 2U) << "the cluster's own is not told twice";
     EXPECT_EQ(shared.places[1].outlook, Outlook::Bad) << "the new one lacks its name";
 }
+
+TEST_F(Boards, AChainThatIsSortedBeforeItIsInstalledIsNoWarning)
+{
+    const Forged middle = forge(test::authorityWish(text("Middle")), &root);
+    const Forged next = serverUntil(100, &middle);
+    const RehearsalInput input{.authorities = readBundle(root.pem()).certificates};
+    const Rehearsal sorted =
+        rehearse(readBundle(next.pem() + middle.pem() + next.keyPem()), input, kForged);
+    const Rehearsal mixed =
+        rehearse(readBundle(middle.pem() + next.pem() + next.keyPem()), input, kForged);
+    EXPECT_EQ(mixed.chain, sorted.chain);
+    EXPECT_EQ(english(mixed.warnings), english(sorted.warnings));
+    EXPECT_EQ(std::ranges::count(mixed.problems, text("wrong-order"), &Problem::code), 1);
+}
 TEST_F(Boards, WrongNamesAreReportedBeforeAMissingIntermediateOrKey)
 {
     const Forged middle = forge(test::authorityWish(text("Middle")), &root);

@@ -46,6 +46,18 @@ protected:
     std::unique_ptr<ChangeRun> run;
 };
 
+TEST_F(ChangeRunTest, ATimeoutNamesTheNodeThatStoppedResponding)
+{
+    addStep("one", {OperationStatus{.id = OperationId{text("op")}}});
+    change.steps[0].whom = text("node-2");
+    change.steps[0].limit = Millis(300);
+    platform.followErrors.assign(100, kSilent);
+    const auto outcome = carryOut();
+    ASSERT_FALSE(outcome);
+    EXPECT_EQ(outcome.error().code, text("limit-passed"));
+    EXPECT_TRUE(outcome.error().message.english().startsWith(text("node-2 stopped responding")));
+}
+
 TEST_F(ChangeRunTest, StepsGoInOrderEachInTheActivityAndTheLeaseIsGivenBack)
 {
     addStep("one", {done()});

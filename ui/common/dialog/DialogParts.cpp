@@ -14,6 +14,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -23,10 +24,21 @@ namespace {
 
 constexpr int kWidth = 460;
 constexpr int kTableWidth = 640;
+constexpr int kBesideFingerprint = 200; ///< the keys of the table and the margins
 constexpr int kDetailsHeight = 140;
 constexpr Seconds kFollowInterval{1};
 constexpr auto kConsentName = "consent-"; ///< object name prefix; the id follows
 
+/// Puts a two-line fingerprint on one line, if the window is wide enough for it and `beside`.
+void joinIfItFits(TextLabel& label, QWidget& dialog, int beside)
+{
+    const QString whole = label.text().replace(u'\n', u':');
+    const int width = label.fontMetrics().horizontalAdvance(whole) + beside;
+    if (dialog.parentWidget() != nullptr && width <= dialog.parentWidget()->window()->width()) {
+        label.setText(whole);
+        dialog.setMinimumWidth(width);
+    }
+}
 Glyph glyphOf(Tone tone)
 {
     switch (tone) {
@@ -128,10 +140,18 @@ void PlainDialog::addTable(const DialogTable& table)
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(m_theme.px(16));
     grid->setVerticalSpacing(m_theme.px(6));
+    static const QRegularExpression fingerprint(
+        QStringLiteral("^([0-9A-F]{2}[:\n]){31}[0-9A-F]{2}$"));
     const auto addRow = [&](const QStringList& cells, int row, TextStyle style, Tone tone) {
         for (int column = 0; column < cells.size(); ++column) {
-            auto* label = new TextLabel(m_theme, style, cells.at(column), owner, tone);
-            label->setWordWrap(column > 0 || !table.head.isEmpty()); // keys stay on one line
+            const bool isPrint = fingerprint.match(cells.at(column)).hasMatch();
+            auto* label = new TextLabel(m_theme, isPrint ? TextStyle::Fixed : style,
+                                        cells.at(column), owner, tone);
+            // Keys stay on one line.
+            label->setWordWrap(!isPrint && (column > 0 || !table.head.isEmpty()));
+            if (isPrint && table.head.isEmpty()) {
+                joinIfItFits(*label, *this, m_theme.px(kBesideFingerprint));
+            }
             label->setAlignment(Qt::AlignLeft | Qt::AlignTop);
             label->setTextInteractionFlags(Qt::TextSelectableByMouse);
             grid->addWidget(label, row, column);
