@@ -29,9 +29,7 @@ QString optionLines(const std::vector<OptionSpec>& options)
     return text;
 }
 
-} // namespace
-
-QString helpText()
+QString generalHelp()
 {
     QString text = Text::tr("quoratectl: monitor clustered appliances, and upgrade them without "
                             "losing quorum.\n\nquoratectl [OPTIONS] COMMAND …\n\nCommands\n")
@@ -49,7 +47,7 @@ QString helpText()
                  .translated();
 }
 
-QString helpText(const CommandSpec& command)
+QString commandHelp(const CommandSpec& command)
 {
     QString text =
         QStringLiteral("quoratectl %1\n%2\n").arg(synopsis(command), command.help.translated());
@@ -60,4 +58,25 @@ QString helpText(const CommandSpec& command)
     return text + Text::tr("For global options, run quoratectl --help.\n").translated();
 }
 
+} // namespace
+
+QString helpText(const Arguments& arguments)
+{
+    if (const CommandSpec* command = arguments.spec()) {
+        return commandHelp(*command);
+    }
+    const QString group = arguments.positional(0);
+    QString lines;
+    for (const CommandSpec& command : commands()) {
+        if (preferredName(command).startsWith(group + u' ')) {
+            lines += helpLine(synopsis(command), command.help);
+        }
+    }
+    return lines.isEmpty()
+               ? generalHelp()
+               : Text::tr("quoratectl [OPTIONS] %1 COMMAND …\n\nCommands\n%2\nRun quoratectl %1 "
+                          "COMMAND --help to see the options of a command.\n")
+                     .arg(group, lines)
+                     .translated();
+}
 } // namespace quorate::ctl

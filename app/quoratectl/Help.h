@@ -5,8 +5,8 @@
 
 namespace quorate::ctl {
 
-// Both use the terminal's language. Command and option names are not translated.
-[[nodiscard]] QString helpText();
-[[nodiscard]] QString helpText(const CommandSpec& command);
+/// The help for the command or group of commands that was named, or else the general help. It uses
+/// the terminal's language; command and option names are not translated.
+[[nodiscard]] QString helpText(const Arguments& arguments);
 
 } // namespace quorate::ctl

@@ -16,10 +16,8 @@ int sayHelp(const ctl::Arguments& arguments)
 {
     if (arguments.has("--version")) {
         ctl::print(QStringLiteral("quoratectl ") + QStringLiteral(QUORATE_VERSION));
-    } else if (const ctl::CommandSpec* command = arguments.spec()) {
-        ctl::printLines(ctl::helpText(*command).trimmed());
     } else {
-        ctl::printLines(ctl::helpText().trimmed());
+        ctl::printLines(ctl::helpText(arguments).trimmed());
     }
     return arguments.has("--help") || arguments.has("--version") ? ctl::kDone : ctl::kUsage;
 }

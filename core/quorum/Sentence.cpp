@@ -38,7 +38,11 @@ Text groupText(const Group& group, const QStringList& names)
                         count)
                    .arg(text);
     }
-    return group.planned ? Text::tr("%1 (planned)").arg(text) : text;
+    if (!group.planned) {
+        return text;
+    }
+    const bool hasBracket = group.mayServeElsewhere || group.inGrace;
+    return (hasBracket ? Text::tr("Planned: %1") : Text::tr("%1 (planned)")).arg(text);
 }
 
 /// "node-2 and node-3 are down. node-4 is restarting (planned).": all voters that are not ready.

@@ -61,11 +61,15 @@ QString rolesText(const NodeRecord& record, bool isLeader, const AvailabilityRul
     return roles.join(QStringLiteral(", "));
 }
 
-void showAnswer(const ClusterIdentity& cluster, const NodeRecord& record,
+void showAnswer(const service::ClusterStatus& status, const NodeRecord& record,
                 const quorum::VoterVerdict* verdict, const Version& newest, TimePoint now,
                 NodeRow& row)
 {
-    row.state = markOf(record, verdict);
+    const ClusterIdentity& cluster = status.identity;
+    const quorum::Standing standing =
+        verdict != nullptr ? quorum::Standing::Member
+                           : quorum::standingOf(*status.snapshot, status.assessment, record);
+    row.state = markOf(record, verdict, standing);
     row.stateDetail = verdict != nullptr ? localTimes(verdict->text.translated(), now) : QString();
     row.address = record.address;
     if (record.last) {
@@ -83,6 +87,9 @@ void showAnswer(const ClusterIdentity& cluster, const NodeRecord& record,
         row.age = std::chrono::floor<std::chrono::seconds>(now - record.last->observedAt);
         row.bootId = self.bootId;
         row.startedAt = self.startedAt;
+    }
+    if (standing != quorum::Standing::Member) {
+        row.role = standing == quorum::Standing::Joining ? QObject::tr("learner") : QString();
     }
 }
 
@@ -242,6 +249,18 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
 
 } // namespace
 
+StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict,
+                 quorum::Standing standing)
+{
+    switch (standing) {
+    case quorum::Standing::NotMember:
+        return {Glyph::Triangle, Tone::Warn, QObject::tr("Not a member")};
+    case quorum::Standing::Joining: return {Glyph::Turning, Tone::Accent, QObject::tr("Joining")};
+    case quorum::Standing::Member: break;
+    }
+    return markOf(record, verdict);
+}
+
 std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint now)
 {
     const std::vector<NodeRecord>& nodes = status.snapshot->nodes;
@@ -262,7 +281,7 @@ std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint no
         if (const PeerView* view = workers.views[node]) {
             showWorker(*view, *workers.by, words, now, row);
         } else {
-            showAnswer(status.identity, nodes[node], verdicts.of(nodes[node].id), newest, now, row);
+            showAnswer(status, nodes[node], verdicts.of(nodes[node].id), newest, now, row);
         }
     }
     return rows;

@@ -51,16 +51,28 @@ void addUpdates(std::vector<KeyValueItem>& items, const NodeSelf& self)
                                                            : NodesPane::tr("no")});
 }
 
-std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterVerdict* verdict,
-                                  const store::LastKnown* before, TimePoint now)
+std::vector<KeyValueItem> stateFactsOf(const service::ClusterStatus& status,
+                                       const NodeRecord& record, TimePoint now)
 {
-    const StateMark mark = markOf(record, verdict);
-    std::vector<KeyValueItem> items{
+    const quorum::VoterVerdict* verdict = status.assessment.verdictOf(record.id);
+    const quorum::Standing standing =
+        quorum::standingOf(*status.snapshot, status.assessment, record);
+    const StateMark mark = markOf(record, verdict, standing);
+    const QString noVote = standing == quorum::Standing::NotMember
+                               ? NodesPane::tr("The cluster does not list this node as a member")
+                               : NodesPane::tr("This node is not a voter");
+    return {
         {NodesPane::tr("State"), mark.word, TextStyle::Body, mark.tone, mark.glyph},
-        {NodesPane::tr("Details"), verdict != nullptr ? localTimes(verdict->text.translated(), now)
-                                                      : NodesPane::tr("This node is not a voter")},
+        {NodesPane::tr("Details"),
+         verdict != nullptr ? localTimes(verdict->text.translated(), now) : noVote},
         {NodesPane::tr("Address"), record.address, TextStyle::Fixed},
     };
+}
+
+std::vector<KeyValueItem> factsOf(const service::ClusterStatus& status, const NodeRecord& record,
+                                  const store::LastKnown* before, TimePoint now)
+{
+    std::vector<KeyValueItem> items = stateFactsOf(status, record, now);
     if (record.error) {
         items.push_back({NodesPane::tr("Last error"), describe(*record.error).translated(),
                          TextStyle::Body, Tone::Warn});
@@ -318,8 +330,8 @@ void NodesPane::refreshDetail()
     const auto status = cluster()->status();
     const TimePoint now = m_context.clock.now();
     m_detailCard->setTitle(record->name);
-    auto facts = factsOf(*record, status->assessment.verdictOf(id),
-                         m_context.timeline.lastKnown(status->identity.id, id), now);
+    auto facts =
+        factsOf(*status, *record, m_context.timeline.lastKnown(status->identity.id, id), now);
     if (usesSsh(status->identity) && record->last && !record->last->self.updatesAvailable) {
         // No search for updates will follow.
         std::erase_if(facts, [](const KeyValueItem& fact) { return fact.key == tr("Updates"); });

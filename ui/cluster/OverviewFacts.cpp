@@ -88,7 +88,11 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
         }
     }
     for (const NodeRecord& record : status.snapshot->nodes) {
-        if (!record.isReachable()) {
+        // A node outside the cluster has no leader, for example, but that is no fault of the
+        // cluster.
+        if (!record.isReachable()
+            || quorum::standingOf(*status.snapshot, status.assessment, record)
+                   == quorum::Standing::NotMember) {
             continue;
         }
         const quorum::VoterVerdict* verdict = status.assessment.verdictOf(record.id);
@@ -194,11 +198,15 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
     RingData data;
     data.selectedId = selectedId;
     const auto& nodes = status.snapshot->nodes;
+    std::vector<bool> isMember;
     for (const NodeRecord& record : nodes) {
-        const StateMark mark = markOf(record, status.assessment.verdictOf(record.id));
+        const quorum::Standing standing =
+            quorum::standingOf(*status.snapshot, status.assessment, record);
+        const StateMark mark = markOf(record, status.assessment.verdictOf(record.id), standing);
         const bool learner = record.last && record.last->self.learner;
+        isMember.push_back(standing == quorum::Standing::Member);
         data.nodes.push_back({record.id.value, record.name, mark.word, mark.tone, mark.glyph,
-                              status.assessment.leader == record.id, !learner});
+                              status.assessment.leader == record.id, isMember.back() && !learner});
     }
     if (const AvailabilityRule* owner = ownerRule(status.identity.rules)) {
         data.leaderRole = owner->role;
@@ -208,6 +216,9 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
     }
     for (size_t from = 0; from < nodes.size(); ++from) {
         for (size_t to = from + 1; to < nodes.size(); ++to) {
+            if (!isMember[from] || !isMember[to]) {
+                continue;
+            }
             const bool ok = hear(nodes[from], nodes[to]) && hear(nodes[to], nodes[from])
                             && (nodes[from].isReachable() || nodes[to].isReachable());
             const bool known = nodes[from].isReachable() || nodes[to].isReachable();
@@ -260,12 +271,10 @@ Text smallerText(const service::ClusterStatus& status, TimePoint now)
         }
         until = point->at;
     }
-    return smaller < Seconds(1) ? Text()
-                                : (countsVoters(status.identity.rules)
-                                       ? Text::tr("The cluster had fewer than %1 voters for %2.")
-                                       : Text::tr("The cluster had fewer than %1 nodes for %2."))
-                                      .arg(most)
-                                      .arg(durationText(smaller));
+    return smaller < Seconds(1)
+               ? Text()
+               : Text::tr("The cluster also ran with fewer members for %1, all of them ready.")
+                     .arg(durationText(smaller));
 }
 
 } // namespace
@@ -314,9 +323,10 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
                          ? Text::tr("All voters were ready while monitored.")
                          : Text::tr("All nodes were ready while monitored."))
         : below < Seconds(1)
-            ? Text::tr("Degraded %n times, for less than a second in total.",
-                       "Degraded once, for less than a second.", dips)
-            : Text::tr("Degraded %n times, for %1 in total.", "Degraded once, for %1.", dips)
+            ? Text::tr("A node was not ready on %n occasions, for less than a second in total.",
+                       "A node was not ready once, for less than a second.", dips)
+            : Text::tr("A node was not ready on %n occasions, for %1 in total.",
+                       "A node was not ready once, for %1.", dips)
                   .arg(durationText(below));
     return Text::sentences({text, smallerText(status, now)}).translated();
 }
@@ -368,7 +378,8 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status, Tim
     std::vector<AttentionItem> items;
     addConnection(items, status);
     addNodes(items, status);
-    for (const auto& disagreement : status.assessment.disagreements) {
+    for (const auto& disagreement :
+         quorum::shownDisagreements(*status.snapshot, status.assessment)) {
         const bool error = disagreement.severity == Severity::Error;
         items.push_back(item("nodes",
                              error ? StateMark{Glyph::Cross, Tone::Bad, {}}

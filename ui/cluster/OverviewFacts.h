@@ -18,7 +18,7 @@ namespace quorate::ui {
 [[nodiscard]] QString ringCaption(const service::ClusterStatus& status);
 /// Covers what was recorded, up to 24 hours.
 [[nodiscard]] StepChartData historyOf(const service::ClusterStatus& status, TimePoint now);
-/// "Degraded once, for 11 min."
+/// "A node was not ready once, for 11 min."
 [[nodiscard]] QString historyCaption(const service::ClusterStatus& status, TimePoint now);
 /// "14.1.0 on all nodes", "14.2.0 on node-3 · 14.1.0 on node-1, node-2"
 [[nodiscard]] QString versionsText(const ClusterSnapshot& snapshot);

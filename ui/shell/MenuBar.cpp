@@ -298,13 +298,16 @@ void MenuBar::showGuideOver(QWidget* owner)
     QString page = m_panes.isVisible() ? m_panes.entry(m_panes.currentIndex()).guidePage
                    : m_context.clusters.clusters().empty() ? QStringLiteral("getting-started")
                                                            : QStringLiteral("window");
+    QString product;
     if (qobject_cast<ConnectDialog*>(owner) != nullptr) {
-        page = owner->findChild<HostsPage*>()->isVisible() ? QStringLiteral("ssh")
-                                                           : QStringLiteral("connect");
+        const auto* hosts = owner->findChild<HostsPage*>();
+        page = hosts->isVisible() ? QStringLiteral("ssh") : QStringLiteral("connect");
+        product = hosts->isVisible() ? hosts->system() : QString();
     } else if (qobject_cast<AlertsDialog*>(owner) != nullptr) {
         page = QStringLiteral("alerts");
     }
     m_guide->openPage(page);
+    m_guide->openPage(product); // only if the product has a page of its own
     m_guide->show();
     m_guide->raise();
     m_guide->activateWindow();

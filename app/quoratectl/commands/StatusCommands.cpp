@@ -4,6 +4,7 @@
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/VoterCommands.h"
 #include "core/domain/Workers.h"
+#include "core/quorum/Standing.h"
 
 #include <QJsonDocument>
 
@@ -70,6 +71,15 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
         }
         role = roles.isEmpty() ? Text::layout("-") : Text::join(roles, ", ");
     }
+    Text note = noteOf(record, verdict);
+    const quorum::Standing standing = quorum::standingOf(*status.snapshot, assessment, record);
+    if (standing == quorum::Standing::NotMember) {
+        state = Text::tr("Not a member");
+        role = Text::layout("-");
+        note = record.error ? note : Text();
+    } else if (standing == quorum::Standing::Joining) {
+        state = displayName(NodeState::Joining);
+    }
     return {record.name.isEmpty() ? record.id.value : record.name,
             state,
             role,
@@ -78,7 +88,7 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
                 : QStringLiteral("-"),
             record.address.isEmpty() ? QStringLiteral("-") : record.address,
             record.last ? toDurationText(now - record.last->observedAt) : QStringLiteral("-"),
-            noteOf(record, verdict)};
+            note};
 }
 
 /// A worker cannot be queried directly, so its row shows the cluster's view of it.
@@ -129,7 +139,8 @@ void printStatus(Session& session, const service::ClusterStatus& status)
     if (const Text hint = votersHint(status); !hint.isEmpty()) {
         printNote(hint);
     }
-    for (const quorum::Disagreement& one : status.assessment.disagreements) {
+    for (const quorum::Disagreement& one :
+         quorum::shownDisagreements(*status.snapshot, status.assessment)) {
         printNote(one.text);
     }
     for (const auto& error : {status.connectionError, status.etcdError}) {

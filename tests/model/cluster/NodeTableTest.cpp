@@ -4,6 +4,7 @@
 #include "tests/fixtures/FixtureClusters.h"
 #include "tests/support/ModelDump.h"
 #include "ui/cluster/NodeTable.h"
+#include "ui/cluster/OverviewFacts.h"
 
 namespace quorate::ui {
 namespace {
@@ -94,6 +95,71 @@ TEST(NodeTable, KnowsNothingOfWorkersWhenNothingAnswers)
     EXPECT_TRUE(dump(status).at(3).startsWith(QStringLiteral("worker-1 · Unreachable")));
 }
 
+/// The status after `change` has altered each node's response.
+template <typename Change>
+service::ClusterStatus withResponses(Change change)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& record : snapshot->nodes) {
+        change(*record.last, record.name == u"node-3");
+    }
+    status.assessment = quorum::assess(*snapshot, sceneTime());
+    status.snapshot = std::move(snapshot);
+    return status;
+}
+
+service::ClusterStatus withThirdRemoved(bool knowsIt)
+{
+    return withResponses([knowsIt](Observation& answer, bool isThird) {
+        auto& members = answer.cluster.members;
+        if (!isThird) {
+            members.pop_back();
+        } else if (knowsIt) {
+            members = {members.back()};
+            members.back().voter = answer.self.voter = false;
+            answer.self.conditions = {
+                {QStringLiteral("no-leader"), Severity::Error, QStringLiteral("no leader")}};
+        }
+    });
+}
+
+TEST(NodeTable, NeverShowsARemovedNodeAsReady)
+{
+    for (const bool knowsIt : {true, false}) {
+        const service::ClusterStatus status = withThirdRemoved(knowsIt);
+        const NodeRow row = nodeRows(status, sceneTime()).at(2);
+        EXPECT_EQ(row.state,
+                  (StateMark{Glyph::Triangle, Tone::Warn, QStringLiteral("Not a member")}));
+        EXPECT_EQ(row.role, QString());
+        const RingData ring = ringOf(status, {});
+        EXPECT_EQ(ring.nodes.at(2).stateWord, row.state.word);
+        EXPECT_EQ(ring.links.size(), 1U);
+        QStringList said;
+        for (const AttentionItem& item : attentionOf(status, sceneTime())) {
+            said.append(item.text);
+        }
+        EXPECT_EQ(
+            said.filter(QStringLiteral("node-3")),
+            QStringList(
+                knowsIt
+                    ? QStringLiteral(
+                        "node-3 is not a cluster member and does not count towards quorum")
+                    : QStringLiteral(
+                        "node-3 reports itself as a member, but the other nodes do not list it")));
+    }
+}
+
+TEST(NodeTable, ShowsAJoiningNodeAsItsPeersSeeIt)
+{
+    const service::ClusterStatus status = withResponses([](Observation& answer, bool) {
+        PeerView& third = answer.cluster.members.back();
+        third.voter = false;
+        third.learner = true;
+        third.state = PeerState::Joining;
+    });
+    EXPECT_EQ(dump(status).at(2), QStringLiteral("node-3 · Joining · learner · 14.1.0"));
+}
 TEST(NodeTable, NeverCallsANodeReadyWhenNothingAnswers)
 {
     for (const QString& line : dump(fixtures::gatewayProdCutOff())) {

@@ -189,7 +189,7 @@ TEST(History, DescribesAVeryShortDip)
     status.history = {{sceneTime() - Millis(300), 2, 3, QStringLiteral("at-risk")},
                       {sceneTime(), 3, 3, QStringLiteral("quorate")}};
     EXPECT_EQ(historyCaption(status, sceneTime()),
-              QStringLiteral("Degraded once, for less than a second."));
+              QStringLiteral("A node was not ready once, for less than a second."));
 }
 
 TEST(History, ExplainsADipInWhichTheClusterWasOnlySmaller)
@@ -198,9 +198,9 @@ TEST(History, ExplainsADipInWhichTheClusterWasOnlySmaller)
     status.history = {{sceneTime() - Seconds(12), 2, 3, QStringLiteral("at-risk")},
                       {sceneTime() - Seconds(10), 2, 2, QStringLiteral("at-risk")},
                       {sceneTime(), 3, 3, QStringLiteral("quorate")}};
-    EXPECT_EQ(
-        historyCaption(status, sceneTime()),
-        QStringLiteral("Degraded once, for 2 s. The cluster had fewer than 3 voters for 10 s."));
+    EXPECT_EQ(historyCaption(status, sceneTime()),
+              QStringLiteral("A node was not ready once, for 2 s. The cluster also ran with fewer "
+                             "members for 10 s, all of them ready."));
 }
 TEST(Versions, AreNamedByNode)
 {

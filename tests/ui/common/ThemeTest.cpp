@@ -6,8 +6,10 @@
 
 #include <gtest/gtest.h>
 
+#include <QAbstractItemView>
 #include <QAccessible>
 #include <QApplication>
+#include <QComboBox>
 #include <QEvent>
 #include <QGraphicsView>
 #include <QLabel>
@@ -81,6 +83,25 @@ TEST(Theme, AScreenReaderMayAskForAChildThatIsGone)
     }
 }
 
+TEST(Theme, AComboBoxShowsItsLastEntryInFull)
+{
+    Theme theme;
+    theme.install(*qApp);
+    QWidget window;
+    QComboBox box(&window);
+    box.addItems(QStringLiteral("a b c d e f g h i").split(u' '));
+    window.show();
+    window.activateWindow();
+    box.setFocus();
+    QApplication::processEvents();
+    box.showPopup();
+    QApplication::processEvents();
+    const QAbstractItemView* list = box.view();
+    const QRect last = list->visualRect(box.model()->index(box.count() - 1, 0));
+    EXPECT_LE(last.bottom(), list->viewport()->rect().bottom());
+    EXPECT_GE(list->mapToGlobal(QPoint()).y(), box.mapToGlobal(box.rect().bottomLeft()).y());
+    box.hidePopup();
+}
 TEST(Theme, FollowsModeAndTextSizeAndSaysSo)
 {
     Theme theme;

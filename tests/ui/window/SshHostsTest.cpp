@@ -334,12 +334,18 @@ TEST_F(SshHosts, ASystemWithoutSshDoesNotAskAboutIt)
 TEST_F(SshHosts, F1OpensTheGuideOverTheDialog)
 {
     enterHosts("a b");
-    QTest::keyClick(find<QWidget>("hostsEdit"), Qt::Key_F1);
-    const auto* pages =
-        find<QWidget>("connectDialog")->findChild<QListWidget*>(QStringLiteral("guidePages"));
-    ASSERT_NE(pages, nullptr);
-    EXPECT_TRUE(pages->isVisible());
-    EXPECT_EQ(pages->currentItem()->text(), u"Hosts over SSH");
+    auto* system = find<QComboBox>("systemCombo");
+    for (const auto& [id, title] :
+         {std::pair("etcd", u"Hosts over SSH"),
+          std::pair("pulse-secure", u"Pulse Secure (Ivanti Connect Secure)")}) {
+        system->setCurrentIndex(system->findData(QLatin1String(id)));
+        QTest::keyClick(find<QWidget>("hostsEdit"), Qt::Key_F1);
+        const auto* pages =
+            find<QWidget>("connectDialog")->findChild<QListWidget*>(QStringLiteral("guidePages"));
+        ASSERT_NE(pages, nullptr);
+        EXPECT_TRUE(pages->isVisible());
+        EXPECT_EQ(pages->currentItem()->text(), title);
+    }
 }
 
 } // namespace

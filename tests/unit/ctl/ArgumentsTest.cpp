@@ -2,6 +2,7 @@
 #include "tests/support/Test.h"
 
 #include "app/quoratectl/Arguments.h"
+#include "app/quoratectl/Help.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/PlainFile.h"
 #include "tests/support/Environment.h"
@@ -102,6 +103,17 @@ TEST(CommandLine, AnUnknownCommandGetsASuggestionOrTheCommandsOfItsGroup)
         EXPECT_THAT(parsed.error().cure.english().toStdString(), testing::HasSubstr(remedy));
     }
     EXPECT_EQ(refusalOf(wordsOf("meter")), text("meter needs a command"));
+}
+
+TEST(CommandLine, TheHelpOfAGroupListsOnlyItsCommands)
+{
+    const QString meter = helpText(accepted("meter --help"));
+    EXPECT_TRUE(meter.contains(u"meter retention"));
+    EXPECT_FALSE(meter.contains(u"cert verify"));
+    EXPECT_TRUE(helpText(accepted("--help cert")).contains(u"cert verify"));
+    EXPECT_FALSE(helpText(accepted("cluster --help")).contains(u"clusters remove"));
+    EXPECT_TRUE(helpText(accepted("meter report --help")).startsWith(u"quoratectl meter report"));
+    EXPECT_EQ(helpText(accepted("frobnicate --help")), helpText(accepted("--help")));
 }
 /// An option may stand before its command, so it is read before the command is known.
 TEST(CommandLine, CommandsAgreeOnWhichOptionsTakeAValue)

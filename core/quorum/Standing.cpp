@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/quorum/Standing.h"
+
+namespace quorate::quorum {
+
+Standing standingOf(const ClusterSnapshot& snapshot, const Assessment& assessment,
+                    const NodeRecord& node)
+{
+    if (assessment.verdictOf(node.id) != nullptr) {
+        return Standing::Member;
+    }
+    bool isAnyListed = false;
+    for (const VoterVerdict& voter : assessment.verdicts) {
+        const NodeRecord* peer = snapshot.node(voter.node);
+        if (peer == nullptr || !peer->isReachable() || voter.reason == VoterReason::Stale) {
+            continue;
+        }
+        isAnyListed = isAnyListed || !peer->last->cluster.members.empty();
+        const PeerView* view = peer->last->viewOf(node.id);
+        // The node has no verdict, so a peer that lists it as a voter is in the minority.
+        if (view != nullptr && (view->learner || !view->voter)) {
+            return view->learner && view->state == PeerState::Joining ? Standing::Joining
+                                                                      : Standing::Member;
+        }
+    }
+    // Until a node has responded, its identity is not certain, and it is shown as unreachable.
+    return isAnyListed && node.last ? Standing::NotMember : Standing::Member;
+}
+
+std::vector<Disagreement> shownDisagreements(const ClusterSnapshot& snapshot,
+                                             const Assessment& assessment)
+{
+    std::vector<Disagreement> shown = assessment.disagreements;
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (!node.last || node.last->self.voter || node.last->self.learner) {
+            continue;
+        }
+        const Text claim =
+            Text::tr("%1 reports itself as a member, but the other nodes do not list it")
+                .arg(node.name);
+        for (Disagreement& each : shown) {
+            if (each.kind == DisagreementKind::StaleMember && each.text == claim) {
+                each.text = Text::tr("%1 is not a cluster member and does not count towards quorum")
+                                .arg(node.name);
+            }
+        }
+    }
+    return shown;
+}
+
+} // namespace quorate::quorum
