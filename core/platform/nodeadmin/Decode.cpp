@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/nodeadmin/Decode.h"
 
-#include "core/platform/nodeadmin/NodeTexts.h"
-
 #include <algorithm>
 
 namespace quorate::platform::nodeadmin {
@@ -91,7 +89,7 @@ Condition readCondition(JsonReader& in)
     Condition condition;
     condition.id = readId(in, "id");
     condition.severity = severityFrom(in.string("severity")).value_or(Severity::Warning);
-    condition.text = nodeText(in.string("text"));
+    condition.text = in.string("text");
     return condition;
 }
 
@@ -181,12 +179,12 @@ Error readOperationError(JsonReader& in, const Text& message)
 {
     Error error = makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
                             message.isEmpty() ? Text::tr("The operation failed on the node")
-                                              : nodeText(message.english().left(1000)));
+                                              : message.english().left(1000));
     if (in.optionalObject("problem")) {
         JsonReader problem = in.object("problem");
         error.code = problem.stringOr("code", error.code).left(64);
         const QString detail = problem.stringOr("detail", problem.stringOr("title", {}));
-        error.message = detail.isEmpty() ? error.message : nodeText(detail.left(1000));
+        error.message = detail.isEmpty() ? error.message : detail.left(1000);
         in.absorb(problem);
     }
     return error;
@@ -199,7 +197,7 @@ OperationAnswer readOperation(JsonReader& in)
     answer.kind = in.string("kind");
     answer.status.state = readOperationState(in);
     answer.status.progress = readFraction(in, "progress", 1);
-    answer.status.message = nodeText(in.string("message"));
+    answer.status.message = in.string("message");
     answer.subject = in.stringOr("subject", {});
     answer.result = in.stringOr("result", {});
     answer.idempotencyKey = in.string("idempotencyKey");

@@ -30,20 +30,6 @@ const char kPackage[] =
 const char kLease[] = R"({"lease":{"owner":"o","acquiredAt":"2026-11-21T10:00:00.000Z",
  "expiresAt":"2026-11-21T10:03:00.000Z","note":""}})";
 
-TEST(NodeTexts, OnlyThoseOfThePracticeClusterAreTranslatable)
-{
-    const auto sourceOf = [](const QString& message) {
-        QJsonObject operation = json(kOperation);
-        operation[u"message"] = message;
-        const Text text = decodeOperation(operation).value().status.message;
-        EXPECT_EQ(text.english(), message);
-        return text.toJson()[u"text"].toString();
-    };
-    EXPECT_EQ(sourceOf(QStringLiteral("Installing the package")), u"Installing the package");
-    EXPECT_EQ(sourceOf(QStringLiteral("Restarted with version 14.2.0")),
-              u"Restarted with version %1");
-    EXPECT_EQ(sourceOf(QStringLiteral("Copied 40 %1 of the data")), QString());
-}
 struct Kind {
     const char* name;
     const char* good;
