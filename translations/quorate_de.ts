@@ -1403,6 +1403,46 @@
         <source>%1 (from %2)</source>
         <translation>%1 (von %2)</translation>
     </message>
+    <message>
+        <source>Not a member</source>
+        <translation>Kein Mitglied</translation>
+    </message>
+    <message>
+        <source>Action failed</source>
+        <translation>Aktion fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Action refused</source>
+        <translation>Aktion abgelehnt</translation>
+    </message>
+    <message>
+        <source>Action stopped</source>
+        <translation>Aktion gestoppt</translation>
+    </message>
+    <message>
+        <source>Action completed</source>
+        <translation>Aktion abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Operator action</source>
+        <translation>Benutzeraktion</translation>
+    </message>
+    <message>
+        <source>The total for the current instances. Removed and unreachable nodes are not counted.</source>
+        <translation>Die Summe für die aktuellen Instanzen. Entfernte und nicht erreichbare Knoten zählen nicht mit.</translation>
+    </message>
+    <message>
+        <source>Latest start</source>
+        <translation>Letzter Start</translation>
+    </message>
+    <message>
+        <source>When the newest instance started. The others may have been running for longer.</source>
+        <translation>Startzeit der neuesten Instanz. Die anderen laufen möglicherweise schon länger.</translation>
+    </message>
+    <message>
+        <source>Restarts (current nodes)</source>
+        <translation>Neustarts (aktuelle Knoten)</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -12273,22 +12313,6 @@
             <numerusform>%n Zertifikate wurden in %1 gespeichert.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Degraded %n times, for less than a second in total.</source>
-        <comment>Degraded once, for less than a second.</comment>
-        <translation>
-            <numerusform>Eine Einschränkung von weniger als einer Sekunde.</numerusform>
-            <numerusform>%n Einschränkungen, zusammen weniger als eine Sekunde.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Degraded %n times, for %1 in total.</source>
-        <comment>Degraded once, for %1.</comment>
-        <translation>
-            <numerusform>Eine Einschränkung, Dauer %1.</numerusform>
-            <numerusform>%n Einschränkungen, Gesamtdauer %1.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No node of the practice cluster has reported its version yet</source>
         <translation>Noch kein Knoten des Übungsclusters hat seine Version gemeldet</translation>
@@ -17346,10 +17370,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>%1 wird entsperrt und nimmt wieder neue Pods an. Verschobene Pods kehren nicht zurück.</translation>
     </message>
     <message>
-        <source>Check the state of the nodes and the logs of %1, then redeploy it again. The redeploy will start again from the first node</source>
-        <translation>Prüfen Sie den Zustand der Knoten und die Protokolle von %1 und rollen Sie den Dienst dann noch einmal neu aus. Das Ausrollen beginnt wieder beim ersten Knoten</translation>
-    </message>
-    <message>
         <source>This file was already imported</source>
         <translation>Diese Datei wurde bereits importiert</translation>
     </message>
@@ -17660,14 +17680,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         </translation>
     </message>
     <message>
-        <source>The cluster had fewer than %1 voters for %2.</source>
-        <translation>Der Cluster hatte %2 lang weniger als %1 stimmberechtigte Knoten.</translation>
-    </message>
-    <message>
-        <source>The cluster had fewer than %1 nodes for %2.</source>
-        <translation>Der Cluster hatte %2 lang weniger als %1 Knoten.</translation>
-    </message>
-    <message>
         <source>All voters were ready while monitored.</source>
         <translation>Während der Überwachung waren alle Stimmen bereit.</translation>
     </message>
@@ -17714,6 +17726,108 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Its usage would be counted twice, so import it with the earlier settings. If those were wrong, import the earlier file again to replace them</source>
         <translation>Die Nutzung würde doppelt gezählt. Importieren Sie die Datei mit den früheren Einstellungen. Falls diese falsch waren, importieren Sie die frühere Datei erneut, um sie zu ersetzen</translation>
+    </message>
+    <message>
+        <source>Quorate has sorted the certificates into the correct order</source>
+        <translation>Quorate hat die Zertifikate in die richtige Reihenfolge gebracht</translation>
+    </message>
+    <message>
+        <source>No action is needed</source>
+        <translation>Sie müssen nichts tun</translation>
+    </message>
+    <message>
+        <source>No response from %1</source>
+        <translation>Keine Antwort von %1</translation>
+    </message>
+    <message>
+        <source>Planned: %1</source>
+        <translation>Geplant: %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a cluster member and does not count towards quorum</source>
+        <translation>%1 ist kein Mitglied des Clusters und zählt nicht zum Quorum</translation>
+    </message>
+    <message>
+        <source>Usage may be higher than shown, because rows were rejected in several imports: %1</source>
+        <translation>Die Nutzung kann höher sein als angezeigt, weil bei mehreren Importen Zeilen verworfen wurden: %1</translation>
+    </message>
+    <message>
+        <source>Some sessions name no product, so they are not counted against the licences of any pool</source>
+        <translation>Einige Sitzungen nennen kein Produkt und werden daher auf die Lizenzen keines Pools angerechnet</translation>
+    </message>
+    <message>
+        <source>Not in a pool</source>
+        <translation>In keinem Pool</translation>
+    </message>
+    <message>
+        <source>%1 stopped responding, so &quot;%2&quot; timed out after %3</source>
+        <translation>%1 antwortet nicht mehr, daher hat „%2“ das Zeitlimit von %3 überschritten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 are not responding</source>
+        <comment>%1 is not responding</comment>
+        <translation>
+            <numerusform>%1 antwortet nicht</numerusform>
+            <numerusform>%1 antworten nicht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Return %1 to service first</source>
+        <translation>Nehmen Sie zuerst %1 wieder in Betrieb</translation>
+    </message>
+    <message>
+        <source>Redeploy %1 again when every node is ready</source>
+        <translation>Rollen Sie %1 noch einmal neu aus, sobald alle Knoten bereit sind</translation>
+    </message>
+    <message>
+        <source>The cluster also ran with fewer members for %1, all of them ready.</source>
+        <translation>Außerdem lief der Cluster %1 lang mit weniger Mitgliedern, die alle bereit waren.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A node was not ready on %n occasions, for less than a second in total.</source>
+        <comment>A node was not ready once, for less than a second.</comment>
+        <translation>
+            <numerusform>Einmal war ein Knoten nicht bereit, für weniger als eine Sekunde.</numerusform>
+            <numerusform>%n-mal war ein Knoten nicht bereit, insgesamt für weniger als eine Sekunde.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A node was not ready on %n occasions, for %1 in total.</source>
+        <comment>A node was not ready once, for %1.</comment>
+        <translation>
+            <numerusform>Einmal war ein Knoten nicht bereit, für %1.</numerusform>
+            <numerusform>%n-mal war ein Knoten nicht bereit, insgesamt für %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Warning: The file was read in this computer&apos;s time zone (%1), but earlier usage was imported in %2. If that is wrong, repeat the command with --zone %3 --replace</source>
+        <translation>Warnung: Die Datei wurde in der Zeitzone dieses Computers (%1) gelesen, frühere Nutzungsdaten wurden jedoch in %2 importiert. Falls das falsch ist, wiederholen Sie den Befehl mit --zone %3 --replace</translation>
+    </message>
+    <message>
+        <source>Days and times are shown in %1</source>
+        <translation>Tage und Uhrzeiten werden in %1 angezeigt</translation>
+    </message>
+    <message>
+        <source>Warning: Days and months begin at midnight in this computer&apos;s time zone (%1), but usage was imported in %2. To use that time zone instead, add --zone %3</source>
+        <translation>Warnung: Tage und Monate beginnen um Mitternacht in der Zeitzone dieses Computers (%1), die Nutzungsdaten wurden jedoch in %2 importiert. Um stattdessen diese Zeitzone zu verwenden, ergänzen Sie --zone %3</translation>
+    </message>
+    <message>
+        <source>Warning: you have not confirmed with --accept %1 that snapshots exist. Without them, this upgrade cannot be rolled back.</source>
+        <translation>Warnung: Sie haben nicht mit --accept %1 bestätigt, dass Snapshots vorhanden sind. Ohne sie lässt sich dieses Upgrade nicht zurücksetzen.</translation>
+    </message>
+    <message>
+        <source>quoratectl [OPTIONS] %1 COMMAND …
+
+Commands
+%2
+Run quoratectl %1 COMMAND --help to see the options of a command.
+</source>
+        <translation>quoratectl [OPTIONEN] %1 BEFEHL …
+
+Befehle
+%2
+quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
+</translation>
     </message>
 </context>
 <context>
@@ -20148,6 +20262,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Total of %1 pools</source>
         <translation>Summe aus %1 Pools</translation>
     </message>
+    <message>
+        <source>Days and times are shown in %1, but usage was imported in %2. Daily and monthly peaks depend on the time zone, which you can change above.</source>
+        <translation>Tage und Uhrzeiten werden in %1 angezeigt, die Nutzungsdaten wurden jedoch in %2 importiert. Tages- und Monatsspitzenwerte hängen von der Zeitzone ab, die Sie oben ändern können.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::MethodPage</name>
@@ -20565,6 +20683,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>As seen by its peers</source>
         <translation>Aus Sicht der anderen Knoten</translation>
+    </message>
+    <message>
+        <source>The cluster does not list this node as a member</source>
+        <translation>Der Cluster führt diesen Knoten nicht als Mitglied</translation>
     </message>
 </context>
 <context>
@@ -21831,10 +21953,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Recent activity on the cluster appears here.</source>
         <translation>Hier erscheinen die letzten Aktivitäten des Clusters.</translation>
-    </message>
-    <message>
-        <source>Operator action</source>
-        <translation>Benutzeraktion</translation>
     </message>
     <message>
         <source>Select a workload first</source>
