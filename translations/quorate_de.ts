@@ -20941,7 +20941,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <name>quorate::ui::PhaseBoard</name>
     <message>
         <source>Check</source>
-        <translation>Prüfung</translation>
+        <translation>Prüfen</translation>
     </message>
     <message>
         <source>Drain</source>
@@ -20953,7 +20953,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Restart</source>
-        <translation>Neustart</translation>
+        <translation>Neu starten</translation>
     </message>
     <message>
         <source>Verify</source>

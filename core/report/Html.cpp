@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/ReportText.h"
 
+#include <algorithm>
+
 namespace quorate::report {
 
 using namespace detail;
@@ -109,6 +111,14 @@ QString warningsList(const run::RunView& view, const procedure::Plan& plan)
 
 QString detail::pageHead() { return QString::fromLatin1(kHead); }
 
+QString detail::quorumParagraph(const run::RunView& view)
+{
+    const Text notice = quorumNotice(view);
+    return notice.isEmpty()
+               ? QString()
+               : QStringLiteral("<p><b>Warning:</b> %1</p>\n").arg(escaped(notice.english()));
+}
+
 QString detail::heading(const QString& text)
 {
     return QStringLiteral("<h2>%1</h2>\n").arg(escaped(text));
@@ -163,6 +173,32 @@ QString detail::factsList(const run::RunView& view, const procedure::Plan& plan,
     return out + QStringLiteral("</dl>\n");
 }
 
+Text quorumNotice(const run::RunView& view)
+{
+    const run::VotersPoint* lowest = lowestKnown(view);
+    if (lowest == nullptr || std::ranges::any_of(view.steps, [](const run::StepView& step) {
+            return step.span == procedure::Span::Outage && step.startedAt;
+        })) {
+        return {};
+    }
+    const bool hasVoters = countsVoters(view.cluster.rules);
+    if (lowest->ready < view.majority) {
+        return (hasVoters ? Text::tr(
+                    "Quorum was lost during this run: the number of ready voters fell to %1 of %2.")
+                          : Text::tr("The availability rules were not met during this run: the "
+                                     "number of ready nodes fell to %1 of %2."))
+            .arg(lowest->ready, lowest->voters);
+    }
+    // Nothing is known before the first responses, which is no cause for concern.
+    const auto first = std::ranges::find_if(view.votersSeen, &run::VotersPoint::known);
+    if (std::ranges::all_of(first, view.votersSeen.end(), &run::VotersPoint::known)) {
+        return {};
+    }
+    return hasVoters
+               ? Text::tr("For part of this run, too few nodes responded to confirm quorum.")
+               : Text::tr("For part of this run, too few nodes responded to confirm availability.");
+}
+
 QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
                 const History& history)
 {
@@ -175,7 +211,7 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
     if (!view.cause.isEmpty()) {
         out += QStringLiteral("<p><b>Cause:</b> %1</p>\n").arg(escaped(view.cause.english()));
     }
-    out += QStringLiteral("</div>\n") + attentionText(view);
+    out += quorumParagraph(view) + QStringLiteral("</div>\n") + attentionText(view);
     out += factsList(view, plan, now);
     out += heading(QStringLiteral("Versions")) + nodesTable(nodeLines(plan, history));
     out += heading(countsVoters(plan.cluster.rules) ? QStringLiteral("Voters ready")

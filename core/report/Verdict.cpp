@@ -284,7 +284,10 @@ void Verifier::judgeRun()
 void Verifier::judgePage(const Replayed& run, const QJsonObject& report)
 {
     const QString id = QStringLiteral("page");
-    const QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
+    QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
+    if (m_manifest.program == QLatin1String("quorate 0.3.0")) {
+        page.remove(quorumParagraph(run.view));
+    }
     if (page.toUtf8() == contentOr(kPageName)) {
         pass(id, Text::tr("report.html matches the journal"));
     } else if (m_manifest.program == m_reader.program) {

@@ -2,6 +2,7 @@
 #include "ui/connect/AccessPage.h"
 
 #include "core/base/VisibleText.h"
+#include "ui/common/TypedPath.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
@@ -211,7 +212,7 @@ platform::Given AccessPage::files() const
 {
     platform::Given given;
     for (const QLineEdit* field : m_fields) {
-        if (const QString path = field->text().trimmed(); !path.isEmpty()) {
+        if (const QString path = typedPath(*field); !path.isEmpty()) {
             given[field->objectName()] = {path};
         }
     }

@@ -2,6 +2,7 @@
 #include "ui/connect/ConnectDialog.h"
 
 #include "core/service/cluster/Environments.h"
+#include "ui/common/TypedPath.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
@@ -304,9 +305,9 @@ void ConnectDialog::goOn()
 {
     switch (m_controller->state()) {
     case State::Source:
-        if (QFileInfo(m_source->text()).isFile()
+        if (QFileInfo(typedPath(*m_source)).isFile()
             || m_source->text().endsWith(QStringLiteral(".json"))) {
-            m_controller->useFile(m_source->text());
+            m_controller->useFile(typedPath(*m_source));
         } else {
             m_controller->useAddress(m_source->text());
         }

@@ -2,6 +2,7 @@
 #include "ui/connect/HostsPage.h"
 
 #include "ui/common/Format.h"
+#include "ui/common/TypedPath.h"
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
@@ -245,7 +246,7 @@ void HostsPage::showSystem()
                 tr("This definition was tested only against a simulation, not against the real "
                    "product. Test the hosts first, and compare the result with the product's own "
                    "console. The cluster starts in read-only mode, which you can turn off in the "
-                   "Cluster menu."));
+                   "Cluster menu. Press F1 to see which accounts and keys you need."));
         }
     } else if (m_system->currentIndex() >= 0) {
         const Error& error =
@@ -292,7 +293,7 @@ service::HostList HostsPage::hostList() const
     static const QRegularExpression separator(QStringLiteral("(?:[\\s,;]|#.*)+"));
     service::HostList list{.name = m_name->text().trimmed(),
                            .hosts = m_hosts->toPlainText().split(separator, Qt::SkipEmptyParts),
-                           .sshConfig = hasSsh() ? m_config->text().trimmed() : QString()};
+                           .sshConfig = hasSsh() ? typedPath(*m_config) : QString()};
     for (const auto& [id, field] : m_settings) {
         if (const QString value = field->text().trimmed(); !value.isEmpty()) {
             list.settings[id] = value;
@@ -303,7 +304,7 @@ service::HostList HostsPage::hostList() const
             list.secrets[id] = std::make_shared<const Secret>(field->text().toUtf8());
         }
     }
-    list.caFile = m_caFile ? m_caFile->text().trimmed() : QString();
+    list.caFile = m_caFile ? typedPath(*m_caFile) : QString();
     list.apiUser = m_apiUser ? m_apiUser->text().trimmed() : QString();
     return list;
 }

@@ -164,7 +164,8 @@ void GuideWindow::showList()
     if (m_list->count() > 0) {
         m_list->setCurrentRow(0);
     } else {
-        m_text->setPlainText(tr("No page contains \"%1\".").arg(m_search->text()));
+        m_text->setPlainText(
+            tr("No page contains \"%1\". The guide is in English.").arg(m_search->text()));
     }
 }
 

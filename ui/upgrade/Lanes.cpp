@@ -90,8 +90,8 @@ LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& g
         }
         const SegmentState state =
             waitsForPerson(view, step) ? SegmentState::Waiting : segmentOf(step.state);
-        LaneSegment segment{step.id.value, step.title.translated(), {}, {},
-                            state,         detailOf(step, now)};
+        LaneSegment segment{step.id.value, step.title.translated(),  {}, {},
+                            state,         detailOf(view, step, now)};
         if (step.startedAt) {
             segment.start = *step.startedAt;
             segment.end = step.endedAt.value_or(state == SegmentState::Running

@@ -5,6 +5,7 @@
 
 #include "core/base/ShellQuote.h"
 #include "ui/common/Format.h"
+#include "ui/upgrade/RunWords.h"
 
 #include <QCoreApplication>
 
@@ -69,17 +70,21 @@ QString scriptOf(const act::Command& command, const QStringList& steps)
     return lines.join(u'\n');
 }
 
-QString outcomeOf(const run::StepView& step, TimePoint now)
+QString outcomeOf(const run::RunView& view, const run::StepView& step, TimePoint now)
 {
+    if (const Text refused = refusedCheckText(view);
+        !refused.isEmpty() && waitsForPerson(view, step)) {
+        return refused.translated();
+    }
     const bool isOver = step.state == run::StepState::Done || step.state == run::StepState::Skipped
                         || step.state == run::StepState::Failed;
     return localTimes((isOver ? step.result : step.waitingFor).translated(), now);
 }
 } // namespace
 
-QString detailOf(const run::StepView& step, TimePoint now)
+QString detailOf(const run::RunView& view, const run::StepView& step, TimePoint now)
 {
-    QStringList parts{outcomeOf(step, now)};
+    QStringList parts{outcomeOf(view, step, now)};
     if (step.startedAt) {
         parts.append(QObject::tr("Started at %1").arg(clockSecondsText(*step.startedAt)));
     }
@@ -200,7 +205,7 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
         row.state = waitsForPerson(view, step)
                         ? markOf(run::RunPhase::Paused)
                         : markOf(step.isUndecided ? run::StepState::Waiting : step.state);
-        row.waitingFor = outcomeOf(step, now);
+        row.waitingFor = outcomeOf(view, step, now);
         row.since = step.startedAt;
         row.limitAt = step.limitAt;
         row.expected = step.expected;

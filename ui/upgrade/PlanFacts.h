@@ -28,7 +28,7 @@ struct StepRow {
 [[nodiscard]] std::vector<StepRow> stepRows(const procedure::Plan& plan);
 [[nodiscard]] std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now);
 /// What a step waits for or how it ended, with its start time and timeout.
-[[nodiscard]] QString detailOf(const run::StepView& step, TimePoint now);
+[[nodiscard]] QString detailOf(const run::RunView& view, const run::StepView& step, TimePoint now);
 [[nodiscard]] SnapshotTableModel<StepRow>* makePlanTableModel(QObject* parent);
 [[nodiscard]] SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent);
 

@@ -2,6 +2,7 @@
 #include "ui/upgrade/RunPage.h"
 
 #include "core/base/VisibleText.h"
+#include "core/report/Report.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
@@ -287,13 +288,16 @@ void RunPage::refreshOffers(const run::RunView& view)
 void RunPage::refreshAttention(const run::RunView& view)
 {
     if (run::isEnded(view.phase)) {
-        const bool isDoubtful = view.phase == run::RunPhase::Cancelled
-                                || (view.phase == run::RunPhase::Succeeded && view.isUnverified);
+        const Text quorum = report::quorumNotice(view);
+        const bool isDoubtful =
+            view.phase == run::RunPhase::Cancelled
+            || (view.phase == run::RunPhase::Succeeded && (view.isUnverified || !quorum.isEmpty()));
         const StateMark mark =
             isDoubtful ? StateMark{Glyph::Triangle, Tone::Warn, {}} : markOf(view.phase);
-        m_attention->setNotice(mark.glyph, mark.tone,
-                               localTimes(Text::sentences({view.cause, view.sentence}).translated(),
-                                          m_context.clock.now()));
+        m_attention->setNotice(
+            mark.glyph, mark.tone,
+            localTimes(Text::sentences({view.cause, view.sentence, quorum}).translated(),
+                       m_context.clock.now()));
         return;
     }
     if (!view.attention) {
@@ -310,11 +314,12 @@ void RunPage::refreshAttention(const run::RunView& view)
     const auto& attention = *view.attention;
     // GuidedStep shows the instructions.
     const Text next = attention.code == QLatin1String("manual") ? view.advice : attention.next;
-    m_attention->setNotice(
-        attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
-        attention.isFailure() ? Tone::Bad : Tone::Warn,
-        localTimes(Text::sentences({attention.title, attention.unharmed, next}).translated(),
-                   m_context.clock.now()));
+    m_attention->setNotice(attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
+                           attention.isFailure() ? Tone::Bad : Tone::Warn,
+                           localTimes(Text::sentences({refusedCheckText(view), attention.title,
+                                                       attention.unharmed, next})
+                                          .translated(),
+                                      m_context.clock.now()));
 }
 
 void RunPage::refreshSide(const run::RunView& view)

@@ -166,7 +166,7 @@ void RunProgress::refresh()
     }
     m_board->showRun(*m_view, m_groups, chosen);
     m_detail->setText(chosen < m_view->steps.size()
-                          ? detailOf(m_view->steps[chosen], m_context.clock.now())
+                          ? detailOf(*m_view, m_view->steps[chosen], m_context.clock.now())
                           : QString());
     m_output->showStep(*m_view, StepId{m_chosen});
 }

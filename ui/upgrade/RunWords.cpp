@@ -13,6 +13,12 @@ bool stoppedBecause(const run::RunView& view, const char* code)
     return view.attention && view.attention->code == QLatin1String(code);
 }
 
+Text refusedCheckText(const run::RunView& view)
+{
+    return stoppedBecause(view, "gate-refused") ? Text::tr("The latest quorum check failed")
+                                                : Text();
+}
+
 bool canEndAndPlan(const run::RunView& view)
 {
     return view.attention && view.attention->isFailure() && !view.isEnding;

@@ -6,6 +6,9 @@
 namespace quorate::ui {
 
 [[nodiscard]] bool stoppedBecause(const run::RunView& view, const char* code);
+/// Marks the reason for such a stop as a past result, since the nodes may have recovered. Empty
+/// unless the run has stopped at a quorum check.
+[[nodiscard]] Text refusedCheckText(const run::RunView& view);
 [[nodiscard]] bool canEndAndPlan(const run::RunView& view);
 /// Once a run has ended, its steps can no longer close obligations.
 [[nodiscard]] QString stateText(const run::ObligationView& obligation, bool ended);

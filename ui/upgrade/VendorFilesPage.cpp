@@ -2,6 +2,7 @@
 #include "ui/upgrade/VendorFilesPage.h"
 
 #include "ui/common/Format.h"
+#include "ui/common/TypedPath.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Labels.h"
@@ -150,7 +151,7 @@ void VendorFilesPage::verify()
         m_shownPath = m_files->lines().first();
         m_controller.chooseFiles({.paths = m_files->lines(),
                                   .sha256 = sumsIn(m_sums->lines()),
-                                  .keyring = m_keyring->text().trimmed(),
+                                  .keyring = typedPath(*m_keyring),
                                   .version = m_version->text().trimmed()});
     }
 }

@@ -3,6 +3,7 @@
 
 #include "ui/cluster/Practice.h"
 #include "ui/common/Format.h"
+#include "ui/common/TypedPath.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
@@ -69,7 +70,7 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
     m_column->addStretch(1);
     const auto start = [this] {
         if (!m_path->text().trimmed().isEmpty()) {
-            m_controller.choosePackage(m_path->text().trimmed());
+            m_controller.choosePackage(typedPath(*m_path));
         }
     };
     connect(read, &QPushButton::clicked, this, start);
@@ -156,7 +157,7 @@ void PackagePage::dragEnterEvent(QDragEnterEvent* event)
 void PackagePage::dropEvent(QDropEvent* event)
 {
     m_path->setText(event->mimeData()->urls().front().toLocalFile());
-    m_controller.choosePackage(m_path->text());
+    m_controller.choosePackage(typedPath(*m_path));
 }
 
 ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, QWidget* parent)

@@ -81,6 +81,26 @@ TEST_F(RunRecovery, AStepThatMayBeSkippedIsNotShownAsRunning)
     EXPECT_EQ(stepRows(view, fixtures::sceneTime())[current].state.word, u"Waiting");
 }
 
+TEST_F(RunRecovery, AFailedQuorumCheckReplacesWhatItsStepWasWaitingFor)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    view.phase = run::RunPhase::Paused;
+    view.attention.emplace().code = QStringLiteral("gate-refused");
+    const auto current = std::size_t(view.stepNumber - 1);
+    EXPECT_EQ(stepRows(view, fixtures::sceneTime())[current].waitingFor,
+              u"The latest quorum check failed");
+}
+
+TEST_F(RunRecovery, ASuccessfulRunStillSaysThatQuorumWasLost)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    view.phase = run::RunPhase::Succeeded;
+    view.majority = 2;
+    view.votersSeen = {{.at = fixtures::sceneTime(), .ready = 1, .voters = 3}};
+    show(view);
+    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().contains(u"Quorum was lost"));
+}
+
 TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
 {
     run::RunView view = fixtures::runAtNodeTwo();

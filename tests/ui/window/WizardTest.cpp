@@ -9,6 +9,7 @@
 
 #include <QCheckBox>
 #include <QDateTimeEdit>
+#include <QDir>
 #include <QProgressBar>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -86,6 +87,13 @@ TEST_F(WizardStart, SaysWhichProcedureOfOnesOwnIsLeftOutAndWhy)
         << notice->text().toStdString();
     EXPECT_TRUE(notice->text().contains(QStringLiteral("Correct the file")))
         << notice->text().toStdString();
+}
+
+TEST_F(Wizard, ATypedPathMayBeginWithATilde)
+{
+    find<QLineEdit>("packageEdit")->setText(QStringLiteral("~/update (1).qpkg"));
+    press("packageReadButton");
+    EXPECT_EQ(controller().packagePath(), QDir::home().filePath(QStringLiteral("update (1).qpkg")));
 }
 
 TEST_F(Wizard, NoProcedureIsLeftOutWhenAllAreGood)

@@ -191,6 +191,21 @@ TEST(RunPage, NamesTheCheckBehindAnAcceptedWarning)
                     .contains(QStringLiteral("<li>Not confirmed by Quorate: ")
                               + run.plan.checks.back().title.english()));
 }
+
+TEST(RunPage, BeginsWithALossOfQuorumUnlessItWasPlanned)
+{
+    const auto topOf = [](const run::RunView& view) {
+        return runHtml(view, upgradedRun().plan, *view.startedAt).section(u"</div>"_qs, 0, 0);
+    };
+    EXPECT_FALSE(topOf(viewWithVoters({kUnknown, 3, 2, 3})).contains(u"Warning"));
+    EXPECT_TRUE(topOf(viewWithVoters({3, kUnknown, 3})).contains(u"to confirm quorum"));
+    run::RunView lost = viewWithVoters({3, 2, kUnknown, 1, 3});
+    lost.steps.emplace_back().span = procedure::Span::Outage;
+    EXPECT_TRUE(topOf(lost).contains(u"Quorum was lost during this run"));
+    lost.steps.back().startedAt = lost.startedAt;
+    EXPECT_FALSE(topOf(lost).contains(u"Warning"));
+}
+
 TEST(VotersChart, HasOneRiseOrFallForEachChange)
 {
     const run::RunView view = viewWithVoters({3, 3, 2, 2, 3, 2, 3, 3});

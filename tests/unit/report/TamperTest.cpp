@@ -365,8 +365,9 @@ EvidenceVerdict judgedFormer(const char* run, const std::function<void(Entries&)
 
 TEST(Tamper, EvidenceOfAnEarlierReleaseStaysIntact)
 {
-    for (const char* run : {"0.2.0-succeeded", "0.2.0-failed", "0.2.0-waiting", "0.2.0-interrupted",
-                            "0.3.0-succeeded", "0.3.0-failed", "0.3.0-waiting"}) {
+    for (const char* run :
+         {"0.2.0-succeeded", "0.2.0-failed", "0.2.0-waiting", "0.2.0-interrupted",
+          "0.3.0-succeeded", "0.3.0-failed", "0.3.0-waiting", "0.3.0-quorum-lost"}) {
         const EvidenceVerdict verdict = judgedFormer(run, [](Entries&) {});
         EXPECT_EQ(verdict.standing(), Standing::Intact)
             << run << ": " << verdict.sentence().english().toStdString();
