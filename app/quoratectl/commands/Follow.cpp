@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
+#include "core/report/Report.h"
 
 #include <QTimer>
 
@@ -200,6 +201,9 @@ private:
             printJson(line);
         } else {
             printHead(view.sentence);
+            if (const Text quorum = report::quorumNotice(view); !quorum.isEmpty()) {
+                print(quorum);
+            }
             if (view.attention) {
                 if (view.attention->title != view.sentence) {
                     print(view.attention->title);

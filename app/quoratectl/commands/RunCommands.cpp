@@ -5,6 +5,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/JobLog.h"
+#include "core/report/Report.h"
 #include "core/run/Machine.h"
 
 #include <QTimer>
@@ -239,7 +240,9 @@ void sayRun(Session& session)
         return;
     }
     printHead(view->title);
-    print(Text::join({view->id.value, run::displayName(view->phase), view->sentence}, " · "));
+    print(Text::join({view->id.value, run::displayName(view->phase), view->sentence,
+                      report::quorumNotice(*view)},
+                     " · "));
     if (view->attention) {
         if (view->attention->title != view->sentence) {
             print(view->attention->title);
