@@ -46,6 +46,7 @@ Text commandFor(const Error& error)
         {QStringLiteral("request-file-taken"), "quoratectl cert request -o FILE"},
         {QStringLiteral("ambiguous-dates"), "--dates dmy|mdy|ymd"},
         {QStringLiteral("counted-twice"), "--replace"},
+        {QStringLiteral("overlaps-other-file"), "--zone NAME"},
         {QStringLiteral("no-date"), "--date YYYY-MM-DD"},
         {QStringLiteral("no-columns"), "--column start=NAME --column end=NAME"},
     };
@@ -54,11 +55,13 @@ Text commandFor(const Error& error)
                               : Text();
 }
 
-/// Undated lmstat output is reported with the code of an undated log, though no option helps.
+/// Some errors are reported with the code of a related one, though its option does not help.
 Error published(Error error)
 {
     if (error.code == QLatin1String("undated-lmstat")) {
         error.code = QStringLiteral("no-date");
+    } else if (error.code == QLatin1String("overlaps-other-file")) {
+        error.code = QStringLiteral("counted-twice");
     }
     return error;
 }

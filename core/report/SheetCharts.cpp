@@ -63,7 +63,8 @@ void drawDates(Pages& pages, const Plot& plot, const metering::Zone& zone)
     std::erase_if(times, [&plot](qint64 time) { return time < plot.from || time >= plot.until; });
     const double y = plot.area.bottom();
     for (std::size_t at = 0; at < times.size(); at += (times.size() - 1) / kDateLabelsMax + 1) {
-        const double x = plot.x(times[at]);
+        const qint64 end = at + 1 < times.size() ? times[at + 1] : plot.until;
+        const double x = (plot.x(times[at]) + plot.x(end)) / 2;
         const QDateTime local = QDateTime::fromMSecsSinceEpoch(zone.toLocal(times[at]), Qt::UTC);
         pages.pdf().drawLine({{x, y}, {x, y + kTickLength}}, kAxisPen);
         pages.put({x, y + kTickLength}, QLocale::c().toString(local, QLatin1String(format)),

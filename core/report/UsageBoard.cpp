@@ -27,7 +27,12 @@ Selection selectionOf(const Usage& usage, const UsageQuestion& question, const Z
         selection.from = midnightOf(question.first, zone);
         selection.until = midnightOf(question.last.addDays(1), zone);
     } else if (question.days > 0 && usage.until() > 0) {
-        selection.from = (usage.until() - question.days * kDayMs) / kHourMs * kHourMs;
+        // A session that ends at midnight does not begin another day.
+        const Sessions& all = usage.sessions();
+        const qint64 last =
+            std::max(usage.until() - 1, all.size() > 0 ? all.start(all.size() - 1) : 0);
+        selection.from =
+            zone.toUtc((zone.toLocal(last) / kDayMs + 1 - question.days) * kDayMs).time;
     }
     return selection;
 }

@@ -45,10 +45,9 @@ struct ImportMemory {
 struct FileImport {
     PastImport file{};
     std::vector<std::pair<PastImport, metering::Reading>> replaced{};
-    /// The file as earlier imports that are not replaced read it. If they would count any of its
-    /// rows again, the import fails with `refusal`.
-    std::vector<metering::Reading> kept{};
-    Error refusal{};
+    /// The file as earlier imports that are not replaced read it. If one of them would count any
+    /// of its rows again, the import fails with the error beside it.
+    std::vector<std::pair<metering::Reading, Error>> kept{};
 };
 
 [[nodiscard]] Result<ImportMemory> importMemory(UsageDatabase& database);

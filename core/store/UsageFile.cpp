@@ -3,23 +3,49 @@
 
 #include "core/base/PlainFile.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 
 namespace quorate::store {
 namespace {
 
-/// Reads the file as the earlier imports did, to find the rows that they added.
-Result<void> addEarlier(FileImport& import, QFile& file, const std::vector<PastImport>& earlier,
+constexpr qsizetype kFilesNamedMax = 3;
+
+/// The names of the files among `imports` that were read in `zone`, those nearest to `file` first.
+Text filesReadIn(const QString& zone, std::vector<PastImport> imports, const PastImport& file)
+{
+    std::erase_if(imports, [&zone](const PastImport& past) { return past.zone() != zone; });
+    std::ranges::stable_sort(
+        imports, {}, [&file](const PastImport& past) { return std::abs(past.start - file.start); });
+    QStringList names;
+    for (const PastImport& past : imports) {
+        names.append(QFileInfo(past.path).fileName());
+    }
+    names.removeDuplicates();
+    TextList shown = verbatim(names.mid(0, kFilesNamedMax));
+    if (const qsizetype more = names.size() - shown.size(); more > 0) {
+        shown.append(Text::tr("%n other files", "%n other file", more));
+    }
+    return shown.isEmpty() ? Text() : Text::list(shown);
+}
+
+/// Reads the file as its own earlier imports did, to find the rows that they added.
+Result<void> addEarlier(FileImport& import, QFile& file, const ImportMemory& memory,
                         bool isReplacement)
 {
-    for (const PastImport& past : earlier) {
+    const Error refusal = makeError(
+        ErrorKind::Validation, QStringLiteral("counted-twice"), memory.repeatText(import.file),
+        Text::tr("To avoid counting its usage twice, import it with the earlier settings. If those "
+                 "were wrong, replace the earlier import"));
+    for (const PastImport& past : memory.conflictsWith(import.file)) {
         file.seek(0);
         auto reading = metering::readUsage(file, past.options());
         if (reading && isReplacement) {
             reading->source = past.path;
             import.replaced.emplace_back(past, *std::move(reading));
         } else if (reading) {
-            import.kept.push_back(*std::move(reading));
+            import.kept.emplace_back(*std::move(reading), refusal);
         } else if (isReplacement) {
             return fail(reading.error().withContext(file.fileName()));
         }
@@ -27,35 +53,62 @@ Result<void> addEarlier(FileImport& import, QFile& file, const std::vector<PastI
     return {};
 }
 
-/// Adds `file` as it would be read in each other zone that was ever used, because another export
-/// may have contained the same rows. Returns those zones.
-QStringList addOtherZones(std::vector<PastImport>& earlier, const ImportMemory& memory,
-                          const PastImport& file)
+/// `file` as it would be read in each zone that only other files used, because another export may
+/// have contained the same rows.
+std::vector<PastImport> inOtherZones(const ImportMemory& memory, const PastImport& file)
 {
     const QString own = file.zone();
-    QStringList zones;
+    const std::vector<PastImport> earlier = memory.conflictsWith(file);
+    std::vector<PastImport> others;
     for (const QString& zone : memory.importZones()) {
         PastImport other = file;
         other.settings[u"zone"] = zone;
         if (!own.isEmpty() && zone != own
             && std::ranges::count(earlier, other.settings, &PastImport::settings) == 0) {
-            earlier.push_back(other);
-            zones.append(zone);
+            others.push_back(other);
         }
     }
-    return zones;
+    return others;
 }
 
-/// `repeat` is empty if the rows came from another file, read in one of `zones`.
-Error countedTwice(const Text& repeat, const QStringList& zones)
+/// `other` is one of inOtherZones.
+Error overlapError(const ImportMemory& memory, const PastImport& other)
 {
-    const Text overlap =
-        Text::tr("Some rows of this file were already imported with another time zone (%1)")
-            .arg(Text::list(zones));
     return makeError(
-        ErrorKind::Validation, QStringLiteral("counted-twice"), repeat.isEmpty() ? overlap : repeat,
-        Text::tr("Its usage would be counted twice, so import it with the earlier settings. If "
-                 "those were wrong, import the earlier file again to replace them"));
+        ErrorKind::Validation, QStringLiteral("overlaps-other-file"),
+        Text::tr("Some rows of this file were already imported with another time zone (%1), which "
+                 "was used for %2")
+            .arg(other.zone(), filesReadIn(other.zone(), memory.imports, other)),
+        Text::tr("If that time zone is wrong, correct the earlier import first. Otherwise, import "
+                 "this file with the time zone %1, so that no row is counted twice")
+            .arg(other.zone()));
+}
+
+/// Rows are stored once, so a replacement also moves those that other files have in common with it.
+TextList leftBehindNotes(const FileImport& import, std::vector<PastImport> imports)
+{
+    QStringList zones;
+    for (const auto& replaced : import.replaced) {
+        const PastImport& old = replaced.first;
+        zones.append(old.zone());
+        std::erase_if(imports, [&old](const PastImport& past) {
+            return past.fingerprint == old.fingerprint;
+        });
+    }
+    zones.removeDuplicates();
+    TextList notes;
+    for (const QString& zone : zones) {
+        const Text files = filesReadIn(zone, imports, import.file);
+        if (!zone.isEmpty() && zone != import.file.zone() && !files.isEmpty()) {
+            notes.append(
+                Text::tr(
+                    "The previous time zone (%1) was also used for %2. Any rows that also occur in "
+                    "this file have moved to the new time zone. If the previous one is "
+                    "wrong for other files, replace their imports too")
+                    .arg(zone, files));
+        }
+    }
+    return notes;
 }
 
 } // namespace
@@ -72,16 +125,14 @@ Result<void> checkPreview(UsageStore& store, const PastImport& file,
     if (!memory) {
         return fail(memory.error());
     }
-    std::vector<PastImport> others;
-    addOtherZones(others, *memory, file);
-    for (const PastImport& other : others) {
+    for (const PastImport& other : inOtherZones(*memory, file)) {
         metering::ReadOptions options = other.options();
         options.rowsMax = metering::Preview::kRowsMax;
         source.seek(0);
         const auto reading = metering::readUsage(source, options);
         const auto isStored = reading ? store.hasRowsOf(*reading, preview) : false;
         if (!isStored || *isStored) {
-            return fail(isStored ? countedTwice({}, {other.zone()}) : isStored.error());
+            return fail(isStored ? overlapError(*memory, other) : isStored.error());
         }
     }
     return {};
@@ -107,11 +158,16 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     if (!memory) {
         return fail(memory.error());
     }
-    std::vector<PastImport> conflicts = memory->conflictsWith(*self);
-    const Text repeat = memory->repeatText(*self);
-    const QStringList zones = addOtherZones(conflicts, *memory, *self);
-    FileImport import{.file = *self, .refusal = countedTwice(repeat, zones)};
-    const auto found = addEarlier(import, file, conflicts, options.isReplacement);
+    FileImport import{.file = *self};
+    const auto found = addEarlier(import, file, *memory, options.isReplacement);
+    const bool isCompared =
+        memory->conflictsWith(*self).size() == import.replaced.size() + import.kept.size();
+    for (const PastImport& other : inOtherZones(*memory, *self)) {
+        file.seek(0);
+        if (auto shifted = metering::readUsage(file, other.options())) {
+            import.kept.emplace_back(*std::move(shifted), overlapError(*memory, other));
+        }
+    }
     const bool hasUsage = reading->rows > reading->unreadable;
     // The key is made now, because colleagues who may only read cannot make it.
     const auto key = found ? store.pseudonymKey() : fail(found.error());
@@ -130,15 +186,16 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                                                       : Outcome::Complete;
     if (outcome == Outcome::Nothing) {
         reading->notes.prepend(Text::tr("The file contains no readable usage data"));
+    } else {
+        reading->notes += leftBehindNotes(import, memory->imports);
     }
     const bool hasAdded = added->sessions.added + added->denials.added > 0;
-    return ImportedFile{
-        .outcome = outcome,
-        .reading = *std::move(reading),
-        .added = *added,
-        .repeat = repeat,
-        .mayCountTwice = hasAdded && conflicts.size() > import.replaced.size() + import.kept.size(),
-        .hasReplaced = hasUsage && !import.replaced.empty()};
+    return ImportedFile{.outcome = outcome,
+                        .reading = *std::move(reading),
+                        .added = *added,
+                        .repeat = memory->repeatText(*self),
+                        .mayCountTwice = hasAdded && !isCompared,
+                        .hasReplaced = hasUsage && !import.replaced.empty()};
 }
 
 } // namespace quorate::store

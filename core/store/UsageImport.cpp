@@ -185,20 +185,20 @@ Result<bool> UsageImport::withdraw(const metering::Reading& earlier, const Impor
                     : m_sources.forgetCaveats(earlier).map([differs] { return differs; });
 }
 
-/// Withdraws the imports that are replaced. True if one that stays read rows differently.
-Result<bool> UsageImport::handleEarlier(const FileImport& file, const Import& import)
+/// Withdraws the imports that are replaced. Not null if one that stays read rows differently.
+Result<const Error*> UsageImport::handleEarlier(const FileImport& file, const Import& import)
 {
     for (const auto& replaced : file.replaced) {
-        if (auto removed = withdraw(replaced.second, import, false); !removed) {
-            return removed;
+        if (const auto removed = withdraw(replaced.second, import, false); !removed) {
+            return fail(removed.error());
         }
     }
-    for (const metering::Reading& kept : file.kept) {
-        if (auto differs = withdraw(kept, import, true); !differs || *differs) {
-            return differs;
+    for (const auto& [kept, refusal] : file.kept) {
+        if (const auto differs = withdraw(kept, import, true); !differs || *differs) {
+            return differs ? Result<const Error*>(&refusal) : fail(differs.error());
         }
     }
-    return false;
+    return nullptr;
 }
 
 Result<void> UsageImport::merge(const metering::Reading& reading, const FileImport* file,
@@ -232,16 +232,17 @@ Result<void> UsageImport::merge(const metering::Reading& reading, const FileImpo
                     Text::tr("Import fewer columns as attributes"));
     }
     written = m_names.addNames(import.names, before);
-    const auto isDoubled = written && file != nullptr ? handleEarlier(*file, import)
-                                                      : written.map([] { return false; });
-    written = isDoubled ? addMarks(import, added) : fail(isDoubled.error());
+    const auto refusal = written && file != nullptr
+                             ? handleEarlier(*file, import)
+                             : written.map([]() -> const Error* { return nullptr; });
+    written = refusal ? addMarks(import, added) : fail(refusal.error());
     written = written ? addDays(import, UsageKind::Sessions, added) : written;
     written = written && (reading.seenAt || reading.isPoolList) ? closeGone(import, added.sessions)
                                                                 : written;
     written = written && reading.cluster.isEmpty() ? settle(import, added.sessions) : written;
     written = written ? addDays(import, UsageKind::Denials, added) : written;
-    if (written && *isDoubled && added.sessions.added + added.denials.added > 0) {
-        return fail(file->refusal);
+    if (written && *refusal != nullptr && added.sessions.added + added.denials.added > 0) {
+        return fail(**refusal);
     }
     for (metering::PoolSize size : reading.pools) {
         size.pool = metering::PoolKey{size.pool, reading.cluster}.text();

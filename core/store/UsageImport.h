@@ -45,7 +45,7 @@ private:
                                      UsageAdded& added);
     [[nodiscard]] Result<bool> withdraw(const metering::Reading& earlier, const Import& import,
                                         bool isDryRun);
-    [[nodiscard]] Result<bool> handleEarlier(const FileImport& file, const Import& import);
+    [[nodiscard]] Result<const Error*> handleEarlier(const FileImport& file, const Import& import);
     [[nodiscard]] Result<void> addMarks(const Import& import, UsageAdded& added);
     [[nodiscard]] Result<void> settle(const Import& import, metering::MergeCounts& counts);
     [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);

@@ -325,7 +325,7 @@ void ImportDialog::showProblems()
 {
     const auto& preview = m_controller.preview();
     if (m_controller.error()) {
-        m_notice->setError(*m_controller.error());
+        showImportError(*m_notice, *m_controller.error());
     } else if (!preview) {
         m_notice->setNotice(Glyph::Ring, Tone::Unknown, tr("Reading the file…"));
     } else if (!preview->error) {
@@ -344,6 +344,17 @@ void ImportDialog::showProblems()
                             visibleText(Text::sentences({why.message, why.cure}).translated()));
     } else {
         m_notice->setError(why);
+    }
+}
+
+void showImportError(NoticeBar& notice, const Error& error)
+{
+    if (error.code == QLatin1String("overlaps-other-file")
+        || error.code == QLatin1String("counted-twice")) {
+        notice.setNotice(Glyph::Cross, Tone::Bad,
+                         visibleText(Text::sentences({error.message, error.cure}).translated()));
+    } else {
+        notice.setError(error);
     }
 }
 

@@ -67,4 +67,7 @@ private:
     QPushButton* m_import = nullptr;
 };
 
+/// Shows why a file cannot be imported, or any other error.
+void showImportError(NoticeBar& notice, const Error& error);
+
 } // namespace quorate::ui

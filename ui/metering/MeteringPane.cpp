@@ -16,6 +16,7 @@
 #include "ui/metering/UsageWords.h"
 #include "ui/metering/WeekMap.h"
 
+#include <QFileInfo>
 #include <QPointer>
 #include <QVBoxLayout>
 
@@ -65,6 +66,9 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     m_scope = new ScopeLabel(m_context, this);
     column->addWidget(m_scope);
     column->addWidget(makeBar());
+    m_imported = new NoticeBar(theme, this);
+    m_imported->setObjectName(QStringLiteral("importResult"));
+    column->addWidget(m_imported);
     m_outcome = new NoticeBar(theme, this);
     m_outcome->setObjectName(QStringLiteral("meteringNotice"));
     column->addWidget(m_outcome);
@@ -100,16 +104,11 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
         startAfresh(tr("The import was undone."));
         m_rejectedRows = m_rejectedBefore;
     });
-    connect(m_outcome, &NoticeBar::actionChosen, m_controller, &MeteringController::undoImport);
+    connect(m_imported, &NoticeBar::actionChosen, this, [this] {
+        m_imported->hide();
+        m_controller->undoImport();
+    });
     connect(m_headline, &NoticeBar::actionChosen, this, &MeteringPane::showRejected);
-    connect(m_controller, &MeteringController::workEnded, this,
-            [this](const QString& outcome, const std::optional<Error>& error) {
-                if (error) {
-                    m_outcome->setError(*error);
-                } else {
-                    showOutcome(Glyph::Check, Tone::Ok, outcome);
-                }
-            });
     showState();
 }
 
@@ -118,24 +117,30 @@ QWidget* MeteringPane::makeBar()
     auto* bar = new UsageBar(m_context, *m_controller, this);
     connect(bar, &UsageBar::importWanted, this, &MeteringPane::askImport);
     connect(bar, &UsageBar::placeChanged, this, [this] { startAfresh({}); });
-    connect(bar, &UsageBar::answered, this,
-            [this](const QString& sentence) { showOutcome(Glyph::Ring, Tone::Plain, sentence); });
+    connect(m_controller, &MeteringController::workEnded, this,
+            [this](const QString& outcome, const std::optional<Error>& error) {
+                if (error) {
+                    showImportError(*m_outcome, *error);
+                } else {
+                    m_outcome->setNotice(Glyph::Check, Tone::Ok, outcome);
+                }
+            });
+    connect(bar, &UsageBar::answered, this, [this](const QString& sentence) {
+        m_outcome->setNotice(Glyph::Ring, Tone::Plain, sentence);
+    });
     return bar;
 }
 
-void MeteringPane::showOutcome(Glyph glyph, Tone tone, const QString& text)
-{
-    m_outcome->setNotice(glyph, tone, text,
-                         m_controller->canUndoImport() ? tr("Undo import") : QString());
-}
 void MeteringPane::startAfresh(const QString& notice)
 {
     for (auto& [id, news] : m_news) {
         news.forget();
     }
     m_outcome->setNotice(Glyph::Check, Tone::Ok, notice);
-    m_rejectedRows = {};
+    m_imported->hide();
+    m_rejectedRows.clear();
 }
+
 QWidget* MeteringPane::makeCharts()
 {
     const Theme& theme = m_context.theme;
@@ -280,7 +285,7 @@ void MeteringPane::showBoard()
     const report::UsageFacts& facts = board.facts;
     const UsageHeadline headline = headlineOf(board, m_controller->zone());
     m_headline->setNotice(headline.glyph, headline.tone, headline.text,
-                          m_rejectedRows.table.rows.empty() ? QString() : tr("Show rejected rows"));
+                          m_rejectedRows.empty() ? QString() : tr("Show rejected rows"));
     m_deleted->setText(deletedWords(facts.deleted, m_controller->zone()));
     m_deleted->setVisible(facts.deleted.until != 0);
     const QStringList zones =
@@ -323,6 +328,7 @@ void MeteringPane::previewImport(const QString& path)
             connect(dialog, &ImportDialog::chosen, this,
                     [this, path, dialog](const metering::ReadOptions& options) {
                         m_previewedNotes = dialog->controller().preview()->reading.notes;
+                        m_imported->hide();
                         m_outcome->setNotice(Glyph::Ring, Tone::Unknown, tr("Importing…"));
                         m_controller->importFile(path, options);
                     });
@@ -334,29 +340,37 @@ void MeteringPane::showImported(const store::ImportedFile& file)
 {
     const metering::Reading& reading = file.reading;
     const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete;
-    showOutcome(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
-                importWords(file, std::exchange(m_previewedNotes, {})));
+    m_outcome->setNotice(Glyph::None, Tone::Plain, {});
+    m_imported->setNotice(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
+                          importWords(file, std::exchange(m_previewedNotes, {})),
+                          m_controller->canUndoImport() ? tr("Undo import") : QString());
     m_rejectedBefore = m_rejectedRows;
-    const auto listed = qint64(reading.troubles.size());
-    m_rejectedRows = {
-        .tone = Tone::Warn,
-        .title = tr("Rejected rows"),
-        .text = sentences(
-            {Text::tr("%n rows were rejected.", "%n row was rejected.", reading.unreadable)
-                 .translated(),
-             listed < reading.unreadable ? tr("The first %1 are listed.").arg(listed) : QString(),
-             tr("Correct the file and import it again. Rows that are already stored are not "
-                "counted twice.")}),
-        .table = {.head = {tr("Line"), tr("Reason")}}};
-    for (const metering::Trouble& trouble : reading.troubles) {
-        m_rejectedRows.table.rows.push_back(
-            {QString::number(trouble.line), visibleText(trouble.text.translated())});
+    m_rejectedRows.erase(reading.source);
+    if (!reading.troubles.empty()) {
+        m_rejectedRows[reading.source] = {reading.unreadable, reading.troubles};
     }
 }
 
 void MeteringPane::showRejected()
 {
-    m_context.dialogs.showMessage(m_rejectedRows, [] {});
+    DialogTable table{.head = {tr("File"), tr("Line"), tr("Reason")}};
+    qint64 count = 0;
+    for (const auto& [path, rejected] : m_rejectedRows) {
+        count += rejected.count;
+        for (const metering::Trouble& trouble : rejected.listed) {
+            table.rows.push_back({visibleText(QFileInfo(path).fileName()),
+                                  QString::number(trouble.line),
+                                  visibleText(trouble.text.translated())});
+        }
+    }
+    const auto listed = qint64(table.rows.size());
+    const QString words =
+        sentences({Text::tr("%n rows were rejected.", "%n row was rejected.", count).translated(),
+                   listed < count ? tr("Only %1 of them are listed.").arg(listed) : QString(),
+                   tr("Correct the file and import it again. Rows that are already stored are not "
+                      "counted twice.")});
+    m_context.dialogs.showMessage(
+        {.tone = Tone::Warn, .title = tr("Rejected rows"), .text = words, .table = table}, [] {});
 }
 
 } // namespace quorate::ui

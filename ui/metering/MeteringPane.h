@@ -47,16 +47,18 @@ private:
     void previewImport(const QString& path);
     void showImported(const store::ImportedFile& file);
     void showRejected();
-    void showOutcome(Glyph glyph, Tone tone,
-                     const QString& text);   ///< offers to undo the last import
     void startAfresh(const QString& notice); ///< after the stored data was replaced
     void noteUnreached();
 
     const UiContext m_context;
     MeteringController* m_controller = nullptr;
     bool m_isLoaded = false;
-    Message m_rejectedRows;                             ///< of the last import
-    Message m_rejectedBefore;                           ///< restored when the last import is undone
+    struct Rejected {
+        qint64 count = 0;
+        std::vector<metering::Trouble> listed{};
+    };
+    std::map<QString, Rejected> m_rejectedRows;         ///< of each file's last import, by path
+    std::map<QString, Rejected> m_rejectedBefore;       ///< restored when the last import is undone
     TextList m_previewedNotes;                          ///< not repeated after the import
     Reading<std::vector<platform::LiveSession>> m_live; ///< what the cluster itself lists
     /// Polls each cluster for new usage. Each Reading's value is the next cursor.
@@ -64,7 +66,8 @@ private:
     ScopeLabel* m_scope = nullptr;
     PageStack* m_pages = nullptr; ///< the empty page or the board
     EmptyState* m_empty = nullptr;
-    NoticeBar* m_outcome = nullptr; ///< an import's result, or an error
+    NoticeBar* m_imported = nullptr; ///< the last import's result; offers to undo it
+    NoticeBar* m_outcome = nullptr;  ///< any other result, or an error
     NoticeBar* m_headline = nullptr;
     TextLabel* m_deleted = nullptr;    ///< says which period has only sums
     TextLabel* m_otherZones = nullptr; ///< says that imports had another time zone than the view

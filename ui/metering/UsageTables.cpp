@@ -77,6 +77,18 @@ PoolLook lookOf(const report::PoolUse& use)
     return {Glyph::Ring, Tone::Unknown, word};
 }
 
+/// Marks a row of peaks only if licences were short.
+PoolLook peakLook(const SheetRow& row)
+{
+    const report::PoolState state =
+        report::poolState(row.cells.value(QStringLiteral("peak")).toInt(),
+                          row.cells.value(QStringLiteral("licences")).toInt());
+    const QString word = report::stateText(state).translated();
+    return state >= report::PoolState::Full         ? PoolLook{Glyph::Cross, Tone::Bad, word}
+           : state == report::PoolState::NearlyFull ? PoolLook{Glyph::Triangle, Tone::Warn, word}
+                                                    : PoolLook();
+}
+
 QString licencesText(const report::PoolUse& use)
 {
     if (use.licences == use.peakLicences) {
@@ -199,6 +211,10 @@ SheetTableModel* makeSheetTableModel(report::UsageTable table, const metering::Z
         add("start", QObject::tr("Start of period"));
         add("peak", QObject::tr("Peak"));
         add("licences", QObject::tr("Licences"));
+        columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("Status")},
+                           .text = [](const Row& row) { return peakLook(row).word; },
+                           .tone = [](const Row& row) { return peakLook(row).tone; },
+                           .glyph = [](const Row& row) { return peakLook(row).glyph; }});
     } else {
         add("name", table == report::UsageTable::Hosts ? QObject::tr("Host") : QObject::tr("Name"),
             false);

@@ -192,8 +192,8 @@ QString rangeWords(const report::UsageQuestion& question)
     const int days = question.days;
     switch (days) {
     case 0: return QObject::tr("All data");
-    case 1: return QObject::tr("Last 24 hours");
-    default: return QObject::tr("Last %1 days").arg(days);
+    case 1: return QObject::tr("Last day of data");
+    default: return QObject::tr("Last %1 days of data").arg(days);
     }
 }
 

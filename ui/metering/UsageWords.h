@@ -38,7 +38,7 @@ void askZone(const Theme& theme, const QString& current, QWidget* parent,
 /// "With 80 licences, 14 requests would have been denied, on 3 different days. …"
 [[nodiscard]] QString whatIfWords(const report::UsageBoard& board, int licences,
                                   const metering::WhatIf& found, const metering::Zone& zone);
-/// "Last 30 days", "All data", "March 2026"
+/// "Last 30 days of data", "All data", "March 2026"
 [[nodiscard]] QString rangeWords(const report::UsageQuestion& question);
 [[nodiscard]] QString periodWords(metering::Period period);               ///< "By day"
 [[nodiscard]] QString fieldWord(const metering::Names& names, int field); ///< "Machine"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
-#include "app/quoratectl/EditDistance.h"
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/MeterReport.h"
@@ -19,7 +18,6 @@ using metering::Reading;
 using store::UsageStore;
 
 constexpr auto kUsageFile = "usage.db";
-constexpr qsizetype kPoolsNamedMax = 5;
 
 [[nodiscard]] Result<std::unique_ptr<UsageStore>> openUsage(const Arguments& arguments)
 {
@@ -156,7 +154,8 @@ void warnOfImportZone(const Arguments& arguments, UsageStore& store, const Readi
         printError(
             Text::tr(
                 "Warning: The file was read in this computer's time zone (%1), but earlier usage "
-                "was imported in %2. If that is wrong, repeat the command with --zone %3 --replace")
+                "was imported in %2. To correct the time zone of this file, repeat the command "
+                "with --zone %3 --replace")
                 .arg(zone.name(), Text::list(zones), zones.front()));
     }
 }
@@ -221,16 +220,11 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
     known.removeDuplicates();
     std::ranges::transform(known, known.begin(),
                            [&names](const QString& key) { return names.shownPool(key); });
-    // Typos count first, so that "CAD" is closer to "CAD Pro" than to "Sim".
-    std::ranges::stable_sort(known, {}, [&pool](const QString& other) {
-        const qsizetype edits = editDistance(pool.toLower(), other.toLower());
-        return std::pair(edits - std::max<qsizetype>(other.size() - pool.size(), 0), edits);
-    });
     printError(Text::sentences(
         {Text::tr("A new pool \"%1\" was created, which has no usage data").arg(pool),
-         known.isEmpty() ? Text()
-                         : Text::tr("Existing pools, most similar first: %1")
-                               .arg(known.mid(0, kPoolsNamedMax).join(QStringLiteral(", ")))}));
+         known.isEmpty()
+             ? Text()
+             : Text::tr("Existing pools, most similar first: %1").arg(closestNames(pool, known))}));
     printError(
         Text::tr(
             "If the name is wrong, remove the pool with: quoratectl meter pools \"%1\" --delete")
@@ -414,11 +408,11 @@ Commands meterCommands()
     const OptionSpec csvOption{"--csv", "", Text::tr("print CSV")};
     const OptionSpec pdfOption{
         "--pdf", "", Text::tr("write a PDF to standard output, or to the file given with -o")};
-    const auto reporting = [&](std::vector<OptionSpec> own) {
+    const Text byPeriod = Text::tr("period for peaks: hour, day, week or month (default: day)");
+    const Text byNothing = Text::tr("has no effect on this command");
+    const auto reporting = [&](const Text& by, std::vector<OptionSpec> own) {
         own.insert(own.end(),
-                   {{"--by", "WHAT",
-                     Text::tr("period for peaks (hour, day, week or month), or the field to group "
-                              "sessions by")},
+                   {{"--by", "WHAT", by},
                     fromOption,
                     {"--to", "TIME", Text::tr("end of the period; a date includes that whole day")},
                     {"--where", "FIELD=VALUE",
@@ -437,17 +431,18 @@ Commands meterCommands()
          Text::tr("Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output"),
          meterImportOptions(zoneOption, databaseOption), inZone(import)},
         {"meter sessions", "", Text::tr("List sessions, or show totals with --by"),
-         reporting({{"--open", "", Text::tr("show only sessions that have not ended")}}),
+         reporting(Text::tr("field to group sessions by, such as user or product"),
+                   {{"--open", "", Text::tr("show only sessions that have not ended")}}),
          onUsage(reportUsage)},
-        {"meter peaks", "", Text::tr("Show peak concurrent usage"), reporting({}),
+        {"meter peaks", "", Text::tr("Show peak concurrent usage"), reporting(byPeriod, {}),
          onUsage(reportUsage)},
-        {"meter hosts", "", Text::tr("Show users, sessions and hours for each host"), reporting({}),
-         onUsage(reportUsage)},
+        {"meter hosts", "", Text::tr("Show users, sessions and hours for each host"),
+         reporting(byNothing, {}), onUsage(reportUsage)},
         {"meter denials", "", Text::tr("Show denied licence requests and their outcome"),
-         reporting({withinOption}), onUsage(reportUsage)},
+         reporting(byNothing, {withinOption}), onUsage(reportUsage)},
         {"meter report", "",
          Text::tr("Create a report with the result, peaks, usage, denials and a forecast"),
-         reporting({withinOption, licencesOption}), onUsage(reportUsage)},
+         reporting(byPeriod, {withinOption, licencesOption}), onUsage(reportUsage)},
         {"meter keep",
          "[DAYS]",
          Text::tr("Show or set how many days detailed records are kept"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/MeterReport.h"
 
+#include "app/quoratectl/EditDistance.h"
 #include "app/quoratectl/Output.h"
 #include "core/base/Clock.h"
 #include "core/base/PlainFile.h"
@@ -166,6 +167,43 @@ void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Se
     return selection;
 }
 
+/// What --where can match in `field`. A negative field stands for the cluster.
+QStringList storedValues(const metering::Names& names, int field)
+{
+    const int table = field < 0 ? int(metering::field::Pool) : field;
+    QStringList values;
+    for (quint32 id = 1; id < names.tables[std::size_t(table)].size(); ++id) {
+        const QString text = names.text(table, id);
+        values.append(field < 0                        ? names.clusterOf(text)
+                      : field == metering::field::Pool ? names.shownPool(text)
+                                                       : text);
+    }
+    values.removeAll(QString());
+    values.removeDuplicates();
+    return values;
+}
+
+/// Warns of each --where that matches nothing, because its value may be mistyped.
+void warnOfUnknownValues(const Arguments& arguments, const report::UsageReport& asked)
+{
+    const metering::Names& names = asked.usage.names();
+    for (const QString& condition : arguments.values("--where")) {
+        const int field = names.fieldCalled(condition.section(u'=', 0, 0));
+        const QString value = condition.section(u'=', 1);
+        const QStringList known = storedValues(names, field);
+        if (value.isEmpty() || known.contains(value)
+            || (field == metering::field::Pool && !names.poolsCalled(value).isEmpty())) {
+            continue;
+        }
+        const bool isHidden = field >= 0 && asked.names.shown(field, value) != value;
+        printError(Text::sentences(
+            {Text::tr("Warning: No stored usage matches --where %1").arg(condition),
+             known.isEmpty() || isHidden ? Text()
+                                         : Text::tr("Stored names, most similar first: %1")
+                                               .arg(closestNames(value, known))}));
+    }
+}
+
 [[nodiscard]] Result<qint64> withinOption(const Arguments& arguments)
 {
     constexpr int kMinutesMax = 7 * 24 * 60;
@@ -308,6 +346,23 @@ void warnOfZones(const QStringList& overlooked, const Zone& zone)
     }
 }
 
+QString closestNames(const QString& name, const QStringList& known)
+{
+    constexpr qsizetype kNamedMax = 5;
+    // Typos count first, so that "CAD" is closer to "CAD Pro" than to "Sim".
+    std::multimap<std::pair<qsizetype, qsizetype>, QString> ranked;
+    for (const QString& other : known) {
+        const qsizetype edits = editDistance(name.toLower(), other.toLower());
+        ranked.emplace(std::pair(edits - std::max<qsizetype>(other.size() - name.size(), 0), edits),
+                       other);
+    }
+    QStringList closest;
+    for (auto next = ranked.begin(); next != ranked.end() && closest.size() < kNamedMax; ++next) {
+        closest.append(next->second);
+    }
+    return closest.join(QStringLiteral(", "));
+}
+
 Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
                         const std::vector<Sheet>& sheets, const Zone& zone, const QJsonObject& more)
 {
@@ -389,6 +444,7 @@ Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zon
     auto written = writeUsage(arguments, asked, *denials, *sheets);
     if (written) { // last, so that a long table does not push it out of sight
         warnOfZones(overlookedZones(arguments, store, zone, days), zone);
+        warnOfUnknownValues(arguments, asked);
     }
     return written;
 }

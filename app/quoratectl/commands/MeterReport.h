@@ -18,6 +18,8 @@ timeOption(const Arguments& arguments, const char* option, const metering::Zone&
                                           const std::vector<qint64>& times);
 /// Names those zones on standard error, if there are any.
 void warnOfZones(const QStringList& overlooked, const metering::Zone& zone);
+/// The few of `known` that are most similar to `name`, separated by commas.
+[[nodiscard]] QString closestNames(const QString& name, const QStringList& known);
 /// Writes the sheets as --json, --csv, --pdf or a text table, to the -o file or standard output.
 /// Returns the exit code. The members of `more` are added to the JSON object.
 [[nodiscard]] Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,

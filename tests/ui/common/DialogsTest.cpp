@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/ui/common/DialogsFake.h"
 #include "ui/common/dialog/WidgetDialogs.h"
@@ -237,6 +238,34 @@ TEST_F(RealDialogs, TextAndChoicesAndFiles)
     ASSERT_NE(dialog, nullptr);
     dialog->reject();
     EXPECT_EQ(file, QString());
+}
+
+TEST_F(RealDialogs, SavingAddsTheSuffixAndAsksBeforeThatReplacesAFile)
+{
+    test::TempDir folder;
+    std::optional<QString> saved;
+    const auto saveAs = [&](const char* name) {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        saved.reset();
+        dialogs->askSaveFile({.fileName = text("usage.pdf")},
+                             [&](const QString& path) { saved = path; });
+        QDialog* dialog = window.findChild<QFileDialog*>();
+        dialog->findChild<QLineEdit*>(text("fileNameEdit"))->setText(folder.path(text(name)));
+        dialog->accept();
+        test::drainEvents();
+    };
+    saveAs("nov.txt");
+    EXPECT_EQ(saved, folder.path(text("nov.txt")));
+    saveAs("nov");
+    EXPECT_EQ(saved, folder.path(text("nov.pdf")));
+    const QString existing = folder.write(text("nov.pdf"), "old");
+    saveAs("nov");
+    ASSERT_FALSE(saved.has_value());
+    button("confirmButton")->click();
+    EXPECT_EQ(saved, existing);
+    saveAs("nov");
+    qobject_cast<QDialog*>(button("confirmButton")->window())->reject();
+    EXPECT_EQ(saved, QString());
 }
 
 TEST(DialogsFake, AnswersFromItsQueuesAndCountsWhatWasNotExpected)

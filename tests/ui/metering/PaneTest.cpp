@@ -118,7 +118,7 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     EXPECT_EQ(pane->controller().data()->sessions.sessions().start(0) % metering::kDayMs, 0)
         << "09:00 in Tokyo";
     EXPECT_EQ(pane->controller().board().facts.peak, 1U);
-    EXPECT_EQ(find<NoticeBar>("meteringNotice").text(),
+    EXPECT_EQ(find<NoticeBar>("importResult").text(),
               text("1 record was added. 2 rows were rejected."));
     EXPECT_TRUE(headline().contains(text("2 rows of usage.csv could not be imported")));
     auto* showRejected = find<NoticeBar>("usageHeadline").findChild<QPushButton*>();
@@ -129,12 +129,15 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     showRejected->click();
     ASSERT_EQ(dialogs.messages.size(), 1U);
     ASSERT_EQ(dialogs.messages[0].table.rows.size(), 2U);
-    EXPECT_EQ(dialogs.messages[0].table.rows[1].front(), text("4"));
+    EXPECT_EQ(dialogs.messages[0].table.rows[1].first(2), text("usage.csv 4").split(u' '));
 
     preview("open.csv", "user,product,start,end\nc,P,02/03/2026,03/03/2026\n");
     EXPECT_FALSE(find<QAbstractButton>("importButton").isEnabled()) << "which number is the day?";
     pick("importDatesCombo", 1);
     confirmImport(2);
+    EXPECT_TRUE(showRejected->isVisible()) << "usage.csv is still incomplete";
+    preview("usage.csv", "user,product,start,end\nb,P,2026-03-01 11:00,2026-03-01 12:00\n");
+    confirmImport(3);
     EXPECT_FALSE(showRejected->isVisible());
     EXPECT_EQ(dialogs.unexpected, 0);
 }
@@ -145,11 +148,12 @@ TEST_F(Metering, UndoesTheLastImport)
     preview("more.csv", "user,product,start,end\nx,P,2025-04-01 01:00,2025-04-01 02:00\n");
     confirmImport(11);
     EXPECT_EQ(pane->controller().board().facts.peak, 5U);
-    auto& notice = find<NoticeBar>("meteringNotice");
+    auto& notice = find<NoticeBar>("importResult");
     EXPECT_EQ(notice.findChild<QPushButton*>()->text(), text("Undo import"));
     notice.findChild<QPushButton*>()->click();
     ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.peak == 4; }));
-    EXPECT_EQ(notice.text(), text("The import was undone."));
+    EXPECT_FALSE(notice.isVisible());
+    EXPECT_EQ(find<NoticeBar>("meteringNotice").text(), text("The import was undone."));
     EXPECT_FALSE(pane->controller().canUndoImport());
 }
 
@@ -283,6 +287,38 @@ TEST_F(Metering, AnswersForLastMarchAndForNothingBesideIt)
     EXPECT_EQ(peaks->index(0, 3).data().toString(), text("1"));
     EXPECT_EQ(peaks->index(1, 3).data().toString(), text("2"));
     EXPECT_TRUE(exported(0).contains(text("2025-02-24T")));
+}
+
+TEST_F(Metering, CountsWholeDaysBackFromTheEndOfTheData)
+{
+    openThreeMonths();
+    MeteringController& controller = pane->controller();
+    controller.importFile(
+        home.write(text("v.csv"),
+                   "user,product,start,end\nx,P,2025-04-05T09:00Z,2025-04-05T22:00Z\n"),
+        {});
+    ASSERT_TRUE(
+        test::waitUntil([&] { return controller.data()->sessions.sessions().size() == 11; }));
+    controller.setZone(metering::Zone::called(text("Europe/Berlin")).value());
+    for (const auto& [days, from] : {std::pair(1, "2025-04-05T00:00:00+02:00"),
+                                     {30, "2025-03-07T00:00:00+01:00"},
+                                     {7, "2025-03-30T00:00:00+01:00"}}) {
+        controller.ask({.days = days});
+        settle();
+        EXPECT_EQ(report::isoIn(controller.board().selection.from.value_or(0), controller.zone()),
+                  text(from));
+    }
+    EXPECT_EQ(find<QPushButton>("rangeButton").text(), text("Last 7 days of data"));
+}
+
+TEST_F(Metering, MarksPeaksAboveTheLicences)
+{
+    openThreeMonths();
+    pane->controller().setPool({}, {{text("P"), 0, 3}}, {.pool = text("P")});
+    find<QTabBar>("usageTabs").setCurrentIndex(6);
+    const auto* peaks = find<TableView>("peakTable").proxy();
+    ASSERT_TRUE(test::waitUntil([&] { return peaks->index(1, 5).data() == text("Exceeded"); }));
+    EXPECT_EQ(peaks->index(0, 5).data().toString(), QString());
 }
 
 TEST_F(Metering, TakesAnyDatesAndSaysWhenThereAreNoData)

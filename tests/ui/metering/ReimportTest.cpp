@@ -57,8 +57,9 @@ TEST_F(Reimport, UndoRestoresTheZoneAndTheRejectedRowsEvenAfterAnExport)
     exported(0);
     ASSERT_TRUE(test::waitUntil(
         [&] { return find<NoticeBar>("meteringNotice").text().startsWith(text("Saved")); }));
-    ASSERT_TRUE(actionOf("meteringNotice").isVisible());
-    clickAndReload(actionOf("meteringNotice"));
+    EXPECT_FALSE(actionOf("meteringNotice").isVisible());
+    ASSERT_TRUE(actionOf("importResult").isVisible());
+    clickAndReload(actionOf("importResult"));
     EXPECT_EQ(viewZone(), text("Europe/Berlin"));
     EXPECT_TRUE(actionOf("usageHeadline").isVisible());
     preview("u.csv", kOneSession);
@@ -73,7 +74,7 @@ TEST_F(Reimport, PreselectsTheFilesOwnZoneAndKeepsTheChosenView)
     importIn("Asia/Tokyo", "v.csv",
              "user,product,start,end\nb,P,2026-03-02 09:00,\nb,P,2026-03-02 09:00,\n");
     EXPECT_EQ(viewZone(), text("Europe/Berlin"));
-    EXPECT_EQ(find<NoticeBar>("meteringNotice").text(),
+    EXPECT_EQ(find<NoticeBar>("importResult").text(),
               text("1 record was added. 1 duplicate row was ignored."));
     preview("u.csv", kOneSession);
     EXPECT_EQ(find<QComboBox>("importZoneCombo").currentText(), text("Europe/Berlin"));
@@ -101,10 +102,27 @@ TEST_F(Reimport, ThePreviewRefusesAnExportThatOverlapsOneInAnotherZone)
     EXPECT_TRUE(button.isEnabled());
     importDialog()->controller().setZone({});
     ASSERT_TRUE(test::waitUntil([&] { return !button.isEnabled(); }));
-    EXPECT_TRUE(
-        find<NoticeBar>("importNotice").text().contains(text("another time zone (Europe/Berlin)")));
+    EXPECT_EQ(find<NoticeBar>("importNotice").text(),
+              text("Some rows of this file were already imported with another time zone "
+                   "(Europe/Berlin), which was used for u.csv. If that time zone is wrong, correct "
+                   "the earlier import first. Otherwise, import this file with the time zone "
+                   "Europe/Berlin, so that no row is counted twice."));
     importDialog()->controller().setZone(metering::Zone::called(text("Europe/Berlin")).value());
     confirmImport(2);
+}
+
+TEST_F(Reimport, CorrectsTwoOverlappingExportsOneAfterTheOther)
+{
+    const QByteArray longer = QByteArray(kOneSession) + "b,P,2026-03-02 09:00,2026-03-02 10:00\n";
+    importIn("Asia/Tokyo", "u.csv", kOneSession);
+    importIn("Asia/Tokyo", "v.csv", longer);
+    importIn("Europe/Berlin", "u.csv", kOneSession);
+    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("also used for v.csv")));
+    importIn("Europe/Berlin", "v.csv", longer);
+    const auto& sessions = pane->controller().data()->sessions.sessions();
+    ASSERT_EQ(sessions.size(), 2U);
+    EXPECT_EQ(sessions.start(0) % metering::kDayMs, 8 * metering::kHourMs);
+    EXPECT_EQ(sessions.start(1) % metering::kDayMs, 8 * metering::kHourMs);
 }
 
 TEST_F(Reimport, AsksForNoLicencesForSessionsWithoutAProduct)

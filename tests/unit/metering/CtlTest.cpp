@@ -163,6 +163,43 @@ TEST_F(MeterCommand, RefusesAFileImportedInAnotherZoneUnlessItIsReplaced)
     EXPECT_EQ(sessions[0][text("start")], text("2024-05-01T06:00:00Z"));
 }
 
+TEST_F(MeterCommand, AdvisesTheEarlierZoneForAnOverlapWithAnotherFile)
+{
+    const QByteArray rows = "user,product,start,end\na,P,2024-05-01 08:00,2024-05-01 09:00\n";
+    folder.write(text("a.csv"), rows);
+    folder.write(text("b.csv"), rows + "b,P,2024-05-02 08:00,2024-05-02 09:00\n");
+    run("meter import a.csv --zone Europe/Berlin");
+    for (const char* command : {"meter import b.csv --zone UTC --json",
+                                "meter import b.csv --zone UTC --json --replace"}) {
+        const auto said = run(command);
+        EXPECT_EQ(said.exitCode, 1) << command;
+        EXPECT_EQ(json(said)[text("error")][text("code")], text("counted-twice"));
+        EXPECT_THAT(said.errors.toStdString(),
+                    testing::ContainsRegex("a.csv.*Europe/Berlin.*--zone"));
+        EXPECT_FALSE(said.errors.contains("--replace"));
+    }
+}
+
+TEST_F(MeterCommand, WarnsOfAFilterThatMatchesNothing)
+{
+    folder.write(
+        text("use.csv"),
+        "user,product,start,end\nanna,Sim,2024-05-01T08:00Z,\nanna,CAD Pro,2024-05-01T08:00Z,\n");
+    run("meter import use.csv");
+    for (const QByteArray command : {"sessions", "peaks", "hosts", "denials", "report"}) {
+        const auto said =
+            run(QByteArray("meter " + command + " --where product=CAD --json").constData());
+        EXPECT_THAT(said.errors.toStdString(),
+                    testing::ContainsRegex("product=CAD.*: CAD Pro, Sim"));
+        EXPECT_FALSE(json(said).isEmpty());
+    }
+    EXPECT_EQ(run("meter peaks --where product=CAD").exitCode, 0);
+    EXPECT_EQ(run("meter peaks --where pool=Sim --where user=anna --from 2025-01-01").errors, "");
+    EXPECT_TRUE(run("meter peaks --where cluster=prod").errors.contains("cluster=prod"));
+    const QByteArray hidden = run("meter peaks --where user=ann --pseudonyms").errors;
+    EXPECT_TRUE(hidden.contains("user=ann") && !hidden.contains("anna")) << hidden.toStdString();
+}
+
 TEST_F(MeterCommand, WarnsIfTheComputersZoneDiffersFromThatOfAnImport)
 {
     folder.write(text("use.csv"),

@@ -159,6 +159,48 @@ TEST_F(RepeatedImports, AreRecognisedInAnOverlappingExportWithAnotherName)
     EXPECT_EQ(load().sessions().size(), 3U);
 }
 
+const QByteArray kSharedRow = "jon,CAD,2024-06-04 08:00,2024-06-04 09:00\n";
+const QByteArray kFirstExport =
+    kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n" + kSharedRow;
+const QByteArray kSecondExport =
+    kUndoHead + kSharedRow + "eva,CAD,2024-06-05 08:00,2024-06-05 09:00\n";
+
+TEST_F(RepeatedImports, NeverReplaceTheRowsOfAnotherFile)
+{
+    options.zone = metering::Zone::called(text("Asia/Tokyo")).value();
+    take(kUndoHead + "ken,CAD,2024-06-04 08:00,2024-06-04 09:00\n", "tokyo.csv");
+    options.zone = metering::Zone::called(text("Europe/Berlin")).value();
+    take(kFirstExport, "a.csv");
+    const std::string before = rows();
+    options = {.zone = metering::Zone(), .isReplacement = true};
+    const auto refused = tryImport(kSecondExport, "b.csv");
+    ASSERT_FALSE(refused);
+    EXPECT_THAT(refused.error().message.english().toStdString(),
+                testing::EndsWith("(Europe/Berlin), which was used for a.csv"));
+    EXPECT_EQ(rows(), before);
+    options.zone = metering::Zone::called(text("Europe/Berlin")).value();
+    EXPECT_FALSE(take(kSecondExport, "b.csv").hasReplaced);
+}
+
+TEST_F(RepeatedImports, CorrectTwoOverlappingFilesInEitherOrder)
+{
+    for (const auto& [first, second] :
+         {std::pair(kFirstExport, kSecondExport), {kSecondExport, kFirstExport}}) {
+        startOver();
+        options = {.zone = metering::Zone()};
+        take(first, "a.csv");
+        take(second, "b.csv");
+        options = {.zone = metering::Zone::called(text("Europe/Berlin")).value(),
+                   .isReplacement = true};
+        EXPECT_TRUE(mentions(take(first, "a.csv").reading.notes, "(UTC) was also used for b.csv."));
+        EXPECT_FALSE(mentions(take(second, "b.csv").reading.notes, "was also used"));
+        EXPECT_EQ(
+            rows(),
+            "eva@ CAD 05 06:00-05 07:00; ida@ CAD 03 06:00-03 07:00; jon@ CAD 04 06:00-04 07:00");
+        EXPECT_EQ(usage->imports()->importZones(), QStringList(text("Europe/Berlin")));
+    }
+}
+
 TEST_F(RepeatedImports, AreAcceptedIfTheOtherSettingsChangeNoRow)
 {
     const QByteArray june = kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n";

@@ -36,6 +36,17 @@ protected:
     }
     /// The first page as pixels.
     std::string picture() { return poppler("pdftoppm", {test::text("-gray"), m_file}); }
+    /// The left edge of the first `word` on the page.
+    double leftOf(const char* word)
+    {
+        const QString boxes = QString::fromStdString(
+            poppler("pdftotext", {test::text("-bbox"), m_file, test::text("-")}));
+        return boxes.split(u'\n')
+            .filter(test::text(">%1<").arg(test::text(word)))
+            .value(0)
+            .section(u'"', 1, 1)
+            .toDouble();
+    }
     std::string fonts() { return poppler("pdffonts", {m_file}); }
 
 private:
@@ -104,6 +115,18 @@ TEST_F(Pdf, EveryPageHasTheHeadingsAndItsNumber)
     EXPECT_EQ(copied.count(test::text("User")), 3);
     EXPECT_TRUE(QString(copied).remove(u' ').contains(test::text("Page3of3")));
 }
+TEST_F(Pdf, CentresEachDateUnderItsBar)
+{
+    UsageChart chart;
+    for (qint64 day = 0; day < 3; ++day) { // 31 January to 2 February
+        chart.bars.push_back({(day + 30) * metering::kDayMs, (day + 31) * metering::kDayMs, 1});
+    }
+    writeSheets({}, {.charts = {chart}});
+    const double barWidth = leftOf("Feb") - leftOf("Jan");
+    ASSERT_GT(barWidth, 0);
+    EXPECT_NEAR((leftOf("Jan") - leftOf("0")) / barWidth, 0.5, 0.1);
+}
+
 TEST_F(Pdf, OmitsEmptyTablesAndColumnsAndAlignsNumbers)
 {
     const Sheet hours{

@@ -10,6 +10,7 @@
 #include <QApplication>
 #include <QDialogButtonBox>
 #include <QFileDialog>
+#include <QFileInfo>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -24,11 +25,12 @@ struct DialogWords {
 Message messageOf(const Error& error)
 {
     const ErrorText text = errorText(error);
+    const QString advice = ErrorText{.unharmed = text.unharmed, .next = text.next}.sentences();
     return {.tone = error.kind == ErrorKind::Precondition || error.kind == ErrorKind::Cancelled
                         ? Tone::Warn
                         : Tone::Bad,
             .title = text.title,
-            .text = text.sentences(),
+            .text = (text.happened + QLatin1String("\n\n") + advice).trimmed(),
             .details = text.details};
 }
 
@@ -215,7 +217,23 @@ void WidgetDialogs::askSaveFile(const FileQuestion& question, std::function<void
     QFileDialog* dialog = makeFileDialog(question);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->selectFile(question.fileName);
-    openFileDialog(dialog, std::move(answer));
+    // Not setDefaultSuffix: Qt may add that after a native dialog has checked for an existing file.
+    const QString suffix = QFileInfo(question.fileName).suffix();
+    openFileDialog(dialog, [this, suffix, answer = std::move(answer)](const QString& typed) {
+        const bool isBare =
+            !typed.isEmpty() && !suffix.isEmpty() && QFileInfo(typed).suffix().isEmpty();
+        const QString path = isBare ? QString(typed + u'.' + suffix) : typed;
+        if (!isBare || !QFileInfo::exists(path)) {
+            answer(path);
+            return;
+        }
+        confirm({.title = DialogWords::tr("Replace file"),
+                 .action = DialogWords::tr("Replace file"),
+                 .consequence =
+                     DialogWords::tr("%1 already exists. Its contents will be lost.").arg(path),
+                 .destructive = true},
+                [answer, path](bool yes) { answer(yes ? path : QString()); });
+    });
 }
 
 void WidgetDialogs::askDirectory(const FileQuestion& question, std::function<void(QString)> answer)
