@@ -49,7 +49,9 @@ void membership(const Evidence& evidence, List& list)
                                     .arg(evidence.nameOf(record.id))});
             }
         } else if (!inFile) {
-            unlisted(evidence, record.id, list);
+            if (role != Role::Learner) { // Quorate adopts a new member once it votes
+                unlisted(evidence, record.id, list);
+            }
         } else if (answer && answer->self.learner && evidence.isVoter(record.id)) {
             list.push_back(
                 {DisagreementKind::Membership, Severity::Warning,

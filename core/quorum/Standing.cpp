@@ -31,6 +31,13 @@ std::vector<Disagreement> shownDisagreements(const ClusterSnapshot& snapshot,
                                              const Assessment& assessment)
 {
     std::vector<Disagreement> shown = assessment.disagreements;
+    for (Disagreement& each : shown) {
+        if (each.kind == DisagreementKind::EvenVoters) {
+            each.text =
+                Text::tr("The cluster has %1 voters, and an even number adds no fault tolerance")
+                    .arg(assessment.voters);
+        }
+    }
     for (const NodeRecord& node : snapshot.nodes) {
         if (!node.last || node.last->self.voter || node.last->self.learner) {
             continue;

@@ -93,6 +93,25 @@ void showAnswer(const service::ClusterStatus& status, const NodeRecord& record,
     }
 }
 
+/// A node that has been removed, or is still joining, is nobody's peer.
+std::vector<PeerCount> seenByMembers(const service::ClusterStatus& status)
+{
+    const ClusterSnapshot& snapshot = *status.snapshot;
+    std::optional<ClusterSnapshot> members; // copied only if necessary: it can be large
+    for (size_t index = 0; index < snapshot.nodes.size(); ++index) {
+        const NodeRecord& record = snapshot.nodes[index];
+        if (record.isReachable()
+            && quorum::standingOf(snapshot, status.assessment, record)
+                   != quorum::Standing::Member) {
+            if (!members) {
+                members = snapshot;
+            }
+            members->nodes[index].last.reset();
+        }
+    }
+    return seenByPeers(members ? *members : snapshot);
+}
+
 StateMark workerMark(PeerState state, bool cordoned)
 {
     switch (state) {
@@ -266,7 +285,7 @@ std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint no
     const std::vector<NodeRecord>& nodes = status.snapshot->nodes;
     const Version newest = newestVersion(*status.snapshot);
     const std::vector<PeerCount> peers = reportsPeers(*status.snapshot)
-                                             ? seenByPeers(*status.snapshot)
+                                             ? seenByMembers(status)
                                              : std::vector<PeerCount>(nodes.size());
     const WorkerViews workers = workersIn(*status.snapshot);
     Verdicts verdicts(status.assessment);

@@ -156,12 +156,15 @@ QString whyNotText(const QList<QAction*>& actions)
 }
 
 /// What each other reachable node reports about this one.
-std::vector<KeyValueItem> peersOf(const ClusterSnapshot& snapshot, const NodeId& node,
+std::vector<KeyValueItem> peersOf(const service::ClusterStatus& status, const NodeId& node,
                                   TimePoint now)
 {
     std::vector<KeyValueItem> items;
-    for (const NodeRecord& other : snapshot.nodes) {
-        if (other.id == node) {
+    for (const NodeRecord& other : status.snapshot->nodes) {
+        if (other.id == node
+            || (other.last
+                && quorum::standingOf(*status.snapshot, status.assessment, other)
+                       != quorum::Standing::Member)) {
             continue;
         }
         if (!other.isReachable()) {
@@ -341,7 +344,7 @@ void NodesPane::refreshDetail()
     }
     const bool hasPeers = reportsPeers(*status->snapshot);
     m_peersTitle->setVisible(hasPeers);
-    const auto peers = hasPeers ? peersOf(*status->snapshot, id, now) : std::vector<KeyValueItem>();
+    const auto peers = hasPeers ? peersOf(*status, id, now) : std::vector<KeyValueItem>();
     if (peers != m_peers->items()) {
         m_peers->setItems(peers);
     }

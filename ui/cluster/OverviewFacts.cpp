@@ -15,8 +15,6 @@ namespace quorate::ui {
 namespace {
 
 constexpr int kEventsMax = 50; ///< the activity pane shows the rest
-constexpr std::chrono::hours kHistorySpan{24};
-constexpr std::chrono::minutes kHistorySpanMin{10};
 
 bool hear(const NodeRecord& from, const NodeRecord& to)
 {
@@ -246,91 +244,6 @@ QString ringCaption(const service::ClusterStatus& status)
                                 : QObject::tr("Leader: unknown"));
 }
 
-namespace {
-
-/// While no node was reachable, the voter count is unknown, whatever was recorded.
-bool isKnown(const store::HistoryPoint& point)
-{
-    return point.state != quorum::toString(quorum::ClusterState::Unknown);
-}
-
-bool isDip(const store::HistoryPoint& point)
-{
-    return isKnown(point) && point.ready < point.voters;
-}
-
-/// Explains the dips of the chart in which the cluster was smaller, but not degraded.
-Text smallerText(const service::ClusterStatus& status, TimePoint now)
-{
-    const int most = historyOf(status, now).voters;
-    Millis smaller{0};
-    TimePoint until = now;
-    for (auto point = status.history.rbegin(); point != status.history.rend(); ++point) {
-        if (isKnown(*point) && !isDip(*point) && point->voters < most) {
-            smaller += std::max(Millis(0), until - point->at);
-        }
-        until = point->at;
-    }
-    return smaller < Seconds(1)
-               ? Text()
-               : Text::tr("The cluster also ran with fewer members for %1, all of them ready.")
-                     .arg(durationText(smaller));
-}
-
-} // namespace
-
-StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
-{
-    StepChartData data;
-    // Round up to the minute (a third of a pixel) to avoid repainting every second.
-    data.end = std::chrono::ceil<std::chrono::minutes>(now);
-    const TimePoint first =
-        status.history.empty()
-            ? data.end
-            : TimePoint(std::chrono::floor<std::chrono::minutes>(status.history.front().at));
-    data.start = std::clamp<TimePoint>(first, data.end - kHistorySpan, data.end - kHistorySpanMin);
-    data.majority = status.assessment.majority;
-    data.countsVoters = countsVoters(status.identity.rules);
-    data.voters = std::max(1, status.assessment.voters);
-    for (const auto& point : status.history) {
-        data.observed.push_back(
-            {std::max(point.at, data.start), isKnown(point) ? point.ready : kNotKnown});
-        data.voters = std::max(data.voters, point.voters);
-    }
-    return data;
-}
-
-QString historyCaption(const service::ClusterStatus& status, TimePoint now)
-{
-    int dips = 0;
-    Millis below{0};
-    for (size_t index = 0; index < status.history.size(); ++index) {
-        const auto& point = status.history[index];
-        if (!isDip(point)) {
-            continue;
-        }
-        const TimePoint until =
-            index + 1 < status.history.size() ? status.history[index + 1].at : now;
-        below += std::max(Millis(0), until - point.at);
-        const bool continues = index > 0 && isDip(status.history[index - 1]);
-        dips += continues ? 0 : 1;
-    }
-    if (status.history.empty()) {
-        return QObject::tr("No history has been recorded yet.");
-    }
-    const Text text =
-        dips == 0 ? (countsVoters(status.identity.rules)
-                         ? Text::tr("All voters were ready while monitored.")
-                         : Text::tr("All nodes were ready while monitored."))
-        : below < Seconds(1)
-            ? Text::tr("A node was not ready on %n occasions, for less than a second in total.",
-                       "A node was not ready once, for less than a second.", dips)
-            : Text::tr("A node was not ready on %n occasions, for %1 in total.",
-                       "A node was not ready once, for %1.", dips)
-                  .arg(durationText(below));
-    return Text::sentences({text, smallerText(status, now)}).translated();
-}
-
 QString versionsText(const ClusterSnapshot& snapshot)
 {
     std::map<Version, QStringList> byVersion;
@@ -413,7 +326,10 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
 {
     std::vector<AttentionItem> items;
     for (const service::Need& need : needs) {
-        if (need.kind == service::Need::Kind::Access || need.kind == service::Need::Kind::Quorum) {
+        const bool isNodeDown =
+            need.kind == service::Need::Kind::Node && need.target == QLatin1String("nodes");
+        if (isNodeDown || need.kind == service::Need::Kind::Access
+            || need.kind == service::Need::Kind::Quorum) {
             continue; // reported below, per node
         }
         items.push_back({need.target, Glyph::Triangle,

@@ -25,6 +25,31 @@ Async<product::LicenceList> askLicences(service::ClusterService& cluster)
         cluster.platform(), [](platform::Licences& of) { return of.licences(); });
 }
 
+void addChange(std::vector<KeyValueItem>& items, const service::ChangeProgress& change)
+{
+    items.push_back({OverviewPane::tr("Change"), change.title.translated(), TextStyle::Body,
+                     Tone::Accent, Glyph::Turning});
+    if (change.steps > 1) {
+        items.push_back(
+            {OverviewPane::tr("Step"), dotted({OverviewPane::tr("%1 of %2")
+                                                   .arg(std::min(change.done + 1, change.steps))
+                                                   .arg(change.steps),
+                                               change.step.translated()})});
+    }
+    if (!change.message.isEmpty()) {
+        items.push_back({OverviewPane::tr("Status"), change.message.translated()});
+    }
+}
+
+void addExchange(std::vector<KeyValueItem>& items, const service::ExchangeProgress& exchange)
+{
+    items.push_back({OverviewPane::tr("Change"),
+                     exchange.isRestore ? OverviewPane::tr("Certificate rollback")
+                                        : OverviewPane::tr("Certificate replacement"),
+                     TextStyle::Body, Tone::Accent, Glyph::Turning});
+    items.push_back({OverviewPane::tr("Status"), exchange.text().translated()});
+}
+
 } // namespace
 
 OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidget* parent)
@@ -74,6 +99,16 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
             refresh();
         }
     });
+    if (context.exchanges != nullptr) {
+        connect(context.exchanges, &service::ExchangeService::progressed, this,
+                [this](const service::ExchangeProgress& progress) {
+                    m_exchanges[progress.cluster] = progress;
+                    if (progress.isEnded) {
+                        m_exchanges.erase(progress.cluster);
+                    }
+                    refreshWork();
+                });
+    }
     connect(m_table, &TableView::idActivated, this,
             [this] { Q_EMIT linkChosen(QStringLiteral("nodes")); });
 }
@@ -140,6 +175,25 @@ void OverviewPane::onOtherCluster()
 {
     m_choice->forget();
     m_licences.forget();
+    if (cluster() != nullptr) {
+        followChanges(*cluster());
+    }
+}
+
+/// The list is the receiver, because the pane is disconnected when another cluster is shown.
+void OverviewPane::followChanges(service::ClusterService& cluster)
+{
+    const ClusterId id = cluster.status()->identity.id;
+    disconnect(&cluster, nullptr, m_work, nullptr);
+    connect(&cluster, &service::ClusterService::changeProgressed, m_work,
+            [this, id](const service::ChangeProgress& progress) {
+                m_changes[id] = progress;
+                if (progress.ended) {
+                    m_changes.erase(id);
+                }
+                refreshWork();
+            });
+    connect(&cluster, &QObject::destroyed, m_work, [this, id] { m_changes.erase(id); });
 }
 
 void OverviewPane::refresh()
@@ -211,7 +265,17 @@ void OverviewPane::refreshWork()
                          dotted({actTitle(active.act).translated(), active.message.translated()}),
                          TextStyle::Body, Tone::Accent, Glyph::Turning});
     }
-    if (items.empty()) {
+    if (const auto change = m_changes.find(status->identity.id); change != m_changes.end()) {
+        addChange(items, change->second);
+    }
+    if (const auto exchange = m_exchanges.find(status->identity.id);
+        exchange != m_exchanges.end()) {
+        addExchange(items, exchange->second);
+    }
+    if (items.empty() && status->lease) { // for example, quoratectl is making a change
+        items.push_back(
+            {tr("Status"), dotted({tr("Locked for maintenance"), status->lease->note})});
+    } else if (items.empty()) {
         items.push_back({tr("Status"), tr("Idle"), TextStyle::Body, Tone::Muted});
     }
     for (const Text& title : service::openObligations(m_context.runs.runs(), status->identity.id)) {

@@ -6,6 +6,8 @@
 #include "ui/cluster/Pane.h"
 #include "ui/cluster/Reading.h"
 
+#include <map>
+
 class QMenu;
 
 namespace quorate::ui {
@@ -30,6 +32,7 @@ protected:
     void onOtherCluster() override;
 
 private:
+    void followChanges(service::ClusterService& cluster);
     void refreshWork();
     void refreshEvents();
     QWidget* makeTopRow();
@@ -51,6 +54,9 @@ private:
     NodeChoice* m_choice = nullptr;
     KeyValueList* m_work = nullptr;
     EventList* m_events = nullptr;
+    /// What is running, also on clusters that are not shown.
+    std::map<ClusterId, service::ChangeProgress> m_changes;
+    std::map<ClusterId, service::ExchangeProgress> m_exchanges;
 };
 
 } // namespace quorate::ui

@@ -368,15 +368,21 @@ void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix
 
 void MembersPage::confirm(const service::MemberWish& wish)
 {
-    const auto change = service::changeMembers(wish, *cluster());
     const QString action = !wish.newcomer ? tr("Remove")
                            : wish.leaving ? tr("Replace")
                                           : tr("Add to cluster");
-    askChange(m_context, this, {cluster()->status()->identity.id, change, action},
-              [this, title = change.title](const Result<int>& done) {
-                  showOutcome(*m_notice, title, done.has_value());
-                  m_candidates.askSoon();
-              });
+    deliver(service::withCertificateCheck(*cluster(), wish), this,
+            [this, asked = cluster(), action](const Result<service::MemberWish>& checked) {
+                if (!checked || asked != cluster()) {
+                    return;
+                }
+                const auto change = service::changeMembers(*checked, *cluster());
+                askChange(m_context, this, {cluster()->status()->identity.id, change, action},
+                          [this, title = change.title](const Result<int>& done) {
+                              showOutcome(*m_notice, title, done.has_value());
+                              m_candidates.askSoon();
+                          });
+            });
 }
 
 } // namespace quorate::ui

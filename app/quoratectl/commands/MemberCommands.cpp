@@ -74,20 +74,32 @@ std::optional<NodeId> memberNamed(const service::ClusterStatus& status, const QS
     return found == nodes.end() ? std::nullopt : std::optional(found->id);
 }
 
-void previewOrChange(Session& session, service::ClusterService& cluster,
-                     const service::MemberWish& wish)
+void showOrCarryOut(Session& session, service::ClusterService& cluster,
+                    const service::MemberWish& wish)
 {
     const auto forecast = service::forecastOf(wish, *cluster.status());
     if (!session.arguments().json()) {
         sayChecks(forecast);
     } else if (session.arguments().has("--dry-run")) {
         printJson(forecastJson(forecast));
+    } else if (wish.certificate && wish.certificate->verdict != quorum::Verdict::Yes) {
+        printError(wish.certificate->text);
     }
     if (session.arguments().has("--dry-run")) {
         session.end(forecast.refusal().isEmpty() ? kDone : kRefused);
     } else {
         carryOut(session, cluster, service::changeMembers(wish, cluster));
     }
+}
+
+void previewOrChange(Session& session, service::ClusterService& cluster,
+                     const service::MemberWish& wish)
+{
+    session.whenReady<service::MemberWish>(
+        service::withCertificateCheck(cluster, wish),
+        [&session, &cluster](const service::MemberWish& checked) {
+            showOrCarryOut(session, cluster, checked);
+        });
 }
 
 void change(Session& session, const QString& leaving, const QString& joining)

@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/MemberChanges.h"
 
+#include "core/certificate/Judge.h"
+#include "core/certificate/Read.h"
+#include "core/platform/feature/Certificates.h"
 #include "core/platform/feature/Members.h"
 #include "core/platform/feature/Products.h"
 #include "core/service/change/ProductChanges.h"
 
 #include <QPointer>
+#include <QTimer>
 
 #include <algorithm>
 
 namespace quorate::service {
 namespace {
+
+/// Our own choice: a hung node must not hold up the confirmation.
+constexpr Millis kCertificateReadMax = Seconds(5);
 
 QString memberName(const ClusterStatus& status, const NodeId& id)
 {
@@ -151,7 +158,71 @@ Async<NewcomerCheck> compareNewcomer(ClusterService& cluster, quorum::Candidate 
     return out.future();
 }
 
+/// The cluster reports host names only for its members, so the newcomer is expected in their
+/// domain. Empty if their host names do not start with their node names.
+QString expectedHost(const platform::CertificatePair& pair, const ClusterStatus& status,
+                     const QString& newcomer)
+{
+    for (const certificate::NeededName& needed : pair.names) {
+        for (const quorum::VoterVerdict& voter : status.assessment.verdicts) {
+            if (!needed.inCommonName && needed.name.startsWith(voter.node.value + u'.')) {
+                return newcomer + needed.name.mid(voter.node.value.size());
+            }
+        }
+    }
+    return {};
+}
+
+quorum::MemberCheck certificateCheck(const std::vector<platform::CertificatePair>& pairs,
+                                     const ClusterStatus& status, const quorum::Candidate& newcomer)
+{
+    quorum::MemberCheck check{
+        Text::tr("Certificate"), quorum::Verdict::Unknown,
+        Text::tr("Quorate could not check whether the cluster's certificate covers %1")
+            .arg(newcomer.name)};
+    const auto pair = std::ranges::find_if(pairs, &platform::CertificatePair::isDefault);
+    if (pair == pairs.end()) {
+        return check;
+    }
+    const auto chain = certificate::readBundle(pair->chainPem).certificates;
+    const QString host = expectedHost(*pair, status, newcomer.id.value);
+    if (chain.empty() || host.isEmpty()) {
+        return check;
+    }
+    if (certificate::covers(chain.front(), host)) {
+        check.verdict = quorum::Verdict::Yes;
+        check.text = Text::tr("The cluster's certificate covers %1").arg(host);
+    } else {
+        check.isRisk = true;
+        check.text =
+            Text::tr("The cluster's certificate does not cover %1. Users who open %2 by this name "
+                     "will get a certificate error until you replace the certificate")
+                .arg(host, newcomer.name);
+    }
+    return check;
+}
+
 } // namespace
+
+Async<MemberWish> withCertificateCheck(ClusterService& cluster, MemberWish wish)
+{
+    using Pairs = std::vector<platform::CertificatePair>;
+    if (!wish.newcomer || wish.newcomer->learns) { // a learner is already part of the cluster
+        return ready<MemberWish>(std::move(wish));
+    }
+    const Resolver<MemberWish> out;
+    const auto finish = [out, wish, newcomer = *wish.newcomer,
+                         status = cluster.status()](const Result<Pairs>& pairs) {
+        out.resolve(MemberWish{wish.leaving, newcomer,
+                               certificateCheck(pairs.value_or(Pairs{}), *status, newcomer)});
+    };
+    deliver(
+        platform::askOffered<platform::Certificates>(
+            cluster.platform(), [](platform::Certificates& of) { return of.certificatePairs({}); }),
+        &cluster, finish);
+    QTimer::singleShot(kCertificateReadMax, &cluster, [finish] { finish(Pairs{}); });
+    return out.future();
+}
 
 Async<NewcomerCheck> checkNewcomer(ClusterService& cluster, const NodeId& newcomer,
                                    const QString& keepIn)
@@ -175,8 +246,12 @@ Async<NewcomerCheck> checkNewcomer(ClusterService& cluster, const NodeId& newcom
 
 quorum::MemberForecast forecastOf(const MemberWish& wish, const ClusterStatus& status)
 {
-    return quorum::forecastMembers(*status.snapshot, status.assessedAt, wish.leaving,
-                                   wish.newcomer);
+    auto forecast =
+        quorum::forecastMembers(*status.snapshot, status.assessedAt, wish.leaving, wish.newcomer);
+    if (wish.certificate) {
+        forecast.checks.push_back(*wish.certificate);
+    }
+    return forecast;
 }
 
 Change changeMembers(const MemberWish& wish, ClusterService& cluster)

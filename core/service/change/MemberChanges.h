@@ -10,7 +10,12 @@ namespace quorate::service {
 struct MemberWish {
     std::optional<NodeId> leaving{};
     std::optional<quorum::Candidate> newcomer{};
+    std::optional<quorum::MemberCheck> certificate{}; ///< see withCertificateCheck
 };
+
+/// Adds whether the cluster's certificate covers the newcomer. The check only warns, and a
+/// certificate that cannot be read is no error.
+[[nodiscard]] Async<MemberWish> withCertificateCheck(ClusterService& cluster, MemberWish wish);
 
 /// Based on the cluster's state in `status`.
 [[nodiscard]] quorum::MemberForecast forecastOf(const MemberWish& wish,

@@ -388,7 +388,7 @@ Change matchActivations(const NodeProducts& newcomer, const NodeProducts& member
              copyNote(keepIn)}));
     }
     change.consequence =
-        Text::tr("Only %1 is changed. It does not join the cluster yet.").arg(newcomer.name);
+        Text::tr("Syncing changes only %1 and does not add it to the cluster.").arg(newcomer.name);
     return change;
 }
 

@@ -18,6 +18,9 @@ const QString kName = QStringLiteral("practice-mss.example");
 
 class CertificateExchange : public testing::Test {
 protected:
+    explicit CertificateExchange(int spare = 0)
+        : cluster(text("mss"), 3, 600, spare)
+    {}
     void SetUp() override
     {
         ASSERT_TRUE(cluster.isUp());
@@ -201,6 +204,33 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
         }
     }
     EXPECT_EQ(after, before);
+}
+
+class CertificateWithSpare : public CertificateExchange {
+protected:
+    CertificateWithSpare()
+        : CertificateExchange(1)
+    {}
+};
+
+TEST_F(CertificateWithSpare, ANewcomerThatIsNotCoveredCausesAWarningButMayJoin)
+{
+    const auto replace = [this](const char* option) {
+        return ctl.run(text("member replace node-1 node-4").split(u' ') << text(option));
+    };
+    ASSERT_TRUE(sandboxtest::eventually([&] { return replace("--dry-run").exitCode == 0; }));
+    EXPECT_TRUE(
+        replace("--dry-run").output.contains("certificate covers node-4.practice-mss.example"));
+    order("members", {});
+    ASSERT_EQ(with("apply", "members", {text("--yes")}).exitCode, 0);
+
+    const char* warning = "does not cover node-4.practice-mss.example";
+    const Said tried = replace("--dry-run");
+    EXPECT_EQ(tried.exitCode, 0);
+    EXPECT_TRUE(tried.output.contains(warning)) << tried.output.toStdString();
+    const Said replaced = replace("--yes");
+    EXPECT_EQ(replaced.exitCode, 0);
+    EXPECT_TRUE(replaced.errors.contains(warning)) << replaced.errors.toStdString();
 }
 
 } // namespace

@@ -203,5 +203,34 @@ TEST(NodeTable, GrowsOlderByItself)
     EXPECT_EQ(nodeRows(status, sceneTime() + Seconds(30))[0].age, Seconds(31));
 }
 
+TEST(NodeTable, ARemovedNodeIsNobodysPeer)
+{
+    for (const bool knowsIt : {true, false}) {
+        EXPECT_EQ(nodeRows(withThirdRemoved(knowsIt), sceneTime()).at(0).peers, (PeerCount{1, 1}));
+    }
+}
+
+TEST(NodeTable, ALearnerIsNotExpectedInTheClusterFile)
+{
+    service::ClusterStatus status = withResponses([](Observation& answer, bool) {
+        answer.cluster.members.back().voter = false;
+        answer.cluster.members.back().learner = true;
+    });
+    ClusterSnapshot snapshot = *status.snapshot;
+    NodeRecord& third = snapshot.nodes.back();
+    third.address.clear();
+    third.last.reset();
+    third.attemptedAt.reset();
+    status.assessment = quorum::assess(snapshot, sceneTime());
+    status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
+    QStringList said;
+    for (const AttentionItem& item : attentionOf(status, sceneTime())) {
+        said.append(item.text);
+    }
+    EXPECT_EQ(said.join(u'|').toStdString(),
+              "node-3 is a learner and does not vote yet|The cluster has 2 voters, and an even "
+              "number adds no fault tolerance");
+}
+
 } // namespace
 } // namespace quorate::ui

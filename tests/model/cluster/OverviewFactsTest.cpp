@@ -217,5 +217,35 @@ TEST(Caption, TellsMarginOrWhy)
     EXPECT_TRUE(captionOf(fixtures::labStale(), sceneTime()).endsWith(QStringLiteral("old")));
 }
 
+TEST(Attention, ListsANodeThatIsDownOnce)
+{
+    const service::ClusterStatus status = fixtures::gatewayProdLost();
+    service::Need need{.kind = service::Need::Kind::Node, .target = QStringLiteral("nodes")};
+    const auto alone = attentionOf(status, sceneTime()).size();
+    EXPECT_EQ(attentionOf(status, {need}, sceneTime()).size(), alone);
+    need.target = QStringLiteral("resume:node-1");
+    EXPECT_EQ(attentionOf(status, {need}, sceneTime()).size(), alone + 1);
+}
+
+TEST(History, SaysThatADipIsOngoing)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    status.history = {{sceneTime() - Seconds(98), 2, 3, QStringLiteral("at-risk")}};
+    EXPECT_EQ(historyCaption(status, sceneTime()).toStdString(),
+              "A node is still not ready after 98 s.");
+}
+
+TEST(History, SaysHowLongQuorumWasLostOrUnconfirmedWhileMonitored)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    status.history = {{sceneTime() - std::chrono::hours(2), 0, 3, QStringLiteral("unknown")},
+                      {sceneTime() - Seconds(30), 1, 3, QStringLiteral("unknown")},
+                      {sceneTime() - Seconds(10), 1, 3, QStringLiteral("lost")},
+                      {sceneTime(), 3, 3, QStringLiteral("quorate")}};
+    EXPECT_EQ(historyCaption(status, sceneTime()).toStdString(),
+              "Quorum was lost for 10 s. Quorum could not be confirmed for 20 s because too few "
+              "nodes responded. A node was not ready once, for 10 s.");
+}
+
 } // namespace
 } // namespace quorate::ui

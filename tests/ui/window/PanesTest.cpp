@@ -2,7 +2,10 @@
 // The panes of the window: made when they are needed, and only then.
 #include "tests/ui/window/WindowFixture.h"
 
+#include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureClusters.h"
+#include "ui/cluster/NodeActions.h"
+#include "ui/cluster/OverviewPane.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -84,6 +87,54 @@ TEST_F(Panes, AListThatGrewWhileItsPaneWasHiddenHasRoomForAllOfIt)
     ASSERT_EQ(work->items().size(), 2U);
     EXPECT_GE(work->height(), work->heightForWidth(work->width()));
     EXPECT_GE(work->height(), 2 * QFontMetrics(theme.font(TextStyle::Body)).height());
+}
+
+std::string workOf(const QWidget& parent)
+{
+    QStringList values;
+    for (const KeyValueItem& item :
+         parent.findChild<KeyValueList*>(test::text("workList"))->items()) {
+        values.append(item.value);
+    }
+    return values.join(u'|').toStdString();
+}
+
+TEST_F(Panes, TheOverviewShowsARunningChangeOnlyForItsCluster)
+{
+    openUnpainted(fixtures::gatewayProd(), {fixtures::proxyPair()});
+    auto& cluster = clusters->at(0);
+    service::ChangeProgress progress{
+        .title = test::text("Replace"), .step = test::text("Add"), .done = 1, .steps = 2};
+    Q_EMIT cluster.changeProgressed(progress);
+    EXPECT_EQ(workOf(*window), "Replace|2 of 2 · Add");
+    window->showCluster(clusters->clusters().back());
+    EXPECT_EQ(workOf(*window), "Idle");
+    window->showCluster(clusters->clusters().front());
+    EXPECT_EQ(workOf(*window), "Replace|2 of 2 · Add");
+    progress.ended = true;
+    Q_EMIT cluster.changeProgressed(progress);
+    EXPECT_EQ(workOf(*window), "Idle");
+
+    auto status = *cluster.status();
+    status.lease.emplace().note = test::text("Redeploy");
+    cluster.setStatus(status);
+    EXPECT_THAT(workOf(*window), testing::StartsWith("Locked for maintenance · Redeploy"));
+}
+
+TEST_F(Panes, TheOverviewShowsACertificateReplacementUntilItEnds)
+{
+    openUnpainted(fixtures::gatewayProd());
+    fixtures::FixtureExchangeService exchanges;
+    UiContext own = *context;
+    own.exchanges = &exchanges;
+    OverviewPane pane(own, *window->findChild<NodeActions*>(), nullptr);
+    pane.setCluster(&clusters->at(0));
+    service::ExchangeProgress progress{.cluster = clusters->clusters().front()};
+    Q_EMIT exchanges.progressed(progress);
+    EXPECT_THAT(workOf(pane), testing::StartsWith("Certificate replacement"));
+    progress.isEnded = true;
+    Q_EMIT exchanges.progressed(progress);
+    EXPECT_EQ(workOf(pane), "Idle");
 }
 
 TEST_F(Panes, TheOverviewsTableIsAsHighAsItsRowsAtEveryTextSize)

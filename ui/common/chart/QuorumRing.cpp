@@ -23,6 +23,21 @@ constexpr int kLabelGap = 4;
 /// Node 0 is at the top; the others follow clockwise.
 double angleOf(int index, int count) { return 2 * std::numbers::pi * index / std::max(count, 1); }
 
+/// The area of a node's name, including the leader's star.
+QRectF labelOf(const Theme& theme, const RingData& data, int index, QPointF center, double radius)
+{
+    const RingNode& node = data.nodes[size_t(index)];
+    const QFontMetricsF metrics(theme.font(TextStyle::Caption));
+    const int count = int(data.nodes.size());
+    const bool isAbove = count > 1 && std::cos(angleOf(index, count)) > 0.2;
+    const bool isSelected = !data.selectedId.isEmpty() && node.id == data.selectedId;
+    const double star = node.leader ? theme.px(10) + theme.px(4) : 0;
+    const double width = metrics.horizontalAdvance(node.name) + star;
+    const double away = radius + theme.px(kLabelGap) + (isSelected ? 3 : 0);
+    const double top = isAbove ? center.y() - away - metrics.height() : center.y() + away;
+    return {center.x() - width / 2, top, width, metrics.height()};
+}
+
 } // namespace
 
 QuorumRing::QuorumRing(const Theme& theme, QWidget* parent)
@@ -131,6 +146,11 @@ void QuorumRing::paintEvent(QPaintEvent*)
 void QuorumRing::paintLinks(QPainter& painter) const
 {
     const int count = int(m_data.nodes.size());
+    QRegion free(rect());
+    for (int index = 0; index < count; ++index) {
+        free -= labelOf(theme(), m_data, index, nodeCenter(index), nodeRadius()).toAlignedRect();
+    }
+    painter.setClipRegion(free);
     for (const RingLink& link : m_data.links) {
         if (link.from < 0 || link.from >= count || link.to < 0 || link.to >= count) {
             continue;
@@ -146,6 +166,7 @@ void QuorumRing::paintLinks(QPainter& painter) const
         painter.setPen(pen);
         painter.drawLine(nodeCenter(link.from), nodeCenter(link.to));
     }
+    painter.setClipping(false);
 }
 
 void QuorumRing::paintNode(QPainter& painter, int index) const
@@ -176,16 +197,9 @@ void QuorumRing::paintNode(QPainter& painter, int index) const
 
     painter.setFont(theme().font(TextStyle::Caption));
     const QFontMetricsF metrics(painter.font());
-    const int count = int(m_data.nodes.size());
-    const bool isAbove = count > 1 && std::cos(angleOf(index, count)) > 0.2;
-    const double star = node.leader ? theme().px(10) + theme().px(4) : 0;
     const double textWidth = metrics.horizontalAdvance(node.name);
-    const double selectedGap = isSelected ? 3 : 0;
-    const double top =
-        isAbove ? center.y() - radius - theme().px(kLabelGap) - selectedGap - metrics.height()
-                : center.y() + radius + theme().px(kLabelGap) + selectedGap;
-    const QRectF label(center.x() - (textWidth + star) / 2, top, textWidth + star,
-                       metrics.height());
+    const QRectF label = labelOf(theme(), m_data, index, center, radius);
+    const double top = label.top();
     painter.setPen(theme().color(Tone::Plain));
     painter.drawText(visual(QRectF(label.left(), top, textWidth + 1, metrics.height()), label),
                      int(Qt::AlignVCenter | Qt::AlignLeft), node.name);

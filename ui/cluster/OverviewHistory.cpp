@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The overview's chart of ready voters, and its caption.
+#include "ui/cluster/OverviewFacts.h"
+
+#include "ui/common/Format.h"
+
+#include <QObject>
+
+#include <algorithm>
+#include <optional>
+
+namespace quorate::ui {
+namespace {
+
+constexpr std::chrono::hours kHistorySpan{24};
+constexpr std::chrono::minutes kHistorySpanMin{10};
+/// While Quorate monitors a cluster, it records a point at least every five minutes.
+constexpr std::chrono::minutes kMonitoredGapMax{6};
+
+/// While no node was reachable, the voter count is unknown, whatever was recorded.
+bool isKnown(const store::HistoryPoint& point)
+{
+    return point.state != quorum::toString(quorum::ClusterState::Unknown);
+}
+
+bool isDip(const store::HistoryPoint& point)
+{
+    return isKnown(point) && point.ready < point.voters;
+}
+
+/// Explains the dips of the chart in which the cluster was smaller, but not degraded.
+Text smallerText(const service::ClusterStatus& status, TimePoint now)
+{
+    const int most = historyOf(status, now).voters;
+    Millis smaller{0};
+    TimePoint until = now;
+    for (auto point = status.history.rbegin(); point != status.history.rend(); ++point) {
+        if (isKnown(*point) && !isDip(*point) && point->voters < most) {
+            smaller += std::max(Millis(0), until - point->at);
+        }
+        until = point->at;
+    }
+    return smaller < Seconds(1)
+               ? Text()
+               : Text::tr("The cluster also ran with fewer members for %1, all of them ready.")
+                     .arg(durationText(smaller));
+}
+
+/// The monitored time in this state; nullopt if the state was never recorded.
+std::optional<Millis> timeIn(quorum::ClusterState state, const service::ClusterStatus& status,
+                             TimePoint now)
+{
+    const QString name = quorum::toString(state);
+    std::optional<Millis> total;
+    TimePoint until = now;
+    for (auto point = status.history.rbegin(); point != status.history.rend(); ++point) {
+        if (point->state == name) {
+            const Millis span = std::max(Millis(0), until - point->at);
+            total = total.value_or(Millis(0)) + (span <= kMonitoredGapMax ? span : Millis(0));
+        }
+        until = point->at;
+    }
+    return total;
+}
+
+Text lostQuorumText(const service::ClusterStatus& status, TimePoint now)
+{
+    const auto lost = timeIn(quorum::ClusterState::Lost, status, now);
+    const bool hasVoters = countsVoters(status.identity.rules);
+    if (!lost) {
+        return {};
+    }
+    if (*lost < Seconds(1)) {
+        return hasVoters ? Text::tr("Quorum was lost at least once.")
+                         : Text::tr("An availability rule was broken at least once.");
+    }
+    return (hasVoters ? Text::tr("Quorum was lost for %1.")
+                      : Text::tr("An availability rule was broken for %1."))
+        .arg(durationText(*lost));
+}
+
+Text unconfirmedText(const service::ClusterStatus& status, TimePoint now)
+{
+    const Millis unknown = timeIn(quorum::ClusterState::Unknown, status, now).value_or(Millis(0));
+    if (unknown < Seconds(1)) {
+        return {};
+    }
+    return (countsVoters(status.identity.rules)
+                ? Text::tr("Quorum could not be confirmed for %1 because too few nodes responded.")
+                : Text::tr(
+                    "Availability could not be confirmed for %1 because too few nodes responded."))
+        .arg(durationText(unknown));
+}
+
+Text dipsText(const service::ClusterStatus& status, int dips, Millis below)
+{
+    if (isDip(status.history.back())) {
+        return Text::tr("A node is still not ready. This has happened %n times, for %1 in total.",
+                        "A node is still not ready after %1.", dips)
+            .arg(durationText(below));
+    }
+    return below < Seconds(1)
+               ? Text::tr("A node was not ready on %n occasions, for less than a second in total.",
+                          "A node was not ready once, for less than a second.", dips)
+               : Text::tr("A node was not ready on %n occasions, for %1 in total.",
+                          "A node was not ready once, for %1.", dips)
+                     .arg(durationText(below));
+}
+
+} // namespace
+
+StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
+{
+    StepChartData data;
+    // Round up to the minute (a third of a pixel) to avoid repainting every second.
+    data.end = std::chrono::ceil<std::chrono::minutes>(now);
+    const TimePoint first =
+        status.history.empty()
+            ? data.end
+            : TimePoint(std::chrono::floor<std::chrono::minutes>(status.history.front().at));
+    data.start = std::clamp<TimePoint>(first, data.end - kHistorySpan, data.end - kHistorySpanMin);
+    data.majority = status.assessment.majority;
+    data.countsVoters = countsVoters(status.identity.rules);
+    data.voters = std::max(1, status.assessment.voters);
+    for (const auto& point : status.history) {
+        data.observed.push_back(
+            {std::max(point.at, data.start), isKnown(point) ? point.ready : kNotKnown});
+        data.voters = std::max(data.voters, point.voters);
+    }
+    return data;
+}
+
+QString historyCaption(const service::ClusterStatus& status, TimePoint now)
+{
+    int dips = 0;
+    Millis below{0};
+    for (size_t index = 0; index < status.history.size(); ++index) {
+        const auto& point = status.history[index];
+        if (!isDip(point)) {
+            continue;
+        }
+        const TimePoint until =
+            index + 1 < status.history.size() ? status.history[index + 1].at : now;
+        below += std::max(Millis(0), until - point.at);
+        const bool continues = index > 0 && isDip(status.history[index - 1]);
+        dips += continues ? 0 : 1;
+    }
+    if (status.history.empty()) {
+        return QObject::tr("No history has been recorded yet.");
+    }
+    Text text = Text::sentences({lostQuorumText(status, now), unconfirmedText(status, now),
+                                 dips > 0 ? dipsText(status, dips, below) : Text()});
+    if (text.english().isEmpty()) {
+        text = countsVoters(status.identity.rules)
+                   ? Text::tr("All voters were ready while monitored.")
+                   : Text::tr("All nodes were ready while monitored.");
+    }
+    return Text::sentences({text, smallerText(status, now)}).translated();
+}
+
+} // namespace quorate::ui
