@@ -28,17 +28,23 @@ bool isDip(const store::HistoryPoint& point)
     return isKnown(point) && point.ready < point.voters;
 }
 
+/// The time until the next point.
+Millis spanOf(const service::ClusterStatus& status, size_t index, TimePoint now)
+{
+    const TimePoint until = index + 1 < status.history.size() ? status.history[index + 1].at : now;
+    return std::max(Millis(0), until - status.history[index].at);
+}
+
 /// Explains the dips of the chart in which the cluster was smaller, but not degraded.
 Text smallerText(const service::ClusterStatus& status, TimePoint now)
 {
     const int most = historyOf(status, now).voters;
     Millis smaller{0};
-    TimePoint until = now;
-    for (auto point = status.history.rbegin(); point != status.history.rend(); ++point) {
-        if (isKnown(*point) && !isDip(*point) && point->voters < most) {
-            smaller += std::max(Millis(0), until - point->at);
+    for (size_t index = 0; index < status.history.size(); ++index) {
+        const auto& point = status.history[index];
+        if (isKnown(point) && !isDip(point) && point.voters < most) {
+            smaller += spanOf(status, index, now);
         }
-        until = point->at;
     }
     return smaller < Seconds(1)
                ? Text()
@@ -52,13 +58,12 @@ std::optional<Millis> timeIn(quorum::ClusterState state, const service::ClusterS
 {
     const QString name = quorum::toString(state);
     std::optional<Millis> total;
-    TimePoint until = now;
-    for (auto point = status.history.rbegin(); point != status.history.rend(); ++point) {
-        if (point->state == name) {
-            const Millis span = std::max(Millis(0), until - point->at);
+    for (size_t index = 0; index < status.history.size(); ++index) {
+        const auto& point = status.history[index];
+        if (point.state == name) {
+            const Millis span = spanOf(status, index, now);
             total = total.value_or(Millis(0)) + (span <= kMonitoredGapMax ? span : Millis(0));
         }
-        until = point->at;
     }
     return total;
 }
@@ -69,6 +74,10 @@ Text lostQuorumText(const service::ClusterStatus& status, TimePoint now)
     const bool hasVoters = countsVoters(status.identity.rules);
     if (!lost) {
         return {};
+    }
+    if (status.assessment.state == quorum::ClusterState::Lost) {
+        return hasVoters ? Text::tr("Quorum is still lost.")
+                         : Text::tr("An availability rule is still broken.");
     }
     if (*lost < Seconds(1)) {
         return hasVoters ? Text::tr("Quorum was lost at least once.")
@@ -139,9 +148,7 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
         if (!isDip(point)) {
             continue;
         }
-        const TimePoint until =
-            index + 1 < status.history.size() ? status.history[index + 1].at : now;
-        below += std::max(Millis(0), until - point.at);
+        below += spanOf(status, index, now);
         const bool continues = index > 0 && isDip(status.history[index - 1]);
         dips += continues ? 0 : 1;
     }

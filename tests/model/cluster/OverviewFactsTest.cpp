@@ -233,6 +233,8 @@ TEST(History, SaysThatADipIsOngoing)
     status.history = {{sceneTime() - Seconds(98), 2, 3, QStringLiteral("at-risk")}};
     EXPECT_EQ(historyCaption(status, sceneTime()).toStdString(),
               "A node is still not ready after 98 s.");
+    EXPECT_THAT(historyCaption(fixtures::gatewayProdLost(), sceneTime()).toStdString(),
+                testing::StartsWith("Quorum is still lost."));
 }
 
 TEST(History, SaysHowLongQuorumWasLostOrUnconfirmedWhileMonitored)
