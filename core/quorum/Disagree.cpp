@@ -49,9 +49,7 @@ void membership(const Evidence& evidence, List& list)
                                     .arg(evidence.nameOf(record.id))});
             }
         } else if (!inFile) {
-            if (role != Role::Learner) { // Quorate adopts a new member once it votes
-                unlisted(evidence, record.id, list);
-            }
+            unlisted(evidence, record.id, list);
         } else if (answer && answer->self.learner && evidence.isVoter(record.id)) {
             list.push_back(
                 {DisagreementKind::Membership, Severity::Warning,

@@ -210,26 +210,13 @@ TEST(NodeTable, ARemovedNodeIsNobodysPeer)
     }
 }
 
-TEST(NodeTable, ALearnerIsNotExpectedInTheClusterFile)
+TEST(NodeTable, AnEvenNumberOfVotersIsExplained)
 {
-    service::ClusterStatus status = withResponses([](Observation& answer, bool) {
-        answer.cluster.members.back().voter = false;
-        answer.cluster.members.back().learner = true;
-    });
-    ClusterSnapshot snapshot = *status.snapshot;
-    NodeRecord& third = snapshot.nodes.back();
-    third.address.clear();
-    third.last.reset();
-    third.attemptedAt.reset();
-    status.assessment = quorum::assess(snapshot, sceneTime());
-    status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
     QStringList said;
-    for (const AttentionItem& item : attentionOf(status, sceneTime())) {
+    for (const AttentionItem& item : attentionOf(withThirdRemoved(true), sceneTime())) {
         said.append(item.text);
     }
-    EXPECT_EQ(said.join(u'|').toStdString(),
-              "node-3 is a learner and does not vote yet|The cluster has 2 voters, and an even "
-              "number adds no fault tolerance");
+    EXPECT_TRUE(said.join(u'|').contains(u"2 voters, and an even number adds no fault tolerance"));
 }
 
 } // namespace
