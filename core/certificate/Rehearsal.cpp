@@ -47,18 +47,19 @@ std::optional<bool> keepsTrust(const BoardRow& today, const Offer& offer, TimePo
     return !last.isSelfIssued && last.issuer == top.issuer ? std::nullopt : std::optional(false);
 }
 
-void addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehearsal& out)
+/// Returns true if it has warned that the CA changes.
+bool addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehearsal& out)
 {
     const auto say = [&](Outlook outlook, const Text& text) {
         out.places.push_back({place, outlook, text});
     };
     if (!place.place.host.isEmpty() && !covers(out.chain.front(), place.place.host)) {
         say(Outlook::Bad, Text::tr("Name not covered"));
-        return;
+        return false;
     }
     if (place.chain.empty()) {
         say(Outlook::Doubtful, Text::tr("Not checked: no response"));
-        return;
+        return false;
     }
     const QString former = place.chain.back().issuerName;
     const auto keeps = keepsTrust(place, offer, now);
@@ -79,9 +80,11 @@ void addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehea
                           ? Text::tr("The new CA %1 has the same name as the current one but is a "
                                      "different CA. Clients must be given the new CA certificate")
                                 .arg(former)
-                          : Text::tr("Clients that trust only %1 will reject the new certificate")
-                                .arg(former));
+                          : Text::tr("The CA changes from %1 to %2. Clients that do not trust %2 "
+                                     "will reject the new certificate")
+                                .arg(former, offer.authority));
     }
+    return keeps == false;
 }
 
 /// Whether `one` gives clients another way from the chain to a root.
@@ -131,9 +134,10 @@ void checkTrust(const Verdict& verdict, const RehearsalInput& input, TimePoint n
         offer.path.push_back(*verdict.root);
     }
     offer.isTrustedBySystem = judge(offer.served, {now}).isTrusted;
+    bool hasWarned = false;
     for (const BoardRow& place : input.places) {
         if (!place.isSecond) {
-            addForecast(place, offer, now, out);
+            hasWarned |= addForecast(place, offer, now, out);
         } else if (!place.chain.empty()) {
             warnOnce(out, Text::tr("%1 serves both an EC and an RSA certificate. Only one of them "
                                    "will be replaced")
@@ -144,7 +148,7 @@ void checkTrust(const Verdict& verdict, const RehearsalInput& input, TimePoint n
         out.warnings.append(Text::tr("No endpoint is known to serve this certificate, so the "
                                      "effect on clients was not checked"));
     }
-    if (!verdict.isTrusted && out.isGood()) {
+    if (!verdict.isTrusted && out.isGood() && !hasWarned) {
         out.warnings.prepend(Text::tr("Clients that do not trust %1 will get a certificate error")
                                  .arg(offer.authority));
     }
@@ -314,7 +318,7 @@ Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoi
         } else if (problem.code == QLatin1String("wrong-order")) { // `out.chain` is in order
             problem.text = Text::tr("Quorate has sorted the certificates into the correct order");
             problem.cure = Text::tr("No action is needed");
-        } else if (!problem.isError) {
+        } else if (!problem.isError && problem.code != QLatin1String("key-mismatch")) {
             out.warnings.append(problem.text);
         }
     }
@@ -322,6 +326,10 @@ Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoi
         candidate.keys, [&leaf](const PrivateKey& one) { return one.belongsTo(leaf); });
     if (key != candidate.keys.end()) {
         out.key = key->kind;
+    } else if (!candidate.keys.empty()) {
+        out.blocking.append(Text::tr("The private key does not match %1. Add the key that was "
+                                     "created with the signing request")
+                                .arg(leaf.name));
     } else {
         out.blocking.append(
             Text::tr("The private key of %1 is missing. Add the key file").arg(leaf.name));

@@ -50,7 +50,14 @@ Summary concluded(Summary summary, TextList sentences, int waiting = 0)
 /// Certificates by their status, worst first.
 using StatusGroups = std::map<RowStatus, QSet<QByteArray>, std::greater<>>;
 
-TextList findingsOf(const StatusGroups& groups)
+bool isRefusedForName(const BoardRow& row)
+{
+    const Problem* refusal = refusalOf(row);
+    return refusal != nullptr && refusal->code == QLatin1String("wrong-host");
+}
+
+/// `areOnlyNames`: each untrusted certificate is rejected because of the host name.
+TextList findingsOf(const StatusGroups& groups, bool areOnlyNames)
 {
     TextList sentences;
     for (const auto& [status, certificates] : groups) {
@@ -69,8 +76,10 @@ TextList findingsOf(const StatusGroups& groups)
                                       "%n certificate is not yet valid", count));
             break;
         case RowStatus::Untrusted:
-            sentences.append(Text::tr("%n certificates are not trusted",
-                                      "%n certificate is not trusted", count));
+            sentences.append(areOnlyNames ? Text::tr("%n certificates have a name mismatch",
+                                                     "%n certificate has a name mismatch", count)
+                                          : Text::tr("%n certificates are not trusted",
+                                                     "%n certificate is not trusted", count));
             break;
         case RowStatus::Expiring:
             sentences.append(
@@ -159,6 +168,7 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     QSet<QByteArray> all;
     QSet<QByteArray> rootless;
     StatusGroups groups;
+    bool areOnlyNames = true;
     for (const BoardRow& row : rows) {
         addGaps(row.problems, out);
         if (row.chain.empty()) {
@@ -173,12 +183,13 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
             rootless.insert(id);
         }
         groups[status].insert(id);
+        areOnlyNames = areOnlyNames && (status != RowStatus::Untrusted || isRefusedForName(row));
         if (status == RowStatus::Untrusted && isExpiring(row, now, scope.days)) {
             groups[RowStatus::Expiring].insert(id);
         }
     }
     out.checked = int(all.size());
-    TextList sentences = findingsOf(groups);
+    TextList sentences = findingsOf(groups, areOnlyNames);
     sentences.append(checkedText(rows, all.size()));
     const auto count = [&groups](RowStatus status) { return int(groups[status].size()); };
     out.invalid =

@@ -22,6 +22,7 @@
 #include <QHBoxLayout>
 #include <QMimeData>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
@@ -41,6 +42,9 @@ std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
     const auto day = [](TimePoint time) { return toIso(time).left(10); };
     const int days = certificate::daysUntil(own.notAfter, own.notBefore);
     const bool hasKey = !rehearsal.key.isEmpty();
+    const bool isWrongKey = std::ranges::count(rehearsal.problems, QStringLiteral("key-mismatch"),
+                                               &certificate::Problem::code)
+                            > 0;
     std::vector<KeyValueItem> facts{
         {ExchangePage::tr("Name"), own.name, TextStyle::Strong},
         {ExchangePage::tr("Issued by"), own.issuerName},
@@ -48,7 +52,9 @@ std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
                                         .arg(day(own.notBefore), day(own.notAfter))
                                         .translated()},
         {ExchangePage::tr("Key"),
-         hasKey ? ExchangePage::tr("%1, matches").arg(rehearsal.key) : ExchangePage::tr("Missing"),
+         hasKey       ? ExchangePage::tr("%1, matches").arg(rehearsal.key)
+         : isWrongKey ? ExchangePage::tr("Does not match")
+                      : ExchangePage::tr("Missing"),
          TextStyle::Body, hasKey ? Tone::Plain : Tone::Bad, hasKey ? Glyph::Check : Glyph::Cross},
         {ExchangePage::tr("Chain"),
          rehearsal.chain.size() == 1
@@ -92,6 +98,14 @@ QStringList risksOf(const TextList& warnings)
         risks.append(wrappable(Text::sentences({warning}).translated()));
     }
     return risks;
+}
+
+/// Starts a new line before each fingerprint, so that it fits on one.
+QString withWholeFingerprints(QString text)
+{
+    static const QRegularExpression print(
+        QStringLiteral(" ((?:SHA-256 )?(?:[0-9A-F]{2}:){31}[0-9A-F]{2})"));
+    return text.replace(print, QStringLiteral("\n\\1"));
 }
 
 /// The certificate that is about to be installed. Null if only its fingerprint is known.
@@ -312,7 +326,7 @@ QString ExchangePage::footerText() const
         for (int at = 0; at < lines.size(); ++at) {
             lines[at] = QStringLiteral("%1. %2.").arg(at + 1).arg(lines[at]);
         }
-        lines.append(wrappable(progress->text().translated()));
+        lines.append(withWholeFingerprints(progress->text().translated()));
         return lines.join(QLatin1Char('\n'));
     }
     if (!preview) {
@@ -395,9 +409,15 @@ void ExchangePage::confirmApply()
     }
     const certificate::Certificate& next = preview.rehearsal.chain.front();
     const certificate::Summary summary = summarize(preview.rehearsal);
-    const bool addsToRisks =
-        summary.standing() == certificate::Standing::Bad || !summary.isComplete();
-    const BoardSummary verdict = addsToRisks ? summaryOf(summary) : BoardSummary{};
+    const bool isNameMissing =
+        std::ranges::count(forecastLines(preview.rehearsal, m_context.clock.now()), Tone::Bad,
+                           &ExchangeLine::tone)
+        > 0;
+    BoardSummary verdict =
+        isNameMissing || !summary.isComplete() ? summaryOf(summary) : BoardSummary{};
+    if (!isNameMissing && verdict.tone == Tone::Bad) { // an untrusted root is only a warning
+        verdict.tone = Tone::Warn;
+    }
     const auto places = preview.pair.sites.size();
     Confirmation question{
         .title = tr("Replace the certificate of %1").arg(m_clusterName),

@@ -32,7 +32,12 @@ std::vector<ExchangeLine> forecastLines(const certificate::Rehearsal& rehearsal,
     for (const certificate::Forecast& forecast : rehearsal.places) {
         ExchangeLine line = lineOf(forecast.now, now);
         line.text = forecast.text.translated();
-        switch (forecast.outlook) {
+        // An untrusted root does not block the replacement.
+        const QString& host = forecast.now.place.host;
+        const bool isOnlyRoot =
+            forecast.outlook == Outlook::Bad && !rehearsal.chain.empty()
+            && (host.isEmpty() || certificate::covers(rehearsal.chain.front(), host));
+        switch (isOnlyRoot ? Outlook::Doubtful : forecast.outlook) {
         case Outlook::Good:
             line.glyph = Glyph::Check;
             line.tone = Tone::Ok;

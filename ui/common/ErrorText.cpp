@@ -103,6 +103,9 @@ QString detailsOf(const Error& error)
     return lines.join(QLatin1Char('\n'));
 }
 
+/// An action that was sent and then ran out of time, as opposed to a request without a response.
+bool isOverdueAction(const Error& error) { return error.code == QLatin1String("limit-passed"); }
+
 /// Package errors get their own title, because the title for their kind is too general.
 QString titleOf(const Error& error)
 {
@@ -116,6 +119,9 @@ QString titleOf(const Error& error)
     }
     if (error.code == QLatin1String("prompt-declined")) {
         return ErrorWords::tr("Sign-in was cancelled");
+    }
+    if (isOverdueAction(error)) {
+        return ErrorWords::tr("The action did not finish in time");
     }
     const bool isOfPackage =
         error.code.startsWith(QLatin1String("package-")) || ofPackages.contains(error.code);
@@ -141,7 +147,8 @@ ErrorText errorText(const Error& error)
         error.cure.isEmpty() ? kind.next : Text::sentences({error.cure}).translated();
     return {.title = titleOf(error),
             .happened = happened,
-            .unharmed = next.contains(kind.unharmed) ? QString() : kind.unharmed,
+            .unharmed =
+                isOverdueAction(error) || next.contains(kind.unharmed) ? QString() : kind.unharmed,
             .next = next,
             .details = detailsOf(error)};
 }

@@ -3,6 +3,7 @@
 
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
+#include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/cluster/Practice.h"
@@ -52,6 +53,21 @@ service::ChangeTable tableOfChoice(const product::ActivationChoice& choice)
     return table;
 }
 
+/// Fails if no node reports its products, so that the page keeps the last known ones.
+Async<std::vector<product::NodeProducts>> readProducts(service::ClusterService& cluster)
+{
+    using List = std::vector<product::NodeProducts>;
+    return andThen(service::lookAtProducts(cluster), [](const List& nodes) -> Result<List> {
+        const auto hasFailed = [](const product::NodeProducts& node) {
+            return node.error.has_value();
+        };
+        if (!nodes.empty() && std::ranges::all_of(nodes, hasFailed)) {
+            return fail(*nodes.front().error);
+        }
+        return nodes;
+    });
+}
+
 QStringList pathsIn(const QMimeData& data)
 {
     QStringList paths;
@@ -68,7 +84,7 @@ QStringList pathsIn(const QMimeData& data)
 ActivationsPage::ActivationsPage(const UiContext& context, QWidget* parent)
     : Pane(parent)
     , m_context(context)
-    , m_nodes(*this, context.clock, service::lookAtProducts, [this] { showProducts(); })
+    , m_nodes(*this, context.clock, readProducts, [this] { showProducts(); })
 {
     const Theme& theme = context.theme;
     setAcceptDrops(true);
@@ -96,8 +112,7 @@ ActivationsPage::ActivationsPage(const UiContext& context, QWidget* parent)
     column->addWidget(makeDifferences());
     auto* card = new Card(theme, tr("Products on each node"), this, Card::Padding::Flush);
     m_matrix = new MatrixView(theme, QStringLiteral("productTable"), card);
-    m_matrix->setEmptyText(tr("No products to show."),
-                           tr("Drop activation files (.jaw) here to install them."));
+    m_matrix->setEmptyText(tr("The products have not been loaded yet."), {});
     card->add(m_matrix, 1);
     column->addWidget(card, 1);
 
@@ -125,6 +140,18 @@ void ActivationsPage::focusFilter() { m_filter->focusField(); }
 
 void ActivationsPage::onOtherCluster()
 {
+    disconnect(m_followed);
+    m_isChanging = false;
+    if (cluster() != nullptr) {
+        m_followed = connect(cluster(), &service::ClusterService::changeProgressed, this,
+                             [this](const service::ChangeProgress& progress) {
+                                 m_isChanging = !progress.ended;
+                                 m_differencesCard->hide();
+                                 if (progress.ended) {
+                                     m_nodes.askSoon();
+                                 }
+                             });
+    }
     m_nodes.forget();
     m_notice->setNotice(Glyph::None, Tone::Plain, {});
     showProducts();
@@ -136,19 +163,39 @@ void ActivationsPage::refresh()
     refreshActions();
 }
 
+void ActivationsPage::showGaps()
+{
+    const std::optional<Error>& error = m_nodes.error();
+    const QStringList& unseen = m_parity.unseen;
+    const bool hadGap = std::exchange(m_hadGap, error || !unseen.isEmpty());
+    if (error && !service::isNoAnswer(*error)) {
+        m_notice->setError(*error);
+    } else if (error) {
+        m_notice->setNotice(Glyph::Triangle, Tone::Warn,
+                            m_nodes.value()
+                                ? tr("No node responded. These are the last known products.")
+                                : tr("No node responded, so the products are unknown."));
+    } else if (!unseen.isEmpty()) {
+        m_notice->setNotice(
+            Glyph::Triangle, Tone::Warn,
+            tr("The products on %1 could not be read, so this list may be incomplete.")
+                .arg(Text::list(unseen).translated()));
+    } else if (hadGap) {
+        m_notice->setNotice(Glyph::None, Tone::Plain, {});
+    }
+}
+
 void ActivationsPage::showProducts()
 {
     product::Matrix matrix;
     m_parity = {};
-    if (m_nodes.error()) {
-        m_notice->setError(*m_nodes.error());
-    }
     if (cluster() != nullptr && m_nodes.value()) {
         const auto& snapshot = *cluster()->status()->snapshot;
         matrix = product::productMatrix(snapshot, *m_nodes.value(), m_context.clock.now());
         m_parity = product::parityOf(snapshot, *m_nodes.value());
     }
     m_matrix->setMatrix(matrix);
+    showGaps();
     std::vector<AttentionItem> items;
     for (const Text& difference : m_parity.differences.mid(0, kDifferencesShown)) {
         items.push_back({.id = difference.english(), .text = difference.translated()});
@@ -162,7 +209,7 @@ void ActivationsPage::showProducts()
                                                         : tr("Nodes are out of sync"));
     m_mend->setText(m_parity.isOnlyObsolete ? tr("Remove obsolete files…") : tr("Sync nodes…"));
     m_differences->setItems(items);
-    m_differencesCard->setVisible(!items.empty());
+    m_differencesCard->setVisible(!items.empty() && !m_isChanging && !m_nodes.error());
     refreshActions();
 }
 
@@ -170,6 +217,9 @@ QString ActivationsPage::whyNotChange() const
 {
     if (cluster() == nullptr || !m_nodes.value()) {
         return tr("The products have not been loaded yet");
+    }
+    if (m_nodes.error()) {
+        return tr("The products could not be refreshed");
     }
     return cluster()->status()->readOnly
                ? tr("This cluster is read-only. Turn off Read-only in the Cluster menu")
@@ -354,6 +404,7 @@ void ActivationsPage::mend()
 void ActivationsPage::onChanged(const Text& what, const Result<int>& done)
 {
     showOutcome(*m_notice, what, done.has_value());
+    m_hadGap = false;
     m_nodes.askSoon();
     refresh();
 }

@@ -37,6 +37,7 @@ private:
     using Nodes = std::vector<product::NodeProducts>;
     QWidget* makeDifferences();
     void showProducts();
+    void showGaps();
     void refreshActions();
     [[nodiscard]] QString whyNotChange() const; ///< empty if changes are allowed
     void askFiles();
@@ -61,6 +62,9 @@ private:
     AttentionList* m_differences = nullptr;
     Reading<Nodes> m_nodes;
     product::Parity m_parity;
+    QMetaObject::Connection m_followed;
+    bool m_hadGap = false;     ///< the notice is about nodes whose products could not be read
+    bool m_isChanging = false; ///< the nodes differ until the change has reached them all
 };
 
 } // namespace quorate::ui

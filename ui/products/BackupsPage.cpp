@@ -142,8 +142,11 @@ void BackupsPage::refresh()
 
 void BackupsPage::showBackups()
 {
+    const bool hadError = std::exchange(m_hadError, m_backups.error().has_value());
     if (m_backups.error()) {
         m_notice->setError(*m_backups.error());
+    } else if (hadError) {
+        m_notice->setNotice(Glyph::None, Tone::Plain, {});
     }
     const Backups shown = m_backups.value().value_or(Backups{});
     m_model->setRows(shown);

@@ -40,6 +40,7 @@ private:
     TableView* m_table = nullptr;
     SnapshotTableModel<product::Backup>* m_model = nullptr;
     Reading<Backups> m_backups;
+    bool m_hadError = false;
 };
 
 } // namespace quorate::ui

@@ -194,6 +194,10 @@ void PropertyDialog::onTyped(int row, const QString& text)
 void PropertyDialog::showChanges(const product::PropertyEdits& typed)
 {
     const auto changes = m_editor->changes(typed);
+    if (m_noticeHoldsFor && *m_noticeHoldsFor != changes) {
+        m_noticeHoldsFor.reset();
+        m_notice->setNotice(Glyph::None, Tone::Plain, {});
+    }
     const QString problem = m_editor->problem(typed);
     m_diff->setText(!problem.isEmpty() ? problem
                     : changes.empty()
@@ -261,20 +265,22 @@ void PropertyDialog::removeProperty()
 
 void PropertyDialog::tryOut()
 {
-    deliver(m_editor->tryOut(), this, [this](const Result<bool>& taken) {
-        if (const QStringList added = m_editor->addedKeys(); taken && !added.isEmpty()) {
-            m_notice->setNotice(
-                Glyph::Triangle, Tone::Warn,
-                Text::sentences({tr("Dry run: nothing was saved."), unknownNamesText(added)})
-                    .translated());
-        } else if (taken) {
-            m_notice->setNotice(
-                Glyph::Check, Tone::Ok,
-                tr("Dry run passed: the cluster would accept the changes. Nothing was saved."));
-        } else {
-            m_notice->setError(taken.error());
-        }
-    });
+    deliver(
+        m_editor->tryOut(), this, [this, tried = m_editor->changes()](const Result<bool>& taken) {
+            m_noticeHoldsFor = tried;
+            if (const QStringList added = m_editor->addedKeys(); taken && !added.isEmpty()) {
+                m_notice->setNotice(
+                    Glyph::Triangle, Tone::Warn,
+                    Text::sentences({tr("Dry run: nothing was saved."), unknownNamesText(added)})
+                        .translated());
+            } else if (taken) {
+                m_notice->setNotice(
+                    Glyph::Check, Tone::Ok,
+                    tr("Dry run passed: the cluster would accept the changes. Nothing was saved."));
+            } else {
+                m_notice->setError(taken.error());
+            }
+        });
 }
 
 /// Reloads first, so that concurrent changes are shown before they are overwritten.
@@ -284,6 +290,7 @@ void PropertyDialog::apply()
         if (!newer) {
             m_notice->setError(newer.error());
         } else if (*newer) {
+            m_noticeHoldsFor.reset();
             const QStringList clashes = m_editor->clashes();
             const QString advice = clashes.isEmpty()
                                        ? tr("Your changes do not conflict with these. Nothing was "
@@ -305,13 +312,14 @@ void PropertyDialog::send()
 {
     const auto changes = m_editor->changes();
     const bool isActivated = m_redeploy->isChecked() || m_editor->set().redeploysItself;
+    const bool isRedeployed = m_redeploy->isChecked() && !m_editor->set().redeploysItself;
     service::Change change = m_editor->change(m_redeploy->isChecked());
     if (const QStringList added = m_editor->addedKeys(); !added.isEmpty()) {
         change.risks.append(unknownNamesText(added));
     }
     askChange(m_context, this, {m_cluster, std::move(change), tr("Apply")},
-              [this, changes, isActivated](const Result<int>& done) {
-                  onSent(changes, done);
+              [this, changes, isActivated, isRedeployed](const Result<int>& done) {
+                  onSent(changes, done, isRedeployed);
                   if (done) {
                       showPending(!isActivated);
                   }
@@ -319,19 +327,28 @@ void PropertyDialog::send()
 }
 
 void PropertyDialog::onSent(const std::vector<product::PropertyChange>& made,
-                            const Result<int>& done)
+                            const Result<int>& done, bool isRedeployed)
 {
     if (done) {
         m_editor->forget();
         m_made = made;
-        m_notice->setNotice(Glyph::Check, Tone::Ok, tr("The changes were saved."), tr("Revert"));
+        showSaved(isRedeployed ? tr("The changes were saved, and %1 was redeployed.")
+                                     .arg(m_editor->service().label())
+                               : tr("The changes were saved."));
     } else {
+        m_noticeHoldsFor.reset();
         m_notice->setError(done.error());
     }
     // Apply is disabled now, and would take the keyboard focus with it.
     activateWindow();
     m_table->setFocus();
     read();
+}
+
+void PropertyDialog::showSaved(const QString& text)
+{
+    m_noticeHoldsFor = m_editor->changes();
+    m_notice->setNotice(Glyph::Check, Tone::Ok, text, tr("Revert"));
 }
 
 void PropertyDialog::showPending(bool isPending)
@@ -355,6 +372,10 @@ void PropertyDialog::redeploy()
                tr("Redeploy")},
               [this](const Result<int>& done) {
                   showPending(!done);
+                  if (done) {
+                      showSaved(tr("%1 was redeployed with the saved changes.")
+                                    .arg(m_editor->service().label()));
+                  }
                   m_table->setFocus();
               });
 }

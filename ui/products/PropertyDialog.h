@@ -40,7 +40,9 @@ private:
     void tryOut();
     void apply();
     void send();
-    void onSent(const std::vector<product::PropertyChange>& made, const Result<int>& done);
+    void onSent(const std::vector<product::PropertyChange>& made, const Result<int>& done,
+                bool isRedeployed);
+    void showSaved(const QString& text);
     void showPending(bool isPending);
     void redeploy();
 
@@ -58,6 +60,8 @@ private:
     QPushButton* m_try = nullptr;
     QPushButton* m_apply = nullptr;
     std::vector<product::PropertyChange> m_made; ///< the last applied changes, for reverting
+    /// The unsaved changes for which the notice holds. Any other edit withdraws it.
+    std::optional<std::vector<product::PropertyChange>> m_noticeHoldsFor;
     bool m_isFilling = false;
 };
 

@@ -200,14 +200,14 @@ void ServicesPage::onRead()
                                 : service::silenceText(*cluster()->status()).translated();
     const std::optional<Workload> pending = pendingRedeploy();
     const bool hadError = std::exchange(m_hadError, error || !silence.isEmpty() || pending);
-    if (!error && !silence.isEmpty()) {
-        m_notice->setNotice(Glyph::Triangle, Tone::Warn, silence);
-    } else if (!error && pending) {
+    if (!error && pending) { // its progress also names the nodes that did not respond
         m_notice->setNotice(
             Glyph::Triangle, Tone::Warn,
             Text::sentences({Text::layout("%1: %2").arg(pending->name, pending->progress)})
                 .translated(),
             tr("Redeploy…"));
+    } else if (!error && !silence.isEmpty()) {
+        m_notice->setNotice(Glyph::Triangle, Tone::Warn, silence);
     } else if (!error) {
         if (hadError) { // an act's result stays until another notice replaces it
             m_notice->setNotice(Glyph::None, Tone::Plain, {});

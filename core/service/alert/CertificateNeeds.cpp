@@ -6,6 +6,15 @@
 namespace quorate::service {
 namespace {
 
+Text rejectionTitle(const QString& code)
+{
+    return code == QLatin1String("wrong-host")             ? Text::tr("Certificate name mismatch")
+           : code == QLatin1String("missing-intermediate") ? Text::tr("Certificate issuer missing")
+           : code == QLatin1String("not-yet-valid")        ? Text::tr("Certificate not yet valid")
+           : code == QLatin1String("revoked")              ? Text::tr("Certificate revoked")
+                                                           : Text::tr("Certificate not trusted");
+}
+
 /// One for each certificate that the board shows as rejected.
 void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>& needs)
 {
@@ -24,8 +33,13 @@ void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>
         need.kind = Need::Kind::Certificate;
         need.cluster = cluster;
         need.clusterName = row.place.cluster;
-        need.title = Text::tr("Certificate not trusted");
-        need.text = Text::tr("%1, served by %2.").arg(row.chain.front().name, row.place.endpoint);
+        const QString& code = certificate::refusalOf(row)->code;
+        const QString& name = row.chain.front().name;
+        need.title = rejectionTitle(code);
+        need.text =
+            code == QLatin1String("wrong-host")
+                ? Text::tr("The certificate %1 does not cover %2.").arg(name, row.place.host)
+                : Text::tr("%1, served by %2.").arg(name, row.place.endpoint);
         need.action = Text::tr("Show certificates");
         need.target = QStringLiteral("certificates");
     }

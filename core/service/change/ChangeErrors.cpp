@@ -136,12 +136,14 @@ Error ChangeWords::explained(Error error) const
         }
     }
     if (done > 0) {
-        const Text before =
-            Text::tr("The change stopped after step %1 of %2, \"%3\"")
-                .arg(done)
-                .arg(change.steps.size(), change.steps[std::size_t(done) - 1].title);
-        error.cure = Text::join(
-            {error.cure, before, Text::tr("Completed steps were not rolled back")}, ". ");
+        const Text where =
+            error.kind == ErrorKind::Cancelled
+                ? Text::tr("The change stopped after step %1 of %2, \"%3\"")
+                      .arg(done, change.steps.size(), change.steps[std::size_t(done) - 1].title)
+                : Text::tr("The change stopped at step %1 of %2")
+                      .arg(done + 1, change.steps.size());
+        error.cure =
+            Text::join({where, Text::tr("Completed steps were not rolled back"), error.cure}, ". ");
     }
     if (error.kind != ErrorKind::Precondition && error.kind != ErrorKind::Cancelled) {
         error.cure = Text::join({error.cure, step.remedy}, ". ");

@@ -163,13 +163,16 @@ TEST_F(CertificatesPaneTest, TheConfirmationSetsWarningsApart)
 {
     exchanges.nextPreview = fixtures::gatewayExchange(false);
     exchanges.nextPreview->rehearsal.warnings = {text("One"), text("Two")};
+    exchanges.nextPreview->rehearsal.places.front().outlook = certificate::Outlook::Bad;
+    const auto lines = forecastLines(exchanges.nextPreview->rehearsal, clock.now());
+    EXPECT_EQ(lines.front().tone, Tone::Warn) << "an untrusted root does not block";
     pane->exchange().controller().addText(fixtures::serverPem());
     test::drainEvents();
     dialogs.confirmAnswers = {false};
     find<QPushButton>("applyCertificateButton")->click();
     const Confirmation& asked = dialogs.confirmations.at(0);
     EXPECT_EQ(asked.risks, QStringList({text("One."), text("Two.")}));
-    EXPECT_EQ(asked.quorumSentence, QString()) << "it would only count the warnings";
+    EXPECT_EQ(asked.quorumSentence, QString()) << "it would only repeat the warnings";
     EXPECT_EQ(asked.consequence,
               text("The following certificate will be installed on 4 endpoints."));
     EXPECT_EQ(asked.table.rows.at(0).at(1), text("gateway.example.com"));
@@ -461,6 +464,8 @@ TEST_F(CertificatesPaneTest, AFinishedReplacementTakesItsTrustFromTheList)
 {
     choose(false);
     exchanges.nextProgress = fixtures::gatewayProgress();
+    const QString print = text("SHA-256 ") + net::fingerprintText(QByteArray(32, 'a'));
+    exchanges.nextProgress.identity = text("gateway, ") + print;
     certificate::BoardRow& row = exchanges.nextProgress.sites.front().row;
     const service::Board trusted{.rows = {row}, .takenAt = clock.now()};
     row.problems = {{.code = text("unknown-authority"), .isError = true}};
@@ -469,6 +474,7 @@ TEST_F(CertificatesPaneTest, AFinishedReplacementTakesItsTrustFromTheList)
     ASSERT_TRUE(test::waitUntil(
         [&] { return pane->exchange().controller().phase() == ExchangeController::Phase::Ended; }));
     EXPECT_TRUE(hint->text().contains(text("does not trust")));
+    EXPECT_TRUE(hint->text().contains(u'\n' + print));
     certificates.show(trusted);
     EXPECT_FALSE(hint->text().contains(text("does not trust")));
 }

@@ -186,6 +186,10 @@ TEST(ErrorText, EveryKindSaysWhatHappenedWhatIsUnharmedAndWhatNext)
         EXPECT_FALSE(text.sentences().contains(QLatin1Char('!')));
         EXPECT_FALSE(text.sentences().contains(QStringLiteral("please"), Qt::CaseInsensitive));
     }
+    const ErrorText late = errorText(
+        makeError(ErrorKind::Timeout, QStringLiteral("limit-passed"), QStringLiteral("Late")));
+    EXPECT_EQ(late.title, QStringLiteral("The action did not finish in time"));
+    EXPECT_TRUE(late.unharmed.isEmpty());
     const ErrorText own = errorText(
         makeError(ErrorKind::Tls, {}, QStringLiteral("Changed"), QStringLiteral("Stop.")));
     EXPECT_EQ(own.next, QStringLiteral("Stop."));

@@ -94,6 +94,59 @@ TEST_F(ProductsWindow, TheNodeThatIsNotLikeTheOthersIsMendedAfterAYes)
     EXPECT_TRUE(dialogs.confirmations[0].whatIsSent.contains(test::text("POST /products")));
 }
 
+TEST_F(ProductsWindow, TheLastKnownProductsStayWhenNoNodeResponds)
+{
+    openProducts({"host 14.1.0"});
+    auto& platform = clusters->at(0).offline();
+    const auto known = platform.nodeActivations;
+    auto* notice = find<NoticeBar>("productsNotice");
+    const auto says = [&](const char* start) {
+        readAgain();
+        return test::waitUntil([&] { return notice->text().startsWith(test::text(start)); });
+    };
+    platform.silent = {known.rbegin()->first};
+    EXPECT_TRUE(says("The products on node-3 could not be read"));
+    for (const auto& [node, activations] : known) {
+        platform.silent.push_back(node);
+    }
+    EXPECT_TRUE(says("No node responded. These are the last known products."));
+    EXPECT_EQ(rows(), 2);
+    EXPECT_FALSE(find<QAbstractButton>("installProductButton")->isEnabled());
+    platform.silent.clear();
+    readAgain();
+    EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); }));
+}
+
+TEST_F(ProductsWindow, TheBackupsErrorGoesWhenTheNodesRespondAgain)
+{
+    open(fixtures::gatewayProd());
+    auto& platform = clusters->at(0).offline();
+    platform.kept = {{}};
+    for (const NodeRecord& node : clusters->at(0).status()->snapshot->nodes) {
+        platform.silent.push_back(node.id);
+    }
+    readAgain();
+    showPage("Backups", "nodesPane");
+    auto* notice = find<NoticeBar>("backupsNotice");
+    ASSERT_TRUE(test::waitUntil([&] { return !notice->text().isEmpty(); }));
+    platform.silent.clear();
+    readAgain();
+    EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); }));
+}
+
+TEST_F(ProductsWindow, NodesAreNotCalledOutOfSyncDuringAChange)
+{
+    openProducts({"host 14.0.0"});
+    auto* sync = find<QAbstractButton>("mendButton");
+    ASSERT_TRUE(sync->isVisible());
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 3});
+    readAgain();
+    EXPECT_FALSE(sync->isVisible());
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 3, .ended = true});
+    readAgain();
+    EXPECT_TRUE(test::waitUntil([&] { return sync->isVisible(); }));
+}
+
 TEST_F(ProductsWindow, FilesAreReadAndShownBeforeTheyAreSent)
 {
     openProducts({"host 14.1.0"});
@@ -244,6 +297,8 @@ TEST_F(ProductsWindow, ReplacingTheLeaderSaysSoAndSetsTheLossOfDataApart)
     ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
     const Confirmation& asked = dialogs.confirmations[0];
     EXPECT_TRUE(asked.consequence.contains(test::text("is the leader")));
+    EXPECT_TRUE(asked.consequence.contains(
+        test::text("could not check whether the cluster's certificate covers node-4")));
     EXPECT_FALSE(asked.consequence.contains(test::text("voters ready")));
     EXPECT_TRUE(asked.risks.value(0).contains(test::text("will be lost")));
     EXPECT_EQ(asked.table.rows.size(), 3U);
@@ -353,6 +408,10 @@ TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy
     pending->findChild<QPushButton*>()->click();
     ASSERT_TRUE(test::waitUntil([&] { return pending->isHidden(); }));
     EXPECT_EQ(clusters->at(0).changes.back().title, test::text("Redeploy web"));
+    auto* notice = dialog.findChild<NoticeBar*>(test::text("propertyNotice"));
+    EXPECT_EQ(notice->text(), test::text("web was redeployed with the saved changes."));
+    table->item(0, 1)->setText(test::text("60"));
+    EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); })) << "this edit is not saved";
 }
 
 TEST_F(ProductsWindow, MembersAndBackupsAreUnderNodesAndALinkLeadsBackToTheList)

@@ -223,6 +223,25 @@ TEST_F(Services, APendingRedeployReplacesAnEarlierResultAndOffersTheRedeploy)
     EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); }));
 }
 
+TEST_F(Services, APendingRedeployStaysInTheNoticeWhileANodeIsDown)
+{
+    open(fixtures::gatewayProd());
+    auto status = *clusters->at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    snapshot->nodes.back().error = makeError(ErrorKind::Transport, {}, QStringLiteral("down"));
+    status.snapshot = snapshot;
+    clusters->at(0).setStatus(status);
+    platform().nextInventory =
+        Inventory{.workloads = {{.kind = QStringLiteral("service"),
+                                 .name = QStringLiteral("web"),
+                                 .wanted = 3,
+                                 .ready = 2,
+                                 .progress = QStringLiteral("old properties")}}};
+    window->showPane(QStringLiteral("productsPane"));
+    ASSERT_TRUE(test::waitUntil([&] { return rows("workloadTable") == 1; }));
+    EXPECT_EQ(find<NoticeBar>("servicesNotice")->text(), QStringLiteral("web: old properties."));
+}
+
 TEST_F(Services, ANodeThatDidNotRespondIsNamedInTheRow)
 {
     openShop();

@@ -65,6 +65,16 @@ TEST_F(Boards, OneThatNobodyTrustsIsRefusedAndComesFirst)
     EXPECT_EQ(refusalOf(rows[1]), nullptr) << "it only differs";
 }
 
+TEST_F(Boards, ANameMismatchIsSummarisedAsSuch)
+{
+    const Sighting seen{.place = {.host = text("b.example.org")},
+                        .shown = readBundle(serverUntil(100, &root).pem())};
+    const BoardRow other = boardRow(seen, readBundle(root.pem()).certificates, kForged);
+    const Summary summary = summarize({other}, kForged);
+    EXPECT_TRUE(summary.text.english().startsWith(text("1 certificate has a name mismatch.")));
+    EXPECT_EQ(summary.untrusted, 1);
+}
+
 TEST_F(Boards, TheMostUrgentIsFirstAndTheSilentBeforeTheGood)
 {
     const Forged fine = serverUntil(100, &root);

@@ -229,6 +229,23 @@ TEST_F(Verdicts, ARehearsalComparesKeysNotNames)
               QStringList(text("Clients that do not trust Root will get a certificate error")));
 }
 
+TEST_F(Verdicts, AWrongKeyIsNotCalledMissing)
+{
+    const Rehearsal out = rehearse(readBundle(chain + issuing.keyPem()), {}, kForged);
+    EXPECT_TRUE(mentions(out.blocking, "The private key does not match"));
+    EXPECT_FALSE(mentions(out.blocking, "Add the key file"));
+    EXPECT_FALSE(mentions(out.warnings, "private key"));
+}
+
+TEST_F(Verdicts, AnotherUntrustedRootIsOneWarning)
+{
+    const Forged other = authority("Other");
+    const Rehearsal out = replacing(chain, leaf(&other), other.pem(), root.pem());
+    EXPECT_EQ(english(out.warnings),
+              QStringList(text("The CA changes from Root to Other. Clients that do not trust Other "
+                               "will reject the new certificate")));
+}
+
 TEST_F(Verdicts, ACrossCertificateIsServedWhateverThisComputerTrusts)
 {
     const Forged old = authority("Old");

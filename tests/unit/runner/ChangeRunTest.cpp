@@ -81,7 +81,7 @@ TEST_F(ChangeRunTest, AFailureEndsItAndSaysWhatStays)
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("older"));
     EXPECT_TRUE(ended.error().cure.english().contains(
-        text("stopped after step 1 of 3, \"one\". Completed steps were not rolled back")));
+        text("stopped at step 2 of 3. Completed steps were not rolled back")));
     EXPECT_EQ(keys.size(), 2);
     EXPECT_EQ(notes.last(), text("two: failed: a newer one is there"));
 }
@@ -115,6 +115,7 @@ TEST_F(ChangeRunTest, StoppedItEndsAfterTheStepThatIsUnderWay)
     const auto ended = carryOut();
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, text("change-stopped"));
+    EXPECT_TRUE(ended.error().cure.english().contains(text("stopped after step 1 of 2")));
     EXPECT_EQ(keys.size(), 1);
 }
 

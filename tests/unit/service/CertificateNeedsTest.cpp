@@ -74,6 +74,17 @@ TEST(CertificateNeeds, TellOnceOfEachThatIsNotTrusted)
     EXPECT_EQ(needs.front().text, text("node-2, served by node-2:443."));
 }
 
+TEST(CertificateNeeds, NameAHostThatIsNotCovered)
+{
+    auto row = endingRow("a", "cluster", 24 * 100);
+    row.place.host = text("node-4");
+    row.problems = {{.code = text("wrong-host"), .isError = true}};
+    const auto needs = certificateNeeds({.rows = {row}}, ClusterId{text("a")}, kToday);
+    ASSERT_EQ(needs.size(), 1U);
+    EXPECT_EQ(needs.front().title, text("Certificate name mismatch"));
+    EXPECT_EQ(needs.front().text, text("The certificate cluster does not cover node-4."));
+}
+
 TEST(CertificateNeeds, NameTheAuthorityThatEndsFirst)
 {
     auto row = endingRow("a", "server", 24);
