@@ -252,7 +252,13 @@ void MembersPage::showMembers()
         }
         std::ranges::for_each(joiningRows(*status), add);
         for (const quorum::Candidate& candidate : candidates()) {
-            add(rowOf(candidate, m_seenAsVoters.contains(candidate.id)));
+            MemberRow row = rowOf(candidate, m_seenAsVoters.contains(candidate.id));
+            if (m_candidates.error()) { // the list is from an earlier poll
+                row.state = tr("Unknown");
+                row.tone = Tone::Unknown;
+                row.glyph = Glyph::Ring;
+            }
+            add(std::move(row));
         }
     }
     m_model->setRows(std::move(rows));

@@ -414,6 +414,16 @@ TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy
     EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); })) << "this edit is not saved";
 }
 
+TEST_F(ProductsWindow, ASpareNodeIsUnknownWhenTheClusterDoesNotRespond)
+{
+    const QString leader = openMembers({"host 14.1.0"});
+    EXPECT_TRUE(memberRow(test::text("node-4")).contains(u"Can join"));
+    clusters->at(0).offline().silent = {NodeId{leader}};
+    readAgain();
+    EXPECT_TRUE(
+        test::waitUntil([&] { return memberRow(test::text("node-4")).contains(u"Unknown"); }));
+}
+
 TEST_F(ProductsWindow, MembersAndBackupsAreUnderNodesAndALinkLeadsBackToTheList)
 {
     openMembers({"host 14.1.0"});
