@@ -195,6 +195,10 @@
         <source>The action was not completed</source>
         <translation>Die Aktion wurde nicht abgeschlossen</translation>
     </message>
+    <message>
+        <source>The action did not finish in time</source>
+        <translation>Die Aktion wurde nicht rechtzeitig abgeschlossen</translation>
+    </message>
 </context>
 <context>
     <name>EvidenceText</name>
@@ -1208,14 +1212,6 @@
         <translation>Alle Daten</translation>
     </message>
     <message>
-        <source>Last 24 hours</source>
-        <translation>Letzte 24 Stunden</translation>
-    </message>
-    <message>
-        <source>Last %1 days</source>
-        <translation>Letzte %1 Tage</translation>
-    </message>
-    <message>
         <source>Peak usage per hour</source>
         <translation>Spitzenwert pro Stunde</translation>
     </message>
@@ -1442,6 +1438,14 @@
     <message>
         <source>Restarts (current nodes)</source>
         <translation>Neustarts (aktuelle Knoten)</translation>
+    </message>
+    <message>
+        <source>Last day of data</source>
+        <translation>Letzter Tag der Daten</translation>
+    </message>
+    <message>
+        <source>Last %1 days of data</source>
+        <translation>Letzte %1 Tage der Daten</translation>
     </message>
 </context>
 <context>
@@ -2028,10 +2032,6 @@
     <message>
         <source>The new CA %1 has the same name as the current one but is a different CA. Clients must be given the new CA certificate</source>
         <translation>Die neue CA %1 heißt wie die aktuelle, ist aber eine andere CA. Clients benötigen das neue CA-Zertifikat</translation>
-    </message>
-    <message>
-        <source>Clients that trust only %1 will reject the new certificate</source>
-        <translation>Clients, die nur %1 vertrauen, werden das neue Zertifikat ablehnen</translation>
     </message>
     <message>
         <source>%1 (issued by %2) will not be served, because it has expired or belongs to a different chain</source>
@@ -10918,10 +10918,6 @@
         <translation>Produkte, die von %1 entfernt werden, werden dort beendet, und ihre Einstellungen werden gelöscht</translation>
     </message>
     <message>
-        <source>Only %1 is changed. It does not join the cluster yet.</source>
-        <translation>Nur %1 wird geändert. Der Knoten tritt dem Cluster noch nicht bei.</translation>
-    </message>
-    <message>
         <source>Remove obsolete files</source>
         <translation>Veraltete Dateien entfernen</translation>
     </message>
@@ -13560,10 +13556,6 @@
     <message>
         <source>write a PDF to standard output, or to the file given with -o</source>
         <translation>PDF auf die Standardausgabe oder in die mit -o angegebene Datei schreiben</translation>
-    </message>
-    <message>
-        <source>period for peaks (hour, day, week or month), or the field to group sessions by</source>
-        <translation>Intervall der Spitzenwerte (hour, day, week oder month) oder Feld, nach dem Sitzungen gruppiert werden</translation>
     </message>
     <message>
         <source>end of the period; a date includes that whole day</source>
@@ -17711,10 +17703,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>It has different products or a different version</source>
         <translation>Er hat andere Produkte oder eine andere Version</translation>
     </message>
-    <message>
-        <source>Some rows of this file were already imported with another time zone (%1)</source>
-        <translation>Einige Zeilen dieser Datei wurden bereits mit einer anderen Zeitzone importiert (%1)</translation>
-    </message>
     <message numerus="yes">
         <source>The service does not list the properties %1. Check the spelling, because a misspelt property is saved but has no effect.</source>
         <comment>The service does not list the property %1. Check the spelling, because a misspelt property is saved but has no effect.</comment>
@@ -17722,10 +17710,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <numerusform>Der Dienst führt die Eigenschaft %1 nicht auf. Prüfen Sie die Schreibweise, denn eine falsch geschriebene Eigenschaft wird gespeichert, bleibt aber wirkungslos.</numerusform>
             <numerusform>Der Dienst führt die Eigenschaften %1 nicht auf. Prüfen Sie die Schreibweise, denn eine falsch geschriebene Eigenschaft wird gespeichert, bleibt aber wirkungslos.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Its usage would be counted twice, so import it with the earlier settings. If those were wrong, import the earlier file again to replace them</source>
-        <translation>Die Nutzung würde doppelt gezählt. Importieren Sie die Datei mit den früheren Einstellungen. Falls diese falsch waren, importieren Sie die frühere Datei erneut, um sie zu ersetzen</translation>
     </message>
     <message>
         <source>Quorate has sorted the certificates into the correct order</source>
@@ -17800,10 +17784,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         </translation>
     </message>
     <message>
-        <source>Warning: The file was read in this computer&apos;s time zone (%1), but earlier usage was imported in %2. If that is wrong, repeat the command with --zone %3 --replace</source>
-        <translation>Warnung: Die Datei wurde in der Zeitzone dieses Computers (%1) gelesen, frühere Nutzungsdaten wurden jedoch in %2 importiert. Falls das falsch ist, wiederholen Sie den Befehl mit --zone %3 --replace</translation>
-    </message>
-    <message>
         <source>Days and times are shown in %1</source>
         <translation>Tage und Uhrzeiten werden in %1 angezeigt</translation>
     </message>
@@ -17829,6 +17809,174 @@ Befehle
 quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
 </translation>
     </message>
+    <message>
+        <source>The CA changes from %1 to %2. Clients that do not trust %2 will reject the new certificate</source>
+        <translation>Die CA wechselt von %1 zu %2. Clients, die %2 nicht vertrauen, lehnen das neue Zertifikat ab</translation>
+    </message>
+    <message>
+        <source>The private key does not match %1. Add the key that was created with the signing request</source>
+        <translation>Der private Schlüssel passt nicht zu %1. Fügen Sie den Schlüssel hinzu, der mit der Zertifikatsanforderung erstellt wurde</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n certificates have a name mismatch</source>
+        <comment>%n certificate has a name mismatch</comment>
+        <translation>
+            <numerusform>Bei %n Zertifikat stimmt der Name nicht überein</numerusform>
+            <numerusform>Bei %n Zertifikaten stimmt der Name nicht überein</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The cluster has %1 voters, and an even number adds no fault tolerance</source>
+        <translation>Der Cluster hat %1 stimmberechtigte Knoten, und eine gerade Anzahl erhöht die Ausfalltoleranz nicht</translation>
+    </message>
+    <message>
+        <source>Quorum was lost during this run: the number of ready voters fell to %1 of %2.</source>
+        <translation>Während dieses Laufs ging das Quorum verloren: Die Zahl der bereiten Stimmen sank auf %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The availability rules were not met during this run: the number of ready nodes fell to %1 of %2.</source>
+        <translation>Während dieses Laufs wurden die Verfügbarkeitsregeln nicht eingehalten: Die Zahl der bereiten Knoten sank auf %1 von %2.</translation>
+    </message>
+    <message>
+        <source>For part of this run, too few nodes responded to confirm quorum.</source>
+        <translation>Während dieses Laufs antworteten zeitweise zu wenige Knoten, um das Quorum zu bestätigen.</translation>
+    </message>
+    <message>
+        <source>For part of this run, too few nodes responded to confirm availability.</source>
+        <translation>Während dieses Laufs antworteten zeitweise zu wenige Knoten, um die Verfügbarkeit zu bestätigen.</translation>
+    </message>
+    <message>
+        <source>Certificate name mismatch</source>
+        <translation>Zertifikatsname stimmt nicht überein</translation>
+    </message>
+    <message>
+        <source>Certificate issuer missing</source>
+        <translation>Aussteller des Zertifikats fehlt</translation>
+    </message>
+    <message>
+        <source>Certificate not yet valid</source>
+        <translation>Zertifikat noch nicht gültig</translation>
+    </message>
+    <message>
+        <source>Certificate revoked</source>
+        <translation>Zertifikat widerrufen</translation>
+    </message>
+    <message>
+        <source>The certificate %1 does not cover %2.</source>
+        <translation>Das Zertifikat %1 gilt nicht für %2.</translation>
+    </message>
+    <message>
+        <source>The change stopped at step %1 of %2</source>
+        <translation>Die Änderung wurde bei Schritt %1 von %2 abgebrochen</translation>
+    </message>
+    <message>
+        <source>Quorate could not check whether the cluster&apos;s certificate covers %1</source>
+        <translation>Quorate konnte nicht prüfen, ob das Zertifikat des Clusters für %1 gilt</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s certificate covers %1</source>
+        <translation>Das Zertifikat des Clusters gilt für %1</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s certificate does not cover %1. Users who open %2 by this name will get a certificate error until you replace the certificate</source>
+        <translation>Das Zertifikat des Clusters gilt nicht für %1. Benutzer, die %2 unter diesem Namen aufrufen, erhalten einen Zertifikatsfehler, bis Sie das Zertifikat ersetzen</translation>
+    </message>
+    <message>
+        <source>Syncing changes only %1 and does not add it to the cluster.</source>
+        <translation>Die Synchronisierung ändert nur %1 und fügt den Knoten nicht zum Cluster hinzu.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other files</source>
+        <comment>%n other file</comment>
+        <translation>
+            <numerusform>%n weitere Datei</numerusform>
+            <numerusform>%n weitere Dateien</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To avoid counting its usage twice, import it with the earlier settings. If those were wrong, replace the earlier import</source>
+        <translation>Importieren Sie die Datei mit den früheren Einstellungen, damit ihre Nutzung nicht doppelt gezählt wird. Waren diese falsch, ersetzen Sie den früheren Import</translation>
+    </message>
+    <message>
+        <source>Some rows of this file were already imported with another time zone (%1), which was used for %2</source>
+        <translation>Einige Zeilen dieser Datei wurden bereits mit einer anderen Zeitzone (%1) importiert, die für %2 verwendet wurde</translation>
+    </message>
+    <message>
+        <source>If that time zone is wrong, correct the earlier import first. Otherwise, import this file with the time zone %1, so that no row is counted twice</source>
+        <translation>Ist diese Zeitzone falsch, korrigieren Sie zuerst den früheren Import. Importieren Sie diese Datei andernfalls mit der Zeitzone %1, damit keine Zeile doppelt gezählt wird</translation>
+    </message>
+    <message>
+        <source>The previous time zone (%1) was also used for %2. Any rows that also occur in this file have moved to the new time zone. If the previous one is wrong for other files, replace their imports too</source>
+        <translation>Die bisherige Zeitzone (%1) wurde auch für %2 verwendet. Für Zeilen, die auch in dieser Datei vorkommen, gilt jetzt die neue Zeitzone. Ist die bisherige für andere Dateien falsch, ersetzen Sie auch deren Importe</translation>
+    </message>
+    <message>
+        <source>Quorum is still lost.</source>
+        <translation>Das Quorum ist noch immer verloren.</translation>
+    </message>
+    <message>
+        <source>An availability rule is still broken.</source>
+        <translation>Eine Verfügbarkeitsregel ist noch immer verletzt.</translation>
+    </message>
+    <message>
+        <source>Quorum was lost at least once.</source>
+        <translation>Das Quorum war mindestens einmal verloren.</translation>
+    </message>
+    <message>
+        <source>An availability rule was broken at least once.</source>
+        <translation>Eine Verfügbarkeitsregel war mindestens einmal verletzt.</translation>
+    </message>
+    <message>
+        <source>Quorum was lost for %1.</source>
+        <translation>Das Quorum war %1 lang verloren.</translation>
+    </message>
+    <message>
+        <source>An availability rule was broken for %1.</source>
+        <translation>Eine Verfügbarkeitsregel war %1 lang verletzt.</translation>
+    </message>
+    <message>
+        <source>Quorum could not be confirmed for %1 because too few nodes responded.</source>
+        <translation>Das Quorum konnte %1 lang nicht bestätigt werden, weil zu wenige Knoten antworteten.</translation>
+    </message>
+    <message>
+        <source>Availability could not be confirmed for %1 because too few nodes responded.</source>
+        <translation>Die Verfügbarkeit konnte %1 lang nicht bestätigt werden, weil zu wenige Knoten antworteten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A node is still not ready. This has happened %n times, for %1 in total.</source>
+        <comment>A node is still not ready after %1.</comment>
+        <translation>
+            <numerusform>Ein Knoten ist nach %1 noch immer nicht bereit.</numerusform>
+            <numerusform>Ein Knoten ist noch immer nicht bereit. Das kam %n-mal vor, insgesamt %1 lang.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The latest quorum check failed</source>
+        <translation>Die letzte Quorumprüfung ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Warning: The file was read in this computer&apos;s time zone (%1), but earlier usage was imported in %2. To correct the time zone of this file, repeat the command with --zone %3 --replace</source>
+        <translation>Warnung: Die Datei wurde in der Zeitzone dieses Computers (%1) gelesen, frühere Nutzungsdaten wurden aber in %2 importiert. Um die Zeitzone dieser Datei zu korrigieren, wiederholen Sie den Befehl mit --zone %3 --replace</translation>
+    </message>
+    <message>
+        <source>period for peaks: hour, day, week or month (default: day)</source>
+        <translation>Zeitraum für Spitzenwerte: hour, day, week oder month (Standard: day)</translation>
+    </message>
+    <message>
+        <source>has no effect on this command</source>
+        <translation>hat bei diesem Befehl keine Wirkung</translation>
+    </message>
+    <message>
+        <source>field to group sessions by, such as user or product</source>
+        <translation>Feld, nach dem Sitzungen gruppiert werden, etwa user oder product</translation>
+    </message>
+    <message>
+        <source>Warning: No stored usage matches --where %1</source>
+        <translation>Warnung: Keine gespeicherten Nutzungsdaten passen zu --where %1</translation>
+    </message>
+    <message>
+        <source>Stored names, most similar first: %1</source>
+        <translation>Gespeicherte Namen, die ähnlichsten zuerst: %1</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -17847,6 +17995,14 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Select a single file</source>
         <translation>Wählen Sie eine einzelne Datei aus</translation>
+    </message>
+    <message>
+        <source>Replace file</source>
+        <translation>Datei ersetzen</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Its contents will be lost.</source>
+        <translation>%1 ist bereits vorhanden. Der Inhalt geht verloren.</translation>
     </message>
 </context>
 <context>
@@ -17946,14 +18102,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Produkte auf jedem Knoten</translation>
     </message>
     <message>
-        <source>No products to show.</source>
-        <translation>Keine Produkte anzuzeigen.</translation>
-    </message>
-    <message>
-        <source>Drop activation files (.jaw) here to install them.</source>
-        <translation>Ziehen Sie Aktivierungsdateien (.jaw) zum Installieren hierher.</translation>
-    </message>
-    <message>
         <source>Nodes are out of sync</source>
         <translation>Knoten sind nicht synchron</translation>
     </message>
@@ -18032,6 +18180,26 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>The products have not been loaded yet.</source>
+        <translation>Die Produkte wurden noch nicht geladen.</translation>
+    </message>
+    <message>
+        <source>No node responded. These are the last known products.</source>
+        <translation>Kein Knoten hat geantwortet. Dies sind die zuletzt bekannten Produkte.</translation>
+    </message>
+    <message>
+        <source>No node responded, so the products are unknown.</source>
+        <translation>Kein Knoten hat geantwortet. Die Produkte sind daher unbekannt.</translation>
+    </message>
+    <message>
+        <source>The products on %1 could not be read, so this list may be incomplete.</source>
+        <translation>Die Produkte auf %1 konnten nicht gelesen werden. Die Liste ist daher möglicherweise unvollständig.</translation>
+    </message>
+    <message>
+        <source>The products could not be refreshed</source>
+        <translation>Die Produkte konnten nicht aktualisiert werden</translation>
     </message>
 </context>
 <context>
@@ -19131,6 +19299,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Add CA…</source>
         <translation>CA hinzufügen…</translation>
     </message>
+    <message>
+        <source>Does not match</source>
+        <translation>Passt nicht</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::FilterBar</name>
@@ -19201,8 +19373,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Seite</translation>
     </message>
     <message>
-        <source>No page contains &quot;%1&quot;.</source>
-        <translation>Keine Seite enthält „%1“.</translation>
+        <source>No page contains &quot;%1&quot;. The guide is in English.</source>
+        <translation>Keine Seite enthält „%1“. Das Handbuch ist auf Englisch; suchen Sie nach dem englischen Begriff.</translation>
     </message>
 </context>
 <context>
@@ -19385,16 +19557,16 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>%1 (ungültige Definition)</translation>
     </message>
     <message>
-        <source>This definition was tested only against a simulation, not against the real product. Test the hosts first, and compare the result with the product&apos;s own console. The cluster starts in read-only mode, which you can turn off in the Cluster menu.</source>
-        <translation>Diese Definition wurde nur mit einer Simulation getestet, nicht mit dem echten Produkt. Testen Sie zuerst die Hosts und vergleichen Sie das Ergebnis mit der Konsole des Produkts. Der Cluster ist zunächst schreibgeschützt; das können Sie im Menü „Cluster“ ändern.</translation>
-    </message>
-    <message>
         <source>leader</source>
         <translation>Leader</translation>
     </message>
     <message>
         <source>All hosts of the cluster: host or host:port</source>
         <translation>Alle Hosts des Clusters: host oder host:port</translation>
+    </message>
+    <message>
+        <source>This definition was tested only against a simulation, not against the real product. Test the hosts first, and compare the result with the product&apos;s own console. The cluster starts in read-only mode, which you can turn off in the Cluster menu. Press F1 to see which accounts and keys you need.</source>
+        <translation>Diese Definition wurde nur mit einer Simulation getestet, nicht mit dem echten Produkt. Testen Sie zuerst die Hosts und vergleichen Sie das Ergebnis mit der Konsole des Produkts. Der Cluster ist zunächst schreibgeschützt; das können Sie im Menü „Cluster“ ändern. Mit F1 erfahren Sie, welche Konten und Schlüssel Sie benötigen.</translation>
     </message>
 </context>
 <context>
@@ -20235,10 +20407,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Verworfene Zeilen</translation>
     </message>
     <message>
-        <source>The first %1 are listed.</source>
-        <translation>Die ersten %1 sind aufgeführt.</translation>
-    </message>
-    <message>
         <source>Correct the file and import it again. Rows that are already stored are not counted twice.</source>
         <translation>Korrigieren Sie die Datei und importieren Sie sie erneut. Bereits gespeicherte Zeilen werden nicht doppelt gezählt.</translation>
     </message>
@@ -20265,6 +20433,14 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Days and times are shown in %1, but usage was imported in %2. Daily and monthly peaks depend on the time zone, which you can change above.</source>
         <translation>Tage und Uhrzeiten werden in %1 angezeigt, die Nutzungsdaten wurden jedoch in %2 importiert. Tages- und Monatsspitzenwerte hängen von der Zeitzone ab, die Sie oben ändern können.</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Only %1 of them are listed.</source>
+        <translation>Nur %1 davon werden aufgeführt.</translation>
     </message>
 </context>
 <context>
@@ -20783,6 +20959,22 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>No problems found on the nodes. This list does not cover services.</source>
         <translation>Auf den Knoten wurden keine Probleme gefunden. Dienste sind in dieser Liste nicht enthalten.</translation>
     </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>Certificate rollback</source>
+        <translation>Zurücksetzen des Zertifikats</translation>
+    </message>
+    <message>
+        <source>Certificate replacement</source>
+        <translation>Ersetzen des Zertifikats</translation>
+    </message>
+    <message>
+        <source>Locked for maintenance</source>
+        <translation>Für Wartung gesperrt</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PackagePage</name>
@@ -20941,7 +21133,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <name>quorate::ui::PhaseBoard</name>
     <message>
         <source>Check</source>
-        <translation>Prüfen</translation>
+        <translation>Prüfung</translation>
     </message>
     <message>
         <source>Drain</source>
@@ -20953,7 +21145,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Restart</source>
-        <translation>Neu starten</translation>
+        <translation>Neustart</translation>
     </message>
     <message>
         <source>Verify</source>
@@ -21457,6 +21649,14 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Dry run: nothing was saved.</source>
         <translation>Probelauf: Es wurde nichts gespeichert.</translation>
+    </message>
+    <message>
+        <source>The changes were saved, and %1 was redeployed.</source>
+        <translation>Die Änderungen wurden gespeichert, und %1 wurde neu ausgerollt.</translation>
+    </message>
+    <message>
+        <source>%1 was redeployed with the saved changes.</source>
+        <translation>%1 wurde mit den gespeicherten Änderungen neu ausgerollt.</translation>
     </message>
 </context>
 <context>
