@@ -4,6 +4,7 @@
 #include "core/metering/Sessions.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 #include <QTimeZone>
 
 #include <algorithm>
@@ -17,6 +18,18 @@ constexpr int kYearFirst = 1980;
 constexpr int kYearLast = 2060;
 
 qint64 floorTo(qint64 time, qint64 step) { return time - ((time % step) + step) % step; }
+
+/// Qt reads any word, such as "Berlin" or "CEST", as a POSIX rule that means UTC.
+bool isMistakenForUtc(const QTimeZone& zone)
+{
+    static const QRegularExpression word(
+        QStringLiteral("^(?!(UTC|UCT|GMT|Zulu|Universal|Greenwich)$)[a-z]+$"),
+        QRegularExpression::CaseInsensitiveOption);
+    const QDateTime first(QDate(kYearFirst, 1, 1), QTime(0, 0), Qt::UTC);
+    return word.match(QString::fromUtf8(zone.id())).hasMatch() && zone.offsetFromUtc(first) == 0
+           && !zone.previousTransition(first).atUtc.isValid()
+           && !zone.nextTransition(first).atUtc.isValid();
+}
 
 } // namespace
 
@@ -57,8 +70,10 @@ Zone::Zone(const QTimeZone& zone)
 
 Result<Zone> Zone::called(const QString& name)
 {
-    const QTimeZone zone(name.toUtf8());
-    if (!zone.isValid()) {
+    // In lower case, "utc+1" would be a POSIX rule, which means one hour behind UTC.
+    const bool isOffset = name.startsWith(QLatin1String("UTC"), Qt::CaseInsensitive);
+    const QTimeZone zone((isOffset ? name.toUpper() : name).toUtf8());
+    if (!zone.isValid() || isMistakenForUtc(zone)) {
         return fail(ErrorKind::Validation, QStringLiteral("unknown-zone"),
                     Text::tr("The time zone \"%1\" is not known").arg(name),
                     Text::tr("Use a name such as Europe/Berlin, UTC or UTC+01:00"));

@@ -238,8 +238,7 @@ void addPoolFindings(UsageVerdict& verdict, const UsageReport& report)
     }
     if (verdict.findings.isEmpty() && verdict.pools.size() > 1) {
         if (verdict.pools.front().state() == PoolState::Enough) {
-            verdict.findings.append(
-                Text::tr("None of the %1 pools came close to its limit").arg(verdict.pools.size()));
+            verdict.findings.append(Text::tr("No pool came close to its limit"));
         }
         verdict.findings.append(peakText(verdict.pools.front()));
     }
@@ -259,8 +258,8 @@ Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast,
                         "%1 used its only licence in the last full week of data", licences)
             .arg(use.title());
     case Forecast::Kind::At:
-        return Text::tr("At the current growth rate, %1 will reach its limit of %2 around %3 "
-                        "(between %4 and %5)")
+        return Text::tr("If the trend in all stored data continues, the typical weekly peak of %1 "
+                        "reaches the limit of %2 around %3 (between %4 and %5)")
             .arg(use.title(), licences, day(forecast.at), day(forecast.earliest),
                  day(forecast.latest));
     case Forecast::Kind::TooShort:

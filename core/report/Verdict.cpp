@@ -285,7 +285,7 @@ void Verifier::judgePage(const Replayed& run, const QJsonObject& report)
 {
     const QString id = QStringLiteral("page");
     QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
-    if (m_manifest.program == QLatin1String("quorate 0.3.0")) {
+    if (m_manifest.program.section(u' ', -1) == QLatin1String("0.3.0")) {
         page.remove(quorumParagraph(run.view));
     }
     if (page.toUtf8() == contentOr(kPageName)) {

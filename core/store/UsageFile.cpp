@@ -79,8 +79,9 @@ Error overlapError(const ImportMemory& memory, const PastImport& other)
         Text::tr("Some rows of this file were already imported with another time zone (%1), which "
                  "was used for %2")
             .arg(other.zone(), filesReadIn(other.zone(), memory.imports, other)),
-        Text::tr("If that time zone is wrong, correct the earlier import first. Otherwise, import "
-                 "this file with the time zone %1, so that no row is counted twice")
+        Text::tr("Import this file with the time zone %1, so that no row is counted twice. If that "
+                 "time zone is wrong, first import the earlier file again with the correct one, "
+                 "and replace its import")
             .arg(other.zone()));
 }
 

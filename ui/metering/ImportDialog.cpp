@@ -79,6 +79,7 @@ QString previewWords(const ImportController& controller)
     if (controller.options().isReplacement) {
         parts.append(Text::tr(
             "This import replaces the earlier one, so that the usage is not counted twice"));
+        parts.append(Text::tr("Rows that also occur in other imported files change with it"));
     } else if (!controller.repeat().isEmpty()) {
         parts.append(Text::tr("Rows that are already stored are not counted twice"));
     }

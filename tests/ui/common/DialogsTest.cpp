@@ -221,6 +221,9 @@ TEST_F(RealDialogs, TextAndChoicesAndFiles)
                      [&](const QString& answer) { typed = answer; });
     button("acceptButton")->click();
     EXPECT_EQ(window.findChild<NoticeBar*>(text("answerNotice"))->text(), text("It has this name"));
+    test::drainEvents();
+    const auto* notice = window.findChild<NoticeBar*>(text("answerNotice"));
+    EXPECT_EQ(notice->visibleRegion().boundingRect().height(), notice->height());
     EXPECT_TRUE(typed.isEmpty()) << "it stays open until the answer can be taken";
     window.findChild<QLineEdit*>(text("textField"))->setText(text("new"));
     button("acceptButton")->click();

@@ -102,11 +102,12 @@ TEST_F(Reimport, ThePreviewRefusesAnExportThatOverlapsOneInAnotherZone)
     EXPECT_TRUE(button.isEnabled());
     importDialog()->controller().setZone({});
     ASSERT_TRUE(test::waitUntil([&] { return !button.isEnabled(); }));
-    EXPECT_EQ(find<NoticeBar>("importNotice").text(),
-              text("Some rows of this file were already imported with another time zone "
-                   "(Europe/Berlin), which was used for u.csv. If that time zone is wrong, correct "
-                   "the earlier import first. Otherwise, import this file with the time zone "
-                   "Europe/Berlin, so that no row is counted twice."));
+    EXPECT_EQ(
+        find<NoticeBar>("importNotice").text(),
+        text("Some rows of this file were already imported with another time zone "
+             "(Europe/Berlin), which was used for u.csv. Import this file with the time zone "
+             "Europe/Berlin, so that no row is counted twice. If that time zone is wrong, first "
+             "import the earlier file again with the correct one, and replace its import."));
     importDialog()->controller().setZone(metering::Zone::called(text("Europe/Berlin")).value());
     confirmImport(2);
 }

@@ -134,6 +134,25 @@ TEST(Forecasts, SayWhenOrThatTheyCannot)
     EXPECT_EQ(of(growing(30, 2, 0), 100).kind, Forecast::Kind::Reached);
 }
 
+TEST(Forecasts, LieWithinTheirInterval)
+{
+    int forecasts = 0;
+    for (int weeks = 8; weeks < 20; ++weeks) {
+        const Usage usage = growing(weeks, 2, 6);
+        const PeakTable weekly =
+            peaks(usage, group(usage, {}, {}).value(), boundsOf(usage, {}, Period::Week, Zone()));
+        for (quint32 licences = 55; licences < 100; ++licences) {
+            if (const Forecast found = forecast(weekly, usage, licences);
+                found.kind == Forecast::Kind::At) {
+                ++forecasts;
+                EXPECT_TRUE(found.earliest <= found.at && found.at <= found.latest)
+                    << weeks << ' ' << licences;
+            }
+        }
+    }
+    EXPECT_GT(forecasts, 0);
+}
+
 TEST(Gaps, AreWhatNoFileTellsOf)
 {
     const std::vector<Span> spans =

@@ -69,6 +69,17 @@ TEST(Times, FollowTheClocksOfTheirZone)
     EXPECT_EQ(Zone::called(text("Mars/Olympus")).error().code, text("unknown-zone"));
 }
 
+TEST(Zones, AWordIsNotTakenForUtc)
+{
+    for (const char* name : {"Berlin", "CEST", "Banana"}) {
+        EXPECT_FALSE(Zone::called(text(name))) << name;
+    }
+    for (const char* name : {"UTC", "utc", "Europe/London"}) {
+        EXPECT_TRUE(Zone::called(text(name))) << name;
+    }
+    EXPECT_EQ(Zone::called(text("utc+01:00")).value().toLocal(0), kHourMs);
+}
+
 /// By Qt's own clocks the day begins there and not before, where they are changed at midnight or by
 /// half an hour, too.
 TEST(Zones, HaveTheDaysOfTheirCalendar)

@@ -248,6 +248,8 @@ void PlainDialog::done(int result)
         return;
     }
     m_notice->setNotice(Glyph::Cross, Tone::Bad, problem);
+    PageScroll::letGrow(m_notice);
+    adjustSize();
 }
 
 QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmation& question)
