@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/ReportText.h"
 
-#include <algorithm>
-
 namespace quorate::report {
 
 using namespace detail;
@@ -113,7 +111,7 @@ QString detail::pageHead() { return QString::fromLatin1(kHead); }
 
 QString detail::quorumParagraph(const run::RunView& view)
 {
-    const Text notice = quorumNotice(view);
+    const Text& notice = view.quorumNotice;
     return notice.isEmpty()
                ? QString()
                : QStringLiteral("<p><b>Warning:</b> %1</p>\n").arg(escaped(notice.english()));
@@ -171,32 +169,6 @@ QString detail::factsList(const run::RunView& view, const procedure::Plan& plan,
     out += fact(QStringLiteral("Plan"), QStringLiteral("SHA-256 %1").arg(view.planHash));
     out += fact(QStringLiteral("Report created"), timeText(now));
     return out + QStringLiteral("</dl>\n");
-}
-
-Text quorumNotice(const run::RunView& view)
-{
-    const run::VotersPoint* lowest = lowestKnown(view);
-    if (lowest == nullptr || std::ranges::any_of(view.steps, [](const run::StepView& step) {
-            return step.span == procedure::Span::Outage && step.startedAt;
-        })) {
-        return {};
-    }
-    const bool hasVoters = countsVoters(view.cluster.rules);
-    if (lowest->ready < view.majority) {
-        return (hasVoters ? Text::tr(
-                    "Quorum was lost during this run: the number of ready voters fell to %1 of %2.")
-                          : Text::tr("The availability rules were not met during this run: the "
-                                     "number of ready nodes fell to %1 of %2."))
-            .arg(lowest->ready, lowest->voters);
-    }
-    // Nothing is known before the first responses, which is no cause for concern.
-    const auto first = std::ranges::find_if(view.votersSeen, &run::VotersPoint::known);
-    if (std::ranges::all_of(first, view.votersSeen.end(), &run::VotersPoint::known)) {
-        return {};
-    }
-    return hasVoters
-               ? Text::tr("For part of this run, too few nodes responded to confirm quorum.")
-               : Text::tr("For part of this run, too few nodes responded to confirm availability.");
 }
 
 QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,

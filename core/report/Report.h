@@ -35,10 +35,6 @@ struct Replayed {
                                          const std::vector<run::JournalRecord>& records,
                                          TimePoint now);
 
-/// Says that quorum was lost during the run, or could not be confirmed. Empty if it was always
-/// confirmed, or if the run reached a planned outage.
-[[nodiscard]] Text quorumNotice(const run::RunView& view);
-
 /// A self-contained, printable page with no scripts, links or external images. All text from a
 /// cluster or a person is escaped.
 QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,

@@ -39,7 +39,7 @@ QString nodesTable(const std::vector<NodeLine>& nodes);
 QString obligationsTable(const run::RunView& view);
 QString momentsTable(const History& history);
 
-/// `quorumNotice` as a paragraph. The pages of version 0.3.0 lack it.
+/// The view's `quorumNotice` as a paragraph. The pages of version 0.3.0 lack it.
 QString quorumParagraph(const run::RunView& view);
 QString pageHead();
 QString heading(const QString& text);

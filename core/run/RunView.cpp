@@ -116,6 +116,43 @@ Text ObligationView::text() const
                : Text::layout("%1 (%2)").arg(title, node->value);
 }
 
+Text quorumNoticeOf(const RunView& view)
+{
+    // A shorter gap is a late poll, for example because this computer was busy.
+    constexpr Seconds kGapMin{1};
+    if (std::ranges::any_of(view.steps, [](const StepView& step) {
+            return step.span == procedure::Span::Outage && step.startedAt;
+        })) {
+        return {};
+    }
+    const bool hasVoters = countsVoters(view.cluster.rules);
+    const auto end = view.votersSeen.end();
+    // Nothing is known before the first responses, which is no cause for concern.
+    auto point = std::ranges::find_if(view.votersSeen, &VotersPoint::known);
+    Text gap;
+    for (; point != end; ++point) {
+        const auto next = std::next(point);
+        const auto since = [point] { return toIso(point->at).left(19).replace(u'T', u' '); };
+        if (point->known && point->ready < view.majority) {
+            return (hasVoters ? Text::tr("Quorum was lost during this run: at %1 UTC, the number "
+                                         "of ready voters fell to %2 of %3.")
+                              : Text::tr("The availability rules were not met during this run: at "
+                                         "%1 UTC, the number of ready nodes fell to %2 of %3."))
+                .arg(since(), point->ready, point->voters);
+        }
+        if (!point->known && gap.isEmpty()
+            && (next == end ? view.endedAt.value_or(TimePoint::max()) : next->at)
+                   >= point->at + kGapMin) {
+            gap = (hasVoters ? Text::tr("Quorum may have been lost during this run: at %1 UTC, too "
+                                        "few nodes responded.")
+                             : Text::tr("The availability rules may not have been met during this "
+                                        "run: at %1 UTC, too few nodes responded."))
+                      .arg(since());
+        }
+    }
+    return gap;
+}
+
 void closeObligations(RunSummary& view, TimePoint at)
 {
     for (ObligationView& obligation : view.obligations) {

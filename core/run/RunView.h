@@ -124,6 +124,7 @@ struct RunSummary {
     std::optional<Attention> attention;
     Text sentence;          ///< what is going on, one sentence
     bool isDamaged = false; ///< ended, with an unreadable journal; `sentence` says why
+    Text quorumNotice{};    ///< see quorumNoticeOf
     bool operator==(const RunSummary&) const = default;
 };
 
@@ -153,6 +154,9 @@ struct RunView : RunSummary {
     QStringList morePackagePaths{};
     bool operator==(const RunView&) const = default;
 };
+/// Says that quorum was lost during the run, or could not be confirmed. Empty if it was always
+/// confirmed, or if the run reached a planned outage.
+[[nodiscard]] Text quorumNoticeOf(const RunView& view);
 /// Marks all open obligations as closed, after a person has resolved them by hand.
 void closeObligations(RunSummary& view, TimePoint at);
 /// Points into the view; nullptr before the start.

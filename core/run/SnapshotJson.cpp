@@ -394,6 +394,7 @@ QJsonObject summaryToJson(const RunSummary& summary)
     out.put("endedAt", summary.endedAt);
     out.put("nodeOut", summary.nodeOut);
     out.put("sentence", summary.sentence);
+    out.put("quorumNotice", summary.quorumNotice);
     out.put("phase", toString(summary.phase));
     out.put("stepNumber", qint64(summary.stepNumber));
     out.put("stepCount", qint64(summary.stepCount));
@@ -421,6 +422,7 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     summary.planHash = in.string("planHash");
     summary.startedBy = in.string("startedBy");
     summary.sentence = textIn(in, "sentence");
+    summary.quorumNotice = textIn(in, "quorumNotice");
     summary.startedAt = in.optionalTime("startedAt");
     summary.endedAt = in.optionalTime("endedAt");
     summary.nodeOut = optionalId<NodeId>(in, "nodeOut");

@@ -420,6 +420,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         forecastFrom(plan, state, now, view);
     }
     view.sentence = sentenceOf(plan, state, view);
+    view.quorumNotice = quorumNoticeOf(view);
     return view;
 }
 

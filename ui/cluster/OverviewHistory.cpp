@@ -95,16 +95,17 @@ Text unconfirmedText(const service::ClusterStatus& status, TimePoint now)
         return {};
     }
     return (countsVoters(status.identity.rules)
-                ? Text::tr("Quorum could not be confirmed for %1 because too few nodes responded.")
-                : Text::tr(
-                    "Availability could not be confirmed for %1 because too few nodes responded."))
+                ? Text::tr("Quorum may have been lost for %1, when too few nodes responded.")
+                : Text::tr("An availability rule may have been broken for %1, when too few nodes "
+                           "responded."))
         .arg(durationText(unknown));
 }
 
 Text dipsText(const service::ClusterStatus& status, int dips, Millis below)
 {
     if (isDip(status.history.back())) {
-        return Text::tr("A node is still not ready. This has happened %n times, for %1 in total.",
+        return Text::tr("A node is still not ready. Including planned work, this has happened %n "
+                        "times, for %1 in total.",
                         "A node is still not ready after %1.", dips)
             .arg(durationText(below));
     }

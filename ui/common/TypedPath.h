@@ -6,10 +6,13 @@
 
 namespace quorate::ui {
 
-/// The path in a field, with a leading "~/" expanded as a shell would.
+/// The path in a field, without surrounding quotes and with a leading "~/" expanded.
 [[nodiscard]] inline QString typedPath(const QLineEdit& field)
 {
-    const QString path = field.text().trimmed();
+    QString path = field.text().trimmed();
+    if (path.size() > 1 && path.startsWith(u'"') && path.endsWith(u'"')) { // as Windows copies it
+        path = path.mid(1).chopped(1);
+    }
     return path.startsWith(QLatin1String("~/")) ? QDir::homePath() + path.mid(1) : path;
 }
 

@@ -12,6 +12,7 @@
 #include <QTextBlock>
 #include <QTextBrowser>
 #include <QTextTable>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -22,6 +23,7 @@ static void initGuideResources() { Q_INIT_RESOURCE(guide); }
 namespace quorate::ui {
 namespace {
 
+constexpr std::chrono::milliseconds kTypingPause{250};
 constexpr qint64 kGuidePageMax = 1024 * 1024;
 
 /// Whether `text` contains all the words, in any order.
@@ -103,7 +105,12 @@ GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
     splitter->setStretchFactor(1, 3);
     column->addWidget(splitter, 1);
     readPages();
-    connect(m_search, &QLineEdit::textChanged, this, &GuideWindow::showList);
+    // Typesetting a page after every key would delay the polling of clusters.
+    auto* typing = new QTimer(this);
+    typing->setSingleShot(true);
+    typing->setInterval(kTypingPause);
+    connect(m_search, &QLineEdit::textEdited, typing, qOverload<>(&QTimer::start));
+    connect(typing, &QTimer::timeout, this, &GuideWindow::showList);
     connect(m_list, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
         if (item != nullptr) {
             showPage(item->data(Qt::UserRole).toInt());
@@ -140,13 +147,19 @@ void GuideWindow::readPages()
     });
 }
 
-void GuideWindow::search(const QString& words) { m_search->setText(words); }
+void GuideWindow::search(const QString& words)
+{
+    m_search->setText(words);
+    showList();
+}
 
 void GuideWindow::openPage(const QString& name)
 {
     const auto page = std::ranges::find(m_pages, name, &Page::name);
     if (page != m_pages.end()) {
-        m_search->clear();
+        if (!m_search->text().isEmpty()) {
+            search({});
+        }
         m_list->setCurrentRow(static_cast<int>(page - m_pages.begin()));
     }
 }

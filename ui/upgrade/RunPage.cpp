@@ -2,7 +2,6 @@
 #include "ui/upgrade/RunPage.h"
 
 #include "core/base/VisibleText.h"
-#include "core/report/Report.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
@@ -288,7 +287,7 @@ void RunPage::refreshOffers(const run::RunView& view)
 void RunPage::refreshAttention(const run::RunView& view)
 {
     if (run::isEnded(view.phase)) {
-        const Text quorum = report::quorumNotice(view);
+        const Text& quorum = view.quorumNotice;
         const bool isDoubtful =
             view.phase == run::RunPhase::Cancelled
             || (view.phase == run::RunPhase::Succeeded && (view.isUnverified || !quorum.isEmpty()));

@@ -245,13 +245,17 @@ void StartPage::refresh()
     std::vector<RunRowView> rows;
     for (const auto& view : m_context.runs.runs()) {
         if (view->cluster.id == status->identity.id) {
+            StateMark mark = view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("Damaged")}
+                                             : markOf(view->phase);
+            if (mark.tone == Tone::Ok && !view->quorumNotice.isEmpty()) {
+                mark = {Glyph::Triangle, Tone::Warn, mark.word};
+            }
             // The run page shows the procedure's full title.
             rows.push_back(
-                {view->id.value, service::shortTitle(view->title).translated(),
-                 view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("Damaged")}
-                                 : markOf(view->phase),
+                {view->id.value, service::shortTitle(view->title).translated(), mark,
                  view->startedAt, view->endedAt, view->startedBy,
-                 localTimes(sentences({view->sentence.translated()}), m_context.clock.now())});
+                 localTimes(Text::sentences({view->quorumNotice, view->sentence}).translated(),
+                            m_context.clock.now())});
         }
     }
     m_model->setRows(std::move(rows));

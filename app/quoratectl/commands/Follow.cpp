@@ -6,7 +6,6 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
-#include "core/report/Report.h"
 
 #include <QTimer>
 
@@ -201,8 +200,8 @@ private:
             printJson(line);
         } else {
             printHead(view.sentence);
-            if (const Text quorum = report::quorumNotice(view); !quorum.isEmpty()) {
-                print(quorum);
+            if (!view.quorumNotice.isEmpty()) {
+                print(view.quorumNotice);
             }
             if (view.attention) {
                 if (view.attention->title != view.sentence) {

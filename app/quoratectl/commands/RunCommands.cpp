@@ -5,7 +5,6 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/JobLog.h"
-#include "core/report/Report.h"
 #include "core/run/Machine.h"
 
 #include <QTimer>
@@ -240,9 +239,9 @@ void sayRun(Session& session)
         return;
     }
     printHead(view->title);
-    print(Text::join({view->id.value, run::displayName(view->phase), view->sentence,
-                      report::quorumNotice(*view)},
-                     " · "));
+    print(Text::join(
+        {view->id.value, run::displayName(view->phase), view->sentence, view->quorumNotice},
+        " · "));
     if (view->attention) {
         if (view->attention->title != view->sentence) {
             print(view->attention->title);

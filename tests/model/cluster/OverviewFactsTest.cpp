@@ -245,7 +245,7 @@ TEST(History, SaysHowLongQuorumWasLostOrUnconfirmedWhileMonitored)
                       {sceneTime() - Seconds(10), 1, 3, QStringLiteral("lost")},
                       {sceneTime(), 3, 3, QStringLiteral("quorate")}};
     EXPECT_EQ(historyCaption(status, sceneTime()).toStdString(),
-              "Quorum was lost for 10 s. Quorum could not be confirmed for 20 s because too few "
+              "Quorum was lost for 10 s. Quorum may have been lost for 20 s, when too few "
               "nodes responded. A node was not ready once, for 10 s.");
 }
 

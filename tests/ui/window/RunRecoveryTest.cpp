@@ -2,6 +2,7 @@
 // The phases of a run, and the ways on from a stopped one.
 #include "tests/ui/window/WindowFixture.h"
 
+#include "core/run/SnapshotJson.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/QuorumBanner.h"
@@ -97,8 +98,15 @@ TEST_F(RunRecovery, ASuccessfulRunStillSaysThatQuorumWasLost)
     view.phase = run::RunPhase::Succeeded;
     view.majority = 2;
     view.votersSeen = {{.at = fixtures::sceneTime(), .ready = 1, .voters = 3}};
+    view.quorumNotice = run::quorumNoticeOf(view);
     show(view);
     EXPECT_TRUE(find<NoticeBar>("runAttention")->text().contains(u"Quorum was lost"));
+    find<QPushButton>("allRunsButton")->click();
+    auto* list = find<TableView>("runTable");
+    list->selectId(view.id.value);
+    EXPECT_TRUE(list->selectionAsText().contains(u"Quorum was lost"));
+    EXPECT_EQ(run::summaryFromJson(run::summaryToJson(view)).value().quorumNotice,
+              view.quorumNotice);
 }
 
 TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)

@@ -89,9 +89,9 @@ TEST_F(WizardStart, SaysWhichProcedureOfOnesOwnIsLeftOutAndWhy)
         << notice->text().toStdString();
 }
 
-TEST_F(Wizard, ATypedPathMayBeginWithATilde)
+TEST_F(Wizard, ATypedPathMayHaveQuotesAndATilde)
 {
-    find<QLineEdit>("packageEdit")->setText(QStringLiteral("~/update (1).qpkg"));
+    find<QLineEdit>("packageEdit")->setText(QStringLiteral("\"~/update (1).qpkg\""));
     press("packageReadButton");
     EXPECT_EQ(controller().packagePath(), QDir::home().filePath(QStringLiteral("update (1).qpkg")));
 }

@@ -194,11 +194,15 @@ TEST(RunPage, NamesTheCheckBehindAnAcceptedWarning)
 
 TEST(RunPage, BeginsWithALossOfQuorumUnlessItWasPlanned)
 {
-    const auto topOf = [](const run::RunView& view) {
+    const auto topOf = [](run::RunView view) {
+        view.quorumNotice = run::quorumNoticeOf(view);
         return runHtml(view, upgradedRun().plan, *view.startedAt).section(u"</div>"_qs, 0, 0);
     };
     EXPECT_FALSE(topOf(viewWithVoters({kUnknown, 3, 2, 3})).contains(u"Warning"));
-    EXPECT_TRUE(topOf(viewWithVoters({3, kUnknown, 3})).contains(u"to confirm quorum"));
+    EXPECT_TRUE(topOf(viewWithVoters({3, kUnknown, 3})).contains(u"may have been lost"));
+    run::RunView late = viewWithVoters({3, kUnknown, 3});
+    late.votersSeen[2].at = late.votersSeen[1].at + Millis(80);
+    EXPECT_FALSE(topOf(late).contains(u"Warning"));
     run::RunView lost = viewWithVoters({3, 2, kUnknown, 1, 3});
     lost.steps.emplace_back().span = procedure::Span::Outage;
     EXPECT_TRUE(topOf(lost).contains(u"Quorum was lost during this run"));
