@@ -2,6 +2,7 @@
 #include "core/certificate/Summary.h"
 
 #include "core/certificate/Judge.h"
+#include "core/certificate/LastKnown.h"
 #include <QSet>
 
 #include <algorithm>
@@ -97,7 +98,7 @@ Text checkedText(const std::vector<BoardRow>& rows, qsizetype certificates)
 {
     const qsizetype endpoints = std::ranges::count_if(rows, [](const BoardRow& row) {
         const bool isEndpoint = !row.protocol.isEmpty() || !row.place.clusterId.isEmpty();
-        return isEndpoint && !row.chain.empty() && !row.isSecond;
+        return isEndpoint && !row.chain.empty() && !row.isSecond && lastKnownOf(row) == nullptr;
     });
     return certificates == 0 ? Text::tr("No certificates were checked")
            : endpoints > certificates
@@ -166,18 +167,24 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
 {
     Summary out;
     QSet<QByteArray> all;
+    QSet<QByteArray> lastKnown;
     QSet<QByteArray> rootless;
     StatusGroups groups;
     bool areOnlyNames = true;
     for (const BoardRow& row : rows) {
-        addGaps(row.problems, out);
-        if (row.chain.empty()) {
+        const bool isLastKnown = lastKnownOf(row) != nullptr;
+        if (!isLastKnown) {
+            addGaps(row.problems, out);
+        }
+        if (row.chain.empty() || isLastKnown) {
             out.unchecked.append(placeText(row));
+        }
+        if (row.chain.empty()) {
             continue;
         }
         const QByteArray& id = row.chain.front().sha256;
         const RowStatus status = statusOf(row, now, scope.days);
-        all.insert(id);
+        (isLastKnown ? lastKnown : all).insert(id);
         if (!row.protocol.isEmpty() && !row.isTrusted && !row.root && !row.chain.back().isSelfIssued
             && status == RowStatus::Valid) {
             rootless.insert(id);
@@ -190,7 +197,13 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     }
     out.checked = int(all.size());
     TextList sentences = findingsOf(groups, areOnlyNames);
-    sentences.append(checkedText(rows, all.size()));
+    if (!all.isEmpty() || lastKnown.isEmpty()) {
+        sentences.append(checkedText(rows, all.size()));
+    }
+    if (!lastKnown.isEmpty()) {
+        sentences.append(
+            Text::tr("Endpoints that could not be checked show their last known certificate"));
+    }
     const auto count = [&groups](RowStatus status) { return int(groups[status].size()); };
     out.invalid =
         count(RowStatus::Expired) + count(RowStatus::Revoked) + count(RowStatus::NotYetValid);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/BoardTable.h"
 
+#include "core/certificate/LastKnown.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -32,6 +33,9 @@ QString remark(const BoardLine& line)
     if (row.error) {
         return row.error->message.translated();
     }
+    if (!line.lastSeen.isEmpty()) {
+        return line.lastSeen;
+    }
     if (!row.endsFirst.isEmpty() && row.urgency != Urgency::Fine) {
         return QObject::tr("The CA %1 expires first").arg(row.endsFirst);
     }
@@ -41,7 +45,10 @@ QString remark(const BoardLine& line)
                                                        : warning->text.translated();
 }
 
-Tone remarkTone(const BoardLine& line) { return line.row.error ? Tone::Unknown : Tone::Plain; }
+Tone remarkTone(const BoardLine& line)
+{
+    return line.row.error || !line.lastSeen.isEmpty() ? Tone::Unknown : Tone::Plain;
+}
 
 QString untrustedText(const BoardRow& row)
 {
@@ -65,6 +72,20 @@ QString statusText(const BoardLine& line)
     case RowStatus::Expired: return QObject::tr("Expired");
     }
     return {};
+}
+
+QString markedStatusText(const BoardLine& line)
+{
+    return line.lastSeen.isEmpty() || line.status == RowStatus::Unchecked
+               ? statusText(line)
+               : QObject::tr("%1 (last known)").arg(statusText(line));
+}
+
+Tone daysTone(const BoardLine& line)
+{
+    return !line.lastSeen.isEmpty() && line.row.urgency == Urgency::Fine
+               ? Tone::Unknown
+               : endTone(line.row.urgency, line.isClose);
 }
 
 BoardSummary lookOf(const BoardLine& line)
@@ -147,6 +168,9 @@ std::vector<BoardLine> boardLines(const service::Board& board, TimePoint now)
         lines.push_back({row, row.chain.empty() ? 0 : certificate::daysUntil(row.endsAt, now),
                          statusOf(row, now), isCloseToExpiry(row, now)});
         lines.back().row.urgency = urgencyOf(row, now);
+        if (const certificate::Problem* mark = lastKnownOf(row)) {
+            lines.back().lastSeen = Text::sentences({mark->text, mark->cure}).translated();
+        }
     }
     return lines;
 }
@@ -155,21 +179,21 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
 {
     using Row = BoardLine;
     std::vector<Column<Row>> columns;
-    columns.push_back(
-        {.info = {.id = QStringLiteral("days"), .title = QObject::tr("Expires in")},
-         .text = [](const Row& line) { return daysText(line.row, line.days); },
-         .sortValue =
-             [](const Row& line) { // unknown sorts between urgent and not urgent
-                 return QVariant(line.row.chain.empty() ? certificate::kReminderDays.front()
-                                                        : line.days);
-             },
-         .tone = [](const Row& line) { return endTone(line.row.urgency, line.isClose); },
-         .toolTip =
-             [](const Row& line) {
-                 return line.row.chain.empty() ? QString() : utcText(line.row.endsAt);
-             }});
+    columns.push_back({.info = {.id = QStringLiteral("days"), .title = QObject::tr("Expires in")},
+                       .text = [](const Row& line) { return daysText(line.row, line.days); },
+                       .sortValue =
+                           [](const Row& line) { // unknown sorts between urgent and not urgent
+                               return QVariant(line.row.chain.empty()
+                                                   ? certificate::kReminderDays.front()
+                                                   : line.days);
+                           },
+                       .tone = daysTone,
+                       .toolTip =
+                           [](const Row& line) {
+                               return line.row.chain.empty() ? QString() : utcText(line.row.endsAt);
+                           }});
     columns.push_back({.info = {.id = QStringLiteral("status"), .title = QObject::tr("Status")},
-                       .text = statusText,
+                       .text = markedStatusText,
                        .tone = [](const Row& line) { return lookOf(line).tone; },
                        .glyph = [](const Row& line) { return lookOf(line).glyph; }});
     columns.push_back({.info = {.id = QStringLiteral("certificate"),

@@ -2,6 +2,7 @@
 #include "ui/certificates/ExchangeController.h"
 
 #include "core/certificate/Files.h"
+#include "core/certificate/LastKnown.h"
 #include "core/certificate/Summary.h"
 #include "core/service/certificate/ByHand.h"
 #include "ui/certificates/Intake.h"
@@ -67,7 +68,7 @@ void ExchangeController::followBoard()
                        && other.address == site.row.address && !other.chain.empty()
                        && !site.row.chain.empty() && other.chain.front() == site.row.chain.front();
             });
-        if (row != board->rows.end()) {
+        if (row != board->rows.end() && lastKnownOf(*row) == nullptr) {
             site.row.problems = row->problems;
         }
     }

@@ -13,6 +13,9 @@ void send(const UiContext& context, QObject* receiver, const ChangeQuestion& que
     if (cluster == nullptr) {
         return;
     }
+    if (question.confirmed) {
+        question.confirmed();
+    }
     const QString name = cluster->status()->identity.name;
     deliver(cluster->carryOut(question.change), receiver,
             [&context, name, ended](const Result<int>& done) {

@@ -8,7 +8,8 @@ namespace quorate::ui {
 struct ChangeQuestion {
     ClusterId cluster{};
     service::Change change{};
-    QString action{}; ///< the button's verb: "Install"
+    QString action{};                  ///< the button's verb: "Install"
+    std::function<void()> confirmed{}; ///< called before anything is sent
 };
 
 /// Shows the change's effects and requests, asks for confirmation, and carries it out. Calls

@@ -275,7 +275,7 @@ QString leaseText(const service::ClusterStatus& status, TimePoint now)
 {
     QStringList parts;
     if (status.lease) {
-        parts.append(QObject::tr("held by %1 for %2")
+        parts.append(QObject::tr("held for %2 by %1")
                          .arg(status.lease->owner, durationText(now - status.lease->acquiredAt)));
     } else if (!status.leaseNamespace.isEmpty()) {
         parts.append(QObject::tr("not held"));

@@ -2,6 +2,8 @@
 #include "ui/cluster/OverviewPane.h"
 
 #include "core/platform/feature/Licences.h"
+#include "core/platform/feature/Products.h"
+#include "core/service/change/ProductChanges.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
 #include "ui/common/Format.h"
@@ -23,6 +25,18 @@ Async<product::LicenceList> askLicences(service::ClusterService& cluster)
 {
     return platform::askOffered<platform::Licences>(
         cluster.platform(), [](platform::Licences& of) { return of.licences(); });
+}
+
+void addDifferences(std::vector<AttentionItem>& items, const product::Parity& parity)
+{
+    const auto add = [&](product::Mend::Kind kind, const QString& text) {
+        if (std::ranges::count(parity.mends, kind, &product::Mend::kind) > 0) {
+            items.push_back({QStringLiteral("activations"), Glyph::Triangle, Tone::Warn, text,
+                             OverviewPane::tr("Show products")});
+        }
+    };
+    add(product::Mend::Kind::Copy, OverviewPane::tr("The nodes have different products"));
+    add(product::Mend::Kind::Trust, OverviewPane::tr("The nodes trust different certificates"));
 }
 
 void addChange(std::vector<KeyValueItem>& items, const service::ChangeProgress& change)
@@ -64,6 +78,11 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
               }
           },
           kLicencesEvery)
+    , m_products(*this, context.clock, service::lookAtProducts, [this] {
+        if (m_products.value()) {
+            refresh();
+        }
+    })
 {
     auto* column = new QVBoxLayout(this);
     const int gap = context.theme.px(14);
@@ -175,6 +194,7 @@ void OverviewPane::onOtherCluster()
 {
     m_choice->forget();
     m_licences.forget();
+    m_products.forget();
     if (cluster() != nullptr) {
         followChanges(*cluster());
     }
@@ -218,23 +238,42 @@ void OverviewPane::refresh()
     m_historyCaption->setText(historyCaption(*status, now));
     m_versions->setText(
         tr("<b>Version</b>&nbsp; %1").arg(versionsText(*status->snapshot).toHtmlEscaped()));
-    auto attention = attentionOf(*status, m_context.attention.needsOf(status->identity.id), now);
-    if (status->connection == service::ConnectionState::Connected) {
+    refreshAttention(*status);
+    m_table->fitHeight(
+        std::clamp(static_cast<int>(status->snapshot->nodes.size()), 1, kTableRowsShown));
+    refreshEvents();
+    refreshWork();
+}
+
+void OverviewPane::refreshAttention(const service::ClusterStatus& status)
+{
+    const TimePoint now = m_context.clock.now();
+    auto attention = attentionOf(status, m_context.attention.needsOf(status.identity.id), now);
+    if (status.connection == service::ConnectionState::Connected) {
         m_licences.keepUp(cluster());
     }
     if (const auto& licences = m_licences.value()) {
         const auto more = attentionOf(*licences, now);
         attention.insert(attention.end(), more.begin(), more.end());
     }
-    const bool live = status->assessment.state != quorum::ClusterState::Unknown;
+    bool coversProducts = !cluster()->platform().offered<platform::Products>();
+    if (status.lease || m_changes.contains(status.identity.id)) {
+        m_products.forget(); // the nodes differ while they are changed one by one
+    } else if (status.connection == service::ConnectionState::Connected && !coversProducts) {
+        m_products.keepUp(cluster());
+    }
+    if (const auto& products = m_products.value()) {
+        const product::Parity parity = product::parityOf(*status.snapshot, *products);
+        addDifferences(attention, parity);
+        coversProducts = parity.unseen.isEmpty();
+    }
     m_attention->setEmptyText(
-        live ? tr("No problems found on the nodes. This list does not cover services.")
-             : tr("Unknown until the nodes respond."));
+        status.assessment.state == quorum::ClusterState::Unknown
+            ? tr("Unknown until the nodes respond.")
+        : coversProducts
+            ? tr("No problems found on the nodes. This list does not cover services.")
+            : tr("No problems found on the nodes. This list does not cover services or products."));
     m_attention->setItems(attention);
-    m_table->fitHeight(
-        std::clamp(static_cast<int>(status->snapshot->nodes.size()), 1, kTableRowsShown));
-    refreshEvents();
-    refreshWork();
 }
 
 void OverviewPane::refreshEvents()

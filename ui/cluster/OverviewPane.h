@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/product/Activation.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/cluster/OverviewFacts.h"
 #include "ui/cluster/Pane.h"
@@ -33,6 +34,7 @@ protected:
 
 private:
     void followChanges(service::ClusterService& cluster);
+    void refreshAttention(const service::ClusterStatus& status);
     void refreshWork();
     void refreshEvents();
     QWidget* makeTopRow();
@@ -41,6 +43,7 @@ private:
     const UiContext& m_context;
     NodeActions& m_actions;
     Reading<product::LicenceList> m_licences;
+    Reading<std::vector<product::NodeProducts>> m_products;
     QuorumRing* m_ring = nullptr;
     TextLabel* m_ringCaption = nullptr;
     Card* m_ringCard = nullptr;

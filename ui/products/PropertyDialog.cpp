@@ -317,7 +317,11 @@ void PropertyDialog::send()
     if (const QStringList added = m_editor->addedKeys(); !added.isEmpty()) {
         change.risks.append(unknownNamesText(added));
     }
-    askChange(m_context, this, {m_cluster, std::move(change), tr("Apply")},
+    const auto showApplying = [this] {
+        m_noticeHoldsFor.reset();
+        m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Applying the changes…"));
+    };
+    askChange(m_context, this, {m_cluster, std::move(change), tr("Apply"), showApplying},
               [this, changes, isActivated, isRedeployed](const Result<int>& done) {
                   onSent(changes, done, isRedeployed);
                   if (done) {

@@ -54,6 +54,20 @@ QString objectText(const ClusterEvent& event)
                : event.object;
 }
 
+/// Names the operation kinds of the Node Admin API that concern products and members.
+QString reasonText(const ClusterEvent& event)
+{
+    const QHash<QString, QString> names{
+        {QStringLiteral("start-service"), QObject::tr("Service start")},
+        {QStringLiteral("stop-service"), QObject::tr("Service stop")},
+        {QStringLiteral("redeploy-service"), QObject::tr("Redeploy")},
+        {QStringLiteral("activate"), QObject::tr("Product installation")},
+        {QStringLiteral("deactivate"), QObject::tr("Product removal")},
+        {QStringLiteral("join"), QObject::tr("Member addition")},
+        {QStringLiteral("leave"), QObject::tr("Member removal")}};
+    return names.value(event.reason, event.reason);
+}
+
 } // namespace
 
 bool needsRedeploy(const Workload& workload)
@@ -224,12 +238,14 @@ EventTableModel* makeEventTableModel(QObject* parent)
                        .toolTip = [](const Row& row) { return utcText(row.event.lastAt); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("reason"), .title = QObject::tr("Reason")},
-         .text = [](const Row& row) { return row.event.reason; },
+         .text = [](const Row& row) { return reasonText(row.event); },
          .tone = [](const Row& row) { return row.event.warning ? Tone::Warn : Tone::Plain; },
          .glyph =
              [](const Row& row) { return row.event.warning ? Glyph::Triangle : Glyph::None; }});
-    columns.push_back({.info = {.id = QStringLiteral("object"), .title = QObject::tr("Object")},
-                       .text = [](const Row& row) { return objectText(row.event); }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("object"), .title = QObject::tr("Object"), .stretch = true},
+         .text = [](const Row& row) { return objectText(row.event); },
+         .toolTip = [](const Row& row) { return objectText(row.event); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("count"), .title = QObject::tr("Count"), .numeric = true},
          .text = [](const Row& row) { return QString::number(row.event.count); },

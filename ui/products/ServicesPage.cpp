@@ -26,6 +26,8 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace quorate::ui {
 namespace {
 
@@ -214,6 +216,13 @@ void ServicesPage::onRead()
         }
     } else if (error->code == QLatin1String("not-offered")) {
         m_notice->setNotice(Glyph::None, Tone::Muted, error->message.translated());
+    } else if (!m_hasWorkloads && cluster() != nullptr && service::isNoAnswer(*error)
+               && std::ranges::none_of(cluster()->status()->snapshot->nodes,
+                                       &NodeRecord::isReachable)) {
+        m_notice->setNotice(Glyph::Triangle, Tone::Warn,
+                            m_inventory.value()
+                                ? tr("No node responded. These are the last known services.")
+                                : tr("No node responded."));
     } else {
         m_notice->setError(*error);
     }

@@ -3,6 +3,7 @@
 
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/products/LogDialog.h"
+#include "ui/products/TabbedPane.h"
 #include "ui/shell/CleanupPage.h"
 #include "ui/shell/ClusterActions.h"
 #include "ui/shell/FileKind.h"
@@ -47,6 +48,12 @@ void Links::followLink(const QString& target)
     } else if (target.startsWith(QLatin1String("resume:"))) {
         m_window.nodeActions().setNode(target.mid(7));
         m_window.nodeActions().trigger(act::Resume{});
+    } else if (target == QLatin1String("activations")) {
+        const QString name = QStringLiteral("productsPane");
+        m_window.showPaneOfSome(name);
+        if (auto* pane = dynamic_cast<TabbedPane*>(m_window.findChild<Pane*>(name))) {
+            pane->showPage(QStringLiteral("activationsPage"));
+        }
     } else {
         const QString name = target + QStringLiteral("Pane");
         m_window.showPaneOfSome(name);

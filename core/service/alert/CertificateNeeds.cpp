@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/CertificateNeeds.h"
 
+#include "core/certificate/LastKnown.h"
+
 #include <algorithm>
 
 namespace quorate::service {
@@ -13,6 +15,12 @@ Text rejectionTitle(const QString& code)
            : code == QLatin1String("not-yet-valid")        ? Text::tr("Certificate not yet valid")
            : code == QLatin1String("revoked")              ? Text::tr("Certificate revoked")
                                                            : Text::tr("Certificate not trusted");
+}
+
+Text withLastSeen(const Text& text, const certificate::BoardRow& row)
+{
+    const certificate::Problem* mark = certificate::lastKnownOf(row);
+    return mark == nullptr ? text : Text::sentences({text, mark->text});
 }
 
 /// One for each certificate that the board shows as rejected.
@@ -40,6 +48,7 @@ void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>
             code == QLatin1String("wrong-host")
                 ? Text::tr("The certificate %1 does not cover %2.").arg(name, row.place.host)
                 : Text::tr("%1, served by %2.").arg(name, row.place.endpoint);
+        need.text = withLastSeen(need.text, row);
         need.action = Text::tr("Show certificates");
         need.target = QStringLiteral("certificates");
     }
@@ -78,6 +87,7 @@ std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
         need.text = row.endsFirst.isEmpty()
                         ? Text::tr("%1, served by %2.").arg(own.name, row.place.endpoint)
                         : Text::tr("%1, the CA of %2.").arg(row.endsFirst, own.name);
+        need.text = withLastSeen(need.text, row);
         need.action = Text::tr("Show certificates");
         need.target = QStringLiteral("certificates");
         needs.push_back(std::move(need));

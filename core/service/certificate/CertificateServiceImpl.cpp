@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/certificate/CertificateServiceImpl.h"
 
+#include "core/certificate/LastKnown.h"
 #include "core/certificate/Read.h"
 #include "core/certificate/Request.h"
 #include "core/service/certificate/AddedAuthorities.h"
@@ -114,7 +115,8 @@ void CertificateServiceImpl::scan()
         }
     }
     auto* look = new BoardLook(
-        m_clusters, *m_context.clock, [this](BoardPtr part) { publish(std::move(part)); }, this);
+        m_clusters, *m_context.clock,
+        [this](const BoardPtr& part) { publish(withLastKnown(*part)); }, this);
     deliver(look->start(request), this, [this, look](const Result<BoardPtr>& board) {
         look->deleteLater();
         if (m_isOutdated) {
@@ -122,7 +124,8 @@ void CertificateServiceImpl::scan()
             return;
         }
         if (board) {
-            publish(*board);
+            m_lastScan = withLastKnown(**board);
+            publish(m_lastScan);
             remind();
         }
         for (const Resolver<BoardPtr>& out : std::exchange(m_waiting, {})) {
@@ -163,6 +166,14 @@ Async<BoardPtr> CertificateServiceImpl::lookAt(BoardRequest request)
         out.resolve(std::move(board));
     });
     return out.future();
+}
+
+BoardPtr CertificateServiceImpl::withLastKnown(const Board& board) const
+{
+    return std::make_shared<const Board>(
+        Board{certificate::withLastKnown(board.rows, board.waiting > 0, m_lastScan->rows,
+                                         m_lastScan->takenAt.value_or(TimePoint{})),
+              board.takenAt, board.waiting});
 }
 
 void CertificateServiceImpl::publish(BoardPtr board)

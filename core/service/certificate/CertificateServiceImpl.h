@@ -38,11 +38,14 @@ private:
     void rescan();
     void rescanIfNodesChanged(const ClusterId& id);
     void publish(BoardPtr board);
+    /// Adds what the last scan knew about the endpoints that `board` could not check.
+    [[nodiscard]] BoardPtr withLastKnown(const Board& board) const;
     void remind();
 
     Context& m_context;
     ClusterRegistry& m_clusters;
     BoardPtr m_board = std::make_shared<const Board>();
+    BoardPtr m_lastScan = m_board;             ///< never partial
     std::vector<Resolver<BoardPtr>> m_waiting; ///< callers waiting for the current scan
     bool m_isOutdated = false;                 ///< the current scan must be repeated
     std::map<ClusterId, std::vector<ClusterFileNode>> m_scannedNodes;

@@ -85,7 +85,8 @@ std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& stat
     if (!step.act && step.leaving->drainOnly && !silent.isEmpty()) { // no vote is at stake
         error.message = Text::tr("%1 are not responding", "%1 is not responding", silent.size())
                             .arg(Text::list(silent));
-        error.cure = Text::tr("Return %1 to service first").arg(Text::list(silent));
+        error.cure =
+            Text::tr("Check the power and the network connection of %1").arg(Text::list(silent));
     }
     return error;
 }

@@ -62,6 +62,7 @@ ChangeStep installStep(const NodeId& node, const QString& name,
         names.append(file.what.file);
     }
     ChangeStep step = activateStep(node, name, names);
+    step.remedy = Text::tr("If the nodes now differ, use \"Sync nodes\" on the Products tab");
     step.send = [node, files](platform::Platform& platform, const platform::IdempotencyKey& key,
                               const std::stop_token& stop) {
         return platform::askOffered<platform::Products>(
@@ -483,6 +484,9 @@ Change changeProperties(const product::ServiceId& service, const product::Proper
         change.steps.push_back(rolloutStep(service));
     } else if (redeploy) {
         addRedeploys(change, service, status);
+    }
+    for (auto later = change.steps.begin() + 1; later != change.steps.end(); ++later) {
+        later->remedy = Text::join({Text::tr("The properties were saved"), later->remedy}, ". ");
     }
     return change;
 }

@@ -167,6 +167,22 @@ TEST_F(ByHand, AnAddedCaIsTrustedWithoutARefreshAndIsRecorded)
     EXPECT_TRUE(log[1].text.english().contains(text("SHA-256")));
 }
 
+TEST_F(ByHand, AKnownProblemOutlastsAFailedCheck)
+{
+    const QString pair = shelf.put("pair.pem", {&shelf.server, &shelf.middle});
+    {
+        test::ChildProcess nginx;
+        serve(nginx, pair, pair);
+        ASSERT_TRUE(test::waitFor(certificates.look()));
+    }
+    const auto scanned = test::waitFor(certificates.look());
+    ASSERT_TRUE(scanned);
+    EXPECT_EQ(summarize((*scanned)->rows, clock->now()).untrusted, 0) << "only what was seen now";
+    const auto shown = summarize(certificates.board()->rows, clock->now());
+    EXPECT_EQ(shown.untrusted, 1);
+    EXPECT_EQ(shown.checked, 0);
+}
+
 TEST_F(ByHand, ARemovedNodeLeavesTheList)
 {
     auto& cluster = clusters.at(0);

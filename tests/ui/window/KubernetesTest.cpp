@@ -84,7 +84,7 @@ TEST_F(Kubernetes, TheOverviewShowsOwnerAgeAndPlaceOfTheLease)
     lease.expiresAt = clock.now() + Seconds(100);
     status.lease = lease;
     clusters->at(0).setStatus(status);
-    const QString wanted = QStringLiteral("held by ops2@desk, run 7f3a for 4 min · namespace ops");
+    const QString wanted = QStringLiteral("held for 4 min by ops2@desk, run 7f3a · namespace ops");
     EXPECT_EQ(leaseText(status, clock.now()), wanted);
     window->showPane(QStringLiteral("overviewPane"));
     test::drainEvents();

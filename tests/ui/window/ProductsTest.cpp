@@ -3,15 +3,18 @@
 // whoever changed a property is seen before he is overwritten.
 #include "tests/ui/window/WindowFixture.h"
 
+#include "core/service/change/ProductChanges.h"
 #include "tests/support/TempDir.h"
 #include "tests/unit/product/ProductSamples.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/ActivationsPage.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"
 #include "ui/shell/Links.h"
 
+#include <QCoreApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -21,6 +24,22 @@
 
 namespace quorate::ui {
 namespace {
+
+/// Records a notice's text before each event.
+struct NoticeTexts : QObject {
+    explicit NoticeTexts(const NoticeBar& bar)
+        : notice(bar)
+    {
+        QCoreApplication::instance()->installEventFilter(this);
+    }
+    bool eventFilter(QObject*, QEvent*) override
+    {
+        texts.append(notice.text());
+        return false;
+    }
+    const NoticeBar& notice;
+    QStringList texts;
+};
 
 class ProductsWindow : public WindowFixture {
 protected:
@@ -92,6 +111,49 @@ TEST_F(ProductsWindow, TheNodeThatIsNotLikeTheOthersIsMendedAfterAYes)
     ASSERT_EQ(clusters->at(0).changes.size(), 1U);
     EXPECT_EQ(clusters->at(0).changes[0].steps.size(), 2U) << "copy, then remove the obsolete one";
     EXPECT_TRUE(dialogs.confirmations[0].whatIsSent.contains(test::text("POST /products")));
+}
+
+TEST_F(ProductsWindow, TheOverviewLeadsToProductsThatDiffer)
+{
+    openProducts({"host 14.0.0"});
+    showPage("Services");
+    window->showPane(test::text("overviewPane"));
+    readAgain();
+    auto* list = find<AttentionList>("attentionList");
+    ASSERT_TRUE(test::waitUntil([&] {
+        return std::ranges::count(list->items(), test::text("The nodes have different products"),
+                                  &AttentionItem::text)
+               == 1;
+    }));
+    Q_EMIT list->actionChosen(list->items().back().id);
+    EXPECT_TRUE(find<ActivationsPage>("activationsPage")->isVisible());
+}
+
+TEST_F(ProductsWindow, AFailureAfterTheFirstStepSaysThatThePropertiesWereSaved)
+{
+    open(fixtures::gatewayProd());
+    const auto change = service::changeProperties({test::text("deployment"), {}, test::text("web")},
+                                                  {}, {}, true, *clusters->at(0).status());
+    EXPECT_TRUE(change.steps.front().remedy.isEmpty());
+    EXPECT_EQ(change.steps.back().remedy.english(), test::text("The properties were saved"));
+}
+
+TEST_F(ProductsWindow, AConfirmedChangeReplacesThePropertyNoticeAtOnce)
+{
+    open(fixtures::gatewayProd());
+    clusters->at(0).offline().sets = {
+        {.id = test::text("properties"), .properties = {{.key = test::text("limit")}}}};
+    PropertyDialog dialog(*context, clusters->at(0), {test::text("service"), {}, test::text("web")},
+                          nullptr);
+    auto* table = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
+    ASSERT_TRUE(test::waitUntil([&] { return table->rowCount() == 1; }));
+    table->item(0, 1)->setText(test::text("45"));
+    test::drainEvents();
+    NoticeTexts shown(*dialog.findChild<NoticeBar*>(test::text("propertyNotice")));
+    dialogs.confirmAnswers = {true};
+    dialog.findChild<QAbstractButton*>(test::text("applyPropertiesButton"))->click();
+    EXPECT_TRUE(
+        test::waitUntil([&] { return shown.texts.contains(test::text("Applying the changes…")); }));
 }
 
 TEST_F(ProductsWindow, TheLastKnownProductsStayWhenNoNodeResponds)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/CertificateNeeds.h"
 
+#include "core/certificate/LastKnown.h"
+#include "core/certificate/Summary.h"
 #include "tests/support/Test.h"
 
 namespace quorate::service {
@@ -83,6 +85,29 @@ TEST(CertificateNeeds, NameAHostThatIsNotCovered)
     ASSERT_EQ(needs.size(), 1U);
     EXPECT_EQ(needs.front().title, text("Certificate name mismatch"));
     EXPECT_EQ(needs.front().text, text("The certificate cluster does not cover node-4."));
+}
+
+TEST(CertificateNeeds, RemainWhileTheClusterCannotBeChecked)
+{
+    auto wrong = endingRow("a", "wrong", 24 * 100);
+    wrong.place.host = text("node-4");
+    wrong.problems = {{.code = text("wrong-host"), .isError = true}};
+    const auto fine = endingRow("a", "fine", 24 * 100);
+    auto unlisted = certificate::labelledPlace(text("endpoints of a"), text("Refused"));
+    unlisted.clusterId = text("a");
+    const std::vector failed{certificate::uncheckedRow(unlisted, text("Refused")),
+                             certificate::uncheckedRow(fine.place, text("Refused"))};
+    auto rows = withLastKnown(failed, false, {wrong, fine}, kToday);
+    rows = withLastKnown(failed, false, rows, kToday + hours(1));
+    ASSERT_EQ(rows.size(), 3U);
+    EXPECT_EQ(statusOf(rows.back(), kToday), certificate::RowStatus::Unchecked) << "never valid";
+    const auto needs = certificateNeeds({.rows = rows}, ClusterId{text("a")}, kToday);
+    ASSERT_EQ(needs.size(), 1U);
+    EXPECT_EQ(
+        needs.front().text.english(),
+        text("The certificate wrong does not cover node-4. Last seen at 2026-12-01 00:00 UTC."));
+    EXPECT_EQ(withLastKnown({fine}, true, rows, kToday).size(), 2U) << "its check is pending";
+    EXPECT_EQ(withLastKnown({fine}, false, rows, kToday), std::vector{fine}) << "it was removed";
 }
 
 TEST(CertificateNeeds, NameTheAuthorityThatEndsFirst)
