@@ -804,10 +804,6 @@
         <translation>%1 auf %2</translation>
     </message>
     <message>
-        <source>held by %1 for %2</source>
-        <translation>seit %2 belegt von %1</translation>
-    </message>
-    <message>
         <source>not held</source>
         <translation>frei</translation>
     </message>
@@ -1446,6 +1442,42 @@
     <message>
         <source>Last %1 days of data</source>
         <translation>Letzte %1 Tage der Daten</translation>
+    </message>
+    <message>
+        <source>%1 (last known)</source>
+        <translation>%1 (zuletzt bekannt)</translation>
+    </message>
+    <message>
+        <source>held for %2 by %1</source>
+        <translation>seit %2 gehalten von %1</translation>
+    </message>
+    <message>
+        <source>Service start</source>
+        <translation>Dienststart</translation>
+    </message>
+    <message>
+        <source>Service stop</source>
+        <translation>Dienststopp</translation>
+    </message>
+    <message>
+        <source>Redeploy</source>
+        <translation>Neu ausrollen</translation>
+    </message>
+    <message>
+        <source>Product installation</source>
+        <translation>Produktinstallation</translation>
+    </message>
+    <message>
+        <source>Product removal</source>
+        <translation>Produktentfernung</translation>
+    </message>
+    <message>
+        <source>Member addition</source>
+        <translation>Aufnahme eines Mitglieds</translation>
+    </message>
+    <message>
+        <source>Member removal</source>
+        <translation>Entfernung eines Mitglieds</translation>
     </message>
 </context>
 <context>
@@ -8593,10 +8625,6 @@
         <source>The number of licences is unknown for %1</source>
         <translation>Für %1 ist die Lizenzanzahl unbekannt</translation>
     </message>
-    <message>
-        <source>None of the %1 pools came close to its limit</source>
-        <translation>Keiner der %1 Pools kam seinem Limit nahe</translation>
-    </message>
     <message numerus="yes">
         <source>%1 used all %n licences in the last full week of data</source>
         <comment>%1 used its only licence in the last full week of data</comment>
@@ -8604,10 +8632,6 @@
             <numerusform>In der letzten vollen Woche der Daten war bei %1 die einzige Lizenz belegt</numerusform>
             <numerusform>In der letzten vollen Woche der Daten waren bei %1 alle %n Lizenzen belegt</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>At the current growth rate, %1 will reach its limit of %2 around %3 (between %4 and %5)</source>
-        <translation>Beim derzeitigen Wachstum erreicht %1 das Limit von %2 etwa am %3 (zwischen %4 und %5)</translation>
     </message>
     <message numerus="yes">
         <source>A forecast needs 8 full weeks of data, but %n are available</source>
@@ -17756,10 +17780,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         </translation>
     </message>
     <message>
-        <source>Return %1 to service first</source>
-        <translation>Nehmen Sie zuerst %1 wieder in Betrieb</translation>
-    </message>
-    <message>
         <source>Redeploy %1 again when every node is ready</source>
         <translation>Rollen Sie %1 noch einmal neu aus, sobald alle Knoten bereit sind</translation>
     </message>
@@ -17830,22 +17850,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Der Cluster hat %1 stimmberechtigte Knoten, und eine gerade Anzahl erhöht die Ausfalltoleranz nicht</translation>
     </message>
     <message>
-        <source>Quorum was lost during this run: the number of ready voters fell to %1 of %2.</source>
-        <translation>Während dieses Laufs ging das Quorum verloren: Die Zahl der bereiten Stimmen sank auf %1 von %2.</translation>
-    </message>
-    <message>
-        <source>The availability rules were not met during this run: the number of ready nodes fell to %1 of %2.</source>
-        <translation>Während dieses Laufs wurden die Verfügbarkeitsregeln nicht eingehalten: Die Zahl der bereiten Knoten sank auf %1 von %2.</translation>
-    </message>
-    <message>
-        <source>For part of this run, too few nodes responded to confirm quorum.</source>
-        <translation>Während dieses Laufs antworteten zeitweise zu wenige Knoten, um das Quorum zu bestätigen.</translation>
-    </message>
-    <message>
-        <source>For part of this run, too few nodes responded to confirm availability.</source>
-        <translation>Während dieses Laufs antworteten zeitweise zu wenige Knoten, um die Verfügbarkeit zu bestätigen.</translation>
-    </message>
-    <message>
         <source>Certificate name mismatch</source>
         <translation>Zertifikatsname stimmt nicht überein</translation>
     </message>
@@ -17902,10 +17906,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Einige Zeilen dieser Datei wurden bereits mit einer anderen Zeitzone (%1) importiert, die für %2 verwendet wurde</translation>
     </message>
     <message>
-        <source>If that time zone is wrong, correct the earlier import first. Otherwise, import this file with the time zone %1, so that no row is counted twice</source>
-        <translation>Ist diese Zeitzone falsch, korrigieren Sie zuerst den früheren Import. Importieren Sie diese Datei andernfalls mit der Zeitzone %1, damit keine Zeile doppelt gezählt wird</translation>
-    </message>
-    <message>
         <source>The previous time zone (%1) was also used for %2. Any rows that also occur in this file have moved to the new time zone. If the previous one is wrong for other files, replace their imports too</source>
         <translation>Die bisherige Zeitzone (%1) wurde auch für %2 verwendet. Für Zeilen, die auch in dieser Datei vorkommen, gilt jetzt die neue Zeitzone. Ist die bisherige für andere Dateien falsch, ersetzen Sie auch deren Importe</translation>
     </message>
@@ -17934,22 +17934,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Eine Verfügbarkeitsregel war %1 lang verletzt.</translation>
     </message>
     <message>
-        <source>Quorum could not be confirmed for %1 because too few nodes responded.</source>
-        <translation>Das Quorum konnte %1 lang nicht bestätigt werden, weil zu wenige Knoten antworteten.</translation>
-    </message>
-    <message>
-        <source>Availability could not be confirmed for %1 because too few nodes responded.</source>
-        <translation>Die Verfügbarkeit konnte %1 lang nicht bestätigt werden, weil zu wenige Knoten antworteten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>A node is still not ready. This has happened %n times, for %1 in total.</source>
-        <comment>A node is still not ready after %1.</comment>
-        <translation>
-            <numerusform>Ein Knoten ist nach %1 noch immer nicht bereit.</numerusform>
-            <numerusform>Ein Knoten ist noch immer nicht bereit. Das kam %n-mal vor, insgesamt %1 lang.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The latest quorum check failed</source>
         <translation>Die letzte Quorumprüfung ist fehlgeschlagen</translation>
     </message>
@@ -17976,6 +17960,74 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Stored names, most similar first: %1</source>
         <translation>Gespeicherte Namen, die ähnlichsten zuerst: %1</translation>
+    </message>
+    <message>
+        <source>Last seen at %1</source>
+        <translation>Zuletzt gesehen: %1</translation>
+    </message>
+    <message>
+        <source>Endpoints that could not be checked show their last known certificate</source>
+        <translation>Für Endpunkte, die nicht geprüft werden konnten, wird das zuletzt bekannte Zertifikat angezeigt</translation>
+    </message>
+    <message>
+        <source>No pool came close to its limit</source>
+        <translation>Kein Pool kam seiner Grenze nahe</translation>
+    </message>
+    <message>
+        <source>If the trend in all stored data continues, the typical weekly peak of %1 reaches the limit of %2 around %3 (between %4 and %5)</source>
+        <translation>Wenn der Trend aller gespeicherten Daten anhält, erreicht der typische Wochenspitzenwert von %1 die Grenze von %2 um den %3 (zwischen %4 und %5)</translation>
+    </message>
+    <message>
+        <source>Quorum was lost during this run: at %1 UTC, the number of ready voters fell to %2 of %3.</source>
+        <translation>Während dieses Laufs ging das Quorum verloren: Die Zahl der bereiten Stimmen sank auf %2 von %3 (%1 UTC).</translation>
+    </message>
+    <message>
+        <source>The availability rules were not met during this run: at %1 UTC, the number of ready nodes fell to %2 of %3.</source>
+        <translation>Während dieses Laufs wurden die Verfügbarkeitsregeln nicht eingehalten: Die Zahl der bereiten Knoten sank auf %2 von %3 (%1 UTC).</translation>
+    </message>
+    <message>
+        <source>Quorum may have been lost during this run: at %1 UTC, too few nodes responded.</source>
+        <translation>Während dieses Laufs ging das Quorum möglicherweise verloren: Zu wenige Knoten antworteten (%1 UTC).</translation>
+    </message>
+    <message>
+        <source>The availability rules may not have been met during this run: at %1 UTC, too few nodes responded.</source>
+        <translation>Während dieses Laufs wurden die Verfügbarkeitsregeln möglicherweise nicht eingehalten: Zu wenige Knoten antworteten (%1 UTC).</translation>
+    </message>
+    <message>
+        <source>Check the power and the network connection of %1</source>
+        <translation>Prüfen Sie die Stromversorgung und die Netzwerkverbindung von %1</translation>
+    </message>
+    <message>
+        <source>If the nodes now differ, use &quot;Sync nodes&quot; on the Products tab</source>
+        <translation>Falls sich die Knoten jetzt unterscheiden, verwenden Sie „Knoten synchronisieren“ auf der Registerkarte „Produkte“</translation>
+    </message>
+    <message>
+        <source>The properties were saved</source>
+        <translation>Die Eigenschaften wurden gespeichert</translation>
+    </message>
+    <message>
+        <source>Import this file with the time zone %1, so that no row is counted twice. If that time zone is wrong, first import the earlier file again with the correct one, and replace its import</source>
+        <translation>Importieren Sie diese Datei mit der Zeitzone %1, damit keine Zeile doppelt gezählt wird. Falls diese Zeitzone falsch ist, importieren Sie zuerst die frühere Datei erneut mit der richtigen und ersetzen Sie deren Import</translation>
+    </message>
+    <message>
+        <source>Quorum may have been lost for %1, when too few nodes responded.</source>
+        <translation>Das Quorum war möglicherweise %1 lang verloren, als zu wenige Knoten antworteten.</translation>
+    </message>
+    <message>
+        <source>An availability rule may have been broken for %1, when too few nodes responded.</source>
+        <translation>Eine Verfügbarkeitsregel war möglicherweise %1 lang verletzt, als zu wenige Knoten antworteten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A node is still not ready. Including planned work, this has happened %n times, for %1 in total.</source>
+        <comment>A node is still not ready after %1.</comment>
+        <translation>
+            <numerusform>Ein Knoten ist nach %1 noch nicht bereit.</numerusform>
+            <numerusform>Ein Knoten ist noch nicht bereit. Geplante Arbeiten eingerechnet, kam das %n-mal vor, insgesamt für %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rows that also occur in other imported files change with it</source>
+        <translation>Zeilen, die auch in anderen importierten Dateien vorkommen, ändern sich mit</translation>
     </message>
 </context>
 <context>
@@ -20975,6 +21027,22 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Locked for maintenance</source>
         <translation>Für Wartung gesperrt</translation>
     </message>
+    <message>
+        <source>Show products</source>
+        <translation>Produkte anzeigen</translation>
+    </message>
+    <message>
+        <source>The nodes have different products</source>
+        <translation>Die Knoten haben unterschiedliche Produkte</translation>
+    </message>
+    <message>
+        <source>The nodes trust different certificates</source>
+        <translation>Die Knoten vertrauen unterschiedlichen Zertifikaten</translation>
+    </message>
+    <message>
+        <source>No problems found on the nodes. This list does not cover services or products.</source>
+        <translation>Auf den Knoten wurden keine Probleme gefunden. Dienste und Produkte sind in dieser Liste nicht berücksichtigt.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PackagePage</name>
@@ -21658,6 +21726,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>%1 was redeployed with the saved changes.</source>
         <translation>%1 wurde mit den gespeicherten Änderungen neu ausgerollt.</translation>
     </message>
+    <message>
+        <source>Applying the changes…</source>
+        <translation>Änderungen werden angewendet…</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::QuorumRing</name>
@@ -22169,6 +22241,14 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Redeploy</source>
         <translation>Neu ausrollen</translation>
+    </message>
+    <message>
+        <source>No node responded. These are the last known services.</source>
+        <translation>Kein Knoten hat geantwortet. Dies sind die zuletzt bekannten Dienste.</translation>
+    </message>
+    <message>
+        <source>No node responded.</source>
+        <translation>Kein Knoten hat geantwortet.</translation>
     </message>
 </context>
 <context>
