@@ -18029,6 +18029,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Rows that also occur in other imported files change with it</source>
         <translation>Zeilen, die auch in anderen importierten Dateien vorkommen, ändern sich mit</translation>
     </message>
+    <message>
+        <source>This page does not cover products or services</source>
+        <translation>Diese Seite erfasst keine Produkte oder Dienste</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

@@ -270,12 +270,15 @@ Forecast forecast(const PeakTable& weekly, const Usage& usage, quint32 licences,
         return result;
     }
     const double ahead = (licences - meanY) / slope;
+    if (meanX + ahead <= double(usage.until())) { // the data contradicts the line
+        return result;
+    }
     const double spread =
         t * scatter / slope * std::sqrt((1 - doubt) * (1 + 1 / count) + ahead * ahead / sumXX);
     const double end = points.back().first;
-    result.at = qint64(std::max(meanX + ahead, end));
+    result.at = qint64(meanX + ahead);
     result.earliest = qint64(std::max(meanX + (ahead - spread) / (1 - doubt), end));
-    result.latest = qint64(std::max(meanX + (ahead + spread) / (1 - doubt), end));
+    result.latest = qint64(meanX + (ahead + spread) / (1 - doubt));
     result.kind =
         meanX + ahead - end > end - points.front().first ? Forecast::Kind::Far : Forecast::Kind::At;
     return result;

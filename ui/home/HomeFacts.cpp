@@ -284,8 +284,11 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                             ? Text::tr("%n clusters are at risk", "%n cluster is at risk", weakened)
                             : Text();
     text.head = Text::sentences({head}).translated();
+    const Text scope =
+        text.tone == Tone::Ok ? Text::tr("This page does not cover products or services") : Text();
     text.rest =
-        u' ' + Text::sentences({atRisk, clustersSummary(lost, unknown, hasRules)}).translated();
+        u' '
+        + Text::sentences({atRisk, clustersSummary(lost, unknown, hasRules), scope}).translated();
     if (oldest) {
         text.age = QObject::tr("oldest status: %1").arg(durationText(now - *oldest));
     }

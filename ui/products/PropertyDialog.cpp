@@ -73,11 +73,13 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
             Qt::QueuedConnection); // the edited cell is still in use
     connect(&cluster, &service::ClusterService::changeProgressed, this,
             [this](const service::ChangeProgress& progress) {
+                m_isSending = !progress.ended;
                 if (progress.ended) {
                     refill();
                     return;
                 }
                 m_diff->setText(tr("In progress: %1").arg(progress.step.translated()));
+                m_try->setEnabled(false);
                 m_apply->setEnabled(false);
             });
     connect(m_sets, &QComboBox::activated, m_editor, &PropertyEditor::choose);
@@ -205,8 +207,8 @@ void PropertyDialog::showChanges(const product::PropertyEdits& typed)
                         : tr("Changes to apply:\n%1").arg(product::diffText(changes).translated()));
     m_diff->setTone(!problem.isEmpty() ? Tone::Bad : changes.empty() ? Tone::Muted : Tone::Plain);
     m_undo->setEnabled(m_editor->canUndo());
-    m_try->setEnabled(!changes.empty() && problem.isEmpty());
-    m_apply->setEnabled(!changes.empty() && problem.isEmpty());
+    m_try->setEnabled(!m_isSending && !changes.empty() && problem.isEmpty());
+    m_apply->setEnabled(m_try->isEnabled());
     m_redeploy->setVisible(!m_editor->set().redeploysItself);
 }
 

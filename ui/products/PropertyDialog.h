@@ -63,6 +63,7 @@ private:
     /// The unsaved changes for which the notice holds. Any other edit withdraws it.
     std::optional<std::vector<product::PropertyChange>> m_noticeHoldsFor;
     bool m_isFilling = false;
+    bool m_isSending = false;
 };
 
 } // namespace quorate::ui

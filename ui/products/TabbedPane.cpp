@@ -101,7 +101,10 @@ void TabbedPane::refresh()
     bool hasChoice = false;
     for (int index = 0; index < m_tabs->count(); ++index) {
         const bool isOffered = m_pages[static_cast<std::size_t>(index)].isOffered(cluster());
-        m_tabs->setTabVisible(index, isOffered);
+        // In Qt 6.4, a call that changes nothing cancels the layout that an earlier one requested.
+        if (m_tabs->isTabVisible(index) != isOffered) {
+            m_tabs->setTabVisible(index, isOffered);
+        }
         hasChoice = hasChoice || (isOffered && index > 0);
     }
     m_tabs->setVisible(hasChoice);

@@ -198,7 +198,7 @@ void sayRuns(Session& session)
                         view->isDamaged ? Text::tr("Damaged") : run::displayName(view->phase),
                         QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
                         view->startedAt ? toIso(*view->startedAt) : QStringLiteral("-"),
-                        view->title});
+                        Text::join({view->title, view->quorumNotice}, " · ")});
     }
     for (const ClusterId& cluster : session.services().clusters().clusters()) {
         for (const RunId& id : session.services().runs().damagedRuns(cluster)) {

@@ -4,9 +4,12 @@
 
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/products/PropertyDialog.h"
 
 #include <QAction>
 #include <QCheckBox>
+#include <QTabBar>
+#include <QTableWidget>
 
 namespace quorate::ui {
 namespace {
@@ -38,6 +41,40 @@ protected:
 };
 
 constexpr auto kWorker = "deployment shop/worker";
+
+TEST_F(Services, TheOtherPagesReturnAfterAVisitToAllClusters)
+{
+    open(fixtures::gatewayProd());
+    window->showPane(QStringLiteral("productsPane"));
+    auto* tabs = find<QTabBar>("productTabs");
+    tabs->setCurrentIndex(1);
+    test::drainEvents();
+    ASSERT_FALSE(tabs->tabRect(1).isEmpty());
+    window->showHome();
+    test::drainEvents();
+    window->showCluster(clusters->clusters().front());
+    window->showPane(QStringLiteral("productsPane"));
+    test::drainEvents();
+    EXPECT_FALSE(tabs->tabRect(1).isEmpty());
+}
+
+TEST_F(Services, NoDryRunIsOfferedDuringAChange)
+{
+    open(fixtures::gatewayProd());
+    platform().sets = {
+        {.id = test::text("properties"), .properties = {{.key = test::text("limit")}}}};
+    PropertyDialog dialog(*context, clusters->at(0), {test::text("service"), {}, test::text("web")},
+                          nullptr);
+    auto* values = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
+    const auto* dryRun = dialog.findChild<QAbstractButton*>(test::text("tryPropertiesButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return values->rowCount() == 1; }));
+    values->item(0, 1)->setText(test::text("45"));
+    ASSERT_TRUE(test::waitUntil([&] { return dryRun->isEnabled(); }));
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 3});
+    EXPECT_FALSE(dryRun->isEnabled());
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 3, .ended = true});
+    EXPECT_TRUE(dryRun->isEnabled());
+}
 
 TEST_F(Services, WorkloadsShowReadyRestartsNodesAndImage)
 {

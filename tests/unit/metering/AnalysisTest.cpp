@@ -145,6 +145,7 @@ TEST(Forecasts, LieWithinTheirInterval)
             if (const Forecast found = forecast(weekly, usage, licences);
                 found.kind == Forecast::Kind::At) {
                 ++forecasts;
+                EXPECT_GT(found.at, usage.until());
                 EXPECT_TRUE(found.earliest <= found.at && found.at <= found.latest)
                     << weeks << ' ' << licences;
             }
