@@ -45,6 +45,7 @@ constexpr auto kWorker = "deployment shop/worker";
 TEST_F(Services, TheOtherPagesReturnAfterAVisitToAllClusters)
 {
     open(fixtures::gatewayProd());
+    platform().nodeActivations[NodeId{QStringLiteral("node-1")}] = {};
     window->showPane(QStringLiteral("productsPane"));
     auto* tabs = find<QTabBar>("productTabs");
     tabs->setCurrentIndex(1);
