@@ -113,7 +113,8 @@ Text ImportMemory::repeatText(const PastImport& file) const
     const QString zone = conflicts.front().zone();
     return zone.isEmpty() || zone == file.zone()
                ? Text::tr("This file was already imported with other settings")
-               : Text::tr("This file was already imported with the time zone %1").arg(zone);
+               : Text::tr("This file was already imported with the time zone %1")
+                     .arg(conflicts.front().options().zone.name());
 }
 
 QStringList ImportMemory::importZones() const

@@ -74,15 +74,16 @@ std::vector<PastImport> inOtherZones(const ImportMemory& memory, const PastImpor
 /// `other` is one of inOtherZones.
 Error overlapError(const ImportMemory& memory, const PastImport& other)
 {
+    const QString zone = other.options().zone.name(); // UTC, if the stored name is no time zone
     return makeError(
         ErrorKind::Validation, QStringLiteral("overlaps-other-file"),
         Text::tr("Some rows of this file were already imported with another time zone (%1), which "
                  "was used for %2")
-            .arg(other.zone(), filesReadIn(other.zone(), memory.imports, other)),
+            .arg(zone, filesReadIn(other.zone(), memory.imports, other)),
         Text::tr("Import this file with the time zone %1, so that no row is counted twice. If that "
                  "time zone is wrong, first import the earlier file again with the correct one, "
                  "and replace its import")
-            .arg(other.zone()));
+            .arg(zone));
 }
 
 /// Rows are stored once, so a replacement also moves those that other files have in common with it.

@@ -146,6 +146,22 @@ TEST_F(RepeatedImports, AreRecognisedWhenTheFileGrewButNotInTheNextExport)
     EXPECT_TRUE(take(kUndoHead + "ida,CAD,2024-07-03 08:00,\n").repeat.isEmpty());
 }
 
+TEST_F(RepeatedImports, NameTheZoneThatAnUnknownStoredNameWasReadAs)
+{
+    QByteArray june = kUndoHead + "ida,CAD,2024-06-03 08:00,2024-06-03 09:00\n";
+    QBuffer buffer(&june);
+    buffer.open(QIODevice::ReadOnly);
+    const metering::Reading reading = metering::readUsage(buffer, options).value();
+    FileImport earlier{
+        .file = PastImport::of(folder.write(text("usage.txt"), june), options, reading).value()};
+    earlier.file.settings[u"zone"] = text("Berlin");
+    ASSERT_TRUE(usage->add(reading, nullptr, &earlier));
+    options.zone = metering::Zone::called(text("Asia/Tokyo")).value();
+    EXPECT_TRUE(tryImport(june).error().message.english().endsWith(text("time zone UTC")));
+    const auto other = tryImport(june + "eva,CAD,2024-06-01 08:00,\n", "other.csv");
+    EXPECT_TRUE(other.error().cure.english().contains(text("time zone UTC")));
+}
+
 TEST_F(RepeatedImports, AreRecognisedInAnOverlappingExportWithAnotherName)
 {
     const QByteArray shared = "jon,CAD,2024-06-04 08:00,2024-06-04 09:00\n";
