@@ -39,7 +39,8 @@ QString nodesTable(const std::vector<NodeLine>& nodes);
 QString obligationsTable(const run::RunView& view);
 QString momentsTable(const History& history);
 
-/// The view's `quorumNotice` as a paragraph. The pages of version 0.3.0 lack it.
+/// The view's `quorumNotice` as a paragraph. The pages of version 0.3.0 lack it, and so do those
+/// of 0.3.1 if a planned outage began.
 QString quorumParagraph(const run::RunView& view);
 QString pageHead();
 QString heading(const QString& text);

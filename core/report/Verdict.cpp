@@ -285,7 +285,8 @@ void Verifier::judgePage(const Replayed& run, const QJsonObject& report)
 {
     const QString id = QStringLiteral("page");
     QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
-    if (m_manifest.program.section(u' ', -1) == QLatin1String("0.3.0")) {
+    const QString version = m_manifest.program.section(u' ', -1);
+    if (version == u"0.3.0" || (version == u"0.3.1" && run::outageStart(run.view))) {
         page.remove(quorumParagraph(run.view));
     }
     if (page.toUtf8() == contentOr(kPageName)) {

@@ -116,19 +116,25 @@ Text ObligationView::text() const
                : Text::layout("%1 (%2)").arg(title, node->value);
 }
 
+std::optional<TimePoint> outageStart(const RunView& view)
+{
+    const auto first = std::ranges::find_if(view.steps, [](const StepView& step) {
+        return step.span == procedure::Span::Outage && step.startedAt;
+    });
+    return first == view.steps.end() ? std::nullopt : first->startedAt;
+}
+
 Text quorumNoticeOf(const RunView& view)
 {
     // A shorter gap is a late poll, for example because this computer was busy.
     constexpr Seconds kGapMin{1};
-    if (std::ranges::any_of(view.steps, [](const StepView& step) {
-            return step.span == procedure::Span::Outage && step.startedAt;
-        })) {
-        return {};
-    }
+    const std::optional<TimePoint> outage = outageStart(view);
+    const TimePoint until = outage.value_or(view.endedAt.value_or(TimePoint::max()));
     const bool hasVoters = countsVoters(view.cluster.rules);
-    const auto end = view.votersSeen.end();
+    const auto end = std::ranges::find_if(
+        view.votersSeen, [&](const VotersPoint& point) { return outage && point.at >= *outage; });
     // Nothing is known before the first responses, which is no cause for concern.
-    auto point = std::ranges::find_if(view.votersSeen, &VotersPoint::known);
+    auto point = std::ranges::find_if(view.votersSeen.begin(), end, &VotersPoint::known);
     Text gap;
     for (; point != end; ++point) {
         const auto next = std::next(point);
@@ -141,8 +147,7 @@ Text quorumNoticeOf(const RunView& view)
                 .arg(since(), point->ready, point->voters);
         }
         if (!point->known && gap.isEmpty()
-            && (next == end ? view.endedAt.value_or(TimePoint::max()) : next->at)
-                   >= point->at + kGapMin) {
+            && (next == end ? until : next->at) >= point->at + kGapMin) {
             gap = (hasVoters ? Text::tr("Quorum may have been lost during this run: at %1 UTC, too "
                                         "few nodes responded.")
                              : Text::tr("The availability rules may not have been met during this "

@@ -154,8 +154,9 @@ struct RunView : RunSummary {
     QStringList morePackagePaths{};
     bool operator==(const RunView&) const = default;
 };
-/// Says that quorum was lost during the run, or could not be confirmed. Empty if it was always
-/// confirmed, or if the run reached a planned outage.
+/// When the run's planned outage began, if it did.
+[[nodiscard]] std::optional<TimePoint> outageStart(const RunView& view);
+/// Says that quorum was lost, or could not be confirmed, before any planned outage began.
 [[nodiscard]] Text quorumNoticeOf(const RunView& view);
 /// Marks all open obligations as closed, after a person has resolved them by hand.
 void closeObligations(RunSummary& view, TimePoint at);

@@ -208,6 +208,8 @@ TEST(RunPage, BeginsWithALossOfQuorumUnlessItWasPlanned)
     EXPECT_TRUE(topOf(lost).contains(u"Quorum was lost during this run"));
     lost.steps.back().startedAt = lost.startedAt;
     EXPECT_FALSE(topOf(lost).contains(u"Warning"));
+    lost.steps.back().startedAt = lost.votersSeen.back().at;
+    EXPECT_TRUE(topOf(lost).contains(u"Quorum was lost during this run"));
 }
 
 TEST(VotersChart, HasOneRiseOrFallForEachChange)
