@@ -143,7 +143,7 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                 for (const auto& result :
                      procedure::runChecks(request.plan.checks, *(*status)->snapshot, context)) {
                     if (result.blocks()) {
-                        blocking.append(Text::layout("%1: %2").arg(result.title, result.text));
+                        blocking.append(result.text);
                     }
                 }
                 if (!blocking.isEmpty()) {
