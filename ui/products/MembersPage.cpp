@@ -88,9 +88,13 @@ MemberRow rowOf(const quorum::Candidate& candidate, bool wasMember)
         row.state = MembersPage::tr("Removed");
         row.note = MembersPage::tr("Reset it before it rejoins. Quorate cannot verify the reset");
         return row;
+    } else if (!candidate.ready) {
+        row.note = MembersPage::tr("Check that %1 is running and that the members can reach it")
+                       .arg(candidate.address);
     } else if (!isSame) {
-        row.state = candidate.ready ? MembersPage::tr("Out of sync") : row.state;
-        row.note = MembersPage::tr("It has different products or a different version");
+        row.state = MembersPage::tr("Out of sync");
+        row.note = MembersPage::tr(
+            "Its products or version differ. Quorate lists the differences before it joins");
     }
     if (candidate.ready && isSame) {
         row.tone = Tone::Muted;
@@ -382,7 +386,13 @@ void MembersPage::confirm(const service::MemberWish& wish)
                 if (!checked || asked != cluster()) {
                     return;
                 }
-                const auto change = service::changeMembers(*checked, *cluster());
+                auto change = service::changeMembers(*checked, *cluster());
+                if (checked->newcomer && m_seenAsVoters.contains(checked->newcomer->id)) {
+                    change.risks.append(Text::tr("%1 was a member and must be reset before it "
+                                                 "rejoins. Quorate cannot verify the reset.")
+                                            .arg(checked->newcomer->name));
+                }
+                m_notice->setNotice(Glyph::None, Tone::Plain, {});
                 askChange(m_context, this, {cluster()->status()->identity.id, change, action},
                           [this, title = change.title](const Result<int>& done) {
                               showOutcome(*m_notice, title, done.has_value());

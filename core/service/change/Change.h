@@ -20,6 +20,8 @@ struct ChangeStep {
     std::optional<quorum::GateRequest> leaving{};
     /// An extra check on the fresh status, before the gate. Returns nullopt to allow the step.
     std::function<std::optional<Error>(const ClusterStatus& fresh)> refusal{};
+    /// Like `refusal`, and asked before it, for what the status does not contain.
+    std::function<Async<std::optional<Error>>(platform::Platform&)> precheck{};
     /// Resolves to Running with an operation to follow, or directly to Succeeded.
     std::function<Async<OperationStatus>(platform::Platform&, platform::IdempotencyKey,
                                          std::stop_token)>

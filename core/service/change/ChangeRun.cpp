@@ -120,7 +120,7 @@ void ChangeRun::onHeld()
     const auto open = mayBeOpen ? m_environment.findOpen(step().target, *step().act) : std::nullopt;
     if (open) {
         takeUp(*open);
-    } else if (step().act || step().leaving || step().refusal) {
+    } else if (step().act || step().leaving || step().refusal || step().precheck) {
         askGate();
     } else {
         send();
@@ -146,7 +146,15 @@ void ChangeRun::takeUp(const store::OpenAct& open)
 void ChangeRun::askGate()
 {
     say(Text::tr("Refreshing the state of every node"), 0);
-    deliver(m_environment.askGate(step()), this, [this](Result<std::optional<Error>> refusal) {
+    using Refusal = std::optional<Error>;
+    const auto gate = [self = QPointer(this)](const Refusal& found) {
+        return !self   ? ready<Refusal>(fail(cancelledError()))
+               : found ? ready<Refusal>(found)
+                       : self->m_environment.askGate(self->step());
+    };
+    auto asked =
+        step().precheck ? andThen(step().precheck(m_environment.platform), gate) : gate({});
+    deliver(std::move(asked), this, [this](Result<std::optional<Error>> refusal) {
         if (m_progress.ended) {
             return;
         }

@@ -38,6 +38,28 @@ std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const Member
     };
 }
 
+/// The status covers only members, and the newcomer may have failed since it was selected.
+Async<std::optional<Error>> newcomerRefusal(platform::Platform& platform,
+                                            const quorum::Candidate& selected)
+{
+    return andThen(
+        platform::askOffered<platform::Members>(
+            platform, [](platform::Members& of) { return of.candidates({}); }),
+        [selected](const std::vector<quorum::Candidate>& now) -> Result<std::optional<Error>> {
+            const auto found = std::ranges::find(now, selected.id, &quorum::Candidate::id);
+            const bool isReady = found != now.end() && found->ready;
+            if (isReady && found->sameProducts.value_or(true)) {
+                return std::optional<Error>();
+            }
+            return std::optional(makeError(
+                ErrorKind::Precondition, QStringLiteral("members-refused"),
+                (isReady ? Text::tr("The products or version of %1 no longer match the cluster's")
+                         : Text::tr("%1 is no longer ready to join"))
+                    .arg(selected.name),
+                Text::tr("No member was removed. Check %1 and try again").arg(selected.name)));
+        });
+}
+
 /// Checks the whole change, so that no member is removed for a newcomer that cannot join.
 ChangeStep removeMemberStep(const MemberWish& wish, const QString& name, ClusterService& cluster)
 {
@@ -47,6 +69,11 @@ ChangeStep removeMemberStep(const MemberWish& wish, const QString& name, Cluster
     step.title = Text::tr("Remove %1 from the cluster").arg(name);
     step.request = members ? (*members)->removalRequests(id) : Text();
     step.refusal = refusalOf(wish);
+    if (wish.newcomer) {
+        step.precheck = [newcomer = *wish.newcomer](platform::Platform& platform) {
+            return newcomerRefusal(platform, newcomer);
+        };
+    }
     step.send = [id](platform::Platform& platform, const platform::IdempotencyKey& key,
                      const std::stop_token& stop) {
         return platform::askOffered<platform::Members>(
@@ -285,6 +312,12 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
         change.title = wish.leaving ? Text::tr("Replace %1 with %2").arg(name, wish.newcomer->name)
                                     : Text::tr("Add %1").arg(wish.newcomer->name);
         change.steps.push_back(joinStep(*wish.newcomer, cluster));
+        if (wish.leaving) {
+            change.steps.back().remedy =
+                Text::tr("%1 has already been removed. To finish, add %2 or another node to the "
+                         "cluster as soon as it is ready")
+                    .arg(name, wish.newcomer->name);
+        }
     }
     return change;
 }

@@ -7,6 +7,7 @@
 
 #include <QFile>
 #include <QJsonArray>
+#include <QProcess>
 
 namespace quorate::ctltest {
 namespace {
@@ -80,6 +81,38 @@ TEST(CtlMember, NobodyIsRemovedForANewcomerWhoCannotJoin)
     EXPECT_EQ(ctl.run(replace).exitCode, 1);
     EXPECT_EQ(voters(ctl), 3);
 }
+
+#ifdef Q_OS_LINUX // the options of `script`, which provides the terminal, differ elsewhere
+TEST(CtlMember, NobodyIsRemovedIfTheNewcomerFailsBeforeTheConfirmation)
+{
+    PracticeCluster cluster(test::text("mss"), 3, 600, 1);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const QStringList replace = test::text("member replace node-3 node-4").split(u' ');
+    const auto tried = [&] { return ctl.run(replace + QStringList{test::text("--dry-run")}); };
+    ASSERT_TRUE(sandboxtest::eventually([&] { return tried().exitCode == 0; }));
+    QStringList words = QStringList{Ctl::program()} + ctl.options() + replace;
+    words.removeAll(test::text("--json"));
+    QProcess terminal;
+    terminal.start(test::text("script"), {test::text("-qec"), u'\'' + words.join(u"' '") + u'\'',
+                                          test::text("/dev/null")});
+    QByteArray shown;
+    const auto shows = [&](const char* piece) {
+        return sandboxtest::eventually([&] {
+            terminal.waitForReadyRead(0);
+            return (shown += terminal.readAll()).contains(piece);
+        });
+    };
+    ASSERT_TRUE(shows("Type yes")) << shown.toStdString();
+    cluster.power(4, "off");
+    ASSERT_TRUE(sandboxtest::eventually([&] { return tried().exitCode == 1; }));
+    terminal.write("yes\n");
+    EXPECT_TRUE(shows("node-4 is no longer ready to join")) << shown.toStdString();
+    terminal.waitForFinished();
+    EXPECT_EQ(terminal.exitCode(), 1);
+    EXPECT_EQ(voters(ctl), 3);
+}
+#endif
 
 TEST(CtlBackup, ADamagedCopyIsNotCompleteAndASilentNodeIsNamed)
 {

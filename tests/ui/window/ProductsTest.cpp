@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Products & services: what is not alike is seen first, files are read before they are sent, and
 // whoever changed a property is seen before he is overwritten.
-#include "tests/ui/window/WindowFixture.h"
+#include "tests/ui/window/ProductsFixture.h"
 
 #include "core/service/change/ProductChanges.h"
 #include "tests/support/TempDir.h"
@@ -40,67 +40,6 @@ struct NoticeTexts : QObject {
     const NoticeBar& notice;
     QStringList texts;
 };
-
-class ProductsWindow : public WindowFixture {
-protected:
-    void openProducts(const QList<const char*>& onNode3)
-    {
-        open(fixtures::gatewayProd());
-        auto& platform = clusters->at(0).offline();
-        for (const NodeRecord& node : clusters->at(0).status()->snapshot->nodes) {
-            const bool isLast = node.name == test::text("node-3");
-            platform.nodeActivations[node.id] =
-                product::node("n", isLast ? onNode3 : QList<const char*>{"host 14.1.0"})
-                    .activations;
-        }
-        showPage("Products");
-        ASSERT_TRUE(test::waitUntil([&] { return rows() == 2; }));
-    }
-    void showPage(const char* title, const char* pane = "productsPane")
-    {
-        window->showPane(test::text(pane));
-        auto* tabs = find<Pane>(pane)->findChild<QTabBar*>();
-        for (int index = 0; index < tabs->count(); ++index) {
-            if (tabs->tabText(index) == test::text(title)) {
-                tabs->setCurrentIndex(index);
-            }
-        }
-    }
-    /// The members have host 14.1.0. Returns the ID of the leader.
-    QString openMembers(const QList<const char*>& onNode4)
-    {
-        openProducts({"host 14.1.0"});
-        const auto status = clusters->at(0).status();
-        auto& platform = clusters->at(0).offline();
-        const NodeId id{test::text("node-4")};
-        platform.nodeActivations[id] = product::node("node-4", onNode4).activations;
-        platform.couldJoin = {{.id = id,
-                               .name = id.value,
-                               .version = status->snapshot->nodes.front().last->self.version,
-                               .ready = true,
-                               .sameProducts = !onNode4.isEmpty()}};
-        readAgain();
-        showPage("Members", "nodesPane");
-        EXPECT_TRUE(test::waitUntil(
-            [&] { return find<TableView>("memberTable")->proxy()->rowCount() == 4; }));
-        return status->assessment.leader.value_or(NodeId{}).value;
-    }
-    /// Selects the row.
-    QString memberRow(const QString& id)
-    {
-        auto* table = find<TableView>("memberTable");
-        table->selectId(id);
-        return table->chosenId() == id ? table->selectionAsText() : QString();
-    }
-    int rows() { return find<TableView>("productTable")->proxy()->rowCount(); }
-    void readAgain()
-    {
-        clock.advance(Seconds(11));
-        clusters->at(0).setStatus(*clusters->at(0).status());
-        test::drainEvents();
-    }
-};
-
 TEST_F(ProductsWindow, TheNodeThatIsNotLikeTheOthersIsMendedAfterAYes)
 {
     openProducts({"host 14.0.0"});
@@ -328,66 +267,6 @@ TEST_F(ProductsWindow, IdenticalNodesWithAnObsoleteFileAreNotCalledOutOfSync)
     }));
 }
 
-TEST_F(ProductsWindow, WhatANewcomerIsMissingIsNamedAndInstalledBeforeAMemberIsRemoved)
-{
-    memberRow(openMembers({}));
-    dialogs.chooseAnswers = {0};
-    dialogs.confirmAnswers = {true, true};
-    ASSERT_TRUE(press("replaceMemberButton"));
-    const auto& changes = clusters->at(0).changes;
-    auto* notice = find<NoticeBar>("membersNotice");
-    ASSERT_TRUE(
-        test::waitUntil([&] { return notice->text().contains(test::text("were synced")); }));
-    EXPECT_TRUE(dialogs.confirmations[0].consequence.startsWith(
-        test::text("node-4 cannot join: it is missing host 14.1.0.")));
-    ASSERT_EQ(changes.size(), 1U);
-    ASSERT_EQ(changes[0].steps.size(), 1U);
-    EXPECT_EQ(changes[0].steps[0].target.node, NodeId{test::text("node-4")});
-
-    clusters->at(0).offline().couldJoin[0].sameProducts = true;
-    notice->findChild<QPushButton*>()->click();
-    ASSERT_TRUE(test::waitUntil([&] { return changes.size() == 2; }));
-    EXPECT_TRUE(dialogs.confirmations[1].title.endsWith(test::text("with node-4")));
-}
-
-TEST_F(ProductsWindow, ReplacingTheLeaderSaysSoAndSetsTheLossOfDataApart)
-{
-    EXPECT_TRUE(memberRow(openMembers({"host 14.1.0"})).contains(test::text("Leader")));
-    dialogs.chooseAnswers = {0};
-    dialogs.confirmAnswers = {false};
-    ASSERT_TRUE(press("replaceMemberButton"));
-    ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
-    const Confirmation& asked = dialogs.confirmations[0];
-    EXPECT_TRUE(asked.consequence.contains(test::text("is the leader")));
-    EXPECT_TRUE(asked.consequence.contains(
-        test::text("could not check whether the cluster's certificate covers node-4")));
-    EXPECT_FALSE(asked.consequence.contains(test::text("voters ready")));
-    EXPECT_TRUE(asked.risks.value(0).contains(test::text("will be lost")));
-    EXPECT_EQ(asked.table.rows.size(), 3U);
-}
-
-TEST_F(ProductsWindow, AJoiningNodeStaysListedAndARemovedOneIsNotCalledReady)
-{
-    const QString leader = openMembers({"host 14.1.0"});
-    auto status = *clusters->at(0).status();
-    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
-    for (NodeRecord& node : snapshot->nodes) {
-        node.last->cluster.members.push_back({.id = NodeId{test::text("node-4")}, .learner = true});
-    }
-    status.snapshot = snapshot;
-    auto& verdicts = status.assessment.verdicts;
-    const auto removed =
-        std::ranges::find_if(verdicts, [&](const auto& each) { return each.node.value != leader; });
-    const NodeId id = removed->node;
-    verdicts.erase(removed);
-    clusters->at(0).offline().couldJoin = {{.id = id, .name = id.value, .ready = true}};
-    clusters->at(0).setStatus(status);
-    readAgain();
-    ASSERT_TRUE(
-        test::waitUntil([&] { return memberRow(id.value).contains(test::text("Removed")); }));
-    EXPECT_TRUE(memberRow(test::text("node-4")).contains(test::text("Joining")));
-}
-
 TEST_F(ProductsWindow, ACorrectedValueCanBeAppliedAtOnceAndIsListedInTheConfirmation)
 {
     open(fixtures::gatewayProd());
@@ -474,25 +353,6 @@ TEST_F(ProductsWindow, AValueIsCheckedWhileTypedAndASavedChangeOffersTheRedeploy
     EXPECT_EQ(notice->text(), test::text("web was redeployed with the saved changes."));
     table->item(0, 1)->setText(test::text("60"));
     EXPECT_TRUE(test::waitUntil([&] { return notice->isHidden(); })) << "this edit is not saved";
-}
-
-TEST_F(ProductsWindow, ASpareNodeIsUnknownWhenTheClusterDoesNotRespond)
-{
-    const QString leader = openMembers({"host 14.1.0"});
-    EXPECT_TRUE(memberRow(test::text("node-4")).contains(u"Can join"));
-    clusters->at(0).offline().silent = {NodeId{leader}};
-    readAgain();
-    EXPECT_TRUE(
-        test::waitUntil([&] { return memberRow(test::text("node-4")).contains(u"Unknown"); }));
-}
-
-TEST_F(ProductsWindow, MembersAndBackupsAreUnderNodesAndALinkLeadsBackToTheList)
-{
-    openMembers({"host 14.1.0"});
-    EXPECT_TRUE(find<Pane>("nodesPane")->isAncestorOf(find<Pane>("backupsPage")));
-    EXPECT_TRUE(find<TableView>("memberTable")->isVisible());
-    window->findChild<Links*>()->followLink(test::text("nodes"));
-    EXPECT_TRUE(find<TableView>("nodeTable")->isVisible());
 }
 
 } // namespace

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/window/ProductsFixture.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/shell/Links.h"
+
+#include <QPushButton>
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <memory>
+
+namespace quorate::ui {
+namespace {
+
+class MembersWindow : public ProductsWindow {
+protected:
+    /// The members have host 14.1.0. Returns the ID of the leader.
+    QString openMembers(const QList<const char*>& onNode4)
+    {
+        openProducts({"host 14.1.0"});
+        const auto status = clusters->at(0).status();
+        auto& platform = clusters->at(0).offline();
+        const NodeId id{test::text("node-4")};
+        platform.nodeActivations[id] = product::node("node-4", onNode4).activations;
+        platform.couldJoin = {{.id = id,
+                               .name = id.value,
+                               .version = status->snapshot->nodes.front().last->self.version,
+                               .ready = true,
+                               .sameProducts = !onNode4.isEmpty()}};
+        readAgain();
+        showPage("Members", "nodesPane");
+        EXPECT_TRUE(test::waitUntil(
+            [&] { return find<TableView>("memberTable")->proxy()->rowCount() == 4; }));
+        return status->assessment.leader.value_or(NodeId{}).value;
+    }
+    /// Selects the row.
+    QString memberRow(const QString& id)
+    {
+        auto* table = find<TableView>("memberTable");
+        table->selectId(id);
+        return table->chosenId() == id ? table->selectionAsText() : QString();
+    }
+};
+
+TEST_F(MembersWindow, WhatANewcomerIsMissingIsNamedAndInstalledBeforeAMemberIsRemoved)
+{
+    memberRow(openMembers({}));
+    dialogs.chooseAnswers = {0};
+    dialogs.confirmAnswers = {true, true};
+    ASSERT_TRUE(press("replaceMemberButton"));
+    const auto& changes = clusters->at(0).changes;
+    auto* notice = find<NoticeBar>("membersNotice");
+    ASSERT_TRUE(
+        test::waitUntil([&] { return notice->text().contains(test::text("were synced")); }));
+    EXPECT_TRUE(dialogs.confirmations[0].consequence.startsWith(
+        test::text("node-4 cannot join: it is missing host 14.1.0.")));
+    ASSERT_EQ(changes.size(), 1U);
+    ASSERT_EQ(changes[0].steps.size(), 1U);
+    EXPECT_EQ(changes[0].steps[0].target.node, NodeId{test::text("node-4")});
+
+    clusters->at(0).offline().couldJoin[0].sameProducts = true;
+    notice->findChild<QPushButton*>()->click();
+    ASSERT_TRUE(test::waitUntil([&] { return changes.size() == 2; }));
+    EXPECT_TRUE(dialogs.confirmations[1].title.endsWith(test::text("with node-4")));
+}
+
+TEST_F(MembersWindow, ReplacingTheLeaderSaysSoAndSetsTheLossOfDataApart)
+{
+    EXPECT_TRUE(memberRow(openMembers({"host 14.1.0"})).contains(test::text("Leader")));
+    dialogs.chooseAnswers = {0};
+    dialogs.confirmAnswers = {false};
+    ASSERT_TRUE(press("replaceMemberButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
+    const Confirmation& asked = dialogs.confirmations[0];
+    EXPECT_TRUE(asked.consequence.contains(test::text("is the leader")));
+    EXPECT_TRUE(asked.consequence.contains(
+        test::text("could not check whether the cluster's certificate covers node-4")));
+    EXPECT_FALSE(asked.consequence.contains(test::text("voters ready")));
+    EXPECT_TRUE(asked.risks.value(0).contains(test::text("will be lost")));
+    EXPECT_EQ(asked.table.rows.size(), 3U);
+}
+
+TEST_F(MembersWindow, AJoiningNodeStaysListedAndARemovedOneIsNotCalledReady)
+{
+    const QString leader = openMembers({"host 14.1.0"});
+    auto status = *clusters->at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        node.last->cluster.members.push_back({.id = NodeId{test::text("node-4")}, .learner = true});
+    }
+    status.snapshot = snapshot;
+    auto& verdicts = status.assessment.verdicts;
+    const auto removed =
+        std::ranges::find_if(verdicts, [&](const auto& each) { return each.node.value != leader; });
+    const NodeId id = removed->node;
+    verdicts.erase(removed);
+    clusters->at(0).offline().couldJoin = {{.id = id, .name = id.value, .ready = true}};
+    clusters->at(0).setStatus(status);
+    readAgain();
+    ASSERT_TRUE(
+        test::waitUntil([&] { return memberRow(id.value).contains(test::text("Removed")); }));
+    EXPECT_TRUE(memberRow(test::text("node-4")).contains(test::text("Joining")));
+    dialogs.confirmAnswers = {false};
+    memberRow(id.value);
+    ASSERT_TRUE(press("joinMemberButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
+    EXPECT_TRUE(dialogs.confirmations[0].risks.back().contains(u"must be reset before it rejoins"));
+}
+
+TEST_F(MembersWindow, ASpareNodeIsUnknownWhenTheClusterDoesNotRespond)
+{
+    const QString leader = openMembers({"host 14.1.0"});
+    EXPECT_TRUE(memberRow(test::text("node-4")).contains(u"Can join"));
+    clusters->at(0).offline().silent = {NodeId{leader}};
+    readAgain();
+    EXPECT_TRUE(
+        test::waitUntil([&] { return memberRow(test::text("node-4")).contains(u"Unknown"); }));
+}
+
+TEST_F(MembersWindow, MembersAndBackupsAreUnderNodesAndALinkLeadsBackToTheList)
+{
+    openMembers({"host 14.1.0"});
+    EXPECT_TRUE(find<Pane>("nodesPane")->isAncestorOf(find<Pane>("backupsPage")));
+    EXPECT_TRUE(find<TableView>("memberTable")->isVisible());
+    window->findChild<Links*>()->followLink(test::text("nodes"));
+    EXPECT_TRUE(find<TableView>("nodeTable")->isVisible());
+}
+
+} // namespace
+} // namespace quorate::ui

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "tests/ui/window/WindowFixture.h"
+#include "tests/unit/product/ProductSamples.h"
+#include "ui/common/table/TableView.h"
+
+#include <QTabBar>
+
+namespace quorate::ui {
+
+class ProductsWindow : public WindowFixture {
+protected:
+    void openProducts(const QList<const char*>& onNode3)
+    {
+        open(fixtures::gatewayProd());
+        auto& platform = clusters->at(0).offline();
+        for (const NodeRecord& node : clusters->at(0).status()->snapshot->nodes) {
+            const bool isLast = node.name == test::text("node-3");
+            platform.nodeActivations[node.id] =
+                product::node("n", isLast ? onNode3 : QList<const char*>{"host 14.1.0"})
+                    .activations;
+        }
+        showPage("Products");
+        ASSERT_TRUE(test::waitUntil([&] { return rows() == 2; }));
+    }
+    void showPage(const char* title, const char* pane = "productsPane")
+    {
+        window->showPane(test::text(pane));
+        auto* tabs = find<Pane>(pane)->findChild<QTabBar*>();
+        for (int index = 0; index < tabs->count(); ++index) {
+            if (tabs->tabText(index) == test::text(title)) {
+                tabs->setCurrentIndex(index);
+            }
+        }
+    }
+    int rows() { return find<TableView>("productTable")->proxy()->rowCount(); }
+    void readAgain()
+    {
+        clock.advance(Seconds(11));
+        clusters->at(0).setStatus(*clusters->at(0).status());
+        test::drainEvents();
+    }
+};
+
+} // namespace quorate::ui
