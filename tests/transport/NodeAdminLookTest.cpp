@@ -5,6 +5,7 @@
 
 #include "core/platform/feature/Properties.h"
 #include "core/platform/nodeadmin/NodeAdmin.h"
+#include "core/platform/nodeadmin/Nodes.h"
 #include "tests/transport/FakeServer.h"
 #include "tests/unit/nodeadmin/SampleAnswers.h"
 
@@ -129,6 +130,26 @@ TEST_F(NodeAdminLook, TheLogOfANodeIsThatOfItsServicesByTime)
     }
     EXPECT_EQ(lines,
               QStringList({QStringLiteral("ssh first"), QStringLiteral("mss-server second")}));
+}
+
+TEST(NodeAdminOrder, ARemovedNodeIsAskedLastEvenIfItRespondedLast)
+{
+    NodeAdminOptions options;
+    options.clock = std::make_shared<SystemClock>();
+    ClusterView view;
+    for (const char* name : {"a", "b", "c"}) {
+        const NodeId id{test::text(name)};
+        options.nodes.push_back({id, id.value, QUrl(QStringLiteral("https://127.0.0.1"))});
+        view.members.push_back({.id = id, .voter = true, .address = QStringLiteral("127.0.0.1")});
+    }
+    view.leader = view.members.front().id;
+    nodeadmin::Nodes nodes(options);
+    nodes.answered(nodes.all().back());
+    nodes.learnMembers(view);
+    EXPECT_EQ(nodes.inOrder().front(), nodes.all().back());
+    view.members.pop_back();
+    nodes.learnMembers(view);
+    EXPECT_EQ(nodes.inOrder(), nodes.all());
 }
 
 TEST_F(NodeAdminLook, RefusesANodeThatCannotBeRead)

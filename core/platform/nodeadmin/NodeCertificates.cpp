@@ -142,29 +142,25 @@ Async<std::vector<CertificatePair>> NodeCertificates::certificatePairs(std::stop
 
 Async<std::vector<CertificateSite>> NodeCertificates::certificateSites(std::stop_token stop)
 {
-    return andThen(
-        certificatePairs(std::move(stop)),
-        [nodes = m_nodes](
-            const std::vector<CertificatePair>& pairs) -> Result<std::vector<CertificateSite>> {
-            std::vector<CertificateSite> sites;
-            for (const CertificatePair& pair : pairs) {
-                sites.insert(sites.end(), pair.sites.begin(), pair.sites.end());
-            }
-            const std::vector<ClusterFileNode>& members = nodes->members();
-            for (const NodeClientPtr& node : nodes->all()) {
-                // A standalone server lists only itself as a member.
-                if (members.size() > 1
-                    && std::ranges::count(members, node->id(), &ClusterFileNode::id) == 0) {
-                    continue;
-                }
-                const QUrl address = node->url({});
-                CertificateSite site;
-                site.endpoint = {address.host(), address.port(443), net::Opening::None};
-                site.place.role = Text::tr("node");
-                sites.push_back(std::move(site));
-            }
-            return sites;
-        });
+    return andThen(certificatePairs(std::move(stop)),
+                   [nodes = m_nodes](const std::vector<CertificatePair>& pairs)
+                       -> Result<std::vector<CertificateSite>> {
+                       std::vector<CertificateSite> sites;
+                       for (const CertificatePair& pair : pairs) {
+                           sites.insert(sites.end(), pair.sites.begin(), pair.sites.end());
+                       }
+                       for (const NodeClientPtr& node : nodes->all()) {
+                           if (nodes->isRemoved(node)) {
+                               continue;
+                           }
+                           const QUrl address = node->url({});
+                           CertificateSite site;
+                           site.endpoint = {address.host(), address.port(443), net::Opening::None};
+                           site.place.role = Text::tr("node");
+                           sites.push_back(std::move(site));
+                       }
+                       return sites;
+                   });
 }
 
 Async<std::shared_ptr<const Secret>> NodeCertificates::readPair(QString, std::stop_token)

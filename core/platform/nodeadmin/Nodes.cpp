@@ -112,11 +112,20 @@ void Nodes::learnMembers(const ClusterView& view)
     }
 }
 
+bool Nodes::isRemoved(const NodeClientPtr& node) const
+{
+    // A standalone server lists only itself as a member.
+    return m_members.size() > 1
+           && std::ranges::count(m_members, node->id(), &ClusterFileNode::id) == 0;
+}
+
 std::vector<NodeClientPtr> Nodes::inOrder() const
 {
     std::vector<NodeClientPtr> order = m_clients;
     std::stable_partition(order.begin(), order.end(),
                           [this](const NodeClientPtr& node) { return node == m_preferred; });
+    std::stable_partition(order.begin(), order.end(),
+                          [this](const NodeClientPtr& node) { return !isRemoved(node); });
     return order;
 }
 

@@ -31,6 +31,8 @@ public:
     /// Ignores a view whose leader is not among its members: a removed or isolated node reports the
     /// wrong members.
     void learnMembers(const ClusterView& view);
+    /// A removed node keeps responding until it is reset, but it does not speak for the cluster.
+    [[nodiscard]] bool isRemoved(const NodeClientPtr& node) const;
     [[nodiscard]] std::vector<NodeClientPtr> inOrder() const;
 
     using Send = std::function<Async<net::HttpResponse>(const NodeClientPtr&)>;

@@ -239,11 +239,8 @@ Async<Inventory> ServicesApi::inventory(std::stop_token stop)
 {
     std::vector<Async<NodeServices>> asked;
     QStringList names;
-    const std::vector<ClusterFileNode> members = m_nodes->members();
     for (const NodeClientPtr& node : m_nodes->all()) {
-        // A removed node keeps responding until it is reset. A standalone server lists only itself.
-        if (members.size() < 2
-            || std::ranges::count(members, node->id(), &ClusterFileNode::id) > 0) {
+        if (!m_nodes->isRemoved(node)) {
             asked.push_back(askNode(node, stop));
             names.append(node->label());
         }
