@@ -28,6 +28,7 @@ struct Offer {
     QString authority;             ///< the name of that root
     bool isTrustedBySystem = false;
     bool isTrustedHere = false; ///< by the system or the given authorities
+    bool isIncomplete = false;  ///< the issuer of the server certificate is missing
 };
 
 /// Whether a client that trusts only the root of today's chain accepts the offer. Nullopt if that
@@ -75,7 +76,9 @@ bool addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehea
                                : Text::tr("Still requires trust in %1").arg(former));
     } else {
         say(offer.isTrustedHere ? Outlook::Doubtful : Outlook::Bad,
-            Text::tr("Clients must trust %1").arg(offer.authority));
+            (offer.isIncomplete ? Text::tr("Incomplete chain: add %1")
+                                : Text::tr("Clients must trust %1"))
+                .arg(offer.authority));
         warnOnce(out, former == offer.authority
                           ? Text::tr("The new CA %1 has the same name as the current one but is a "
                                      "different CA. Clients must be given the new CA certificate")
@@ -129,7 +132,11 @@ void checkTrust(const Verdict& verdict, const RehearsalInput& input, TimePoint n
     Offer offer{.served = {.certificates = out.chain, .isServed = true},
                 .path = verdict.chain,
                 .authority = verdict.chain.back().issuerName,
-                .isTrustedHere = verdict.isTrusted};
+                .isTrustedHere = verdict.isTrusted,
+                .isIncomplete =
+                    std::ranges::count(verdict.problems, QStringLiteral("missing-intermediate"),
+                                       &Problem::code)
+                    > 0};
     if (verdict.root) {
         offer.path.push_back(*verdict.root);
     }

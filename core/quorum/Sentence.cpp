@@ -30,8 +30,8 @@ Text groupText(const Group& group, const QStringList& names)
                         "%1 (it may still be serving other clients)", count)
                    .arg(text);
     } else if (group.graceEndsAt) {
-        text = Text::tr("%1 (their peers will wait until %2)", "%1 (its peers will wait until %2)",
-                        count)
+        text = Text::tr("%1 (their peers will consider them down after %2)",
+                        "%1 (its peers will consider it down after %2)", count)
                    .arg(text, clockText(*group.graceEndsAt));
     } else if (group.inGrace) {
         text = Text::tr("%1 (their peers are still waiting)", "%1 (its peers are still waiting)",

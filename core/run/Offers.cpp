@@ -129,10 +129,15 @@ Text cancelConsequence(const Plan& plan, const RunState& state)
     const int done = countUpgraded(plan, state);
     const auto all = static_cast<int>(plan.order.size());
     if (done > 0 && done < all) {
+        // A plan leaves out the nodes that already run its package's version.
+        const auto earlier = std::ranges::count_if(plan.sourceVersions, [&plan](const auto& node) {
+            return plan.package && node.second == plan.targetVersion
+                   && std::ranges::count(plan.order, node.first) == 0;
+        });
         parts.append(
             Text::tr("The cluster will be left on mixed versions (%1 of %2 nodes upgraded)")
-                .arg(done)
-                .arg(all));
+                .arg(earlier + done)
+                .arg(earlier + all));
     }
     if (parts.isEmpty()) {
         return Text::tr("Quorate will stop without making further changes to the cluster");

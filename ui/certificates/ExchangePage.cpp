@@ -29,6 +29,24 @@
 namespace quorate::ui {
 namespace {
 
+KeyValueItem chainItem(const certificate::Rehearsal& rehearsal)
+{
+    const QString key = ExchangePage::tr("Chain");
+    if (std::ranges::count(rehearsal.problems, QStringLiteral("missing-intermediate"),
+                           &certificate::Problem::code)
+        > 0) {
+        return {
+            key,
+            ExchangePage::tr("The intermediate or root certificate %1 is missing. Add its file.")
+                .arg(rehearsal.chain.back().issuerName),
+            TextStyle::Body, Tone::Bad, Glyph::Cross};
+    }
+    return {key, rehearsal.chain.size() == 1
+                     ? ExchangePage::tr("No intermediates")
+                     : Text::tr("%n intermediates", "%n intermediate", rehearsal.chain.size() - 1)
+                           .translated()};
+}
+
 using Phase = ExchangeController::Phase;
 using certificate::NameCheck;
 using certificate::Rehearsal;
@@ -56,11 +74,7 @@ std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
          : isWrongKey ? ExchangePage::tr("Does not match")
                       : ExchangePage::tr("Missing"),
          TextStyle::Body, hasKey ? Tone::Plain : Tone::Bad, hasKey ? Glyph::Check : Glyph::Cross},
-        {ExchangePage::tr("Chain"),
-         rehearsal.chain.size() == 1
-             ? ExchangePage::tr("No intermediates")
-             : Text::tr("%n intermediates", "%n intermediate", rehearsal.chain.size() - 1)
-                   .translated()},
+        chainItem(rehearsal),
         {ExchangePage::tr("SHA-256"),
          net::fingerprintText(own.sha256).left(11) + QStringLiteral("…")
              + net::fingerprintText(own.sha256).right(5),

@@ -5,6 +5,7 @@
 #include "core/service/certificate/CertificateService.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 #include <QMimeData>
 #include <QPointer>
 #include <QUrl>
@@ -17,12 +18,15 @@ namespace {
 using certificate::Bundle;
 using ReadWith = std::function<Result<Bundle>(const Secret& password)>;
 
-bool isLocked(const Bundle& bundle)
+/// One problem for each file or key that could not be decrypted.
+std::vector<certificate::Problem> locksOf(const Result<Bundle>& bundle)
 {
-    return std::ranges::any_of(bundle.problems, [](const certificate::Problem& problem) {
-        return problem.code == QLatin1String("password-needed")
-               || problem.code == QLatin1String("wrong-password");
+    auto locks = bundle ? bundle->problems : std::vector<certificate::Problem>();
+    std::erase_if(locks, [](const certificate::Problem& problem) {
+        return problem.code != QLatin1String("password-needed")
+               && problem.code != QLatin1String("wrong-password");
     });
+    return locks;
 }
 
 /// Turns a bundle with neither certificate nor key into an error, using its first problem.
@@ -50,19 +54,32 @@ Bundle servedBy(const certificate::TrustMember& server)
     return bundle;
 }
 
-void readOpened(const UiContext& context, QObject* owner, const ReadWith& read,
-                const BundleUse& use)
+/// `fileName` is empty if there is no file, or if the problems name their files.
+void readOpened(const UiContext& context, QObject* owner, const QString& fileName,
+                const ReadWith& read, const BundleUse& use)
 {
     Result<Bundle> bundle = read({});
-    if (!bundle || !isLocked(*bundle)) {
+    const auto locks = locksOf(bundle);
+    if (locks.empty()) {
         use(whole(std::move(bundle)));
         return;
     }
+    // A password must open something. Without one, the unencrypted certificates are still usable.
+    const auto problem = [read, count = locks.size(),
+                          isOptional = !bundle->certificates.empty()](const QString& password) {
+        const auto left = locksOf(read(Secret(password.toUtf8())));
+        return left.size() < count || (password.isEmpty() && isOptional)
+                   ? QString()
+                   : Text::sentences({left.front().text, left.front().cure}).translated();
+    };
+    const Text what = fileName.isEmpty() ? locks.front().text
+                                         : Text::layout("%1: %2").arg(fileName, locks.front().text);
     context.dialogs.askText({.title = QObject::tr("Encrypted file"),
-                             .label = QObject::tr("Password"),
+                             .label = Text::sentences({what, locks.front().cure}).translated(),
                              .text = {},
                              .action = QObject::tr("Decrypt"),
-                             .secret = true},
+                             .secret = true,
+                             .problem = problem},
                             [there = QPointer(owner), read, use](const QString& password) {
                                 if (there && !password.isNull()) {
                                     use(whole(read(Secret(password.toUtf8()))));
@@ -77,7 +94,8 @@ void readChosen(const UiContext& context, QObject* owner, const QStringList& pat
     const auto read = [paths](const Secret& password) {
         return certificate::readFiles(paths, password);
     };
-    readOpened(context, owner, read, use);
+    const QFileInfo only(paths.size() == 1 ? paths.first() : QString());
+    readOpened(context, owner, only.isFile() ? only.fileName() : QString(), read, use);
 }
 
 void readPasted(const UiContext& context, QObject* owner, QByteArray text, BundleUse use)
@@ -99,7 +117,7 @@ void readPasted(const UiContext& context, QObject* owner, QByteArray text, Bundl
     const auto read = [kept](const Secret& password) -> Result<Bundle> {
         return certificate::readBundle(kept->reveal(), password);
     };
-    readOpened(context, owner, read, use);
+    readOpened(context, owner, {}, read, use);
 }
 
 bool isEndpoint(const QByteArray& text)

@@ -152,6 +152,9 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
                                                : QObject::tr("rule broken");
     case quorum::ClusterState::Unknown: break;
     }
+    if (status.nodesReachable > 0) {
+        return QObject::tr("unknown");
+    }
     const auto newest = status.snapshot->newestAnswer();
     return newest ? QObject::tr("%1 old").arg(durationText(now - *newest))
                   : QObject::tr("no response");

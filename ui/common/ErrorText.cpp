@@ -25,7 +25,7 @@ KindText kindText(ErrorKind kind)
     switch (kind) {
     case ErrorKind::Transport:
         return {ErrorWords::tr("The connection failed"),
-                ErrorWords::tr("Quorate could not reach the node. The node itself may be healthy."),
+                ErrorWords::tr("Quorate could not reach the node."),
                 ErrorWords::tr("Check the network connection to the node, then try again.")};
     case ErrorKind::Tls:
         return {ErrorWords::tr("The certificate is not trusted"),

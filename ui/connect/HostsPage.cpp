@@ -78,6 +78,23 @@ QString rawAnswersOf(const std::vector<HostTest>& tests)
     return parts.join(u'\n');
 }
 
+/// In Qt 6.4, a hidden row keeps its former position and sets the height of the row that is now
+/// there to zero. A row that is inserted again has no position yet.
+void reinsertRow(QFormLayout& form, QWidget* field)
+{
+    int row = 0;
+    form.getWidgetPosition(field, &row, nullptr);
+    QWidget* label = form.labelForField(field);
+    const QFormLayout::TakeRowResult taken = form.takeRow(row);
+    delete taken.labelItem;
+    delete taken.fieldItem;
+    if (label != nullptr) {
+        form.insertRow(row, label, field);
+    } else {
+        form.insertRow(row, field);
+    }
+}
+
 } // namespace
 
 HostsPage::HostsPage(const UiContext& context, QWidget* parent)
@@ -231,7 +248,6 @@ void HostsPage::showSystem()
     while (m_settingsForm->rowCount() > 0) {
         m_settingsForm->removeRow(0);
     }
-    // After setRowVisible, Qt 6.4 lets the next layout overlap the last visible row.
     m_config->parentWidget()->setVisible(hasSsh());
     m_form->labelForField(m_config->parentWidget())->setVisible(hasSsh());
     m_hosts->setPlaceholderText(hasSsh()
@@ -254,7 +270,9 @@ void HostsPage::showSystem()
         m_invalid->setNotice(Glyph::Cross, Tone::Bad,
                              Text::sentences({error.message, error.cure}).translated());
     }
-    Q_EMIT changed(); // NOLINT(readability-misleading-indentation): the macro is empty
+    reinsertRow(*m_form, m_invalid);
+    reinsertRow(*m_form, m_config->parentWidget());
+    Q_EMIT changed();
 }
 
 void HostsPage::showTests(const std::vector<HostTest>& tests)

@@ -5,12 +5,25 @@
 
 namespace quorate::ui {
 
+inline constexpr auto kOutcomeProperty = "outcome";
+
 /// Shows on a page whether the change with this title succeeded.
 inline void showOutcome(NoticeBar& notice, const Text& title, bool isDone)
 {
     notice.setNotice(
         isDone ? Glyph::Check : Glyph::Cross, isDone ? Tone::Ok : Tone::Bad,
         (isDone ? Text::tr("%1: done") : Text::tr("%1: failed")).arg(title).translated());
+    notice.setProperty(kOutcomeProperty, notice.text());
+}
+
+/// Removes the outcomes of earlier changes from a pane, and leaves its other notices.
+inline void clearOutcomes(const QWidget& pane)
+{
+    for (NoticeBar* notice : pane.findChildren<NoticeBar*>()) {
+        if (notice->property(kOutcomeProperty) == notice->text()) {
+            notice->setNotice(Glyph::None, Tone::Plain, {});
+        }
+    }
 }
 
 } // namespace quorate::ui

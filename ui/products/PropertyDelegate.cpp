@@ -4,6 +4,8 @@
 #include <QLineEdit>
 #include <QPainter>
 
+#include <algorithm>
+
 namespace quorate::ui {
 namespace {
 
@@ -38,7 +40,13 @@ void PropertyDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
 
 QSize PropertyDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
-    return QStyledItemDelegate::sizeHint(option, index) + QSize(3 * m_theme.px(kCellPadding), 0);
+    const int padding = m_theme.px(kCellPadding);
+    QStyleOptionViewItem padded = option;
+    padded.rect.adjust(padding, 0, -padding, 0);
+    const QSize size =
+        QStyledItemDelegate::sizeHint(padded, index) + QSize(3 * padding, 2 * padding);
+    const bool isValue = index.flags().testFlag(Qt::ItemIsEditable); // edited in a single line
+    return {size.width(), std::max(isValue ? 0 : size.height(), m_theme.rowHeight())};
 }
 
 QWidget* PropertyDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem& option,

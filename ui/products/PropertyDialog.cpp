@@ -3,6 +3,7 @@
 
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/products/PropertyDelegate.h"
@@ -104,9 +105,8 @@ void PropertyDialog::makeTable()
     m_table->horizontalHeader()->setSectionResizeMode(WhatColumn, QHeaderView::Stretch);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setDefaultSectionSize(m_context.theme.rowHeight());
     m_table->setShowGrid(false);
-    m_table->setWordWrap(false);
+    wrapRows(*m_table);
     m_table->setTabKeyNavigation(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     const Theme& theme = m_context.theme;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/TabbedPane.h"
 
+#include "ui/common/Format.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
+#include "ui/products/Outcome.h"
 
 #include <QTabBar>
 #include <QVBoxLayout>
@@ -115,16 +117,19 @@ void TabbedPane::refresh()
 
 void TabbedPane::showProgress(const service::ChangeProgress& progress)
 {
+    if (!progress.ended) {
+        clearOutcomes(*this);
+    }
     m_progress->setVisible(!progress.ended);
     m_progress->setTitle(progress.title.translated());
     ProgressRow::Progress shown;
     shown.isBytes = false;
     shown.total = kUnitsPerStep * progress.steps;
     shown.done = qint64(double(kUnitsPerStep) * (progress.done + progress.progress));
-    shown.state = tr("Step %1 of %2 · %3 · %4")
-                      .arg(std::min(progress.done + 1, progress.steps))
-                      .arg(progress.steps)
-                      .arg(progress.step.translated(), progress.message.translated());
+    // The step comes last, because its list of files may be elided.
+    shown.state = dotted(
+        {tr("Step %1 of %2").arg(std::min(progress.done + 1, progress.steps)).arg(progress.steps),
+         progress.message.translated(), progress.step.translated()});
     m_progress->setProgress(shown);
     m_progress->setCancellable(progress.steps > 1);
 }

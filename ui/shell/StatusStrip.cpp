@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/StatusStrip.h"
 
+#include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
 #include "ui/common/Format.h"
 
@@ -9,10 +10,27 @@ namespace {
 
 constexpr Millis kMessageShown = Seconds(20); ///< our own choice
 
-Text connectionText(int reachable, qsizetype nodes)
+/// Counts nodes, except those that were removed from their cluster.
+struct NodeTally {
+    int reachable = 0;
+    qsizetype nodes = 0;
+
+    void add(const service::ClusterStatus& status)
+    {
+        for (const NodeRecord& node : status.snapshot->nodes) {
+            if (quorum::standingOf(*status.snapshot, status.assessment, node)
+                != quorum::Standing::NotMember) {
+                reachable += node.isReachable() ? 1 : 0;
+                ++nodes;
+            }
+        }
+    }
+};
+
+Text connectionText(const NodeTally& tally)
 {
-    return Text::tr("Connected to %1 of %n nodes", "Connected to %1 of %n node", nodes)
-        .arg(reachable);
+    return Text::tr("Connected to %1 of %n nodes", "Connected to %1 of %n node", tally.nodes)
+        .arg(tally.reachable);
 }
 
 } // namespace
@@ -44,21 +62,19 @@ StatusStrip::StatusStrip(const UiContext& context, QWidget* parent)
 /// Totals for all clusters.
 QString StatusStrip::connectedText() const
 {
-    int reachable = 0;
-    qsizetype nodes = 0;
+    NodeTally tally;
     bool isConnecting = false;
     for (const ClusterId& id : m_context.clusters.clusters()) {
         if (const auto* service = m_context.clusters.service(id)) {
-            reachable += service->status()->nodesReachable;
+            tally.add(*service->status());
             isConnecting = isConnecting
                            || service->status()->connection == service::ConnectionState::Connecting;
-            nodes += static_cast<qsizetype>(service->status()->snapshot->nodes.size());
         }
     }
-    if (isConnecting && reachable == 0) {
+    if (isConnecting && tally.reachable == 0) {
         return tr("Connecting…");
     }
-    return nodes == 0 ? tr("Not connected") : connectionText(reachable, nodes).translated();
+    return tally.nodes == 0 ? tr("Not connected") : connectionText(tally).translated();
 }
 
 /// A message stays while an act is under way, because it may say what to do.
@@ -81,11 +97,11 @@ void StatusStrip::refresh(const service::ClusterService* service)
         return;
     }
     const auto status = service->status();
-    m_connectionLabel->setText(
-        status->connection == service::ConnectionState::Connecting
-            ? tr("Connecting…")
-            : connectionText(status->nodesReachable, std::ssize(status->snapshot->nodes))
-                  .translated());
+    NodeTally tally;
+    tally.add(*status);
+    m_connectionLabel->setText(status->connection == service::ConnectionState::Connecting
+                                   ? tr("Connecting…")
+                                   : connectionText(tally).translated());
     QString work;
     if (const auto active = m_context.runs.activeRun(status->identity.id)) {
         const auto view = m_context.runs.view(*active);

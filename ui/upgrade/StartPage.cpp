@@ -5,6 +5,7 @@
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
@@ -69,8 +70,9 @@ SnapshotTableModel<RunRowView>* makeModel(QObject* parent)
                                       ? durationText(*row.endedAt - *row.startedAt)
                                       : QString();
                        }});
-    columns.push_back({.info = {.id = QStringLiteral("by"), .title = StartPage::tr("Started by")},
-                       .text = [](const Row& row) { return row.by; }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("by"), .title = StartPage::tr("Started by"), .spare = 1},
+         .text = [](const Row& row) { return row.by; }});
     return new SnapshotTableModel<Row>(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
 }
@@ -106,6 +108,7 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     m_table->setObjectName(QStringLiteral("runTable"));
     m_table->setAccessibleName(tr("Runs"));
     m_table->setTable(m_model);
+    wrapRows(*m_table);
     m_runsCard->add(m_table, 1);
     column->addWidget(m_runsCard, 1);
     connect(m_upgrade, &QPushButton::clicked, this, &StartPage::wizardRequested);

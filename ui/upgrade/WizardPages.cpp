@@ -5,6 +5,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
 #include "ui/common/table/TableView.h"
+#include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
@@ -183,6 +184,7 @@ ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, 
     m_table->setObjectName(QStringLiteral("checkTable"));
     m_table->setAccessibleName(tr("Checks"));
     m_table->setTable(m_model);
+    wrapRows(*m_table);
     m_table->setEmptyText(tr("No results yet."),
                           tr("The checks use the current status of every node."));
     card->add(m_table, 1);

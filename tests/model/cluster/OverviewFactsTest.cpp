@@ -215,6 +215,9 @@ TEST(Caption, TellsMarginOrWhy)
     EXPECT_EQ(captionOf(fixtures::gatewayProd(), sceneTime()), QStringLiteral("tolerates 1"));
     EXPECT_EQ(captionOf(fixtures::gatewayProdLost(), sceneTime()), QStringLiteral("quorum lost"));
     EXPECT_TRUE(captionOf(fixtures::labStale(), sceneTime()).endsWith(QStringLiteral("old")));
+    service::ClusterStatus partly = fixtures::gatewayProdLost();
+    partly.assessment.state = quorum::ClusterState::Unknown;
+    EXPECT_EQ(captionOf(partly, sceneTime()), QStringLiteral("unknown"));
 }
 
 TEST(Attention, ListsANodeThatIsDownOnce)

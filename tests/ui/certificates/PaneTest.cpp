@@ -422,6 +422,20 @@ TEST_F(CertificatesPaneTest, AnotherCertificateTakesThePlaceOfTheWrongOneAndIsRe
     EXPECT_FALSE(controller.canApply()) << "the good rehearsal was of the other one";
 }
 
+TEST_F(CertificatesPaneTest, ThePasswordPromptNamesTheFileAndRefusesAWrongPassword)
+{
+    const auto made = certificate::makeRequest({.commonName = text("any")});
+    const test::TempDir folder;
+    const auto pem = certificate::lockedKeyPem(made->key, Secret(QByteArray("the right one")));
+    pane->exchange().controller().addFiles({folder.write(text("web.key"), pem.value())});
+    const TextQuestion question = dialogs.textQuestions.at(0);
+    EXPECT_TRUE(question.label.startsWith(text("web.key: ")));
+    ASSERT_TRUE(question.problem);
+    EXPECT_TRUE(question.problem(text("wrong")).contains(text("is incorrect")));
+    EXPECT_FALSE(question.problem({}).isEmpty());
+    EXPECT_TRUE(question.problem(text("the right one")).isEmpty());
+}
+
 TEST_F(CertificatesPaneTest, AddingACaRepeatsTheDryRun)
 {
     choose(true);

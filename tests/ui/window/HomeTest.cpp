@@ -8,6 +8,7 @@
 #include "tests/support/TempDir.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/home/HomeFacts.h"
 #include "ui/home/HomePage.h"
 #include "ui/home/NeedList.h"
 #include "ui/shell/ClusterList.h"
@@ -350,6 +351,16 @@ TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
     list.setNeeds(needs, start + std::chrono::minutes(5));
     ASSERT_NE(list.focusWidget(), nullptr);
     EXPECT_EQ(list.focusWidget()->objectName(), QStringLiteral("need-b"));
+}
+
+TEST_F(Home, OnlyAnAllClearNamesWhatItDoesNotCover)
+{
+    const auto namesScope = [this](const service::ClusterStatus& status) {
+        fixtures::FixtureRegistry registry({status});
+        return homeBanner({}, registry, clock.now()).rest.contains(u"does not cover products");
+    };
+    EXPECT_TRUE(namesScope(fixtures::gatewayProd()));
+    EXPECT_FALSE(namesScope(fixtures::gatewayProdLost()));
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/products/Outcome.h"
 #include "ui/products/PropertyDialog.h"
 
 #include <QAction>
@@ -311,5 +312,53 @@ TEST_F(Services, TheOutcomeOfAnActionComesBeforeItsMessage)
     find<QCheckBox>("warningsOnlyCheck")->setChecked(true);
     EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Action failed")));
 }
+TEST_F(Services, ALongDescriptionOfAPropertyWraps)
+{
+    open(fixtures::gatewayProd());
+    platform().sets = {{.id = test::text("properties"),
+                        .properties = {{.key = test::text("limit"),
+                                        .description = test::text("many words ").repeated(20)}}}};
+    PropertyDialog dialog(*context, clusters->at(0), {test::text("service"), {}, test::text("web")},
+                          nullptr);
+    dialog.show();
+    const auto* values = dialog.findChild<QTableWidget*>(test::text("propertyTable"));
+    EXPECT_TRUE(test::waitUntil([&] { return values->rowHeight(0) > 2 * theme.rowHeight(); }));
+}
+
+TEST_F(Services, AnOutcomeIsClearedWhenTheNextChangeStarts)
+{
+    openShop();
+    auto& notice = *find<NoticeBar>("servicesNotice");
+    showOutcome(notice, test::text("Redeploy"), false);
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 1, .ended = true});
+    EXPECT_FALSE(notice.text().isEmpty());
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 1});
+    EXPECT_TRUE(notice.text().isEmpty());
+    notice.setNotice(Glyph::Triangle, Tone::Warn, test::text("A warning"));
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 1});
+    EXPECT_FALSE(notice.text().isEmpty());
+}
+
+TEST_F(Services, WithoutAnyResponseTheServicesAreCalledLastKnown)
+{
+    open(fixtures::gatewayProd());
+    platform().nextInventory = fixtures::shopInventory();
+    window->showPane(QStringLiteral("productsPane"));
+    ASSERT_TRUE(test::waitUntil([&] { return rows("workloadTable") > 0; }));
+    const Error error =
+        makeError(ErrorKind::Transport, test::text("refused"), test::text("Refused"));
+    platform().nextInventory = fail(error);
+    service::ClusterStatus status = *clusters->at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        node.error = error;
+    }
+    status.snapshot = snapshot;
+    clusters->at(0).setStatus(status);
+    readAgain();
+    EXPECT_EQ(find<NoticeBar>("servicesNotice")->text(),
+              test::text("No node responded. These are the last known services."));
+}
+
 } // namespace
 } // namespace quorate::ui

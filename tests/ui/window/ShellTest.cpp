@@ -10,9 +10,12 @@
 
 #include <QAction>
 #include <QDir>
+#include <QLabel>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTest>
 #include <QTextBlock>
 #include <QTextBrowser>
 
@@ -144,6 +147,28 @@ TEST_F(Shell, TheGuideOpensAtThePageOfThePaneAndFitsItsPictures)
     EXPECT_GT(count, 0);
     EXPECT_EQ(QDir(u":/quorate/images"_qs).entryList(QDir::Files),
               QDir(test::sourcePath(u"docs/images"_qs)).entryList({u"*.png"_qs}));
+}
+
+TEST_F(Shell, ARemovedNodeIsNotCountedAsConnected)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    NodeRecord removed = snapshot->nodes.front();
+    removed.id = NodeId{test::text("node-4")};
+    snapshot->nodes.push_back(removed);
+    status.snapshot = snapshot;
+    ++status.nodesReachable;
+    open(status);
+    EXPECT_EQ(find<QLabel>("connectionLabel")->text(), test::text("Connected to 3 of 3 nodes"));
+}
+
+TEST_F(Shell, TheGuideIsSearchedOnceTypingPauses)
+{
+    const GuideWindow guide(theme, nullptr);
+    const auto* pages = guide.findChild<QListWidget*>(test::text("guidePages"));
+    QTest::keyClicks(guide.findChild<QLineEdit*>(test::text("guideSearch")), test::text("xyzzy"));
+    EXPECT_GT(pages->count(), 0);
+    EXPECT_TRUE(test::waitUntil([&] { return pages->count() == 0; }));
 }
 
 } // namespace

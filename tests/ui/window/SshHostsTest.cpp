@@ -348,5 +348,27 @@ TEST_F(SshHosts, F1OpensTheGuideOverTheDialog)
     }
 }
 
+TEST_F(SshHosts, EveryRowKeepsItsHeightWhenTheProductChanges)
+{
+    enterHosts("lb-1");
+    auto* system = find<QComboBox>("systemCombo");
+    const auto* name = find<QLineEdit>("clusterNameEdit");
+    const auto* hosts = find<QPlainTextEdit>("hostsEdit");
+    for (const char* title : {"Pulse", "etcd", "Pulse", "etcd"}) {
+        const int index = system->findText(test::text(title), Qt::MatchContains);
+        ASSERT_GE(index, 0) << title;
+        system->setCurrentIndex(index);
+        test::drainEvents();
+        EXPECT_GT(name->y(), hosts->geometry().bottom()) << title;
+        for (const auto* label :
+             name->parentWidget()->findChildren<QLabel*>(Qt::FindDirectChildrenOnly)) {
+            EXPECT_TRUE(label->isHidden() || label->height() >= label->fontMetrics().height())
+                << title << ": " << label->text().toStdString();
+            EXPECT_FALSE(label->isVisible() && label->geometry().intersects(name->geometry()))
+                << title;
+        }
+    }
+}
+
 } // namespace
 } // namespace quorate::ui

@@ -10,6 +10,7 @@
 #include <QCheckBox>
 #include <QDateTimeEdit>
 #include <QDir>
+#include <QHeaderView>
 #include <QProgressBar>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -388,6 +389,18 @@ TEST_F(Wizard, ThePlanOpensAtItsHeadlineIfTheFirstWarningFitsBelow)
     test::drainEvents();
     EXPECT_TRUE(warning->hasFocus());
     EXPECT_EQ(scroll->verticalScrollBar()->value(), 0);
+}
+
+TEST_F(Wizard, ALongResultOfACheckWraps)
+{
+    upgrades.nextChecks.front().text = QStringLiteral("a long result ").repeated(20);
+    choose();
+    ASSERT_TRUE(next() && next());
+    const auto& table = *find<TableView>("checkTable");
+    EXPECT_TRUE(test::waitUntil([&] {
+        return table.verticalHeader()->length()
+               > (table.proxy()->rowCount() + 1) * theme.rowHeight();
+    }));
 }
 
 } // namespace

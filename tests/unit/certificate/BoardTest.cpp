@@ -191,6 +191,17 @@ TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
     EXPECT_EQ(shared.places[1].outlook, Outlook::Bad) << "the new one lacks its name";
 }
 
+TEST_F(Boards, AMissingIntermediateIsNotMistakenForANewCa)
+{
+    const Forged now = serverUntil(50, &root);
+    const Forged middle = forge(test::authorityWish(text("Middle")), &root);
+    RehearsalInput input{.authorities = readBundle(root.pem()).certificates};
+    input.places = {row("a.example.org:443", {&now})};
+    const Rehearsal out =
+        rehearse(readBundle(serverUntil(100, &middle).pem() + root.pem()), input, kForged);
+    EXPECT_EQ(out.places.at(0).text.english(), text("Incomplete chain: add Middle"));
+}
+
 TEST_F(Boards, AChainThatIsSortedBeforeItIsInstalledIsNoWarning)
 {
     const Forged middle = forge(test::authorityWish(text("Middle")), &root);

@@ -160,5 +160,14 @@ TEST(RunTexts, TheLeaseOwnerIsTheSameInEveryVersion)
     EXPECT_EQ(leaseOwner(benchBefore("Gate").state), u"ops, run r1");
 }
 
+TEST(RunTexts, ACancelCountsTheNodesThatAnEarlierRunUpgraded)
+{
+    test::RunBench bench = benchBefore("Wait");
+    bench.look();
+    bench.plan.sourceVersions[NodeId{QStringLiteral("node-4")}] = bench.plan.targetVersion;
+    EXPECT_TRUE(viewOfBench(bench).offers.back().consequence.english().endsWith(
+        u"(2 of 4 nodes upgraded)"));
+}
+
 } // namespace
 } // namespace quorate::run

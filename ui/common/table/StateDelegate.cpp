@@ -142,6 +142,8 @@ void StateDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                          inner.height());
     if (isNumeric && textWidth <= room + 1) {
         paintTabular(*painter, turned(textBox), Qt::AlignLeft, text);
+    } else if (textWidth > room && option.features.testFlag(QStyleOptionViewItem::WrapText)) {
+        painter->drawText(turned(textBox), int(Qt::AlignVCenter) | Qt::TextWordWrap, text);
     } else {
         paintLine(*painter, turned(textBox), {text, textWidth, room + 0.5, isMirrored});
     }
@@ -157,18 +159,25 @@ void StateDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->restore();
 }
 
-QSize StateDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const
+QSize StateDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
     const QFontMetricsF metrics(m_theme.font(TextStyle(index.data(StyleRole).toInt())));
     const QString text = index.data(Qt::DisplayRole).toString();
     const bool isNumeric = index.data(NumericRole).toBool();
-    double width = isNumeric ? tabularWidth(metrics, text) : metrics.horizontalAdvance(text);
+    const double width = isNumeric ? tabularWidth(metrics, text) : metrics.horizontalAdvance(text);
+    double margins = 2 * m_theme.px(kPadding);
     for (const int role : {int(GlyphRole), int(TrailingGlyphRole)}) {
         if (glyphOf(index, role) != Glyph::None) {
-            width += m_theme.glyphSize() + m_theme.px(kGlyphGap);
+            margins += m_theme.glyphSize() + m_theme.px(kGlyphGap);
         }
     }
-    return {int(std::ceil(width)) + 2 * m_theme.px(kPadding) + 1, m_theme.rowHeight()};
+    int height = m_theme.rowHeight();
+    const double room = option.rect.width() - margins;
+    if (option.features.testFlag(QStyleOptionViewItem::WrapText) && room > 0 && width > room) {
+        const QRectF lines = metrics.boundingRect(QRectF(0, 0, room, 0), Qt::TextWordWrap, text);
+        height += int(std::ceil(lines.height() - metrics.height()));
+    }
+    return {int(std::ceil(width + margins)) + 1, height};
 }
 
 } // namespace quorate::ui
