@@ -242,6 +242,7 @@ Forecast forecast(const PeakTable& weekly, const Usage& usage, quint32 licences,
     }
     if (points.back().second >= licences) {
         result.kind = Forecast::Kind::Reached;
+        result.at = qint64(points.back().first);
         return result;
     }
     double meanX = 0;

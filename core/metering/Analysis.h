@@ -62,7 +62,7 @@ struct Forecast {
     };
     Kind kind = Kind::TooShort;
     int weeks = 0;       ///< weeks of data used
-    qint64 at = 0;       ///< milliseconds since 1970, UTC
+    qint64 at = 0;       ///< milliseconds since 1970, UTC; if Reached, within the last week
     qint64 earliest = 0; ///< with `latest`: the 90% interval, if growth continues
     qint64 latest = 0;
 };

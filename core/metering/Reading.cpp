@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/Reading.h"
 
+#include "core/metering/Spelling.h"
 #include "core/metering/TextSource.h"
 #include "core/metering/Workbook.h"
 
@@ -153,8 +154,7 @@ void noteSpellings(detail::Collector& into)
     QHash<QString, QString> spellings;
     for (quint32 id = 1; id < products.size(); ++id) {
         const QString name = products.text(id);
-        const QString key = name.normalized(QString::NormalizationForm_KC).toCaseFolded();
-        QString& first = spellings[key.endsWith(u'.') ? key.chopped(1) : key];
+        QString& first = spellings[spellingKey(name)];
         if (!first.isEmpty()) {
             into.addNote(Text::tr("Names that differ only slightly, such as \"%1\" and \"%2\", are "
                                   "counted as different products")

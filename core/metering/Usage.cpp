@@ -130,7 +130,9 @@ bool Usage::isGap(qint64 from, qint64 until, const QStringList& pools) const
     };
     return lacks(m_known.spans)
            || (!pools.isEmpty() && std::ranges::all_of(pools, [&](const QString& pool) {
-                  return lacks(spansOf(pool));
+                  const auto own = m_known.poolSpans.find(pool);
+                  return own != m_known.poolSpans.end()
+                         && (own->second.empty() || lacks(own->second));
               }));
 }
 

@@ -92,13 +92,14 @@ qint64 utilisationOf(int peak, int licences)
 
 Sheet poolSummary(const UsageVerdict& verdict)
 {
-    Sheet sheet{
-        .title = QStringLiteral("Summary by pool"),
-        .keys = QStringLiteral("pool date peak licences utilisation days state").split(u' '),
-        .heads = verbatim(
-            QStringLiteral("Pool|Date of peak|Peak|Licences|Utilisation (%)|Days exceeded|Status")
-                .split(u'|')),
-        .count = verdict.pools.size()};
+    Sheet sheet{.title = QStringLiteral("Summary by pool"),
+                .keys =
+                    QStringLiteral("pool date peak licences utilisation days state").split(u' '),
+                .heads = verbatim(
+                    QStringLiteral(
+                        "Pool|Date of peak|Peak|Licences|Peak utilisation (%)|Days exceeded|Status")
+                        .split(u'|')),
+                .count = verdict.pools.size()};
     std::vector<QVariantList> rows;
     for (const PoolUse& use : verdict.pools) {
         const int size = use.peakLicences;

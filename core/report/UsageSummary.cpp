@@ -138,7 +138,8 @@ Result<UsageFacts> usageFacts(const UsageReport& report, const Usage& denials)
     for (const Activity& of : activity(usage, *all, report.selection)) {
         facts.sessions += of.sessions;
     }
-    for (std::size_t at = 0; at < usage.sessions().size(); ++at) {
+    const std::size_t begun = usage.sessionAt(report.selection.until.value_or(kNever));
+    for (std::size_t at = 0; at < begun; ++at) {
         facts.open += all->ofSession[at] != 0 && usage.sessions().end(at) == kNever ? 1 : 0;
     }
     facts.deleted = deletedIn(usage, report.selection);

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/UsageVerdict.h"
 
-#include <QFileInfo>
-
 #include <algorithm>
-#include <array>
 #include <set>
 #include <utility>
 
@@ -14,108 +11,7 @@ namespace {
 using namespace metering;
 using Level = UsageVerdict::Level;
 
-constexpr qsizetype kNamedMax = 5; ///< in one finding; the table of pools has them all
-
-Text someOf(QStringList names)
-{
-    names.removeDuplicates();
-    TextList shown;
-    for (const QString& name : names.mid(0, kNamedMax)) {
-        shown.append(name.isEmpty() ? namelessPool() : Text(name));
-    }
-    const Text first = Text::join(shown, ", ");
-    return names.size() <= kNamedMax
-               ? first
-               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - kNamedMax));
-}
-
-Text somePools(const Names& names, QStringList keys)
-{
-    for (QString& key : keys) {
-        key = names.shownPool(key);
-    }
-    return someOf(keys);
-}
-
-/// Exports can overlap and contain the same rows, so their counts are not added up.
-Text rejectedWarning(const std::vector<Caveat>& caveats)
-{
-    const auto file = [](const Caveat& caveat) { return QFileInfo(caveat.source).fileName(); };
-    if (caveats.size() == 1) {
-        return Text::tr(
-                   "Usage may be higher than shown, because %n rows of %1 could not be imported",
-                   "Usage may be higher than shown, because %n row of %1 could not be imported",
-                   caveats.front().lines)
-            .arg(file(caveats.front()));
-    }
-    QStringList counts;
-    for (const Caveat& caveat : caveats) {
-        counts.append(QStringLiteral("%1 (%2)").arg(file(caveat), QString::number(caveat.lines)));
-    }
-    return Text::tr(
-               "Usage may be higher than shown, because rows were rejected in several imports: %1")
-        .arg(someOf(counts));
-}
-
 double fullnessOf(int peak, int licences) { return licences > 0 ? double(peak) / licences : 0; }
-
-/// The days without data between imports, and at the edges of a range of dates.
-qint64 daysMissing(const Usage& usage, const std::vector<Span>& spans, const Selection& selection)
-{
-    const bool isRange = selection.from && selection.until;
-    const qint64 from =
-        isRange ? *selection.from : std::max(usage.from(), selection.from.value_or(0));
-    const qint64 until =
-        isRange ? *selection.until : std::min(usage.until(), selection.until.value_or(kNever));
-    qint64 missing = 0;
-    qint64 covered = from;
-    const auto skipTo = [&](qint64 time) {
-        const qint64 gap = std::min(time, until) - covered;
-        missing += gap > kQuietMs ? gap : 0;
-    };
-    for (const Span& span : spans) {
-        skipTo(span.from);
-        covered = std::max(covered, span.until);
-    }
-    skipTo(until);
-    return spans.empty() ? 0 : missing / kDayMs;
-}
-
-/// Licences were returned that the data never shows being taken. An earlier log settles that.
-bool lacksEarlierLog(const Usage& usage, const Caveat& caveat)
-{
-    return std::ranges::none_of(usage.spansOf(caveat.pool), [&caveat](const Span& span) {
-        return span.from < caveat.from && span.until >= caveat.from;
-    });
-}
-
-/// The selected pools that have less data in the selected time than the store as a whole.
-QStringList poolsWithOwnGaps(const Usage& usage, const Selection& selection)
-{
-    const qint64 from = selection.from.value_or(0);
-    const qint64 until = selection.until.value_or(kNever);
-    const qint64 missingForAll = daysMissing(usage, usage.spans(), selection);
-    const QStringList selected = selection.pools();
-    QStringList pools;
-    std::set<QString> withoutData; // a cluster reports on its pools even if they are never used
-    for (const PoolSize& size : usage.pools()) {
-        if (PoolKey::from(size.pool).cluster.isEmpty()
-            && licencesAt(usage, size.pool, until - 1) > 0
-            && (selected.isEmpty() || selected.contains(size.pool))) {
-            withoutData.insert(size.pool);
-        }
-    }
-    for (quint32 id = 1; id < usage.names().tables[field::Pool].size(); ++id) {
-        const QString pool = usage.names().text(field::Pool, id);
-        withoutData.erase(pool);
-        if (!pool.isEmpty() && (selected.isEmpty() || selected.contains(pool))
-            && (usage.isGap(from, until, {pool})
-                || daysMissing(usage, usage.spansOf(pool), selection) > missingForAll)) {
-            pools.append(pool);
-        }
-    }
-    return pools + QStringList(withoutData.begin(), withoutData.end());
-}
 
 QStringList poolsWithTrueDenials(const UsageReport& report, const Usage& denials)
 {
@@ -253,10 +149,15 @@ Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast,
 {
     const auto day = [&zone](qint64 time) { return dateIn(time, zone); };
     switch (forecast.kind) {
-    case Forecast::Kind::Reached:
-        return Text::tr("%1 used all %n licences in the last full week of data",
-                        "%1 used its only licence in the last full week of data", licences)
-            .arg(use.title());
+    case Forecast::Kind::Reached: {
+        const auto week = zone.bounds(Period::Week, forecast.at, forecast.at);
+        return Text::tr("In the last full week of all stored data (%2 to %3), %1 reached its "
+                        "current limit of %n licences",
+                        "In the last full week of all stored data (%2 to %3), %1 reached its "
+                        "current limit of %n licence",
+                        licences)
+            .arg(use.title(), day(week[0]), day(week[1] - 1));
+    }
     case Forecast::Kind::At:
         return Text::tr("If the trend in all stored data continues, the typical weekly peak of %1 "
                         "reaches the limit of %2 around %3 (between %4 and %5)")
@@ -268,13 +169,13 @@ Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast,
                                    forecast.weeks)
                         : Text();
     case Forecast::Kind::Uncertain:
-        return isWanted ? Text::tr(
-                   "There is no forecast, because the weekly peaks show no steady growth")
+        return isWanted ? Text::tr("There is no forecast, because the weekly peaks in all stored "
+                                   "data show no steady growth")
                         : Text();
     case Forecast::Kind::Far: break;
     }
-    return isWanted ? Text::tr("At the current growth rate, the limit of %1 will not be reached "
-                               "within the forecast range")
+    return isWanted ? Text::tr("If the trend in all stored data continues, the limit of %1 will "
+                               "not be reached within the forecast range")
                           .arg(licences)
                     : Text();
 }
@@ -308,9 +209,14 @@ void addForecasts(UsageVerdict& verdict, const UsageReport& report, const Groups
 
 Level levelOf(PoolState state)
 {
-    constexpr std::array kByState{Level::Good, Level::Unknown, Level::Warning, Level::Critical,
-                                  Level::Critical};
-    return kByState.at(std::size_t(state));
+    switch (state) {
+    case PoolState::Enough: return Level::Good;
+    case PoolState::Unknown: return Level::Unknown;
+    case PoolState::NearlyFull: return Level::Warning;
+    case PoolState::Full:
+    case PoolState::Exceeded: break;
+    }
+    return Level::Critical;
 }
 
 } // namespace
@@ -358,7 +264,6 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
     const Coverage coverage = coverageOf(unfiltered);
     const QStringList denied = poolsWithTrueDenials(report, denials);
     const QStringList doubtful = coverage.doubtful + denied;
-    const bool hasGaps = daysMissing(usage, usage.spans(), report.selection) > 0;
     std::vector<PoolUse> all;
     for (const auto& [pool, number] : groupOf) {
         const int licences = licencesAt(usage, pool, report.selection.until.value_or(kNever) - 1);
@@ -372,77 +277,13 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
         }
         use.peakLicences = licences;
         addPeaks(use, days);
-        use.mayBeFuller = coverage.isIncomplete || hasGaps || doubtful.contains(pool);
+        use.mayBeFuller = coverage.isIncomplete || coverage.hasGaps || doubtful.contains(pool);
         use.hasDenials = denied.contains(pool);
         use.isUnassigned = pool.isEmpty() && licences == 0 && groupOf.size() > 1;
         all.push_back(use);
     }
     std::ranges::sort(all, {}, &PoolUse::name);
     return all;
-}
-
-Coverage coverageOf(const UsageReport& report)
-{
-    const Usage& usage = report.usage;
-    const qint64 from = report.selection.from.value_or(0);
-    const qint64 until = report.selection.until.value_or(kNever);
-    const auto pools = report.selection.only.find(field::Pool);
-    std::vector<Caveat> rejected;
-    Coverage coverage;
-    QStringList crowded;
-    QStringList begunEarlier;
-    for (const Caveat& caveat : usage.caveats()) {
-        if (caveat.from >= until || caveat.until < from) {
-            continue;
-        }
-        if (caveat.pool.isEmpty()) {
-            rejected.push_back(caveat);
-        } else if (pools == report.selection.only.end() || pools->second.contains(caveat.pool)) {
-            if (caveat.lines == 0) {
-                crowded.append(caveat.pool);
-            } else if (lacksEarlierLog(usage, caveat)) {
-                begunEarlier.append(caveat.pool);
-            }
-        }
-    }
-    TextList& warnings = coverage.warnings;
-    const bool hasNoData = usage.spans().empty()
-                               ? usage.isEmpty()
-                               : usage.isGap(from, until, report.selection.pools());
-    if (hasNoData) {
-        warnings.append(Text::tr("There is no usage data for this period"));
-    }
-    if (!rejected.empty()) {
-        warnings.append(rejectedWarning(rejected));
-    }
-    if (!report.unreached.isEmpty()) {
-        warnings.append(
-            Text::tr("Recent usage could not be read from %1").arg(someOf(report.unreached)));
-    }
-    coverage.isIncomplete = !warnings.isEmpty();
-    if (const qint64 days = daysMissing(usage, usage.spans(), report.selection);
-        days > 0 && !hasNoData) {
-        warnings.append(Text::tr("There is no usage data for %n days of this period",
-                                 "There is no usage data for %n day of this period", days));
-    }
-    const QStringList partial =
-        hasNoData ? QStringList() : poolsWithOwnGaps(usage, report.selection);
-    if (!partial.isEmpty()) {
-        warnings.append(Text::tr("The data for %1 does not cover the whole period")
-                            .arg(somePools(usage.names(), partial)));
-    }
-    if (!crowded.isEmpty()) {
-        warnings.append(Text::tr("Reservations filled the pool or requests were queued for %1")
-                            .arg(someOf(crowded)));
-    }
-    if (!begunEarlier.isEmpty()) {
-        warnings.append(
-            Text::tr("Usage of %1 may be higher than shown, because licences were already in use "
-                     "at the start of the log. Import the earlier log too")
-                .arg(someOf(begunEarlier)));
-    }
-    coverage.doubtful = crowded + begunEarlier + partial;
-    return coverage;
 }
 
 Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
@@ -481,7 +322,10 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
                                          "%n request was denied and not granted on retry",
                                          verdict.trueDenials));
     }
-    verdict.findings += verdict.coverage.warnings;
+    // A split pool comes first, because it puts the figures after it in doubt.
+    const TextList& spellings = verdict.coverage.spellings;
+    verdict.findings =
+        spellings + verdict.findings + verdict.coverage.warnings.mid(spellings.size());
     const bool isPart = selection.only.size() > selection.only.count(field::Pool);
     verdict.level =
         std::max({verdict.pools.empty() ? Level::Unknown : levelOf(verdict.pools.front().state()),

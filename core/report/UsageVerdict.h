@@ -9,6 +9,9 @@ namespace quorate::report {
 
 /// A pool is nearly full once this fraction of its licences is in use.
 constexpr double kNearlyFull = 0.8;
+constexpr qsizetype kNamedMax = 5; ///< in one finding; the table of pools has them all
+/// "a, b and c", or the first kNamedMax and the number of the others.
+[[nodiscard]] Text someOf(QStringList names);
 
 enum class PoolState { Enough, Unknown, NearlyFull, Full, Exceeded }; ///< from best to worst
 [[nodiscard]] PoolState poolState(int peak, int licences);
@@ -64,6 +67,9 @@ struct Coverage {
     bool isIncomplete = false; ///< there is no data, or some could not be read
     TextList warnings{};       ///< also names gaps, reservations and queues
     QStringList doubtful{};    ///< pools whose own figures may be too low
+    QStringList lookalikes{};  ///< pools that may be one product, spelt in several ways
+    TextList spellings{};      ///< the first of `warnings`, which name them
+    bool hasGaps = false;      ///< whole days have no data on any pool
 };
 [[nodiscard]] Coverage coverageOf(const UsageReport& report);
 

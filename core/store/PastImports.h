@@ -14,6 +14,7 @@ struct PastImport {
     QString fingerprint{};  ///< of the content
     qint64 start = 0;       ///< the earliest time, as written in the file
     QJsonObject settings{}; ///< the ReadOptions that had an effect
+    qint64 rows = 0;        ///< the distinct rows of a table that are stored; 0: unknown
 
     [[nodiscard]] static Result<PastImport>
     of(const QString& path, const metering::ReadOptions& options, const metering::Reading& reading);
@@ -51,8 +52,12 @@ struct FileImport {
 };
 
 [[nodiscard]] Result<ImportMemory> importMemory(UsageDatabase& database);
-/// Call it inside a transaction.
+/// Call it inside a transaction. `repeated` rows of `reading` are duplicates.
 [[nodiscard]] Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
-                                          const metering::Reading& reading);
+                                          const metering::Reading& reading, qint64 repeated);
+/// Takes the rows of a pool whose usage was deleted off each import's number of rows.
+[[nodiscard]] Result<void> forgetImportedRows(UsageDatabase& database, const QString& pool);
+/// The sessions and denials of a table, by pool. Empty for other files.
+[[nodiscard]] std::map<QString, qint64> tableRowsByPool(const metering::Reading& reading);
 
 } // namespace quorate::store

@@ -134,6 +134,40 @@ Result<void> PoolSpans::add(const metering::Reading& reading, metering::Span spa
     return done;
 }
 
+Result<void> PoolSpans::remove(const QString& pool, const QStringList& others,
+                               const std::vector<metering::Span>& before)
+{
+    auto facts = read();
+    if (!facts) {
+        return fail(facts.error());
+    }
+    const std::vector<metering::Span> common =
+        facts->spans.empty() ? before : facts->spans[kEveryPool];
+    for (const QString& other : others) {
+        joinInto(facts->spans[kPoolOwner + other], common);
+    }
+    Result<void> done = clear();
+    // The pool may own the spans of a log or be the only link between other pools.
+    const std::map<QString, QString> families = familiesOf(facts->links);
+    std::map<QString, QString> heirs; // by family
+    for (const auto& [member, family] : families) {
+        if (member != pool) {
+            const QString heir = heirs.try_emplace(family, member).first->second;
+            done = done ? m_database.run(kPutCover, {coverFact(heir, member), 0}) : done;
+        }
+    }
+    if (families.contains(pool) && heirs.contains(families.at(pool))) {
+        joinInto(facts->spans[kLogOwner + heirs.at(families.at(pool))],
+                 facts->spans[kLogOwner + pool]);
+    }
+    for (const auto& [owner, spans] : facts->spans) {
+        if (done && owner != kEveryPool && owner != kPoolOwner + pool
+            && owner != kLogOwner + pool) {
+            done = replace(owner, {}, spans);
+        }
+    }
+    return done;
+}
 Result<std::map<QString, std::vector<metering::Span>>> PoolSpans::load(const metering::Names& names)
 {
     return read().map([&names](Facts facts) {

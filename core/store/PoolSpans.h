@@ -26,6 +26,9 @@ public:
     load(const metering::Names& names);
     /// The periods that have data on any pool.
     [[nodiscard]] Result<std::vector<metering::Span>> all();
+    /// Leaves `pool` without any period. What covered every pool now covers only `others`.
+    [[nodiscard]] Result<void> remove(const QString& pool, const QStringList& others,
+                                      const std::vector<metering::Span>& before);
     [[nodiscard]] Result<void> clear();
 
 private:

@@ -113,8 +113,66 @@ TextList leftBehindNotes(const FileImport& import, std::vector<PastImport> impor
     return notes;
 }
 
+/// The day on which the last session or denial begins, as written in the file.
+qint64 lastDayIn(const metering::Reading& reading, const metering::Zone& zone)
+{
+    qint64 last = 0;
+    for (const metering::Days* days : {&reading.sessions, &reading.denials}) {
+        for (std::size_t at = 0; !days->empty() && at < days->rbegin()->second.size(); ++at) {
+            last = std::max(last, days->rbegin()->second.start(at));
+        }
+    }
+    return (reading.zone == zone.name() ? zone.toLocal(last) : last) / metering::kDayMs;
+}
+
+/// See ImportedFile::leftOver. A file that begins on a later day than the earlier one, or ends
+/// before it, is another export.
+qint64 leftOverRows(const ImportMemory& memory, const PastImport& file,
+                    const metering::Reading& reading, const UsageAdded& added)
+{
+    const auto past = std::ranges::find_if(memory.imports, [&file](const PastImport& each) {
+        return each.path == file.path && each.settings == file.settings;
+    });
+    if (past == memory.imports.end() || past->rows == 0 || reading.head.isEmpty()
+        || past->start / metering::kDayMs < file.start / metering::kDayMs
+        || past->start / metering::kDayMs > lastDayIn(reading, file.options().zone)) {
+        return 0;
+    }
+    metering::MergeCounts all = added.sessions;
+    all += added.denials;
+    qint64 stored = -all.added - all.repeated;
+    for (const auto& [pool, rows] : tableRowsByPool(reading)) {
+        stored += rows;
+    }
+    return std::max<qint64>(past->rows - stored, 0);
+}
 } // namespace
 
+Text leftOverText(qint64 rows)
+{
+    return Text::tr("%n rows of the earlier version of this file are no longer in it, but they are "
+                    "still stored and counted",
+                    "%n row of the earlier version of this file is no longer in it, but it is "
+                    "still stored and counted",
+                    rows);
+}
+
+Text openRowsNote(const metering::Reading& reading)
+{
+    qint64 open = 0;
+    for (const auto& [number, day] : reading.sessions) {
+        for (std::size_t at = 0; at < day.size(); ++at) {
+            open += day.end(at) == metering::kNever ? 1 : 0;
+        }
+    }
+    return open == 0 || reading.kind != QLatin1String("table")
+               ? Text()
+               : Text::tr("%n rows have no end time, so their licences count as in use until an "
+                          "end time is imported",
+                          "%n row has no end time, so its licence counts as in use until an end "
+                          "time is imported",
+                          open);
+}
 Result<void> checkPreview(UsageStore& store, const PastImport& file,
                           const metering::Reading& preview)
 {
@@ -182,6 +240,9 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         reading->notes.append(
             Text::tr("%n duplicate rows were ignored", "%n duplicate row was ignored", repeated));
     }
+    if (const Text open = openRowsNote(*reading); !open.isEmpty()) {
+        reading->notes.append(open);
+    }
     using Outcome = ImportedFile::Outcome;
     const Outcome outcome = !hasUsage                 ? Outcome::Nothing
                             : reading->unreadable > 0 ? Outcome::Partial
@@ -192,12 +253,14 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         reading->notes += leftBehindNotes(import, memory->imports);
     }
     const bool hasAdded = added->sessions.added + added->denials.added > 0;
+    const qint64 leftOver = leftOverRows(*memory, *self, *reading, *added);
     return ImportedFile{.outcome = outcome,
                         .reading = *std::move(reading),
                         .added = *added,
                         .repeat = memory->repeatText(*self),
                         .mayCountTwice = hasAdded && !isCompared,
-                        .hasReplaced = hasUsage && !import.replaced.empty()};
+                        .hasReplaced = hasUsage && !import.replaced.empty(),
+                        .leftOver = leftOver};
 }
 
 } // namespace quorate::store

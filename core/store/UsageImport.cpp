@@ -131,7 +131,9 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo*
         }
         const auto import = [&] {
             const auto merged = merge(reading, file, added);
-            return merged && file != nullptr ? rememberImport(m_database, *file, reading) : merged;
+            const qint64 repeated = added.sessions.repeated + added.denials.repeated;
+            return merged && file != nullptr ? rememberImport(m_database, *file, reading, repeated)
+                                             : merged;
         };
         const bool isReplacement = file != nullptr && !file->replaced.empty();
         return undo != nullptr ? recordImport(m_database, *undo, isReplacement, import) : import();

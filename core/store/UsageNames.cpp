@@ -91,8 +91,9 @@ Result<void> UsageNames::addNames(const Names& names, const std::vector<quint32>
     return written;
 }
 
-/// Blanks the names that no session or denial uses any more. The others keep their ids.
-Result<void> UsageNames::forgetNames(quint32 poolsKept, quint32 productsKept)
+/// Blanks the names that no session, denial or sum uses any more. The others keep their ids.
+Result<void> UsageNames::forgetNames(quint32 poolsKept, quint32 productsKept,
+                                     const QString& deleted)
 {
     auto known = names();
     auto query = m_database.query(QStringLiteral("SELECT day, columns FROM meter_days"));
@@ -112,6 +113,14 @@ Result<void> UsageNames::forgetNames(quint32 poolsKept, quint32 productsKept)
             }
         }
     }
+    auto sums = m_database.query(QStringLiteral("SELECT DISTINCT pool, product FROM meter_sums"));
+    if (!sums) {
+        return fail(sums.error());
+    }
+    while (sums->next()) {
+        isUsed[metering::field::Pool][sums->value(0).toUInt()] = true;
+        isUsed[metering::field::Product][sums->value(1).toUInt()] = true;
+    }
     metering::Names left{
         .tables = {}, .attributes = known->attributes, .clusters = known->clusters};
     std::vector<quint32> before(metering::kFieldsMax, 1); // id 0 is always the empty string
@@ -121,8 +130,9 @@ Result<void> UsageNames::forgetNames(quint32 poolsKept, quint32 productsKept)
                              : field == metering::field::Product ? productsKept
                                                                  : 0;
         for (quint32 id = 1; id < known->tables[field].size(); ++id) {
-            left.tables[field].append(id < kept || isUsed[field][id] ? known->tables[field].utf8(id)
-                                                                     : std::string_view());
+            const bool isKept =
+                isUsed[field][id] || (id < kept && known->tables[field].text(id) != deleted);
+            left.tables[field].append(isKept ? known->tables[field].utf8(id) : std::string_view());
         }
     }
     auto done = m_database.run(QStringLiteral("DELETE FROM meter_names WHERE field < ?"),

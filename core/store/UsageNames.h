@@ -16,9 +16,11 @@ public:
     [[nodiscard]] Result<metering::Names> names();
     [[nodiscard]] Result<void> addNames(const metering::Names& names,
                                         const std::vector<quint32>& before);
-    /// Pools and products with an id below these limits are kept, because sums may refer to them.
+    /// Pools and products with an id below these limits are kept even if they are unused, except
+    /// those named `deleted`.
     [[nodiscard]] Result<void> forgetNames(quint32 poolsKept = UINT32_MAX,
-                                           quint32 productsKept = UINT32_MAX);
+                                           quint32 productsKept = UINT32_MAX,
+                                           const QString& deleted = {});
     [[nodiscard]] Result<QByteArray> pseudonymKey();
 
 private:

@@ -178,6 +178,34 @@ Result<void> UsageSources::forgetCaveats(const metering::Reading& reading)
     return done;
 }
 
+Result<void> UsageSources::forgetPool(const QString& pool, const QStringList& others)
+{
+    PoolSpans covers(m_database);
+    const auto left =
+        spans()
+            .and_then([&](const auto& before) { return covers.remove(pool, others, before); })
+            .and_then([&] { return covers.all(); });
+    const auto known = left ? caveats() : fail(left.error());
+    if (!known) {
+        return fail(known.error());
+    }
+    auto done = setSpans(*left);
+    for (const metering::Caveat& old : *known) {
+        // Rejected rows may belong to any pool that has data for their time.
+        const bool isKept =
+            old.pool.isEmpty()
+                ? std::ranges::any_of(*left,
+                                      [&old](const Span& span) {
+                                          return span.from <= old.until && span.until >= old.from;
+                                      })
+                : old.pool != pool;
+        if (done && !isKept) {
+            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
+                                  {caveatFact(old)});
+        }
+    }
+    return done;
+}
 /// A corrected or longer version of a file replaces what its earlier version left out.
 Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
 {

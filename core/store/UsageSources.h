@@ -32,6 +32,8 @@ public:
     [[nodiscard]] Result<std::vector<metering::Caveat>> caveats();
     /// Deletes the file's caveats that begin on the days of `reading`.
     [[nodiscard]] Result<void> forgetCaveats(const metering::Reading& reading);
+    /// Deletes the pool's spans and caveats. `others` are the pools that still have usage.
+    [[nodiscard]] Result<void> forgetPool(const QString& pool, const QStringList& others);
     [[nodiscard]] Result<std::map<QString, metering::Columns>> columnsOf();
     [[nodiscard]] Result<void> keepColumns(const metering::Reading& reading);
 

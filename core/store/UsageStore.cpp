@@ -2,6 +2,7 @@
 #include "core/store/UsageStore.h"
 
 #include "core/store/PoolSpans.h"
+#include "core/store/UsageDeletion.h"
 
 namespace quorate::store {
 
@@ -38,6 +39,7 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
     const auto before = kept ? m_sums.sumsUntil() : Result<qint64>(fail(kept.error()));
     auto caveats = before ? m_sources.caveats() : fail(before.error());
     auto byPool = caveats ? PoolSpans(m_database).load(*known) : fail(caveats.error());
+    byPool = byPool ? withoutDeleted(m_database, *std::move(byPool), *known, *sizes) : byPool;
     if (!byPool) {
         return fail(byPool.error());
     }
@@ -74,6 +76,10 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
                             *before, *std::move(caveats), *std::move(byPool)});
 }
 
+Result<void> UsageStore::deleteUsage(const QString& pool)
+{
+    return deletePoolUsage(m_database, pool);
+}
 Result<qint64> UsageStore::keptDays()
 {
     return m_database.number(

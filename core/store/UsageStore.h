@@ -35,6 +35,10 @@ public:
     /// Atomic. Practice data is not restored. Conflict error "undo-outdated" if what the import
     /// wrote has changed since.
     [[nodiscard]] Result<void> undo(const UsageUndo& undo) { return undoImport(m_database, undo); }
+    /// Atomically deletes all usage of a pool that came from files, which leaves its time unknown.
+    /// Its licences stay. No earlier import can be undone afterwards. Errors: see mayDeleteUsage.
+    [[nodiscard]] Result<void> deleteUsage(const QString& pool);
+    [[nodiscard]] bool isShared() const { return m_database.isShared(); }
     /// Loads usage that overlaps the period from `from` to `until`, in milliseconds since 1970.
     [[nodiscard]] Result<metering::Usage> load(Kind kind, std::optional<qint64> from = std::nullopt,
                                                std::optional<qint64> until = std::nullopt);

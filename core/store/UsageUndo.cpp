@@ -2,6 +2,7 @@
 #include "core/store/UsageUndo.h"
 
 #include "core/store/PoolSpans.h"
+#include "core/store/UsageDeletion.h"
 #include "core/store/UsageSources.h"
 #include "core/store/UsageSums.h"
 
@@ -92,13 +93,15 @@ Result<void> recordImport(UsageDatabase& database, UsageUndo& undo, bool isRepla
 {
     const auto names = UsageNames(database).names();
     const auto sumsUntil = names ? UsageSums(database).sumsUntil() : fail(names.error());
-    auto before = sumsUntil ? undoableRows(database) : fail(sumsUntil.error());
+    const auto deletions = sumsUntil ? usageDeletions(database) : sumsUntil;
+    auto before = deletions ? undoableRows(database) : fail(deletions.error());
     const auto done = before ? import() : fail(before.error());
     auto after = done ? undoableRows(database) : fail(done.error());
     if (!after) {
         return fail(after.error());
     }
     undo = {.sumsUntil = *sumsUntil,
+            .deletions = *deletions,
             .pools = names->tables[metering::field::Pool].size(),
             .products = names->tables[metering::field::Product].size()};
     for (const auto& [key, row] : *before) {
@@ -118,9 +121,15 @@ Result<void> undoImport(UsageDatabase& database, const UsageUndo& undo)
 {
     return database.inTransaction([&]() -> Result<void> {
         const auto sumsUntil = UsageSums(database).sumsUntil();
-        auto now = sumsUntil ? undoableRows(database) : fail(sumsUntil.error());
+        const auto deletions = sumsUntil ? usageDeletions(database) : sumsUntil;
+        auto now = deletions ? undoableRows(database) : fail(deletions.error());
         if (!now) {
             return fail(now.error());
+        }
+        if (*deletions != undo.deletions) {
+            return fail(ErrorKind::Conflict, QStringLiteral("undo-outdated"),
+                        Text::tr("The import cannot be undone, because the usage of a pool has "
+                                 "been deleted since then"));
         }
         const auto isChanged = [&now](const auto& row) { return (*now)[row.first] != row.second; };
         if (*sumsUntil != undo.sumsUntil || std::ranges::any_of(undo.after, isChanged)) {

@@ -14,7 +14,8 @@ struct UsageUndo {
     Rows before{}; ///< an empty row did not exist
     Rows after{};  ///< has the same keys
     qint64 sumsUntil = 0;
-    quint32 pools = 0; ///< the number of names before the import
+    qint64 deletions = 0; ///< see usageDeletions
+    quint32 pools = 0;    ///< the number of names before the import
     quint32 products = 0;
 };
 

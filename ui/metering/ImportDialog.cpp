@@ -93,6 +93,7 @@ QString previewWords(const ImportController& controller)
         parts.append(
             Text::tr("%n rows will be rejected", "%n row will be rejected", reading.unreadable));
     }
+    parts.append(store::openRowsNote(reading));
     return visibleText(Text::sentences(parts + reading.notes).translated());
 }
 
@@ -135,11 +136,15 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     m_import = new QPushButton(tr("Import"), this);
     m_import->setObjectName(QStringLiteral("importButton"));
     m_import->setProperty("kind", QStringLiteral("primary"));
+    m_import->setFocusPolicy(Qt::TabFocus); // a click must still see a mistyped time zone
     buttons->addWidget(cancel);
     buttons->addWidget(m_import);
     outer->addLayout(buttons);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_import, &QPushButton::clicked, this, [this] {
+        if (!settleZone(*m_zones)) {
+            return;
+        }
         const metering::ReadOptions choice = m_controller.options();
         accept();
         Q_EMIT chosen(choice);
@@ -222,7 +227,9 @@ void ImportDialog::showState()
     if (m_zones->findText(zone) < 0) {
         m_zones->insertItem(0, zone);
     }
-    m_zones->setCurrentText(zone);
+    if (m_zones->itemText(m_zones->currentIndex()) != zone) { // otherwise keep what is being typed
+        m_zones->setCurrentIndex(m_zones->findText(zone));
+    }
     m_dates->setCurrentIndex(m_dates->findData(m_controller.options().dates));
     if (const auto day = m_controller.options().firstDay; day && m_firstDay->isHidden()) {
         const QSignalBlocker quiet(m_firstDay);

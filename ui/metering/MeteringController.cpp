@@ -349,6 +349,19 @@ void MeteringController::undoImport()
     }
 }
 
+void MeteringController::deleteUsage(const report::PoolUse& pool)
+{
+    change([key = pool.pool](UsageStore& store) { return store.deleteUsage(key); },
+           [this, pool] {
+               m_undo.reset();
+               const auto chosen = m_question.only.find(metering::field::Pool);
+               if (pool.licences == 0 && chosen != m_question.only.end()
+                   && chosen->second.contains(pool.pool)) {
+                   m_question.only.erase(chosen); // the pool no longer exists
+               }
+               Q_EMIT usageDeleted(pool.title());
+           });
+}
 void MeteringController::exportTo(const QString& path, std::optional<report::UsageTable> table)
 {
     if (!m_data) {

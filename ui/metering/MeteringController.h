@@ -33,6 +33,7 @@ public:
     void importFile(const QString& path, const metering::ReadOptions& options);
     void undoImport(); ///< the last one
     [[nodiscard]] bool canUndoImport() const { return m_undo && !m_undo->before.empty(); }
+    void deleteUsage(const report::PoolUse& pool); ///< see UsageStore::deleteUsage
     /// Stores usage reported by a cluster.
     [[nodiscard]] Async<bool> take(metering::Reading reading);
     /// Replaces the sizes `removed` with `added`, which is sorted by time.
@@ -63,6 +64,7 @@ Q_SIGNALS:
     void boardChanged();
     void imported(const store::ImportedFile& file);
     void importUndone();
+    void usageDeleted(const Text& pool);
     /// An export has finished, or an import has failed.
     void workEnded(const QString& outcome, const std::optional<Error>& error);
 

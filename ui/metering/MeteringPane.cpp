@@ -104,6 +104,7 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
         startAfresh(tr("The import was undone."));
         m_rejectedRows = m_rejectedBefore;
     });
+    connect(m_controller, &MeteringController::usageDeleted, this, &MeteringPane::showDeleted);
     connect(m_imported, &NoticeBar::actionChosen, this, [this] {
         m_imported->hide();
         m_controller->undoImport();
@@ -339,7 +340,8 @@ void MeteringPane::previewImport(const QString& path)
 void MeteringPane::showImported(const store::ImportedFile& file)
 {
     const metering::Reading& reading = file.reading;
-    const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete;
+    const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete
+                         && file.leftOver == 0 && !file.mayCountTwice;
     m_outcome->setNotice(Glyph::None, Tone::Plain, {});
     m_imported->setNotice(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
                           importWords(file, std::exchange(m_previewedNotes, {})),
@@ -351,6 +353,14 @@ void MeteringPane::showImported(const store::ImportedFile& file)
     }
 }
 
+void MeteringPane::showDeleted(const Text& pool)
+{
+    m_imported->hide();
+    m_outcome->setNotice(
+        Glyph::Check, Tone::Ok,
+        visibleText(
+            Text::sentences({Text::tr("The usage of \"%1\" was deleted").arg(pool)}).translated()));
+}
 void MeteringPane::showRejected()
 {
     DialogTable table{.head = {tr("File"), tr("Line"), tr("Reason")}};

@@ -46,6 +46,7 @@ private:
     void askImport();
     void previewImport(const QString& path);
     void showImported(const store::ImportedFile& file);
+    void showDeleted(const Text& pool);
     void showRejected();
     void startAfresh(const QString& notice); ///< after the stored data was replaced
     void noteUnreached();

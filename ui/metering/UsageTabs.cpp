@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/UsageTabs.h"
 
+#include "core/base/VisibleText.h"
+#include "core/store/UsageDeletion.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/PoolDialog.h"
 #include "ui/metering/SessionTable.h"
+#include "ui/metering/UsageBar.h"
 #include "ui/metering/UsageWords.h"
 
 #include <QMenu>
@@ -23,6 +26,7 @@ UsageTabs::UsageTabs(const UiContext& context, MeteringController& controller, Q
     , m_tabs(new QTabBar(this))
     , m_group(new QPushButton(this))
     , m_edit(new QPushButton(tr("Edit licences…"), this))
+    , m_delete(new QPushButton(tr("Delete usage…"), this))
     , m_note(new TextLabel(context.theme, TextStyle::Body, {}, this, Tone::Muted))
     , m_pages(new PageStack(this))
 {
@@ -36,7 +40,7 @@ UsageTabs::UsageTabs(const UiContext& context, MeteringController& controller, Q
     m_group->setObjectName(QStringLiteral("groupButton"));
     m_group->setMenu(new QMenu(m_group));
     m_edit->setObjectName(QStringLiteral("editPoolButton"));
-    m_edit->setEnabled(false);
+    m_delete->setObjectName(QStringLiteral("deleteUsageButton"));
     const int margin = context.theme.px(10);
     m_note->setWordWrap(true);
     m_note->setContentsMargins(margin, 0, margin, 0);
@@ -46,14 +50,17 @@ UsageTabs::UsageTabs(const UiContext& context, MeteringController& controller, Q
     column->setSpacing(0);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(margin, 0, margin, 0);
+    row->setSpacing(margin);
     row->addWidget(m_tabs, 1);
     row->addWidget(m_group);
     row->addWidget(m_edit);
+    row->addWidget(m_delete);
     column->addLayout(row);
     column->addWidget(m_note);
     column->addWidget(m_pages, 1);
     connect(m_group->menu(), &QMenu::aboutToShow, this, [this] { fillGroupMenu(m_group->menu()); });
     connect(m_edit, &QPushButton::clicked, this, &UsageTabs::editPool);
+    connect(m_delete, &QPushButton::clicked, this, &UsageTabs::askDeleteUsage);
     connect(m_tabs, &QTabBar::currentChanged, this, &UsageTabs::refresh);
     connect(m_tabs, &QTabBar::currentChanged, this, &UsageTabs::tabChanged);
     connect(&controller, &MeteringController::boardChanged, this, &UsageTabs::refresh);
@@ -97,8 +104,7 @@ void UsageTabs::makeTables()
     const auto leadsTo = [this](int field) {
         return [this, field](const QString& name) { showSessionsOf(field, name); };
     };
-    connect(m_pools, &TableView::selectedIdsChanged, this,
-            [this] { m_edit->setEnabled(m_pools->selectedIds().size() == 1); });
+    connect(m_pools, &TableView::selectedIdsChanged, this, &UsageTabs::showPoolActions);
     connect(m_pools, &TableView::idActivated, this, leadsTo(metering::field::Pool));
     connect(hosts, &TableView::idActivated, this, leadsTo(metering::field::Host));
     connect(m_sessions, &SessionTable::userChosen, this, leadsTo(metering::field::User));
@@ -150,7 +156,7 @@ void UsageTabs::refresh()
 {
     const auto tab = Tab(m_tabs->currentIndex());
     m_group->setVisible(tab == Use || tab == Peaks);
-    m_edit->setVisible(tab == Pools);
+    showPoolActions();
     showNote({});
     if (tab == AllSessions) {
         m_pages->setCurrentWidget(m_sessions); // its filter can take the focus at once
@@ -161,6 +167,7 @@ void UsageTabs::refresh()
     const report::UsageBoard& board = m_controller.board();
     m_refusalModel->setRows(refusalRows(board));
     m_poolModel->setRows(poolRows(board));
+    showPoolActions();
     m_pages->update(); // the same rows may be in another time zone
     if (m_sheets.contains(tab)) {
         showSheet(tab);
@@ -236,4 +243,46 @@ void UsageTabs::editPool()
     }
 }
 
+void UsageTabs::showPoolActions()
+{
+    const PoolRow* row =
+        m_pools->selectedIds().size() == 1 ? m_poolModel->find(m_pools->chosenId()) : nullptr;
+    const auto& data = m_controller.data();
+    const Result<void> allowed = row != nullptr && data
+                                     ? store::mayDeleteUsage(data->sessions.names(), row->use.pool)
+                                     : Result<void>();
+    m_edit->setVisible(m_tabs->currentIndex() == Pools);
+    m_edit->setEnabled(row != nullptr);
+    m_delete->setVisible(m_tabs->currentIndex() == Pools);
+    m_delete->setEnabled(row != nullptr && data && allowed);
+    m_delete->setToolTip(
+        allowed ? QString() : visibleText(Text::sentences({allowed.error().message}).translated()));
+}
+
+void UsageTabs::askDeleteUsage()
+{
+    const PoolRow* row = m_poolModel->find(m_pools->chosenId());
+    const auto& data = m_controller.data();
+    if (row == nullptr || !data) {
+        return;
+    }
+    const QString name = visibleText(row->use.title().translated());
+    const bool isShared = usagePlace(m_context).startsWith(QLatin1String("postgres"));
+    const TextList risks = store::deletionRisks(data->sessions, data->denials, row->use.pool, name,
+                                                m_controller.zone(), isShared);
+    m_context.dialogs.confirm(
+        {.title = tr("Delete the usage of %1").arg(name),
+         .action = tr("Delete usage"),
+         .consequence =
+             tr("The pool's usage is unknown until you import its files again. Its number of "
+                "licences is kept; a pool without one disappears from the list."),
+         .typedName = name,
+         .destructive = true,
+         .risks = {Text::sentences(risks).translated()}},
+        [this, use = row->use](bool yes) {
+            if (yes) {
+                m_controller.deleteUsage(use);
+            }
+        });
+}
 } // namespace quorate::ui

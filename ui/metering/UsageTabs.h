@@ -48,6 +48,8 @@ private:
     void fillGroupMenu(QMenu* menu);
     void showSessionsOf(int field, const QString& name);
     void editPool();
+    void showPoolActions();
+    void askDeleteUsage();
 
     const UiContext& m_context;
     MeteringController& m_controller;
@@ -55,6 +57,7 @@ private:
     QTabBar* m_tabs = nullptr;
     QPushButton* m_group = nullptr;
     QPushButton* m_edit = nullptr;
+    QPushButton* m_delete = nullptr;
     TextLabel* m_note = nullptr; ///< says that rows are omitted, or why there are none
     PageStack* m_pages = nullptr;
     SessionTable* m_sessions = nullptr;

@@ -5,18 +5,71 @@
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
 
+#include <QAbstractItemView>
 #include <QComboBox>
+#include <QCompleter>
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QKeyEvent>
 #include <QLocale>
 #include <QPushButton>
 #include <QTimeZone>
 
 namespace quorate::ui {
+namespace {
+
+class ZoneCombo final : public QComboBox {
+public:
+    using QComboBox::QComboBox;
+
+protected:
+    void focusOutEvent(QFocusEvent* event) override
+    {
+        if (event->reason() != Qt::PopupFocusReason) {
+            settleZone(*this);
+        }
+        QComboBox::focusOutEvent(event);
+    }
+    /// Enter completes what was typed, without triggering the dialog's default button.
+    void keyPressEvent(QKeyEvent* event) override
+    {
+        const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+        if (isEnter && currentText() != itemText(currentIndex())) {
+            completer()->popup()->hide();
+            settleZone(*this);
+            event->accept();
+        } else {
+            QComboBox::keyPressEvent(event);
+        }
+    }
+};
+
+} // namespace
+
+bool settleZone(QComboBox& zones)
+{
+    const QString typed = zones.currentText().trimmed();
+    int found = zones.findText(typed, Qt::MatchFixedString);
+    if (found < 0) {
+        const QModelIndexList matches = zones.model()->match(
+            zones.model()->index(0, 0), Qt::DisplayRole, typed, 2, Qt::MatchContains);
+        found = matches.size() == 1 ? matches.front().row() : -1;
+    }
+    if (found >= 0 && found != zones.currentIndex()) {
+        zones.setCurrentIndex(found);
+        Q_EMIT zones.textActivated(zones.itemText(found));
+    }
+    zones.setEditText(zones.itemText(zones.currentIndex()));
+    return found >= 0;
+}
 
 QComboBox* makeZoneCombo(QWidget* parent)
 {
-    auto* zones = new QComboBox(parent);
+    auto* zones = new ZoneCombo(parent);
+    zones->setEditable(true);
+    zones->setInsertPolicy(QComboBox::NoInsert);
+    zones->completer()->setCompletionMode(QCompleter::PopupCompletion);
+    zones->completer()->setFilterMode(Qt::MatchContains);
     zones->setObjectName(QStringLiteral("zoneCombo"));
     zones->setAccessibleName(QObject::tr("Time zone"));
     for (const QByteArray& id : QTimeZone::availableTimeZoneIds()) {
@@ -35,13 +88,15 @@ void askZone(const Theme& theme, const QString& current, QWidget* parent,
     if (zones->findText(current) < 0) { // an alias, such as Etc/UTC
         zones->insertItem(0, current);
     }
-    zones->setCurrentText(current);
+    zones->setCurrentIndex(zones->findText(current));
     dialog->addWidget(zones);
     dialog->addAnswer(QObject::tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
     dialog->addAnswer(QObject::tr("Apply"), QDialog::Accepted, QStringLiteral("useZoneButton"))
         ->setDefault(true);
-    QObject::connect(dialog, &QDialog::accepted, parent,
-                     [zones, chosen] { chosen(zones->currentText()); });
+    QObject::connect(dialog, &QDialog::accepted, parent, [zones, chosen] {
+        settleZone(*zones);
+        chosen(zones->currentText());
+    });
     dialog->open();
 }
 QDateTime wallClock(qint64 utc, const metering::Zone& zone)
@@ -73,8 +128,16 @@ UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& 
     for (const Text& finding : facts.verdict.findings) {
         parts.append(visibleText(finding.translated()));
     }
-    if (std::ranges::any_of(facts.verdict.pools, [](const report::PoolUse& use) {
-            return use.licences == 0 && !use.isUnassigned;
+    const QStringList& lookalikes = facts.verdict.coverage.lookalikes;
+    if (std::ranges::any_of(lookalikes, [](const QString& pool) {
+            return metering::PoolKey::from(pool).cluster.isEmpty();
+        })) {
+        parts.append(
+            QObject::tr("If a pool name is misspelt, correct the file and import it again. Then "
+                        "delete the usage of the misspelt pool on the Pools tab."));
+    }
+    if (std::ranges::any_of(facts.verdict.pools, [&lookalikes](const report::PoolUse& use) {
+            return use.licences == 0 && !use.isUnassigned && !lookalikes.contains(use.pool);
         })) {
         parts.append(QObject::tr("Enter the number of licences on the Pools tab."));
     }
@@ -102,6 +165,12 @@ QString importWords(const store::ImportedFile& file, const TextList& seen)
         parts.prepend(Text::tr("The earlier import of this file was replaced"));
     } else if (file.mayCountTwice) {
         parts += {file.repeat, Text::tr("Its usage may now be counted twice")};
+    }
+    if (file.leftOver > 0) {
+        parts += {store::leftOverText(file.leftOver),
+                  Text::tr("If the earlier version was wrong, delete the usage of each affected "
+                           "pool on the Pools "
+                           "tab, then import its files again")};
     }
     if (file.reading.unreadable > 0) {
         parts.append(

@@ -20,7 +20,11 @@ struct UsageHeadline {
 };
 [[nodiscard]] UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& zone);
 
-[[nodiscard]] QComboBox* makeZoneCombo(QWidget* parent); ///< lists all time zones
+/// Lists all time zones. Typing searches them; `textActivated` reports the choice.
+[[nodiscard]] QComboBox* makeZoneCombo(QWidget* parent);
+/// Selects the one zone that the typed text matches. If there is none, shows the selected zone
+/// again and returns false.
+bool settleZone(QComboBox& zones);
 /// Opens a dialog with `current` selected. `chosen` is called only if it is accepted.
 void askZone(const Theme& theme, const QString& current, QWidget* parent,
              const std::function<void(const QString&)>& chosen);

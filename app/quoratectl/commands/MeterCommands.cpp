@@ -6,6 +6,7 @@
 #include "core/base/Clock.h"
 #include "core/report/UsageSummary.h"
 #include "core/service/Services.h"
+#include "core/store/UsageDeletion.h"
 #include "core/store/UsageFile.h"
 
 #include <QDir>
@@ -86,6 +87,12 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     if (file.mayCountTwice) {
         printError(repeat);
     }
+    if (file.leftOver > 0) {
+        printError(Text::sentences({Text::tr("Warning: %1").arg(store::leftOverText(file.leftOver)),
+                                    Text::tr("If the earlier version was wrong, run quoratectl "
+                                             "meter pools POOL --delete-usage for each "
+                                             "affected pool, then import its files again")}));
+    }
     if (arguments.json()) {
         QJsonArray problems;
         for (const metering::Trouble& trouble : reading.troubles) {
@@ -104,6 +111,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
              {QStringLiteral("late"), added.late},
              {QStringLiteral("unreadable"), reading.unreadable},
              {QStringLiteral("mayCountTwice"), file.mayCountTwice},
+             {QStringLiteral("leftOver"), file.leftOver},
              {QStringLiteral("problems"), problems},
              {QStringLiteral("notes"), QJsonArray::fromStringList(english(reading.notes))}});
         return;
@@ -185,25 +193,6 @@ void warnOfImportZone(const Arguments& arguments, UsageStore& store, const Readi
     return kRefused;
 }
 
-/// Resolves a pool name to its key. An unknown name means a new pool.
-[[nodiscard]] Result<QString> poolMeant(const QString& name, const metering::Names& names)
-{
-    const QStringList keys = names.poolsCalled(name);
-    if (keys.contains(name)) {
-        return name; // a pool imported from a file
-    }
-    if (keys.size() > 1) {
-        QStringList shown;
-        for (const QString& key : keys) {
-            shown.append(QLatin1Char('"') + names.shownPool(key) + QLatin1Char('"'));
-        }
-        return fail(
-            usage(Text::tr("%1 pools are named %2").arg(keys.size()).arg(name),
-                  Text::tr("Specify one of them: %1").arg(shown.join(QStringLiteral(", ")))));
-    }
-    return keys.value(0, name);
-}
-
 /// Warns if `pool` is new, because its name may be mistyped.
 void warnOfNewPool(const QString& pool, const metering::Names& names,
                    const std::vector<metering::PoolSize>& sizes)
@@ -270,6 +259,34 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
     return store.changeSizes(*sizes, {});
 }
 
+[[nodiscard]] Result<void> deleteUsage(const Arguments& arguments, UsageStore& store,
+                                       const metering::Names& names, const metering::Zone& zone)
+{
+    const QString name = arguments.positional(0);
+    if (name.isEmpty() || arguments.has("--licences") || arguments.has("--delete")
+        || arguments.has("--from")) {
+        return fail(usage(Text::tr("--delete-usage requires a pool and cannot be combined with "
+                                   "--licences, --delete or --from")));
+    }
+    const bool isNameless =
+        name == report::namelessPool().english() && names.poolsCalled(name).isEmpty();
+    const auto pool = isNameless ? QString() : poolMeant(name, names);
+    const auto sessions =
+        pool.and_then([&](const QString& key) { return store::mayDeleteUsage(names, key); })
+            .and_then([&] { return store.load(UsageStore::Kind::Sessions); });
+    const auto denials = sessions ? store.load(UsageStore::Kind::Denials) : fail(sessions.error());
+    if (!denials) {
+        return fail(denials.error());
+    }
+    if (!arguments.has("--yes")) {
+        return fail(usage(Text::join(store::deletionRisks(*sessions, *denials, *pool, name, zone,
+                                                          store.isShared()),
+                                     ". "),
+                          Text::tr("Add --yes to confirm")));
+    }
+    return store.deleteUsage(*pool).map(
+        [&name] { printError(Text::tr("The usage of \"%1\" was deleted").arg(name)); });
+}
 [[nodiscard]] Result<int> pools(const Arguments& arguments, UsageStore& store,
                                 const metering::Zone& zone)
 {
@@ -277,8 +294,10 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
     if (!names) {
         return fail(names.error());
     }
-    if (arguments.has("--licences") || arguments.has("--delete")) {
-        if (auto changed = changePool(arguments, store, *names, zone); !changed) {
+    const auto change = arguments.has("--delete-usage") ? deleteUsage : changePool;
+    if (arguments.has("--licences") || arguments.has("--delete")
+        || arguments.has("--delete-usage")) {
+        if (auto changed = change(arguments, store, *names, zone); !changed) {
             return fail(std::move(changed).error());
         }
     }
@@ -385,6 +404,20 @@ std::vector<OptionSpec> meterImportOptions(const OptionSpec& zone, const OptionS
              "replace earlier imports of this file that had another time zone or other settings")},
         database};
 }
+
+std::vector<OptionSpec> meterPoolOptions(const OptionSpec& licences, std::vector<OptionSpec> common)
+{
+    common.insert(
+        common.begin(),
+        {licences,
+         {"--delete", "",
+          Text::tr("remove the pool's licence counts, or only the one that starts at --from")},
+         {"--delete-usage", "",
+          Text::tr(
+              "permanently delete all imported usage of the pool; its licence counts are kept")},
+         kYesOption});
+    return common;
+}
 } // namespace
 
 Commands meterCommands()
@@ -397,9 +430,6 @@ Commands meterCommands()
     const OptionSpec withinOption{"--within", "MINUTES",
                                   Text::tr("a denial is not a true denial if a licence was granted "
                                            "within this time (default: 10)")};
-    const OptionSpec removeOption{
-        "--delete", "",
-        Text::tr("remove the pool's licence counts, or only the one that starts at --from")};
     const OptionSpec licencesOption{
         "--licences", "N",
         Text::tr("number of licences to set (meter pools) or to simulate (meter report)")};
@@ -448,11 +478,11 @@ Commands meterCommands()
          Text::tr("Show or set how many days detailed records are kept"),
          {kYesOption, zoneOption, databaseOption},
          onUsage(keep)},
-        {"meter pools",
-         "[POOL]",
-         Text::tr("Show, set or remove the number of licences in each pool"),
-         {licencesOption, removeOption, fromOption, zoneOption, databaseOption, csvOption,
-          pdfOption, kOutputOption},
+        {"meter pools", "[POOL]",
+         Text::tr(
+             "Show, set or remove the number of licences in each pool, or delete a pool's usage"),
+         meterPoolOptions(licencesOption, {fromOption, zoneOption, databaseOption, csvOption,
+                                           pdfOption, kOutputOption}),
          onUsage(pools)},
     };
 }

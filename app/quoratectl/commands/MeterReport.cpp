@@ -346,6 +346,24 @@ void warnOfZones(const QStringList& overlooked, const Zone& zone)
     }
 }
 
+Result<QString> poolMeant(const QString& name, const metering::Names& names)
+{
+    const QStringList keys = names.poolsCalled(name);
+    if (keys.contains(name)) {
+        return name; // a pool imported from a file
+    }
+    if (keys.size() > 1) {
+        QStringList shown;
+        for (const QString& key : keys) {
+            shown.append(QLatin1Char('"') + names.shownPool(key) + QLatin1Char('"'));
+        }
+        return fail(
+            usage(Text::tr("%1 pools are named %2").arg(keys.size()).arg(name),
+                  Text::tr("Specify one of them: %1").arg(shown.join(QStringLiteral(", ")))));
+    }
+    return keys.value(0, name);
+}
+
 QString closestNames(const QString& name, const QStringList& known)
 {
     constexpr qsizetype kNamedMax = 5;

@@ -29,5 +29,7 @@ void warnOfZones(const QStringList& overlooked, const metering::Zone& zone);
 /// `meter sessions`, `peaks`, `denials` and `report`.
 [[nodiscard]] Result<int> reportUsage(const Arguments& arguments, store::UsageStore& store,
                                       const metering::Zone& zone);
+/// Resolves a pool name to its key. An unknown name means a new pool.
+[[nodiscard]] Result<QString> poolMeant(const QString& name, const metering::Names& names);
 
 } // namespace quorate::ctl

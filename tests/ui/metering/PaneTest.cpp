@@ -120,7 +120,7 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     EXPECT_EQ(pane->controller().board().facts.peak, 1U);
     EXPECT_EQ(find<NoticeBar>("importResult").text(),
               text("1 record was added. 2 rows were rejected."));
-    EXPECT_TRUE(headline().contains(text("2 rows of usage.csv could not be imported")));
+    EXPECT_TRUE(headline().contains(text("2 rows of \"usage.csv\" could not be imported")));
     auto* showRejected = find<NoticeBar>("usageHeadline").findChild<QPushButton*>();
     EXPECT_EQ(std::ranges::count_if(pane->findChildren<NoticeBar*>(Qt::FindDirectChildrenOnly),
                                     &QWidget::isVisible),

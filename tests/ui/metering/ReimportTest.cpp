@@ -3,12 +3,19 @@
 #include "core/metering/Zone.h"
 #include "tests/support/Test.h"
 #include "tests/ui/metering/MeteringFixture.h"
+#include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 
+#include <QAbstractItemView>
 #include <QComboBox>
+#include <QCompleter>
+#include <QFocusEvent>
+#include <QImage>
 #include <QMenu>
 #include <QPushButton>
+#include <QTabBar>
+#include <QTest>
 
 #include <gtest/gtest.h>
 
@@ -74,8 +81,10 @@ TEST_F(Reimport, PreselectsTheFilesOwnZoneAndKeepsTheChosenView)
     importIn("Asia/Tokyo", "v.csv",
              "user,product,start,end\nb,P,2026-03-02 09:00,\nb,P,2026-03-02 09:00,\n");
     EXPECT_EQ(viewZone(), text("Europe/Berlin"));
-    EXPECT_EQ(find<NoticeBar>("importResult").text(),
-              text("1 record was added. 1 duplicate row was ignored."));
+    EXPECT_EQ(
+        find<NoticeBar>("importResult").text(),
+        text("1 record was added. 1 duplicate row was ignored. 2 rows have no end time, so their "
+             "licences count as in use until an end time is imported."));
     preview("u.csv", kOneSession);
     EXPECT_EQ(find<QComboBox>("importZoneCombo").currentText(), text("Europe/Berlin"));
 }
@@ -124,6 +133,68 @@ TEST_F(Reimport, CorrectsTwoOverlappingExportsOneAfterTheOther)
     ASSERT_EQ(sessions.size(), 2U);
     EXPECT_EQ(sessions.start(0) % metering::kDayMs, 8 * metering::kHourMs);
     EXPECT_EQ(sessions.start(1) % metering::kDayMs, 8 * metering::kHourMs);
+}
+
+TEST_F(Reimport, WarnsOfCorrectedRowsAndDeletesTheMisspeltPool)
+{
+    const QByteArray rows(kOneSession);
+    importIn("Europe/Berlin", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
+    EXPECT_TRUE(headline().contains(text("delete the usage of the misspelt pool")));
+    EXPECT_FALSE(headline().contains(text("Enter the number of licences")));
+    const auto colour = [this] {
+        const QImage bar = find<NoticeBar>("importResult").grab().toImage();
+        return bar.pixel(bar.width() / 2, 3);
+    };
+    const QRgb green = colour();
+    importIn("Europe/Berlin", "u.csv", rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n");
+    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("still stored and counted")));
+    EXPECT_NE(colour(), green);
+
+    find<QTabBar>("usageTabs").setCurrentIndex(5);
+    auto& button = find<QPushButton>("deleteUsageButton");
+    EXPECT_FALSE(button.isEnabled());
+    find<TableView>("poolTable").selectRow(1);
+    pane->controller().filterBy(metering::field::Pool, text("p"));
+    settle();
+    dialogs.confirmAnswers.push_back(true);
+    clickAndReload(button);
+    EXPECT_EQ(dialogs.confirmations.at(0).typedName, text("p"));
+    EXPECT_TRUE(dialogs.confirmations.at(0).risks.at(0).contains(text("1 session and")));
+    EXPECT_EQ(pane->controller().board().facts.pools.size(), 1U);
+    EXPECT_EQ(pane->controller().board().facts.sessions, 2);
+    EXPECT_FALSE(pane->controller().canUndoImport());
+    EXPECT_FALSE(find<NoticeBar>("importResult").isVisible());
+}
+
+TEST_F(Reimport, UsesATypedTimeZoneOnlyIfItIsInTheList)
+{
+    preview("u.csv", QByteArray(kOneSession) + "b,P,2026-03-01 09:00,n/a\n");
+    EXPECT_TRUE(find<NoticeBar>("importNotice").text().contains(text("1 row has no end time")));
+    auto& zones = find<QComboBox>("importZoneCombo");
+    const auto type = [&zones](const char* name) {
+        QTest::keyClick(&zones, Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClicks(&zones, text(name));
+    };
+    const auto expectZone = [&](const char* name) {
+        EXPECT_TRUE(importDialog()->isVisible());
+        EXPECT_EQ(zones.currentText(), text(name));
+        EXPECT_EQ(importDialog()->controller().options().zone.name(), text(name));
+    };
+    type("tokyo");
+    EXPECT_EQ(zones.completer()->currentCompletion(), text("Asia/Tokyo"));
+    QTest::keyClick(&zones, Qt::Key_Return);
+    expectZone("Asia/Tokyo");
+    type("Europe");
+    zones.completer()->popup()->hide(); // as a click elsewhere does
+    QFocusEvent leaving(QEvent::FocusOut, Qt::TabFocusReason);
+    QCoreApplication::sendEvent(&zones, &leaving);
+    expectZone("Asia/Tokyo");
+    type("Berln");
+    find<QPushButton>("importButton").click();
+    expectZone("Asia/Tokyo");
+    type("Europe/Berlin");
+    confirmImport(2);
+    EXPECT_EQ(viewZone(), text("Europe/Berlin"));
 }
 
 TEST_F(Reimport, AsksForNoLicencesForSessionsWithoutAProduct)

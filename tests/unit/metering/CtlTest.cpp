@@ -63,7 +63,7 @@ TEST_F(MeterCommand, TakesAnOrdinaryFileAndSaysThePeaks)
     const auto table = run("meter sessions --csv --zone Europe/Berlin --where user==cmd");
     EXPECT_EQ(table.output.split('\n').value(1),
               "'=cmd,ws-03,,,CAD,,CAD,2024-03-01T11:00:00+01:00,,\"Usage may be higher than shown, "
-              "because 1 row of usage.csv could not be imported\"");
+              "because 1 row of \"\"usage.csv\"\" could not be imported\"");
     EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 3);
     EXPECT_TRUE(folder.read(text("report.pdf")).startsWith("%PDF"));
     EXPECT_TRUE(run("meter report --pdf").output.startsWith("%PDF"));
@@ -259,6 +259,26 @@ TEST_F(MeterCommand, KeepsSumsOfWhatIsOld)
     EXPECT_EQ(json(run("meter sessions --json"))[text("sessions")].toArray().size(), 0);
     EXPECT_TRUE(run("meter peaks").output.contains("deleted: 2 sessions and 0 denials"));
     EXPECT_EQ(json(run("meter import old.csv --json"))[text("late")], 2);
+}
+
+TEST_F(MeterCommand, WarnsOfCorrectedRowsAndDeletesAPoolsUsage)
+{
+    const QByteArray rows = "user,product,start,end\na,CAD,2024-03-01T09:00Z,2024-03-01T10:00Z\n";
+    folder.write(text("u.csv"), rows + "b,cad,2024-03-01T09:00Z,2024-03-01T10:00Z\n");
+    EXPECT_EQ(json(run("meter import u.csv --json"))[text("leftOver")], 0);
+    folder.write(text("u.csv"), rows + "b,CAD,2024-03-01T09:00Z,2024-03-01T10:00Z\n");
+    const auto again = run("meter import u.csv --json");
+    EXPECT_EQ(again.exitCode, 0);
+    EXPECT_EQ(json(again)[text("leftOver")], 1);
+    EXPECT_TRUE(again.errors.contains("--delete-usage"));
+    const auto asked = run("meter pools cad --delete-usage");
+    EXPECT_EQ(asked.exitCode, 2);
+    EXPECT_TRUE(asked.errors.contains("\"cad\" has 1 session and 0 denials from 2024-03-0"));
+    EXPECT_EQ(run("meter pools cad --delete-usage --from 2024-03-02 --yes").exitCode, 2);
+    EXPECT_EQ(run("meter pools other --delete-usage --yes").exitCode, 1);
+    EXPECT_EQ(json(run("meter sessions --json"))[text("sessions")].toArray().size(), 3);
+    EXPECT_EQ(run("meter pools cad --delete-usage --yes").exitCode, 0);
+    EXPECT_EQ(json(run("meter sessions --json"))[text("sessions")].toArray().size(), 2);
 }
 
 TEST_F(MeterCommand, RefusesWhatItCannotTell)

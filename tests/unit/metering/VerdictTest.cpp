@@ -117,7 +117,8 @@ TEST_F(UsageVerdicts, DoNotAddUpTheRejectedRowsOfOverlappingFiles)
     const QByteArray rows = kCountedHead + use("Term", 1) + "b,Term,soon,,1\n";
     take(rows, "a.csv");
     take(rows + use("Term", 1, "06-04"), "b.csv");
-    EXPECT_TRUE(mentions(verdict().findings, "rejected in several imports: a.csv (1), b.csv (1)"));
+    EXPECT_TRUE(mentions(verdict().findings,
+                         "rejected in several imports: \"a.csv\" (1) and \"b.csv\" (1)"));
 }
 
 TEST_F(UsageVerdicts, RoundUtilisationButNeverToEmptyOrFull)
@@ -212,6 +213,42 @@ TEST_F(UsageVerdicts, NameAPoolThatHasLicencesButNoData)
     EXPECT_TRUE(mentions(verdict().findings, "The data for Draw"));
 }
 
+TEST_F(UsageVerdicts, WarnFirstOfAPoolThatIsSplitBySpelling)
+{
+    take(kCountedHead + use("CAD Pro", 1) + use("cad pro", 1) + use("Sim", 1)
+         + use("CAD Pro", 1, "06-04"));
+    EXPECT_TRUE(mentions(verdict().findings, " and CAD Pro")) << "a list of pools";
+    for (const char* pool : {"CAD Pro", "cad pro", "Sim"}) {
+        size(pool, 20);
+    }
+    const metering::Selection cad{.only = {{metering::field::Pool, {text("CAD Pro")}}}};
+    for (const UsageVerdict& found : {verdict(), verdict(cad)}) {
+        EXPECT_EQ(found.level, Level::Unknown);
+        EXPECT_EQ(found.pools.at(0).state(), PoolState::Unknown);
+        EXPECT_TRUE(mentions(found.findings.mid(0, 1), "\"CAD Pro\" and \"cad pro\" have almost"));
+    }
+    EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Sim")}}}}).level, Level::Good);
+    EXPECT_EQ(verdict({.from = kThirdOfJune + metering::kDayMs, .only = cad.only}).level,
+              Level::Good);
+}
+
+TEST_F(UsageVerdicts, DateOrOmitWhatHappenedAfterThePeriod)
+{
+    QByteArray rows = kCountedHead + use("Term", 20, "08-14") + "b,Term,2024-08-20 08:00,,1\n";
+    for (QDate day(2024, 6, 3); day < QDate(2024, 8, 14); day = day.addDays(3)) {
+        rows += use("Term", 1, day.toString(text("MM-dd")).toUtf8());
+    }
+    take(rows);
+    size("Term", 20);
+    const metering::Usage all = load();
+    const UsageFacts june =
+        usageFacts({all, {.until = kThirdOfJune + 7 * metering::kDayMs}}, {}).value();
+    EXPECT_EQ(june.open, 0);
+    EXPECT_TRUE(
+        mentions(june.verdict.findings, "all stored data (2024-08-12 to 2024-08-18), Term"));
+    EXPECT_EQ(usageFacts({all}, {})->open, 1);
+}
+
 TEST_F(UsageVerdicts, NeverCallAPoolEnoughThatDeniedSomeone)
 {
     size("Term", 20);
@@ -226,7 +263,7 @@ TEST_F(UsageVerdicts, AreNotGoodWhileAnythingIsMissing)
     size("Term", 20);
     take(kCountedHead + use("Term", 1) + "b,Term,soon,,1\n", "june.csv");
     EXPECT_EQ(verdict().level, Level::Unknown);
-    EXPECT_TRUE(mentions(verdict().findings, "1 row of june.csv could not be imported"));
+    EXPECT_TRUE(mentions(verdict().findings, "1 row of \"june.csv\" could not be imported"));
     EXPECT_EQ(verdict().pools.at(0).state(), PoolState::Unknown);
     take(kCountedHead + use("Term", 1), "other.csv");
     EXPECT_TRUE(verdict().coverage.isIncomplete);

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Rows that a corrected file leaves behind, and deleting the usage of a pool.
+#include "core/metering/Peaks.h"
+#include "core/metering/Reading.h"
+#include "core/metering/Sessions.h"
+#include "core/metering/Usage.h"
+#include "core/report/UsageVerdict.h"
+#include "core/store/UsageDatabase.h"
+#include "core/store/UsageDays.h"
+#include "core/store/UsageDeletion.h"
+#include "core/store/UsageFile.h"
+#include "core/store/UsageStore.h"
+#include "core/store/UsageUndo.h"
+#include "tests/support/Missing.h"
+#include "tests/support/Test.h"
+#include "tests/unit/metering/Postgres.h"
+#include "tests/unit/metering/UsageFixture.h"
+
+#include <QBuffer>
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+namespace quorate::store {
+namespace {
+
+using test::text;
+
+class DeletedUsage : public test::UsageFixture {
+protected:
+    using Level = report::UsageVerdict::Level;
+    static constexpr qint64 kFirstOfJune = 1'717'200'000'000;
+
+    static QByteArray row(const QByteArray& who, const QByteArray& day)
+    {
+        return who + ",2024-06-" + day + " 08:00,2024-06-" + day + " 09:00\n";
+    }
+    ImportedFile table(const QByteArray& lines, const char* name = "usage.csv")
+    {
+        return take("user,product,start,end\n" + lines, name);
+    }
+    static metering::Selection only(const char* pool)
+    {
+        return {.only = {{metering::field::Pool, {text(pool)}}}};
+    }
+    void sql(const char* statement)
+    {
+        UsageDatabase database;
+        ASSERT_TRUE(database.open(folder.path(text("1.db"))));
+        ASSERT_TRUE(database.run(text(statement)));
+    }
+    void deleteAndRestore()
+    {
+        const QByteArray file = row("a,CAD", "03") + row("b,Sim", "03") + row("c,CAD", "20");
+        table(file);
+        take("time,user,product,reason\n2024-06-03 08:30,b,CAD,full\n", "denials.csv");
+        ASSERT_TRUE(usage->setPool({text("CAD"), 0, 20}));
+        const std::string before = rows();
+        ASSERT_TRUE(usage->deleteUsage(text("CAD")));
+        EXPECT_EQ(peaks(), "CAD 0/20; Sim 1/0");
+        EXPECT_EQ(rows(UsageKind::Denials), "");
+        EXPECT_TRUE(verdict(only("CAD")).coverage.isIncomplete);
+        EXPECT_TRUE(mentions(verdict().findings, "The data for CAD does not cover"));
+        EXPECT_EQ(table(file).leftOver, 0);
+        EXPECT_EQ(rows(), before);
+        EXPECT_EQ(verdict(only("CAD")).level, Level::Good);
+        ASSERT_TRUE(usage->deleteUsage(text("Sim")));
+        EXPECT_EQ(peaks(), "CAD 1/20");
+        ASSERT_TRUE(usage->deleteUsage(text("CAD")));
+        EXPECT_TRUE(usage->spans()->empty());
+        EXPECT_EQ(usage->deleteUsage(text("CAD")).error().code, text("no-usage"));
+    }
+};
+
+TEST_F(DeletedUsage, IsSuggestedWhenRowsWereCorrected)
+{
+    table(row("a,CAD", "03") + row("a,CAD", "03") + row("b,cad", "04"));
+    EXPECT_EQ(table(row("a,CAD", "03") + row("b,CAD", "04")).leftOver, 1);
+    ASSERT_TRUE(usage->deleteUsage(text("cad")));
+    EXPECT_EQ(peaks(), "CAD 1/0");
+    EXPECT_EQ(table(row("z,CAD", "01") + row("a,CAD", "03") + row("c,CAD", "04")).leftOver, 1);
+    sql("UPDATE meter_facts SET value = 1 WHERE name LIKE 'import/%'");
+    EXPECT_EQ(table(row("y,CAD", "01")).leftOver, 0) << "an earlier release stored no number";
+}
+
+TEST_F(DeletedUsage, IsNotSuggestedForALongerFileOrAnotherExport)
+{
+    const QByteArray first = row("a,CAD", "10") + row("a,CAD", "10");
+    table(first + "b,CAD,2024-06-10 08:00,\nc,CAD,soon,\n");
+    const QByteArray later = row("b,CAD", "10") + row("c,CAD", "11") + row("d,CAD", "12");
+    EXPECT_EQ(table(first + later).leftOver, 0);
+    EXPECT_EQ(table(row("d,CAD", "12") + row("e,CAD", "13")).leftOver, 0) << "a rolling export";
+    EXPECT_EQ(table(row("f,CAD", "01") + row("g,CAD", "11")).leftOver, 0) << "the one before";
+}
+
+TEST_F(DeletedUsage, IsUnknownUntilItIsImportedAgain) { deleteAndRestore(); }
+
+TEST_F(DeletedUsage, IsUnknownInPostgresToo)
+{
+    if (!test::Postgres::isInstalled()) {
+        test::reportMissing(QStringLiteral("PostgreSQL is not installed"));
+        return;
+    }
+    const test::Postgres server;
+    usage = UsageStore::open(server.address()).value();
+    deleteAndRestore();
+    usage.reset();
+}
+
+TEST_F(DeletedUsage, IsNotCoveredByWhatEarlierReleasesImported)
+{
+    table(row("a,CAD", "03") + row("b,Sim", "03"));
+    sql("DELETE FROM meter_facts WHERE name LIKE 'covers/%'");
+    ASSERT_TRUE(usage->deleteUsage(text("CAD")));
+    table(row("a,CAD", "20"), "later.csv");
+    EXPECT_TRUE(load().isGap(kFirstOfJune, kFirstOfJune + 9 * metering::kDayMs, {text("CAD")}));
+    EXPECT_FALSE(load().isGap(kFirstOfJune, kFirstOfJune + 9 * metering::kDayMs, {text("Sim")}));
+}
+
+TEST_F(DeletedUsage, LeavesTheOtherPoolsOfALogAndNoMarksOrCaveats)
+{
+    take("8:00:00 (lmgrd) TIMESTAMP 6/4/2024\n9:00:00 (acme) OUT: \"CAD\" a@w\n"
+         "9:10:00 (acme) IN: \"CAD\" b@w\n9:20:00 (acme) OUT: \"Sim\" a@w\n"
+         "9:30:00 (acme) IN: \"Sim\" a@w\n");
+    take("Flexible License Manager status on Tue 6/4/2024 9:25\n"
+         "Users of CAD:  (Total of 5 licenses issued;  Total of 1 license in use)\n"
+         "    eve ws9 ws9 (v1) (lic1/27000 101), start Tue 6/4 9:12\n",
+         "lmstat.txt");
+    const auto spans = load().spansOf(text("Sim"));
+    ASSERT_TRUE(usage->deleteUsage(text("CAD")));
+    EXPECT_EQ(usage->spans().value(), spans);
+    EXPECT_TRUE(load().caveats().empty());
+    table(row("c,Sim", "04"));
+    EXPECT_EQ(peaks(), "CAD 0/5; Sim 1/0");
+}
+
+TEST_F(DeletedUsage, IncludesSumsWhichNoImportRestores)
+{
+    const QByteArray file = row("a,CAD", "03") + row("b,Sim", "03") + row("c,CAD", "20");
+    table(file);
+    ASSERT_TRUE(usage->setKeptDays(1));
+    const qint64 now = kFirstOfJune + 15 * metering::kDayMs;
+    EXPECT_EQ(usage->reduce(now)->sessions, 2);
+    const auto risks = deletionRisks(load(), {}, text("CAD"), text("CAD"), {}, true);
+    EXPECT_TRUE(mentions(risks, "2 sessions and 0 denials from 2024-06-03 to 2024-06-20"));
+    EXPECT_TRUE(mentions(risks, "cannot be imported again") && mentions(risks, "everyone"));
+    ASSERT_TRUE(usage->deleteUsage(text("CAD")));
+    EXPECT_EQ(peaks(), "Sim 1/0");
+    EXPECT_EQ(usage->reduce(now)->sessions, 1);
+    EXPECT_EQ(load().sums().at(0).peak, 1);
+    EXPECT_EQ(table(file).leftOver, 0);
+    EXPECT_TRUE(load().isGap(kFirstOfJune, kFirstOfJune + 9 * metering::kDayMs, {text("CAD")}));
+}
+
+TEST_F(DeletedUsage, EndsTheUndoOfAnImportAndSparesClusters)
+{
+    QByteArray bytes = "user,product,start,end\n" + row("a,Term", "03");
+    QBuffer buffer(&bytes);
+    buffer.open(QIODevice::ReadOnly);
+    metering::Reading reading = metering::readUsage(buffer, options).value();
+    reading.cluster = reading.clusterName = text("prod");
+    ASSERT_TRUE(usage->add(reading));
+    table(row("b,", "10"));
+    UsageUndo undo;
+    const QByteArray other = "user,product,start,end\n" + row("c,Sim", "20");
+    ASSERT_TRUE(importFile(*usage, folder.write(text("new.csv"), other), options, &undo));
+    EXPECT_EQ(usage->deleteUsage(usage->names()->poolsCalled(text("Term")).at(0)).error().code,
+              text("cluster-pool"));
+    ASSERT_TRUE(usage->deleteUsage({}));
+    EXPECT_EQ(usage->undo(undo).error().code, text("undo-outdated"));
+    EXPECT_EQ(peaks(), "Sim 1/0; Term 1/0");
+}
+
+} // namespace
+} // namespace quorate::store
