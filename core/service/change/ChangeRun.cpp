@@ -146,15 +146,7 @@ void ChangeRun::takeUp(const store::OpenAct& open)
 void ChangeRun::askGate()
 {
     say(Text::tr("Refreshing the state of every node"), 0);
-    using Refusal = std::optional<Error>;
-    const auto gate = [self = QPointer(this)](const Refusal& found) {
-        return !self   ? ready<Refusal>(fail(cancelledError()))
-               : found ? ready<Refusal>(found)
-                       : self->m_environment.askGate(self->step());
-    };
-    auto asked =
-        step().precheck ? andThen(step().precheck(m_environment.platform), gate) : gate({});
-    deliver(std::move(asked), this, [this](Result<std::optional<Error>> refusal) {
+    deliver(m_environment.askGate(step()), this, [this](Result<std::optional<Error>> refusal) {
         if (m_progress.ended) {
             return;
         }

@@ -51,16 +51,6 @@ ActProgress progressOf(const ChangeRun& run)
             .canStop = step.canStop};
 }
 
-QStringList silentNodes(const ClusterSnapshot& snapshot)
-{
-    QStringList names;
-    for (const NodeRecord& node : snapshot.nodes) {
-        if (node.error && isNoAnswer(*node.error)) {
-            names.append(node.name.isEmpty() ? node.id.value : node.name);
-        }
-    }
-    return names;
-}
 /// The first reason to refuse a step, given a fresh status.
 std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& status, TimePoint now,
                                const quorum::Policy& policy)
@@ -81,7 +71,9 @@ std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& stat
         return std::nullopt;
     }
     Error error = makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"), gate.refusal);
-    const QStringList silent = silentNodes(*status.snapshot);
+    const QStringList silent = nodeNamesIf(*status.snapshot, [](const NodeRecord& node) {
+        return node.error && isNoAnswer(*node.error);
+    });
     if (!step.act && step.leaving->drainOnly && !silent.isEmpty()) { // no vote is at stake
         error.message = Text::tr("%1 are not responding", "%1 is not responding", silent.size())
                             .arg(Text::list(silent));
@@ -417,6 +409,16 @@ Async<int> ClusterActs::startChange(Change change)
 
 Async<std::optional<Error>> ClusterActs::askGate(const ChangeStep& step)
 {
+    if (step.precheck) {
+        ChangeStep rest = step;
+        rest.precheck = {};
+        return andThen(step.precheck(m_link.platform()),
+                       [self = QPointer(this), rest](const std::optional<Error>& refusal) {
+                           return self && !refusal ? self->askGate(rest)
+                                                   : ready<std::optional<Error>>(std::optional(
+                                                       refusal.value_or(cancelledError())));
+                       });
+    }
     return andThen(m_service.refresh(),
                    [this, step](const StatusPtr& fresh) -> Result<std::optional<Error>> {
                        m_link.adoptSettings();

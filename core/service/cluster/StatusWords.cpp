@@ -117,14 +117,22 @@ std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records)
     return std::nullopt;
 }
 
-Text silenceText(const ClusterStatus& status)
+QStringList nodeNamesIf(const ClusterSnapshot& snapshot, bool (*test)(const NodeRecord&))
 {
     QStringList names;
-    for (const NodeRecord& node : status.snapshot->nodes) {
-        if (!node.address.isEmpty() && !node.isReachable()) {
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (test(node)) {
             names.append(node.name.isEmpty() ? node.id.value : node.name);
         }
     }
+    return names;
+}
+
+Text silenceText(const ClusterStatus& status)
+{
+    const QStringList names = nodeNamesIf(*status.snapshot, [](const NodeRecord& node) {
+        return !node.address.isEmpty() && !node.isReachable();
+    });
     return names.isEmpty()
                ? Text()
                : Text::tr("No response from %1, so this list is incomplete").arg(Text::list(names));

@@ -24,6 +24,9 @@ void addUnlistedMembers(ClusterSnapshot& snapshot);
 /// An untrusted certificate on any node blocks all changes until a person has decided.
 std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records);
 
+[[nodiscard]] QStringList nodeNamesIf(const ClusterSnapshot& snapshot,
+                                      bool (*test)(const NodeRecord&));
+
 /// "No response from node-3, so this list is incomplete"; empty when all nodes answer. For every
 /// list that is put together from their answers.
 [[nodiscard]] Text silenceText(const ClusterStatus& status);
