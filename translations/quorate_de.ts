@@ -12,10 +12,6 @@
         <translation>Die Verbindung ist fehlgeschlagen</translation>
     </message>
     <message>
-        <source>Quorate could not reach the node. The node itself may be healthy.</source>
-        <translation>Quorate konnte den Knoten nicht erreichen. Der Knoten selbst ist möglicherweise in Ordnung.</translation>
-    </message>
-    <message>
         <source>Check the network connection to the node, then try again.</source>
         <translation>Prüfen Sie die Netzwerkverbindung zum Knoten und versuchen Sie es erneut.</translation>
     </message>
@@ -198,6 +194,10 @@
     <message>
         <source>The action did not finish in time</source>
         <translation>Die Aktion wurde nicht rechtzeitig abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Quorate could not reach the node.</source>
+        <translation>Quorate konnte den Knoten nicht erreichen.</translation>
     </message>
 </context>
 <context>
@@ -612,10 +612,6 @@
         <translation>Verschlüsselte Datei</translation>
     </message>
     <message>
-        <source>Password</source>
-        <translation>Passwort</translation>
-    </message>
-    <message>
         <source>Decrypt</source>
         <translation>Entschlüsseln</translation>
     </message>
@@ -681,7 +677,7 @@
     </message>
     <message>
         <source>Disk free</source>
-        <translation>Speicher frei</translation>
+        <translation>Freier Speicherplatz</translation>
     </message>
     <message>
         <source>Load</source>
@@ -1478,6 +1474,10 @@
     <message>
         <source>Member removal</source>
         <translation>Entfernung eines Mitglieds</translation>
+    </message>
+    <message>
+        <source>If a pool name is misspelt, correct the file and import it again. Then delete the usage of the misspelt pool on the Pools tab.</source>
+        <translation>Falls ein Poolname falsch geschrieben ist, korrigieren Sie die Datei und importieren Sie sie erneut. Löschen Sie danach auf der Registerkarte „Pools“ die Nutzungsdaten des falsch geschriebenen Pools.</translation>
     </message>
 </context>
 <context>
@@ -8065,14 +8065,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 (their peers will wait until %2)</source>
-        <comment>%1 (its peers will wait until %2)</comment>
-        <translation>
-            <numerusform>%1 (die anderen Knoten warten bis %2)</numerusform>
-            <numerusform>%1 (die anderen Knoten warten bis %2)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 (their peers are still waiting)</source>
         <comment>%1 (its peers are still waiting)</comment>
         <translation>
@@ -8626,28 +8618,12 @@
         <translation>Für %1 ist die Lizenzanzahl unbekannt</translation>
     </message>
     <message numerus="yes">
-        <source>%1 used all %n licences in the last full week of data</source>
-        <comment>%1 used its only licence in the last full week of data</comment>
-        <translation>
-            <numerusform>In der letzten vollen Woche der Daten war bei %1 die einzige Lizenz belegt</numerusform>
-            <numerusform>In der letzten vollen Woche der Daten waren bei %1 alle %n Lizenzen belegt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>A forecast needs 8 full weeks of data, but %n are available</source>
         <comment>A forecast needs 8 full weeks of data, but %n is available</comment>
         <translation>
             <numerusform>Eine Prognose erfordert Daten aus 8 vollen Wochen; vorhanden ist %n</numerusform>
             <numerusform>Eine Prognose erfordert Daten aus 8 vollen Wochen; vorhanden sind %n</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>There is no forecast, because the weekly peaks show no steady growth</source>
-        <translation>Es gibt keine Prognose, da die wöchentlichen Spitzenwerte nicht stetig wachsen</translation>
-    </message>
-    <message>
-        <source>At the current growth rate, the limit of %1 will not be reached within the forecast range</source>
-        <translation>Beim derzeitigen Wachstum wird das Limit von %1 im Prognosezeitraum nicht erreicht</translation>
     </message>
     <message>
         <source>Within limit</source>
@@ -17462,10 +17438,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>die Lizenzanzahlen des Pools entfernen, oder nur die ab --from gültige</translation>
     </message>
     <message>
-        <source>Show, set or remove the number of licences in each pool</source>
-        <translation>Anzahl der Lizenzen je Pool anzeigen, festlegen oder entfernen</translation>
-    </message>
-    <message>
         <source>Connect to one with quoratectl connect FILE or ADDRESS. For other ways, see quoratectl connect --help</source>
         <translation>Verbinden Sie einen Cluster mit quoratectl connect FILE oder ADDRESS. Weitere Möglichkeiten zeigt quoratectl connect --help</translation>
     </message>
@@ -18032,6 +18004,138 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>This page does not cover products or services</source>
         <translation>Diese Seite erfasst keine Produkte oder Dienste</translation>
+    </message>
+    <message>
+        <source>Incomplete chain: add %1</source>
+        <translation>Kette unvollständig: %1 hinzufügen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (their peers will consider them down after %2)</source>
+        <comment>%1 (its peers will consider it down after %2)</comment>
+        <translation>
+            <numerusform>%1 (gilt für die anderen Knoten ab %2 als ausgefallen)</numerusform>
+            <numerusform>%1 (gelten für die anderen Knoten ab %2 als ausgefallen)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;</source>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>The pools %1 have almost the same name but are counted separately. If they are one product, their peaks are too low</source>
+        <translation>Die Pools %1 haben fast denselben Namen, werden aber getrennt gezählt. Falls es sich um ein Produkt handelt, sind ihre Spitzenwerte zu niedrig</translation>
+    </message>
+    <message numerus="yes">
+        <source>In the last full week of all stored data (%2 to %3), %1 reached its current limit of %n licences</source>
+        <comment>In the last full week of all stored data (%2 to %3), %1 reached its current limit of %n licence</comment>
+        <translation>
+            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenz erreicht</numerusform>
+            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenzen erreicht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>There is no forecast, because the weekly peaks in all stored data show no steady growth</source>
+        <translation>Es gibt keine Prognose, da die wöchentlichen Spitzenwerte aller gespeicherten Daten nicht stetig wachsen</translation>
+    </message>
+    <message>
+        <source>If the trend in all stored data continues, the limit of %1 will not be reached within the forecast range</source>
+        <translation>Wenn sich der Trend aller gespeicherten Daten fortsetzt, wird das Limit von %1 im Prognosezeitraum nicht erreicht</translation>
+    </message>
+    <message>
+        <source>The products or version of %1 no longer match the cluster&apos;s</source>
+        <translation>Produkte oder Version von %1 stimmen nicht mehr mit denen des Clusters überein</translation>
+    </message>
+    <message>
+        <source>%1 is no longer ready to join</source>
+        <translation>%1 ist nicht mehr zum Beitritt bereit</translation>
+    </message>
+    <message>
+        <source>No member was removed. Check %1 and try again</source>
+        <translation>Es wurde kein Mitglied entfernt. Prüfen Sie %1 und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>%1 has already been removed. To finish, add %2 or another node to the cluster as soon as it is ready</source>
+        <translation>%1 wurde bereits entfernt. Fügen Sie zum Abschluss %2 oder einen anderen Knoten zum Cluster hinzu, sobald er bereit ist</translation>
+    </message>
+    <message>
+        <source>Pool &quot;%1&quot; has no sessions or denials</source>
+        <translation>Der Pool „%1“ enthält weder Sitzungen noch Ablehnungen</translation>
+    </message>
+    <message>
+        <source>Pool &quot;%1&quot; has %2 and %3 from %4 to %5</source>
+        <translation>Der Pool „%1“ enthält %2 und %3 vom %4 bis zum %5</translation>
+    </message>
+    <message>
+        <source>Deleting its usage cannot be undone</source>
+        <translation>Das Löschen seiner Nutzungsdaten kann nicht rückgängig gemacht werden</translation>
+    </message>
+    <message>
+        <source>Usage before %1 is older than the retention period, so it cannot be imported again</source>
+        <translation>Nutzungsdaten vor dem %1 sind älter als die Aufbewahrungsdauer und können daher nicht erneut importiert werden</translation>
+    </message>
+    <message>
+        <source>The database is shared, so the deletion affects everyone who uses it</source>
+        <translation>Die Datenbank wird gemeinsam genutzt, daher betrifft das Löschen alle ihre Benutzer</translation>
+    </message>
+    <message>
+        <source>The usage of &quot;%1&quot; is reported by a cluster and cannot be deleted</source>
+        <translation>Die Nutzungsdaten von „%1“ werden von einem Cluster gemeldet und können nicht gelöscht werden</translation>
+    </message>
+    <message>
+        <source>No usage is stored for &quot;%1&quot;</source>
+        <translation>Für „%1“ sind keine Nutzungsdaten gespeichert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows of the earlier version of this file are no longer in it, but they are still stored and counted</source>
+        <comment>%n row of the earlier version of this file is no longer in it, but it is still stored and counted</comment>
+        <translation>
+            <numerusform>%n Zeile der früheren Version dieser Datei ist nicht mehr darin enthalten, bleibt aber gespeichert und wird weiter gezählt</numerusform>
+            <numerusform>%n Zeilen der früheren Version dieser Datei sind nicht mehr darin enthalten, bleiben aber gespeichert und werden weiter gezählt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows have no end time, so their licences count as in use until an end time is imported</source>
+        <comment>%n row has no end time, so its licence counts as in use until an end time is imported</comment>
+        <translation>
+            <numerusform>%n Zeile hat keine Endzeit, daher gilt ihre Lizenz als belegt, bis eine Endzeit importiert wird</numerusform>
+            <numerusform>%n Zeilen haben keine Endzeit, daher gelten ihre Lizenzen als belegt, bis eine Endzeit importiert wird</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The import cannot be undone, because the usage of a pool has been deleted since then</source>
+        <translation>Der Import kann nicht rückgängig gemacht werden, da seitdem die Nutzungsdaten eines Pools gelöscht wurden</translation>
+    </message>
+    <message>
+        <source>The usage of &quot;%1&quot; was deleted</source>
+        <translation>Die Nutzungsdaten von „%1“ wurden gelöscht</translation>
+    </message>
+    <message>
+        <source>If the earlier version was wrong, delete the usage of each affected pool on the Pools tab, then import its files again</source>
+        <translation>Falls die frühere Version falsch war, löschen Sie auf der Registerkarte „Pools“ die Nutzungsdaten jedes betroffenen Pools und importieren Sie danach dessen Dateien erneut</translation>
+    </message>
+    <message>
+        <source>%1 was a member and must be reset before it rejoins. Quorate cannot verify the reset.</source>
+        <translation>%1 war Mitglied und muss vor dem erneuten Beitritt zurückgesetzt werden. Quorate kann das nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Warnung: %1</translation>
+    </message>
+    <message>
+        <source>If the earlier version was wrong, run quoratectl meter pools POOL --delete-usage for each affected pool, then import its files again</source>
+        <translation>Falls die frühere Version falsch war, führen Sie für jeden betroffenen Pool quoratectl meter pools POOL --delete-usage aus und importieren Sie danach dessen Dateien erneut</translation>
+    </message>
+    <message>
+        <source>--delete-usage requires a pool and cannot be combined with --licences, --delete or --from</source>
+        <translation>--delete-usage erfordert einen Pool und kann nicht mit --licences, --delete oder --from kombiniert werden</translation>
+    </message>
+    <message>
+        <source>permanently delete all imported usage of the pool; its licence counts are kept</source>
+        <translation>alle importierten Nutzungsdaten des Pools endgültig löschen; die Anzahl seiner Lizenzen bleibt erhalten</translation>
+    </message>
+    <message>
+        <source>Show, set or remove the number of licences in each pool, or delete a pool&apos;s usage</source>
+        <translation>Anzahl der Lizenzen je Pool anzeigen, festlegen oder entfernen oder die Nutzungsdaten eines Pools löschen</translation>
     </message>
 </context>
 <context>
@@ -19359,6 +19463,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Does not match</source>
         <translation>Passt nicht</translation>
     </message>
+    <message>
+        <source>The intermediate or root certificate %1 is missing. Add its file.</source>
+        <translation>Das Zwischen- oder Root-Zertifikat %1 fehlt. Fügen Sie die Datei hinzu.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::FilterBar</name>
@@ -20218,8 +20326,12 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Zum Cluster hinzufügen</translation>
     </message>
     <message>
-        <source>It has different products or a different version</source>
-        <translation>Er hat andere Produkte oder eine andere Version</translation>
+        <source>Check that %1 is running and that the members can reach it</source>
+        <translation>Prüfen Sie, ob %1 läuft und für die Mitglieder erreichbar ist</translation>
+    </message>
+    <message>
+        <source>Its products or version differ. Quorate lists the differences before it joins</source>
+        <translation>Produkte oder Version weichen ab. Quorate nennt die Unterschiede vor dem Beitritt</translation>
     </message>
 </context>
 <context>
@@ -22555,8 +22667,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Seiten</translation>
     </message>
     <message>
-        <source>Step %1 of %2 · %3 · %4</source>
-        <translation>Schritt %1 von %2 · %3 · %4</translation>
+        <source>Step %1 of %2</source>
+        <translation>Schritt %1 von %2</translation>
     </message>
 </context>
 <context>
@@ -23121,6 +23233,22 @@ SHA-256 %4</translation>
     <message>
         <source>Only the first %1 of %2 rows are shown. Export to CSV to get all of them.</source>
         <translation>Nur die ersten %1 von %2 Zeilen werden angezeigt. Der CSV-Export enthält alle.</translation>
+    </message>
+    <message>
+        <source>Delete usage…</source>
+        <translation>Nutzungsdaten löschen…</translation>
+    </message>
+    <message>
+        <source>Delete the usage of %1</source>
+        <translation>Nutzungsdaten von %1 löschen</translation>
+    </message>
+    <message>
+        <source>Delete usage</source>
+        <translation>Nutzungsdaten löschen</translation>
+    </message>
+    <message>
+        <source>The pool&apos;s usage is unknown until you import its files again. Its number of licences is kept; a pool without one disappears from the list.</source>
+        <translation>Die Nutzung des Pools ist unbekannt, bis Sie seine Dateien erneut importieren. Die Anzahl seiner Lizenzen bleibt erhalten; ein Pool ohne diese Angabe verschwindet aus der Liste.</translation>
     </message>
 </context>
 <context>
