@@ -282,6 +282,26 @@ Sessions withdrawn(const Sessions& stored, const Sessions& old, const Sessions& 
     return result;
 }
 
+Comparison compared(const Sessions& stored, const Sessions& fresh)
+{
+    Comparison result{Sessions(stored.base()), Sessions(stored.base())};
+    const Sessions before = sorted(stored);
+    const Sessions after = sorted(fresh);
+    EndGroups now(after);
+    for (std::size_t at = 0; at < before.size(); ++at) {
+        const Session old = before.at(at);
+        while (!now.atEnd() && byIdentity(now.first(), old) < 0) {
+            now.next();
+        }
+        const bool isPresent = std::ranges::any_of(now.twins(), [&old](const Session& row) {
+            return byIdentity(row, old) == 0 && row.count == old.count
+                   && (row.end == old.end || !hasFirmEnd(old));
+        });
+        (isPresent ? result.present : result.missing).append(old);
+    }
+    return result;
+}
+
 Sessions mergedMarks(const Sessions& stored, const Sessions& incoming)
 {
     Sessions all = stored;

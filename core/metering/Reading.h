@@ -88,7 +88,8 @@ struct ReadOptions {
     std::map<QString, Columns> columnsOf{}; ///< mappings given for other files, by header
     std::optional<qint64> firstDay{};       ///< for a licence log without dates; days since 1970
     qint64 rowsMax = 0;                     ///< maximum table rows to read; 0: all
-    bool isReplacement = false; ///< remove what the file added when it was read with other options
+    bool isReplacement = false;  ///< remove what the file added when it was read with other options
+    bool removesOldRows = false; ///< remove what the table's earlier version had and this one lacks
 };
 
 /// Reads CSV, TSV, XLSX, FlexNet debug logs and lmstat output, detecting the format and gzip.

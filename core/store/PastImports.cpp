@@ -12,8 +12,7 @@
 namespace quorate::store {
 namespace {
 
-/// Imports are facts, so that undoing one forgets it. The value is PastImport::rows plus 1, because
-/// earlier releases always wrote 1.
+/// Imports are facts, so that undoing one forgets it.
 constexpr QStringView kImportPrefix = u"import/";
 /// A zone is stored beside the columns, under a header that earlier releases never look up.
 constexpr QStringView kZoneHeadPrefix = u"\nzone\n";
@@ -26,13 +25,6 @@ QString importFact(const PastImport& import)
            + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
 }
 
-/// Followed by a pool, the fact that holds how many of the import's rows belong to that pool.
-QString importRowsPrefix(const PastImport& import)
-{
-    const QByteArray hash =
-        QCryptographicHash::hash(importFact(import).toUtf8(), QCryptographicHash::Sha256);
-    return QStringLiteral("rows/%1/").arg(QLatin1String(hash.toHex()));
-}
 qint64 earliestIn(const metering::Reading& reading)
 {
     qint64 earliest = metering::kNever;
@@ -150,15 +142,13 @@ QStringList zonesUnlike(QStringList zones, const metering::Zone& zone,
 Result<ImportMemory> importMemory(UsageDatabase& database)
 {
     ImportMemory memory;
-    auto facts =
-        database.query(QStringLiteral("SELECT name, value FROM meter_facts WHERE name LIKE ?"),
-                       {QString(kImportPrefix.toString() + u'%')});
+    auto facts = database.query(QStringLiteral("SELECT name FROM meter_facts WHERE name LIKE ?"),
+                                {QString(kImportPrefix.toString() + u'%')});
     while (facts && facts->next()) {
         const QString fact = facts->value(0).toString().mid(kImportPrefix.size());
         const QJsonArray parts = QJsonDocument::fromJson(fact.toUtf8()).array();
         memory.imports.push_back({parts.at(0).toString(), parts.at(1).toString(),
-                                  parts.at(2).toInteger(), parts.at(3).toObject(),
-                                  facts->value(1).toLongLong() - 1});
+                                  parts.at(2).toInteger(), parts.at(3).toObject()});
     }
     auto zones = facts ? database.query(
                      QStringLiteral("SELECT head, source FROM meter_columns WHERE place < 0"))
@@ -170,54 +160,14 @@ Result<ImportMemory> importMemory(UsageDatabase& database)
         memory.zones[zones->value(0).toString().mid(kZoneHeadPrefix.size())] =
             zones->value(1).toString();
     }
-    return memory;
-}
-
-std::map<QString, qint64> tableRowsByPool(const metering::Reading& reading)
-{
-    if (reading.head.isEmpty()) {
-        return {};
-    }
-    std::map<quint32, qint64> byId;
-    for (const metering::Days* days : {&reading.sessions, &reading.denials}) {
-        for (const auto& [number, day] : *days) {
-            for (std::size_t at = 0; at < day.size(); ++at) {
-                ++byId[day.name(metering::field::Pool, at)];
-            }
-        }
-    }
-    std::map<QString, qint64> byPool;
-    for (const auto& [id, rows] : byId) {
-        byPool[reading.names.text(metering::field::Pool, id)] = rows;
-    }
-    return byPool;
-}
-
-Result<void> forgetImportedRows(UsageDatabase& database, const QString& pool)
-{
-    const auto memory = importMemory(database);
-    if (!memory) {
-        return fail(memory.error());
-    }
-    for (const PastImport& past : memory->imports) {
-        const QString fact = importRowsPrefix(past) + pool;
-        const auto rows =
-            database.number(QStringLiteral("SELECT value FROM meter_facts WHERE name = ?"), {fact});
-        auto done =
-            rows ? database.run(QStringLiteral("UPDATE meter_facts SET value = ? WHERE name = ?"),
-                                {std::max<qint64>(past.rows - *rows, 0) + 1, importFact(past)})
-                 : fail(rows.error());
-        done = done ? database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"), {fact})
-                    : done;
-        if (!done) {
-            return done;
-        }
-    }
-    return {};
+    return exportRows(database).map([&memory](std::vector<ExportRows> exports) {
+        memory.exports = std::move(exports);
+        return memory;
+    });
 }
 
 Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
-                            const metering::Reading& reading, qint64 repeated)
+                            const metering::Reading& reading)
 {
     const auto memory = importMemory(database);
     if (!memory) {
@@ -227,26 +177,17 @@ Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
     const auto run = [&](const QString& statement, const QVariantList& values) {
         done = done ? database.run(statement, values) : done;
     };
-    const auto forget = [&run](const PastImport& past) {
-        run(QStringLiteral("DELETE FROM meter_facts WHERE name = ? OR name LIKE ?"),
-            {importFact(past), QString(importRowsPrefix(past) + u'%')});
-    };
+    const QString forget = QStringLiteral("DELETE FROM meter_facts WHERE name = ?");
     for (const auto& replaced : import.replaced) {
-        forget(replaced.first);
+        run(forget, {importFact(replaced.first)});
     }
     for (const PastImport& past : memory->imports) { // a scheduled import leaves only one fact
         if (past.path == import.file.path && past.settings == import.file.settings) {
-            forget(past);
+            run(forget, {importFact(past)});
         }
     }
-    forget(import.file); // an earlier release may have left its rows behind
-    const QString insert = QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?)");
-    qint64 distinct = -repeated;
-    for (const auto& [pool, rows] : tableRowsByPool(reading)) {
-        run(insert, {QString(importRowsPrefix(import.file) + pool), rows});
-        distinct += rows;
-    }
-    run(insert, {importFact(import.file), std::max<qint64>(distinct, 0) + 1});
+    run(QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, 1)"),
+        {importFact(import.file)});
     if (!reading.zone.isEmpty()) {
         run(QStringLiteral("INSERT INTO meter_columns (head, place, name, source) VALUES (?, -1, "
                            "'zone', ?) ON CONFLICT (head, place) DO UPDATE SET source = "

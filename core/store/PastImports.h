@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/metering/Reading.h"
-#include "core/store/UsageDatabase.h"
+#include "core/store/ExportRows.h"
 
 #include <QJsonObject>
 
@@ -14,7 +14,6 @@ struct PastImport {
     QString fingerprint{};  ///< of the content
     qint64 start = 0;       ///< the earliest time, as written in the file
     QJsonObject settings{}; ///< the ReadOptions that had an effect
-    qint64 rows = 0;        ///< the distinct rows of a table that are stored; 0: unknown
 
     [[nodiscard]] static Result<PastImport>
     of(const QString& path, const metering::ReadOptions& options, const metering::Reading& reading);
@@ -27,6 +26,7 @@ struct PastImport {
 struct ImportMemory {
     std::vector<PastImport> imports{};
     std::map<QString, QString> zones{}; ///< the last one used, by header; logs have an empty header
+    std::vector<ExportRows> exports{};
 
     /// The import of this file, or else of an earlier version of it. Null if there is none.
     [[nodiscard]] const PastImport* find(const PastImport& file) const;
@@ -45,6 +45,7 @@ struct ImportMemory {
 /// The import of a file and the earlier imports that it replaces.
 struct FileImport {
     PastImport file{};
+    bool removesOldRows = false; ///< see ReadOptions
     std::vector<std::pair<PastImport, metering::Reading>> replaced{};
     /// The file as earlier imports that are not replaced read it. If one of them would count any
     /// of its rows again, the import fails with the error beside it.
@@ -52,12 +53,8 @@ struct FileImport {
 };
 
 [[nodiscard]] Result<ImportMemory> importMemory(UsageDatabase& database);
-/// Call it inside a transaction. `repeated` rows of `reading` are duplicates.
+/// Call it inside a transaction.
 [[nodiscard]] Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
-                                          const metering::Reading& reading, qint64 repeated);
-/// Takes the rows of a pool whose usage was deleted off each import's number of rows.
-[[nodiscard]] Result<void> forgetImportedRows(UsageDatabase& database, const QString& pool);
-/// The sessions and denials of a table, by pool. Empty for other files.
-[[nodiscard]] std::map<QString, qint64> tableRowsByPool(const metering::Reading& reading);
+                                          const metering::Reading& reading);
 
 } // namespace quorate::store

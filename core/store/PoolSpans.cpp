@@ -168,6 +168,24 @@ Result<void> PoolSpans::remove(const QString& pool, const QStringList& others,
     }
     return done;
 }
+
+Result<void> PoolSpans::cut(const QString& pool, metering::Span gone)
+{
+    return read().and_then([&](Facts facts) {
+        const std::vector<metering::Span>& old = facts.spans[kPoolOwner + pool];
+        std::vector<metering::Span> left;
+        for (const metering::Span& span : old) {
+            if (span.from < gone.from) {
+                left.push_back({span.from, std::min(span.until, gone.from)});
+            }
+            if (span.until > gone.until) {
+                left.push_back({std::max(span.from, gone.until), span.until});
+            }
+        }
+        return replace(kPoolOwner + pool, old, left);
+    });
+}
+
 Result<std::map<QString, std::vector<metering::Span>>> PoolSpans::load(const metering::Names& names)
 {
     return read().map([&names](Facts facts) {

@@ -29,6 +29,8 @@ public:
     /// Leaves `pool` without any period. What covered every pool now covers only `others`.
     [[nodiscard]] Result<void> remove(const QString& pool, const QStringList& others,
                                       const std::vector<metering::Span>& before);
+    /// Takes `gone` out of the periods that tables and lists gave the pool.
+    [[nodiscard]] Result<void> cut(const QString& pool, metering::Span gone);
     [[nodiscard]] Result<void> clear();
 
 private:

@@ -9,7 +9,7 @@
 #include "core/metering/Sessions.h"
 #include "core/metering/Usage.h"
 #include "core/metering/Zone.h"
-#include "core/store/PastImports.h"
+#include "core/store/ExportRows.h"
 #include "core/store/UsageDatabase.h"
 #include "core/store/UsageDays.h"
 #include "core/store/UsageNames.h"
@@ -177,7 +177,7 @@ TextList deletionRisks(const metering::Usage& sessions, const metering::Usage& d
     };
     TextList risks{found.span.from == metering::kNever
                        ? Text::tr("Pool \"%1\" has no sessions or denials").arg(title)
-                       : Text::tr("Pool \"%1\" has %2 and %3 from %4 to %5")
+                       : Text::tr("Pool \"%1\" has %2 and %3 (first on %4, last on %5)")
                              .arg(title, Text::tr("%n sessions", "%n session", found.sessions),
                                   Text::tr("%n denials", "%n denial", found.denials),
                                   day(found.span.from), day(found.span.until)),
@@ -226,7 +226,7 @@ Result<void> deletePoolUsage(UsageDatabase& database, const QString& pool)
             remaining.append(names->text(metering::field::Pool, other));
         }
         done = done ? UsageSources(database, table).forgetPool(pool, remaining) : done;
-        done = done ? forgetImportedRows(database, pool) : done;
+        done = done ? forgetExportRows(database, pool) : done;
         done = done ? table.forgetNames(UINT32_MAX, UINT32_MAX, pool) : done;
         return done ? recordDeletion(database, pool) : done;
     };

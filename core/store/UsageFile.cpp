@@ -113,48 +113,35 @@ TextList leftBehindNotes(const FileImport& import, std::vector<PastImport> impor
     return notes;
 }
 
-/// The day on which the last session or denial begins, as written in the file.
-qint64 lastDayIn(const metering::Reading& reading, const metering::Zone& zone)
-{
-    qint64 last = 0;
-    for (const metering::Days* days : {&reading.sessions, &reading.denials}) {
-        for (std::size_t at = 0; !days->empty() && at < days->rbegin()->second.size(); ++at) {
-            last = std::max(last, days->rbegin()->second.start(at));
-        }
-    }
-    return (reading.zone == zone.name() ? zone.toLocal(last) : last) / metering::kDayMs;
-}
-
-/// See ImportedFile::leftOver. A file that begins on a later day than the earlier one, or ends
-/// before it, is another export.
-qint64 leftOverRows(const ImportMemory& memory, const PastImport& file,
-                    const metering::Reading& reading, const UsageAdded& added)
-{
-    const auto past = std::ranges::find_if(memory.imports, [&file](const PastImport& each) {
-        return each.path == file.path && each.settings == file.settings;
-    });
-    if (past == memory.imports.end() || past->rows == 0 || reading.head.isEmpty()
-        || past->start / metering::kDayMs < file.start / metering::kDayMs
-        || past->start / metering::kDayMs > lastDayIn(reading, file.options().zone)) {
-        return 0;
-    }
-    metering::MergeCounts all = added.sessions;
-    all += added.denials;
-    qint64 stored = -all.added - all.repeated;
-    for (const auto& [pool, rows] : tableRowsByPool(reading)) {
-        stored += rows;
-    }
-    return std::max<qint64>(past->rows - stored, 0);
-}
 } // namespace
 
-Text leftOverText(qint64 rows)
+TextList oldRowsNotes(const OldRows& old)
 {
-    return Text::tr("%n rows of the earlier version of this file are no longer in it, but they are "
-                    "still stored and counted",
-                    "%n row of the earlier version of this file is no longer in it, but it is "
-                    "still stored and counted",
-                    rows);
+    TextList notes;
+    if (old.removed > 0) {
+        notes.append(Text::tr("%n rows of the earlier version of this file were removed",
+                              "%n row of the earlier version of this file was removed",
+                              old.removed));
+    }
+    TextList pools;
+    for (const QString& pool : old.pools) {
+        pools.append(pool.isEmpty() ? Text::tr("(no product)") : Text::tr("\"%1\"").arg(pool));
+    }
+    if (old.areMixed) {
+        notes.append(
+            Text::tr(
+                "If you changed or removed rows of %1, the old rows are still counted. Quorate "
+                "cannot identify them, because other files have rows for the same time")
+                .arg(Text::list(pools)));
+    } else if (old.left > 0) {
+        notes.append(Text::tr("%n rows of %1 from the earlier version of this file were changed or "
+                              "removed, but they are still counted",
+                              "%n row of %1 from the earlier version of this file was changed or "
+                              "removed, but it is still counted",
+                              old.left)
+                         .arg(Text::list(pools)));
+    }
+    return notes;
 }
 
 Text openRowsNote(const metering::Reading& reading)
@@ -173,6 +160,7 @@ Text openRowsNote(const metering::Reading& reading)
                           "time is imported",
                           open);
 }
+
 Result<void> checkPreview(UsageStore& store, const PastImport& file,
                           const metering::Reading& preview)
 {
@@ -218,7 +206,7 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     if (!memory) {
         return fail(memory.error());
     }
-    FileImport import{.file = *self};
+    FileImport import{.file = *self, .removesOldRows = options.removesOldRows};
     const auto found = addEarlier(import, file, *memory, options.isReplacement);
     const bool isCompared =
         memory->conflictsWith(*self).size() == import.replaced.size() + import.kept.size();
@@ -253,14 +241,12 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         reading->notes += leftBehindNotes(import, memory->imports);
     }
     const bool hasAdded = added->sessions.added + added->denials.added > 0;
-    const qint64 leftOver = leftOverRows(*memory, *self, *reading, *added);
     return ImportedFile{.outcome = outcome,
                         .reading = *std::move(reading),
                         .added = *added,
                         .repeat = memory->repeatText(*self),
                         .mayCountTwice = hasAdded && !isCompared,
-                        .hasReplaced = hasUsage && !import.replaced.empty(),
-                        .leftOver = leftOver};
+                        .hasReplaced = hasUsage && !import.replaced.empty()};
 }
 
 } // namespace quorate::store

@@ -18,11 +18,10 @@ struct ImportedFile {
     Text repeat{};              ///< says that the file was imported before
     bool mayCountTwice = false; ///< an earlier import with other settings could not be compared
     bool hasReplaced = false;
-    qint64 leftOver = 0; ///< rows of the file's earlier version that it lacks, which stay stored
 };
 
-/// Says that `rows` rows are left over (ImportedFile::leftOver).
-[[nodiscard]] Text leftOverText(qint64 rows);
+/// Says what became of the rows of a table's earlier version; empty if there were none.
+[[nodiscard]] TextList oldRowsNotes(const OldRows& old);
 /// Says how many rows of a table have no end time; empty if none. An import has it as a note.
 [[nodiscard]] Text openRowsNote(const metering::Reading& reading);
 /// Reads a file of usage, with the column mappings that the store remembers, and stores it.

@@ -131,9 +131,7 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading, UsageUndo*
         }
         const auto import = [&] {
             const auto merged = merge(reading, file, added);
-            const qint64 repeated = added.sessions.repeated + added.denials.repeated;
-            return merged && file != nullptr ? rememberImport(m_database, *file, reading, repeated)
-                                             : merged;
+            return merged && file != nullptr ? rememberImport(m_database, *file, reading) : merged;
         };
         const bool isReplacement = file != nullptr && !file->replaced.empty();
         return undo != nullptr ? recordImport(m_database, *undo, isReplacement, import) : import();
@@ -237,12 +235,7 @@ Result<void> UsageImport::merge(const metering::Reading& reading, const FileImpo
     const auto refusal = written && file != nullptr
                              ? handleEarlier(*file, import)
                              : written.map([]() -> const Error* { return nullptr; });
-    written = refusal ? addMarks(import, added) : fail(refusal.error());
-    written = written ? addDays(import, UsageKind::Sessions, added) : written;
-    written = written && (reading.seenAt || reading.isPoolList) ? closeGone(import, added.sessions)
-                                                                : written;
-    written = written && reading.cluster.isEmpty() ? settle(import, added.sessions) : written;
-    written = written ? addDays(import, UsageKind::Denials, added) : written;
+    written = refusal ? addFileRows(import, file, added) : fail(refusal.error());
     if (written && *refusal != nullptr && added.sessions.added + added.denials.added > 0) {
         return fail(**refusal);
     }
@@ -257,6 +250,35 @@ Result<void> UsageImport::merge(const metering::Reading& reading, const FileImpo
     written = written ? m_sources.addSpan(reading) : written;
     written = written ? m_sources.keepColumns(reading) : written;
     return written && added.late > 0 ? m_names.forgetNames() : written;
+}
+
+Result<void> UsageImport::addRows(const Import& import, UsageAdded& added)
+{
+    const metering::Reading& reading = import.reading;
+    auto written = addMarks(import, added);
+    written = written ? addDays(import, UsageKind::Sessions, added) : written;
+    written = written && (reading.seenAt || reading.isPoolList) ? closeGone(import, added.sessions)
+                                                                : written;
+    written = written && reading.cluster.isEmpty() ? settle(import, added.sessions) : written;
+    return written ? addDays(import, UsageKind::Denials, added) : written;
+}
+
+/// Like `addRows`, and tracks the rows of a table.
+Result<void> UsageImport::addFileRows(const Import& import, const FileImport* file,
+                                      UsageAdded& added)
+{
+    if (file == nullptr || import.reading.kind != QLatin1String("table")) {
+        return addRows(import, added);
+    }
+    const TableImport table{
+        .path = file->file.path,
+        .settings = file->file.settings,
+        .removesOldRows = file->removesOldRows,
+        .reading = &import.reading,
+        .names = &import.names,
+        .translated = [&import](const Sessions& rows) { return import.translated(rows); }};
+    return trackRows(m_database, table, [&] { return addRows(import, added); })
+        .map([&added](const OldRows& old) { added.old = old; });
 }
 
 Result<void> UsageImport::addMarks(const Import& import, UsageAdded& added)

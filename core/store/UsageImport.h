@@ -17,6 +17,7 @@ struct UsageAdded {
     metering::MergeCounts sessions{};
     metering::MergeCounts denials{};
     qint64 late = 0; ///< skipped: they ended in the period already reduced to sums
+    OldRows old{};
 };
 
 /// Merges a reading into what is stored, in one transaction.
@@ -49,6 +50,9 @@ private:
     [[nodiscard]] Result<void> addMarks(const Import& import, UsageAdded& added);
     [[nodiscard]] Result<void> settle(const Import& import, metering::MergeCounts& counts);
     [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);
+    [[nodiscard]] Result<void> addRows(const Import& import, UsageAdded& added);
+    [[nodiscard]] Result<void> addFileRows(const Import& import, const FileImport* file,
+                                           UsageAdded& added);
     [[nodiscard]] Result<void> closeGone(const Import& import, metering::MergeCounts& counts);
 
     UsageDatabase& m_database;

@@ -95,9 +95,25 @@ void ImportController::look()
                     m_repeat = isRead ? m_memory.repeatText(found->file) : Text();
                     m_options.isReplacement =
                         isRead && !m_memory.conflictsWith(found->file).empty();
+                    findEarlierVersion(found->file);
                 }
                 Q_EMIT changed();
             });
+}
+
+void ImportController::findEarlierVersion(const store::PastImport& file)
+{
+    const auto found = std::ranges::find(m_memory.exports, file.path, &store::ExportRows::path);
+    m_hasEarlierVersion = found != m_memory.exports.end() && found->settings == file.settings;
+    m_options.removesOldRows =
+        m_hasEarlierVersion && m_removesOldRows.value_or(found->isEditedIn(m_preview->reading));
+}
+
+void ImportController::setRemovesOldRows(bool removes)
+{
+    m_removesOldRows = removes;
+    m_options.removesOldRows = removes;
+    Q_EMIT changed();
 }
 
 bool ImportController::recall(const metering::Preview& preview, const store::PastImport& file)

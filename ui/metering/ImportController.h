@@ -30,6 +30,7 @@ public:
     void setDates(quint8 order); ///< metering::Order
     void setZone(const metering::Zone& zone);
     void setFirstDay(QDate day); ///< for a log without dates; invalid: not given
+    void setRemovesOldRows(bool removes);
 
     [[nodiscard]] const QString& path() const { return m_path; }
     [[nodiscard]] const metering::ReadOptions& options() const { return m_options; }
@@ -42,6 +43,8 @@ public:
     [[nodiscard]] bool canImport() const;
     /// Says that the file was imported before; empty if it was not.
     [[nodiscard]] const Text& repeat() const { return m_repeat; }
+    /// Whether a table was imported from this path before, with these settings.
+    [[nodiscard]] bool hasEarlierVersion() const { return m_hasEarlierVersion; }
 
 Q_SIGNALS:
     void changed();
@@ -50,6 +53,7 @@ private:
     /// Once, switches to the settings of the file's own import, or else to the zone last used with
     /// its header, and reads again. False if there is no need.
     [[nodiscard]] bool recall(const metering::Preview& preview, const store::PastImport& file);
+    void findEarlierVersion(const store::PastImport& file);
 
     QString m_path;
     metering::ReadOptions m_options;
@@ -59,8 +63,10 @@ private:
     service::Pool m_pool;
     std::shared_ptr<const metering::Preview> m_preview;
     std::optional<Error> m_error;
-    int m_round = 0;         ///< used to drop outdated results
-    bool m_mayRecall = true; ///< false once a zone was recalled or chosen
+    bool m_hasEarlierVersion = false;
+    std::optional<bool> m_removesOldRows; ///< the user's choice
+    int m_round = 0;                      ///< used to drop outdated results
+    bool m_mayRecall = true;              ///< false once a zone was recalled or chosen
 };
 
 /// The first rows as they will be imported: headers and cells formatted for display.

@@ -9,6 +9,7 @@
 #include "ui/common/widget/PageScroll.h"
 #include "ui/metering/UsageWords.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QFileInfo>
 #include <QFormLayout>
@@ -80,6 +81,12 @@ QString previewWords(const ImportController& controller)
         parts.append(Text::tr(
             "This import replaces the earlier one, so that the usage is not counted twice"));
         parts.append(Text::tr("Rows that also occur in other imported files change with it"));
+    } else if (controller.options().removesOldRows) {
+        parts.append(Text::tr(
+            "Rows of the earlier version that are no longer in this file will be removed"));
+    } else if (controller.hasEarlierVersion() && controller.repeat().isEmpty()) {
+        parts.append(Text::tr("Rows that were imported from this path before are kept, even if you "
+                              "have since changed them"));
     } else if (!controller.repeat().isEmpty()) {
         parts.append(Text::tr("Rows that are already stored are not counted twice"));
     }
@@ -130,6 +137,10 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     column->addLayout(m_columns);
     column->addWidget(makeTables(), 1);
     auto* buttons = new QHBoxLayout;
+    m_removeOld = new QCheckBox(tr("Replace the earlier version of this file"), this);
+    m_removeOld->setObjectName(QStringLiteral("removeOldRowsCheck"));
+    connect(m_removeOld, &QCheckBox::clicked, &m_controller, &ImportController::setRemovesOldRows);
+    buttons->addWidget(m_removeOld);
     buttons->addStretch(1);
     auto* cancel = new QPushButton(tr("Cancel"), this);
     cancel->setAutoDefault(false);
@@ -223,6 +234,8 @@ void ImportDialog::showState()
     m_import->setEnabled(m_controller.canImport());
     m_import->setText(m_controller.options().isReplacement ? tr("Replace earlier import")
                                                            : tr("Import"));
+    m_removeOld->setVisible(m_controller.hasEarlierVersion());
+    m_removeOld->setChecked(m_controller.options().removesOldRows);
     const QString zone = m_controller.options().zone.name();
     if (m_zones->findText(zone) < 0) {
         m_zones->insertItem(0, zone);

@@ -7,6 +7,7 @@
 
 #include <QDialog>
 
+class QCheckBox;
 class QComboBox;
 class QFormLayout;
 class QGridLayout;
@@ -57,6 +58,7 @@ private:
     QComboBox* m_zones = nullptr;
     QComboBox* m_dates = nullptr;
     QLineEdit* m_firstDay = nullptr; ///< shown only for a log without dates
+    QCheckBox* m_removeOld = nullptr;
     NoticeBar* m_notice = nullptr;
     QTabBar* m_tabs = nullptr;
     QStackedWidget* m_tables = nullptr;

@@ -133,7 +133,7 @@ UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& 
             return metering::PoolKey::from(pool).cluster.isEmpty();
         })) {
         parts.append(
-            QObject::tr("If a pool name is misspelt, correct the file and import it again. Then "
+            QObject::tr("If a pool name is misspelt, correct the file and import it again, or "
                         "delete the usage of the misspelt pool on the Pools tab."));
     }
     if (std::ranges::any_of(facts.verdict.pools, [&lookalikes](const report::PoolUse& use) {
@@ -166,11 +166,14 @@ QString importWords(const store::ImportedFile& file, const TextList& seen)
     } else if (file.mayCountTwice) {
         parts += {file.repeat, Text::tr("Its usage may now be counted twice")};
     }
-    if (file.leftOver > 0) {
-        parts += {store::leftOverText(file.leftOver),
-                  Text::tr("If the earlier version was wrong, delete the usage of each affected "
-                           "pool on the Pools "
-                           "tab, then import its files again")};
+    const store::OldRows& old = file.added.old;
+    parts += store::oldRowsNotes(old);
+    if (!old.pools.isEmpty()) {
+        parts.append(old.areMixed
+                         ? Text::tr("To correct such a pool, delete its usage on the Pools tab, "
+                                    "then import its files again")
+                         : Text::tr("To remove the old rows, import the file again and select "
+                                    "\"Replace the earlier version of this file\""));
     }
     if (file.reading.unreadable > 0) {
         parts.append(

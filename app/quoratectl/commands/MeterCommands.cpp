@@ -37,7 +37,8 @@ constexpr auto kUsageFile = "usage.db";
 {
     metering::ReadOptions options{.zone = zone,
                                   .encoding = arguments.value("--encoding"),
-                                  .isReplacement = arguments.has("--replace")};
+                                  .isReplacement = arguments.has("--replace"),
+                                  .removesOldRows = arguments.has("--remove-old-rows")};
     const QHash<QString, quint8> orders{{QString(), metering::AnyOrder},
                                         {QStringLiteral("ymd"), metering::YearFirst},
                                         {QStringLiteral("dmy"), metering::DayFirst},
@@ -87,12 +88,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
     if (file.mayCountTwice) {
         printError(repeat);
     }
-    if (file.leftOver > 0) {
-        printError(Text::sentences({Text::tr("Warning: %1").arg(store::leftOverText(file.leftOver)),
-                                    Text::tr("If the earlier version was wrong, run quoratectl "
-                                             "meter pools POOL --delete-usage for each "
-                                             "affected pool, then import its files again")}));
-    }
+    sayOldRows(added.old);
     if (arguments.json()) {
         QJsonArray problems;
         for (const metering::Trouble& trouble : reading.troubles) {
@@ -111,7 +107,8 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
              {QStringLiteral("late"), added.late},
              {QStringLiteral("unreadable"), reading.unreadable},
              {QStringLiteral("mayCountTwice"), file.mayCountTwice},
-             {QStringLiteral("leftOver"), file.leftOver},
+             {QStringLiteral("leftOver"), added.old.left},
+             {QStringLiteral("removed"), added.old.removed},
              {QStringLiteral("problems"), problems},
              {QStringLiteral("notes"), QJsonArray::fromStringList(english(reading.notes))}});
         return;
@@ -402,6 +399,8 @@ std::vector<OptionSpec> meterImportOptions(const OptionSpec& zone, const OptionS
         {"--replace", "",
          Text::tr(
              "replace earlier imports of this file that had another time zone or other settings")},
+        {"--remove-old-rows", "",
+         Text::tr("remove the rows that the table had at its last import and no longer has")},
         database};
 }
 

@@ -8,6 +8,7 @@
 #include "core/base/VisibleText.h"
 #include "core/report/UsageSheets.h"
 #include "core/report/UsageSummary.h"
+#include "core/store/UsageFile.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -343,6 +344,21 @@ void warnOfZones(const QStringList& overlooked, const Zone& zone)
                 "Warning: Days and months begin at midnight in this computer's time zone (%1), but "
                 "usage was imported in %2. To use that time zone instead, add --zone %3")
                 .arg(zone.name(), Text::list(overlooked), overlooked.front()));
+    }
+}
+
+void sayOldRows(const store::OldRows& rows)
+{
+    TextList old = store::oldRowsNotes(rows);
+    if (!rows.pools.isEmpty()) {
+        old.append(
+            rows.areMixed
+                ? Text::tr("To correct such a pool, run quoratectl meter pools POOL "
+                           "--delete-usage, then import its files again")
+                : Text::tr("To remove the old rows, repeat the command with --remove-old-rows"));
+    }
+    if (!old.isEmpty()) {
+        printError(Text::sentences(old));
     }
 }
 

@@ -29,6 +29,8 @@ void warnOfZones(const QStringList& overlooked, const metering::Zone& zone);
 /// `meter sessions`, `peaks`, `denials` and `report`.
 [[nodiscard]] Result<int> reportUsage(const Arguments& arguments, store::UsageStore& store,
                                       const metering::Zone& zone);
+/// Says on standard error what became of the rows of a table's earlier version.
+void sayOldRows(const store::OldRows& rows);
 /// Resolves a pool name to its key. An unknown name means a new pool.
 [[nodiscard]] Result<QString> poolMeant(const QString& name, const metering::Names& names);
 

@@ -8,6 +8,7 @@
 #include "ui/common/widget/Notices.h"
 
 #include <QAbstractItemView>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QCompleter>
 #include <QFocusEvent>
@@ -146,8 +147,11 @@ TEST_F(Reimport, WarnsOfCorrectedRowsAndDeletesTheMisspeltPool)
         return bar.pixel(bar.width() / 2, 3);
     };
     const QRgb green = colour();
-    importIn("Europe/Berlin", "u.csv", rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n");
-    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("still stored and counted")));
+    preview("u.csv", rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n");
+    ASSERT_TRUE(test::waitUntil([&] { return find<QCheckBox>("removeOldRowsCheck").isChecked(); }));
+    find<QCheckBox>("removeOldRowsCheck").click();
+    clickAndReload(find<QPushButton>("importButton"));
+    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("it is still counted")));
     EXPECT_NE(colour(), green);
 
     find<QTabBar>("usageTabs").setCurrentIndex(5);
@@ -164,6 +168,17 @@ TEST_F(Reimport, WarnsOfCorrectedRowsAndDeletesTheMisspeltPool)
     EXPECT_EQ(pane->controller().board().facts.sessions, 2);
     EXPECT_FALSE(pane->controller().canUndoImport());
     EXPECT_FALSE(find<NoticeBar>("importResult").isVisible());
+}
+
+TEST_F(Reimport, ReplacesACorrectedTableButNotAnotherExportWithItsName)
+{
+    const QByteArray rows(kOneSession);
+    importIn("Europe/Berlin", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
+    importIn("Europe/Berlin", "u.csv", rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n");
+    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("1 row of the earlier")));
+    EXPECT_EQ(pane->controller().board().facts.pools.size(), 1U);
+    importIn("Europe/Berlin", "u.csv", QByteArray(rows).replace(",P,", ",Q,"));
+    EXPECT_EQ(pane->controller().board().facts.sessions, 3);
 }
 
 TEST_F(Reimport, UsesATypedTimeZoneOnlyIfItIsInTheList)

@@ -270,15 +270,17 @@ TEST_F(MeterCommand, WarnsOfCorrectedRowsAndDeletesAPoolsUsage)
     const auto again = run("meter import u.csv --json");
     EXPECT_EQ(again.exitCode, 0);
     EXPECT_EQ(json(again)[text("leftOver")], 1);
-    EXPECT_TRUE(again.errors.contains("--delete-usage"));
+    EXPECT_TRUE(again.errors.contains("--remove-old-rows"));
     const auto asked = run("meter pools cad --delete-usage");
     EXPECT_EQ(asked.exitCode, 2);
-    EXPECT_TRUE(asked.errors.contains("\"cad\" has 1 session and 0 denials from 2024-03-0"));
+    EXPECT_TRUE(asked.errors.contains("\"cad\" has 1 session and 0 denials (first on 2024-03-0"));
     EXPECT_EQ(run("meter pools cad --delete-usage --from 2024-03-02 --yes").exitCode, 2);
     EXPECT_EQ(run("meter pools other --delete-usage --yes").exitCode, 1);
     EXPECT_EQ(json(run("meter sessions --json"))[text("sessions")].toArray().size(), 3);
     EXPECT_EQ(run("meter pools cad --delete-usage --yes").exitCode, 0);
     EXPECT_EQ(json(run("meter sessions --json"))[text("sessions")].toArray().size(), 2);
+    folder.write(text("u.csv"), rows);
+    EXPECT_EQ(json(run("meter import u.csv --remove-old-rows --json"))[text("removed")], 1);
 }
 
 TEST_F(MeterCommand, RefusesWhatItCannotTell)

@@ -5,6 +5,7 @@
 #include "core/metering/Sessions.h"
 #include "core/metering/Usage.h"
 #include "core/report/UsageVerdict.h"
+#include "core/store/ExportRows.h"
 #include "core/store/UsageDatabase.h"
 #include "core/store/UsageDays.h"
 #include "core/store/UsageDeletion.h"
@@ -62,7 +63,7 @@ protected:
         EXPECT_EQ(rows(UsageKind::Denials), "");
         EXPECT_TRUE(verdict(only("CAD")).coverage.isIncomplete);
         EXPECT_TRUE(mentions(verdict().findings, "The data for CAD does not cover"));
-        EXPECT_EQ(table(file).leftOver, 0);
+        EXPECT_EQ(table(file).added.old.left, 0);
         EXPECT_EQ(rows(), before);
         EXPECT_EQ(verdict(only("CAD")).level, Level::Good);
         ASSERT_TRUE(usage->deleteUsage(text("Sim")));
@@ -76,12 +77,13 @@ protected:
 TEST_F(DeletedUsage, IsSuggestedWhenRowsWereCorrected)
 {
     table(row("a,CAD", "03") + row("a,CAD", "03") + row("b,cad", "04"));
-    EXPECT_EQ(table(row("a,CAD", "03") + row("b,CAD", "04")).leftOver, 1);
+    EXPECT_EQ(table(row("a,CAD", "03") + row("b,CAD", "04")).added.old.left, 1);
     ASSERT_TRUE(usage->deleteUsage(text("cad")));
     EXPECT_EQ(peaks(), "CAD 1/0");
-    EXPECT_EQ(table(row("z,CAD", "01") + row("a,CAD", "03") + row("c,CAD", "04")).leftOver, 1);
-    sql("UPDATE meter_facts SET value = 1 WHERE name LIKE 'import/%'");
-    EXPECT_EQ(table(row("y,CAD", "01")).leftOver, 0) << "an earlier release stored no number";
+    EXPECT_EQ(table(row("z,CAD", "01") + row("a,CAD", "03") + row("c,CAD", "04")).added.old.left,
+              1);
+    sql("DELETE FROM meter_facts WHERE name LIKE 'rows/%'");
+    EXPECT_EQ(table(row("y,CAD", "01")).added.old.left, 0) << "an earlier release stored no number";
 }
 
 TEST_F(DeletedUsage, IsNotSuggestedForALongerFileOrAnotherExport)
@@ -89,9 +91,60 @@ TEST_F(DeletedUsage, IsNotSuggestedForALongerFileOrAnotherExport)
     const QByteArray first = row("a,CAD", "10") + row("a,CAD", "10");
     table(first + "b,CAD,2024-06-10 08:00,\nc,CAD,soon,\n");
     const QByteArray later = row("b,CAD", "10") + row("c,CAD", "11") + row("d,CAD", "12");
-    EXPECT_EQ(table(first + later).leftOver, 0);
-    EXPECT_EQ(table(row("d,CAD", "12") + row("e,CAD", "13")).leftOver, 0) << "a rolling export";
-    EXPECT_EQ(table(row("f,CAD", "01") + row("g,CAD", "11")).leftOver, 0) << "the one before";
+    EXPECT_EQ(table(first + later).added.old.left, 0);
+    EXPECT_EQ(table(row("d,CAD", "12") + row("e,CAD", "13")).added.old.left, 0)
+        << "a rolling export";
+    EXPECT_EQ(table(row("f,CAD", "01") + row("g,CAD", "11")).added.old.left, 0) << "the one before";
+}
+
+TEST_F(DeletedUsage, IsNotNeededToReplaceTheEarlierVersionOfATable)
+{
+    const auto version = [](const QByteArray& tokens, const QByteArray& end,
+                            const QByteArray& pool) {
+        return "user,product,start,end,tokens\na,CAD,2024-06-03 08:00,2024-06-03 09:00," + tokens
+               + "\nb,CAD,2024-06-04 08:00,2024-" + end + " 09:00,1\nc," + pool
+               + ",2024-06-05 08:00,2024-06-05 09:00,1\n";
+    };
+    take(version("1", "06-04", "CAD"));
+    const std::string wanted = rows();
+    startOver();
+    table(row("d,Sim", "04"), "other.csv");
+    take(version("20", "07-04", "cad"));
+    for (int round = 0; round < 2; ++round) {
+        const OldRows kept = take(version("1", "06-04", "CAD")).added.old;
+        EXPECT_EQ(kept.left, 3) << "the warning is repeated";
+        EXPECT_EQ(kept.pools, QStringList({text("CAD"), text("cad")}));
+    }
+    const std::string before = rows();
+    options.removesOldRows = true;
+    UsageUndo undo;
+    EXPECT_EQ(importFile(*usage, folder.path(text("usage.txt")), options, &undo)->added.old.removed,
+              3);
+    EXPECT_EQ(rows(), wanted + "; d@ Sim 04 08:00-04 09:00");
+    EXPECT_FALSE(mentions(verdict().findings, "cad"));
+    ASSERT_TRUE(usage->undo(undo));
+    EXPECT_EQ(rows(), before);
+}
+
+TEST_F(DeletedUsage, OfAShortenedTableLeavesItsTimeUnknown)
+{
+    table(row("a,CAD", "03") + row("b,CAD", "12") + row("c,CAD", "20"));
+    options.removesOldRows = true;
+    EXPECT_EQ(table(row("a,CAD", "03")).added.old.removed, 2);
+    EXPECT_TRUE(load().isGap(kFirstOfJune + 9 * metering::kDayMs,
+                             kFirstOfJune + 15 * metering::kDayMs, {text("CAD")}));
+}
+
+TEST_F(DeletedUsage, NeverIncludesTheRowsOfAnotherFile)
+{
+    table(row("a,CAD", "03") + row("b,CAD", "05"));
+    table(row("other,CAD", "04"), "other.csv");
+    options.removesOldRows = true;
+    const OldRows old = table(row("a,CAD", "03") + row("c,CAD", "05")).added.old;
+    EXPECT_TRUE(old.areMixed);
+    EXPECT_EQ(old.removed, 0);
+    EXPECT_EQ(old.left, 1);
+    EXPECT_EQ(load().sessions().size(), 4U);
 }
 
 TEST_F(DeletedUsage, IsUnknownUntilItIsImportedAgain) { deleteAndRestore(); }
@@ -143,13 +196,14 @@ TEST_F(DeletedUsage, IncludesSumsWhichNoImportRestores)
     const qint64 now = kFirstOfJune + 15 * metering::kDayMs;
     EXPECT_EQ(usage->reduce(now)->sessions, 2);
     const auto risks = deletionRisks(load(), {}, text("CAD"), text("CAD"), {}, true);
-    EXPECT_TRUE(mentions(risks, "2 sessions and 0 denials from 2024-06-03 to 2024-06-20"));
+    EXPECT_TRUE(
+        mentions(risks, "2 sessions and 0 denials (first on 2024-06-03, last on 2024-06-20)"));
     EXPECT_TRUE(mentions(risks, "cannot be imported again") && mentions(risks, "everyone"));
     ASSERT_TRUE(usage->deleteUsage(text("CAD")));
     EXPECT_EQ(peaks(), "Sim 1/0");
     EXPECT_EQ(usage->reduce(now)->sessions, 1);
     EXPECT_EQ(load().sums().at(0).peak, 1);
-    EXPECT_EQ(table(file).leftOver, 0);
+    EXPECT_EQ(table(file).added.old.left, 0);
     EXPECT_TRUE(load().isGap(kFirstOfJune, kFirstOfJune + 9 * metering::kDayMs, {text("CAD")}));
 }
 
