@@ -282,11 +282,10 @@ bool Reader::isFull()
 Bundle Reader::take()
 {
     if (m_usedOldCiphers) {
-        m_bundle.problems.push_back(
-            {QStringLiteral("old-encryption"),
-             Text::tr(
-                 "The file is encrypted with an insecure cipher that current software rejects"),
-             Text::tr("Export it again with AES-256")});
+        m_bundle.problems.push_back({QStringLiteral("old-encryption"),
+                                     Text::tr("The file is encrypted with an outdated cipher. "
+                                              "Quorate can read it, but other software may not"),
+                                     Text::tr("Export it again with AES-256")});
     }
     const bool isNothing = m_bundle.certificates.empty() && m_bundle.keys.empty();
     if (isNothing && m_bundle.problems.empty()) {

@@ -56,6 +56,8 @@ public:
     /// Starts automatic scans: one soon, then every six hours and when the clusters or their nodes
     /// change.
     virtual void watch() = 0;
+    /// The board is out of date: says so at once, and scans again.
+    virtual void rescan() = 0;
 
 Q_SIGNALS:
     void changed();

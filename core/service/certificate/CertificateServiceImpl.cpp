@@ -106,7 +106,7 @@ void CertificateServiceImpl::scan()
     m_scannedNodes.clear();
     for (const ClusterId& id : request.clusters) {
         if (const ClusterService* cluster = m_clusters.service(id)) {
-            m_scannedNodes[id] = cluster->clusterFile().nodes;
+            m_scannedNodes[id] = {cluster->clusterFile().nodes, cluster->status()->nodesReachable};
         }
     }
     for (const QString& endpoint : endpoints()) {
@@ -150,7 +150,8 @@ void CertificateServiceImpl::rescanIfNodesChanged(const ClusterId& id)
     const ClusterService* cluster = m_clusters.service(id);
     const auto scanned = m_scannedNodes.find(id);
     if (cluster != nullptr && scanned != m_scannedNodes.end()
-        && scanned->second != cluster->clusterFile().nodes) {
+        && scanned->second
+               != std::pair(cluster->clusterFile().nodes, cluster->status()->nodesReachable)) {
         m_scannedNodes.erase(scanned);
         rescan();
     }

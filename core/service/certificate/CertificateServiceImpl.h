@@ -31,11 +31,10 @@ public:
     [[nodiscard]] Result<void>
     setAuthorities(const std::vector<certificate::Certificate>& authorities) override;
     void watch() override;
+    void rescan() override;
 
 private:
     void scan();
-    /// The board no longer covers everything: says so at once, and scans again.
-    void rescan();
     void rescanIfNodesChanged(const ClusterId& id);
     void publish(BoardPtr board);
     /// Adds what the last scan knew about the endpoints that `board` could not check.
@@ -48,7 +47,8 @@ private:
     BoardPtr m_lastScan = m_board;             ///< never partial
     std::vector<Resolver<BoardPtr>> m_waiting; ///< callers waiting for the current scan
     bool m_isOutdated = false;                 ///< the current scan must be repeated
-    std::map<ClusterId, std::vector<ClusterFileNode>> m_scannedNodes;
+    /// With the number of nodes that responded.
+    std::map<ClusterId, std::pair<std::vector<ClusterFileNode>, int>> m_scannedNodes;
     QTimer m_watch;
 };
 

@@ -354,6 +354,12 @@ Async<ExchangeProgress> ExchangeServiceImpl::watchFor(const ClusterId& cluster,
     target.isByHand = pair.id == QLatin1String(kByHand);
     auto* watch = new SiteWatch(m_clusters, *m_context.clock, std::move(target), this);
     connect(watch, &SiteWatch::progressed, this, &ExchangeService::progressed);
+    connect(watch, &SiteWatch::progressed, this,
+            [this, served = 0](const ExchangeProgress& now) mutable {
+                if (std::exchange(served, now.done()) != now.done()) {
+                    m_certificates.rescan();
+                }
+            });
     const Resolver<ExchangeProgress> out;
     deliver(watch->start(), this, [this, cluster, out](Result<ExchangeProgress> end) {
         if (end) {

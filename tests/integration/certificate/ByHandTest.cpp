@@ -108,12 +108,19 @@ TEST_F(ByHand, TheFilesAreReadyAndTheEndpointsWatchedUntilTheyServeIt)
             << each;
     }
 
+    ASSERT_TRUE(test::waitFor(certificates.look()));
     nginx.reset(); // a person does it
     nginx = std::make_unique<test::ChildProcess>();
     serve(*nginx, folder + text("/certificate.pem"), folder + text("/key.pem"));
     const auto end = test::waitFor(applied, Seconds(20));
     ASSERT_TRUE(end);
     EXPECT_TRUE(end->isComplete());
+    EXPECT_TRUE(test::waitUntil([&] {
+        return std::ranges::any_of(
+            certificates.board()->rows, [&](const certificate::BoardRow& row) {
+                return !row.chain.empty() && row.chain.front().sha256 == end->sha256;
+            });
+    })) << "the list follows each endpoint that changes";
 
     test::Canary canary;
     canary.watch(text("the key"), shelf.folder().read(text("hand/key.pem")).split('\n').at(1));
@@ -181,6 +188,19 @@ TEST_F(ByHand, AKnownProblemOutlastsAFailedCheck)
     const auto shown = summarize(certificates.board()->rows, clock->now());
     EXPECT_EQ(shown.untrusted, 1);
     EXPECT_EQ(shown.checked, 0);
+}
+
+TEST_F(ByHand, TheListIsCheckedAgainWhenANodeFailsOrReturns)
+{
+    auto& cluster = clusters.at(0);
+    certificates.watch();
+    ASSERT_TRUE(test::waitFor(certificates.look()));
+    ClusterStatus status = *cluster.status();
+    cluster.setStatus(status);
+    EXPECT_EQ(certificates.board()->waiting, 0);
+    --status.nodesReachable;
+    cluster.setStatus(status);
+    EXPECT_GT(certificates.board()->waiting, 0);
 }
 
 TEST_F(ByHand, ARemovedNodeLeavesTheList)
