@@ -1476,8 +1476,8 @@
         <translation>Entfernung eines Mitglieds</translation>
     </message>
     <message>
-        <source>If a pool name is misspelt, correct the file and import it again. Then delete the usage of the misspelt pool on the Pools tab.</source>
-        <translation>Falls ein Poolname falsch geschrieben ist, korrigieren Sie die Datei und importieren Sie sie erneut. Löschen Sie danach auf der Registerkarte „Pools“ die Nutzungsdaten des falsch geschriebenen Pools.</translation>
+        <source>If a pool name is misspelt, correct the file and import it again, or delete the usage of the misspelt pool on the Pools tab.</source>
+        <translation>Falls ein Poolname falsch geschrieben ist, korrigieren Sie die Datei und importieren Sie sie erneut, oder löschen Sie auf der Registerkarte „Pools“ die Nutzung des falsch geschriebenen Pools.</translation>
     </message>
 </context>
 <context>
@@ -2012,10 +2012,6 @@
     <message>
         <source>Split the file</source>
         <translation>Teilen Sie die Datei auf</translation>
-    </message>
-    <message>
-        <source>The file is encrypted with an insecure cipher that current software rejects</source>
-        <translation>Die Datei ist mit einem unsicheren Verfahren verschlüsselt, das aktuelle Software ablehnt</translation>
     </message>
     <message>
         <source>Export it again with AES-256</source>
@@ -18062,10 +18058,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Der Pool „%1“ enthält weder Sitzungen noch Ablehnungen</translation>
     </message>
     <message>
-        <source>Pool &quot;%1&quot; has %2 and %3 from %4 to %5</source>
-        <translation>Der Pool „%1“ enthält %2 und %3 vom %4 bis zum %5</translation>
-    </message>
-    <message>
         <source>Deleting its usage cannot be undone</source>
         <translation>Das Löschen seiner Nutzungsdaten kann nicht rückgängig gemacht werden</translation>
     </message>
@@ -18086,14 +18078,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Für „%1“ sind keine Nutzungsdaten gespeichert</translation>
     </message>
     <message numerus="yes">
-        <source>%n rows of the earlier version of this file are no longer in it, but they are still stored and counted</source>
-        <comment>%n row of the earlier version of this file is no longer in it, but it is still stored and counted</comment>
-        <translation>
-            <numerusform>%n Zeile der früheren Version dieser Datei ist nicht mehr darin enthalten, bleibt aber gespeichert und wird weiter gezählt</numerusform>
-            <numerusform>%n Zeilen der früheren Version dieser Datei sind nicht mehr darin enthalten, bleiben aber gespeichert und werden weiter gezählt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n rows have no end time, so their licences count as in use until an end time is imported</source>
         <comment>%n row has no end time, so its licence counts as in use until an end time is imported</comment>
         <translation>
@@ -18110,20 +18094,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die Nutzungsdaten von „%1“ wurden gelöscht</translation>
     </message>
     <message>
-        <source>If the earlier version was wrong, delete the usage of each affected pool on the Pools tab, then import its files again</source>
-        <translation>Falls die frühere Version falsch war, löschen Sie auf der Registerkarte „Pools“ die Nutzungsdaten jedes betroffenen Pools und importieren Sie danach dessen Dateien erneut</translation>
-    </message>
-    <message>
         <source>%1 was a member and must be reset before it rejoins. Quorate cannot verify the reset.</source>
         <translation>%1 war Mitglied und muss vor dem erneuten Beitritt zurückgesetzt werden. Quorate kann das nicht prüfen.</translation>
-    </message>
-    <message>
-        <source>Warning: %1</source>
-        <translation>Warnung: %1</translation>
-    </message>
-    <message>
-        <source>If the earlier version was wrong, run quoratectl meter pools POOL --delete-usage for each affected pool, then import its files again</source>
-        <translation>Falls die frühere Version falsch war, führen Sie für jeden betroffenen Pool quoratectl meter pools POOL --delete-usage aus und importieren Sie danach dessen Dateien erneut</translation>
     </message>
     <message>
         <source>--delete-usage requires a pool and cannot be combined with --licences, --delete or --from</source>
@@ -18136,6 +18108,66 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Show, set or remove the number of licences in each pool, or delete a pool&apos;s usage</source>
         <translation>Anzahl der Lizenzen je Pool anzeigen, festlegen oder entfernen oder die Nutzungsdaten eines Pools löschen</translation>
+    </message>
+    <message>
+        <source>The file is encrypted with an outdated cipher. Quorate can read it, but other software may not</source>
+        <translation>Die Datei ist mit einem veralteten Verfahren verschlüsselt. Quorate kann sie lesen, andere Software möglicherweise nicht</translation>
+    </message>
+    <message>
+        <source>Pool &quot;%1&quot; has %2 and %3 (first on %4, last on %5)</source>
+        <translation>Der Pool „%1“ hat %2 und %3 (zuerst am %4, zuletzt am %5)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows of the earlier version of this file were removed</source>
+        <comment>%n row of the earlier version of this file was removed</comment>
+        <translation>
+            <numerusform>%n Zeile der früheren Version dieser Datei wurde entfernt</numerusform>
+            <numerusform>%n Zeilen der früheren Version dieser Datei wurden entfernt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If you changed or removed rows of %1, the old rows are still counted. Quorate cannot identify them, because other files have rows for the same time</source>
+        <translation>Falls Sie Zeilen von %1 geändert oder entfernt haben, werden die alten Zeilen weiterhin gezählt. Quorate kann sie nicht zuordnen, weil andere Dateien Zeilen für dieselbe Zeit enthalten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows of %1 from the earlier version of this file were changed or removed, but they are still counted</source>
+        <comment>%n row of %1 from the earlier version of this file was changed or removed, but it is still counted</comment>
+        <translation>
+            <numerusform>%n Zeile von %1 aus der früheren Version dieser Datei wurde geändert oder entfernt, wird aber weiterhin gezählt</numerusform>
+            <numerusform>%n Zeilen von %1 aus der früheren Version dieser Datei wurden geändert oder entfernt, werden aber weiterhin gezählt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rows of the earlier version that are no longer in this file will be removed</source>
+        <translation>Zeilen der früheren Version, die diese Datei nicht mehr enthält, werden entfernt</translation>
+    </message>
+    <message>
+        <source>Rows that were imported from this path before are kept, even if you have since changed them</source>
+        <translation>Zeilen, die früher von diesem Pfad importiert wurden, bleiben erhalten, auch wenn Sie sie seither geändert haben</translation>
+    </message>
+    <message>
+        <source>To correct such a pool, delete its usage on the Pools tab, then import its files again</source>
+        <translation>Um einen solchen Pool zu korrigieren, löschen Sie seine Nutzung auf der Registerkarte „Pools“ und importieren Sie danach seine Dateien erneut</translation>
+    </message>
+    <message>
+        <source>To remove the old rows, import the file again and select &quot;Replace the earlier version of this file&quot;</source>
+        <translation>Um die alten Zeilen zu entfernen, importieren Sie die Datei erneut und wählen Sie „Frühere Version dieser Datei ersetzen“</translation>
+    </message>
+    <message>
+        <source>%1: refused, no changes were made</source>
+        <translation>%1: abgelehnt, es wurde nichts geändert</translation>
+    </message>
+    <message>
+        <source>remove the rows that the table had at its last import and no longer has</source>
+        <translation>die Zeilen entfernen, die die Tabelle beim letzten Import hatte und nicht mehr enthält</translation>
+    </message>
+    <message>
+        <source>To correct such a pool, run quoratectl meter pools POOL --delete-usage, then import its files again</source>
+        <translation>Um einen solchen Pool zu korrigieren, führen Sie quoratectl meter pools POOL --delete-usage aus und importieren Sie danach seine Dateien erneut</translation>
+    </message>
+    <message>
+        <source>To remove the old rows, repeat the command with --remove-old-rows</source>
+        <translation>Um die alten Zeilen zu entfernen, wiederholen Sie den Befehl mit --remove-old-rows</translation>
     </message>
 </context>
 <context>
@@ -19918,6 +19950,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Replace earlier import</source>
         <translation>Früheren Import ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace the earlier version of this file</source>
+        <translation>Frühere Version dieser Datei ersetzen</translation>
     </message>
 </context>
 <context>

@@ -403,7 +403,7 @@ void ActivationsPage::mend()
 
 void ActivationsPage::onChanged(const Text& what, const Result<int>& done)
 {
-    showOutcome(*m_notice, what, done.has_value());
+    showOutcome(*m_notice, what, done);
     m_hadGap = false;
     m_nodes.askSoon();
     refresh();

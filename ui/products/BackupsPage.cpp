@@ -188,7 +188,7 @@ void BackupsPage::carryOut(const service::Change& change, const QString& action)
 {
     askChange(m_context, this, {cluster()->status()->identity.id, change, action},
               [this, title = change.title](const Result<int>& done) {
-                  showOutcome(*m_notice, title, done.has_value());
+                  showOutcome(*m_notice, title, done);
                   m_backups.askSoon();
                   refresh();
               });

@@ -365,7 +365,7 @@ void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix
               [this, asked = cluster(), wish, name, title = fix.title](const Result<int>& done) {
                   m_candidates.askSoon();
                   if (!done || asked != cluster()) {
-                      showOutcome(*m_notice, title, done.has_value());
+                      showOutcome(*m_notice, title, done);
                       return;
                   }
                   m_postponed = wish;
@@ -395,7 +395,7 @@ void MembersPage::confirm(const service::MemberWish& wish)
                 m_notice->setNotice(Glyph::None, Tone::Plain, {});
                 askChange(m_context, this, {cluster()->status()->identity.id, change, action},
                           [this, title = change.title](const Result<int>& done) {
-                              showOutcome(*m_notice, title, done.has_value());
+                              showOutcome(*m_notice, title, done);
                               m_candidates.askSoon();
                           });
             });

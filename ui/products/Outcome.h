@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Result.h"
 #include "ui/common/widget/Notices.h"
 
 namespace quorate::ui {
@@ -8,11 +9,15 @@ namespace quorate::ui {
 inline constexpr auto kOutcomeProperty = "outcome";
 
 /// Shows on a page whether the change with this title succeeded.
-inline void showOutcome(NoticeBar& notice, const Text& title, bool isDone)
+inline void showOutcome(NoticeBar& notice, const Text& title, const Result<int>& done)
 {
-    notice.setNotice(
-        isDone ? Glyph::Check : Glyph::Cross, isDone ? Tone::Ok : Tone::Bad,
-        (isDone ? Text::tr("%1: done") : Text::tr("%1: failed")).arg(title).translated());
+    const bool isDone = done.has_value();
+    notice.setNotice(isDone ? Glyph::Check : Glyph::Cross, isDone ? Tone::Ok : Tone::Bad,
+                     (isDone ? Text::tr("%1: done").arg(title)
+                      : done.error().kind == ErrorKind::Precondition
+                          ? Text::tr("%1: refused, no changes were made").arg(title)
+                          : Text::tr("%1: failed").arg(title))
+                         .translated());
     notice.setProperty(kOutcomeProperty, notice.text());
 }
 

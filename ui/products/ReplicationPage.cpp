@@ -172,7 +172,7 @@ void ReplicationPage::carryOut(const service::Change& change, const QString& act
 {
     askChange(m_context, this, {cluster()->status()->identity.id, change, action},
               [this, title = change.title](const Result<int>& done) {
-                  showOutcome(*m_notice, title, done.has_value());
+                  showOutcome(*m_notice, title, done);
                   m_states.askSoon();
               });
 }

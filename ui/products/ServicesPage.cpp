@@ -317,7 +317,7 @@ void ServicesPage::askRedeploy(const product::ServiceId& service)
     askChange(m_context, this, {id, change, tr("Redeploy")},
               [this, id, title](const Result<int>& done) {
                   if (cluster() != nullptr && cluster()->status()->identity.id == id) {
-                      showOutcome(*m_notice, title, done.has_value());
+                      showOutcome(*m_notice, title, done);
                       m_hadError = false;
                   }
                   m_inventory.askSoon();

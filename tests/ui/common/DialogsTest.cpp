@@ -207,6 +207,15 @@ TEST_F(RealDialogs, OneAtATimeAndNoneAfterTheFacadeIsGone)
     EXPECT_EQ(closed, 1);
 }
 
+TEST_F(RealDialogs, AWrongPasswordIsSelectedSoThatTypingReplacesIt)
+{
+    dialogs->askText({.secret = true, .problem = [](const QString&) { return text("Wrong"); }}, {});
+    auto* field = window.findChild<QLineEdit*>(text("textField"));
+    field->setText(text("guess"));
+    button("acceptButton")->click();
+    EXPECT_TRUE(field->hasSelectedText());
+}
+
 TEST_F(RealDialogs, TextAndChoicesAndFiles)
 {
     QString typed;

@@ -329,7 +329,8 @@ TEST_F(Services, AnOutcomeIsClearedWhenTheNextChangeStarts)
 {
     openShop();
     auto& notice = *find<NoticeBar>("servicesNotice");
-    showOutcome(notice, test::text("Redeploy"), false);
+    showOutcome(notice, test::text("Redeploy"), fail(ErrorKind::Precondition, {}, {}));
+    EXPECT_EQ(notice.text(), test::text("Redeploy: refused, no changes were made"));
     Q_EMIT clusters->at(0).changeProgressed({.steps = 1, .ended = true});
     EXPECT_FALSE(notice.text().isEmpty());
     Q_EMIT clusters->at(0).changeProgressed({.steps = 1});

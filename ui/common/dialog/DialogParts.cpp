@@ -248,6 +248,11 @@ void PlainDialog::done(int result)
         return;
     }
     m_notice->setNotice(Glyph::Cross, Tone::Bad, problem);
+    if (auto* field = findChild<QLineEdit*>();
+        field != nullptr && field->echoMode() == QLineEdit::Password) {
+        field->selectAll(); // it cannot be corrected unseen
+        field->setFocus();
+    }
     PageScroll::letGrow(m_notice);
     adjustSize();
 }
