@@ -348,7 +348,7 @@ Result<Sheet> activitySheet(const UsageReport& report, int field)
                 .count = rows.size()};
     addColumn(sheet, usage.names().nameOf(field), usage.names().titleOf(field));
     addColumn(sheet, QStringLiteral("sessions"), Text::tr("Sessions"));
-    addColumn(sheet, QStringLiteral("hours"), Text::tr("Hours"));
+    addColumn(sheet, QStringLiteral("hours"), Text::tr("Licence hours"));
     sheet.row = [rows = std::move(rows)](std::size_t row) {
         const auto& [name, of] = rows[row];
         return QVariantList{name, of.sessions, hoursOf(of)};
@@ -395,7 +395,7 @@ Result<Sheet> hostsSheet(const UsageReport& report)
     addColumn(sheet, QStringLiteral("host"), Text::tr("Host"));
     addColumn(sheet, QStringLiteral("users"), Text::tr("Users"));
     addColumn(sheet, QStringLiteral("sessions"), Text::tr("Sessions"));
-    addColumn(sheet, QStringLiteral("hours"), Text::tr("Hours"));
+    addColumn(sheet, QStringLiteral("hours"), Text::tr("Licence hours"));
     addColumn(sheet, QStringLiteral("peak"), Text::tr("Peak"));
     sheet.row = [hosts = std::move(hosts)](std::size_t row) {
         const Host& of = hosts[row];

@@ -26,7 +26,7 @@
 namespace quorate::store {
 namespace {
 
-/// Followed by [PATH,SETTINGS,FIRST START,LAST START,POOL]. The value is the number of rows.
+/// Followed by [PATH,SETTINGS,FIRST START,LAST START,END,POOL]. The value is the number of rows.
 constexpr QStringView kExportPrefix = u"rows/";
 
 using RowCounts = std::map<QString, qint64>; ///< by pool
@@ -34,7 +34,8 @@ using DayVisitor = std::function<Result<void>(UsageKind, qint64, const metering:
 
 QString exportFact(const ExportRows& table, const QString& pool)
 {
-    const QJsonArray parts{table.path, table.settings, table.starts.from, table.starts.until, pool};
+    const QJsonArray parts{table.path,         table.settings, table.starts.from,
+                           table.starts.until, table.end,      pool};
     return kExportPrefix.toString()
            + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
 }
@@ -60,18 +61,26 @@ Result<void> replaceExport(UsageDatabase& database, const ExportRows& old, const
     return done;
 }
 
-metering::Span startsIn(const metering::Reading& reading)
+/// The latest time that a row states.
+qint64 lastTimeOf(const metering::Sessions& rows, std::size_t at)
 {
-    metering::Span starts{metering::kNever, 0};
+    return rows.end(at) == metering::kNever ? rows.start(at) : rows.end(at);
+}
+
+/// Fills only `starts` and `end`.
+ExportRows periodOf(const metering::Reading& reading)
+{
+    ExportRows period{.starts = {metering::kNever, 0}};
     for (const metering::Days* days : {&reading.sessions, &reading.denials}) {
         for (const auto& day : *days) {
             for (std::size_t at = 0; at < day.second.size(); ++at) {
-                const qint64 start = day.second.start(at);
-                starts = {std::min(starts.from, start), std::max(starts.until, start)};
+                period.starts.from = std::min(period.starts.from, day.second.start(at));
+                period.starts.until = std::max(period.starts.until, day.second.start(at));
+                period.end = std::max(period.end, lastTimeOf(day.second, at));
             }
         }
     }
-    return starts;
+    return period;
 }
 
 /// Includes the empty name of rows without a product.
@@ -145,8 +154,6 @@ metering::Comparison comparedDay(const TableImport& table, UsageKind kind, qint6
                                                          : metering::Sessions(stored.base()));
 }
 
-/// The earlier version's period becomes unknown until the new one is stored. A pool that loses its
-/// last row, such as a misspelt one, no longer covers any period.
 Result<void> removeOldRows(UsageDatabase& database, const TableImport& table, metering::Span starts,
                            const std::set<QString>& pools)
 {
@@ -164,24 +171,41 @@ Result<void> removeOldRows(UsageDatabase& database, const TableImport& table, me
                    ? Result<void>()
                    : UsageDays(database).writeDay(kind, day, metering::sorted(rows.present));
     };
-    auto done = visitDays(database, starts, remove);
-    const auto left =
-        done ? storedRows(database, {0, metering::kNever - 1}, *table.names) : fail(done.error());
-    if (!left) {
-        return fail(left.error());
-    }
-    const auto sums = database.number(QStringLiteral("SELECT count(*) FROM meter_sums"));
-    done = sums.map([](qint64 /*count*/) {});
+    return visitDays(database, starts, remove);
+}
+
+/// The earlier version no longer covers its period. Only the time of the remaining rows stays
+/// known.
+Result<void> forgetPeriod(UsageDatabase& database, const ExportRows& earlier,
+                          const metering::Names& names)
+{
+    const metering::Span period{earlier.starts.from, earlier.end};
+    std::map<QString, std::vector<metering::Span>> known;
+    const auto collect = [&](UsageKind /*kind*/, qint64 /*day*/, const metering::Sessions& rows) {
+        std::map<quint32, metering::Span> byId;
+        for (std::size_t at = 0; at < rows.size(); ++at) {
+            metering::Span& span = byId.try_emplace(rows.name(metering::field::Pool, at),
+                                                    metering::Span{metering::kNever, 0})
+                                       .first->second;
+            span = {std::min(span.from, rows.start(at)),
+                    std::max(span.until, lastTimeOf(rows, at))};
+        }
+        for (const auto& pool : byId) {
+            auto& spans = known[names.text(metering::field::Pool, pool.first)];
+            spans = metering::joined(spans, pool.second);
+        }
+        return Result<void>();
+    };
+    auto done = visitDays(database, period, collect);
     PoolSpans covers(database);
-    for (const QString& pool : pools) {
-        const bool isEmptied = done && *sums == 0 && !left->contains(pool);
-        done = done ? covers.cut(pool, isEmptied ? metering::Span{0, metering::kNever} : starts)
-                    : done;
+    for (const auto& pool : earlier.rows) {
+        done = done ? covers.cut(pool.first, period, known[pool.first]) : done;
     }
-    UsageNames names(database);
-    return done.and_then([&covers] { return covers.all(); }).and_then([&](const auto& spans) {
-        return UsageSources(database, names).setSpans(spans);
-    });
+    UsageNames table(database);
+    UsageSources sources(database, table);
+    return done.and_then([&] { return sources.forgetCaveats(earlier.path, period); })
+        .and_then([&covers] { return covers.all(); })
+        .and_then([&sources](const auto& spans) { return sources.setSpans(spans); });
 }
 
 /// Takes the rows that it removes off `earlier`.
@@ -215,17 +239,17 @@ Result<OldRows> handleOldRows(UsageDatabase& database, const TableImport& table,
             old.areMixed = old.areMixed || !isSole;
         }
     }
-    const auto removed = removable.empty()
-                             ? Result<void>()
-                             : removeOldRows(database, table, earlier.starts, removable);
-    return removed.map([&old] { return old; });
+    auto done = removable.empty() ? Result<void>()
+                                  : removeOldRows(database, table, earlier.starts, removable);
+    done = done && table.removesOldRows ? forgetPeriod(database, earlier, *table.names) : done;
+    return done.map([&old] { return old; });
 }
 
 } // namespace
 
 bool ExportRows::isEditedIn(const metering::Reading& preview) const
 {
-    const metering::Span now = startsIn(preview);
+    const metering::Span now = periodOf(preview).starts;
     const bool isWhole = preview.rows < metering::Preview::kRowsMax;
     const bool isShorter = now.from > starts.from + metering::kDayMs
                            || (isWhole && now.until < starts.until - metering::kDayMs);
@@ -247,12 +271,12 @@ Result<std::vector<ExportRows>> exportRows(UsageDatabase& database)
         const QJsonArray parts = QJsonDocument::fromJson(fact.toUtf8()).array();
         auto table = std::ranges::find(all, parts.at(0).toString(), &ExportRows::path);
         if (table == all.end()) {
-            table =
-                all.insert(table, {.path = parts.at(0).toString(),
-                                   .settings = parts.at(1).toObject(),
-                                   .starts = {parts.at(2).toInteger(), parts.at(3).toInteger()}});
+            table = all.insert(table, {.path = parts.at(0).toString(),
+                                       .settings = parts.at(1).toObject(),
+                                       .starts = {parts.at(2).toInteger(), parts.at(3).toInteger()},
+                                       .end = parts.at(4).toInteger()});
         }
-        table->rows[parts.at(4).toString()] = facts->value(1).toLongLong();
+        table->rows[parts.last().toString()] = facts->value(1).toLongLong();
     }
     return all;
 }
@@ -266,7 +290,8 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
     }
     const auto found = std::ranges::find(*all, table.path, &ExportRows::path);
     const ExportRows earlier = found == all->end() ? ExportRows() : *found;
-    const metering::Span starts = startsIn(*table.reading);
+    const ExportRows period = periodOf(*table.reading);
+    const metering::Span starts = period.starts;
     // A rolling export begins and ends later than the one before it.
     const bool isSamePeriod =
         starts.until == earlier.starts.until
@@ -289,6 +314,8 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
     next.starts = old->pools.isEmpty() ? starts
                                        : metering::Span{std::min(starts.from, next.starts.from),
                                                         std::max(starts.until, next.starts.until)};
+    next.end =
+        table.removesOldRows && old->pools.isEmpty() ? period.end : std::max(period.end, next.end);
     return replaceExport(database, earlier, next).and_then([&old] { return old; });
 }
 

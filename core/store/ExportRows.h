@@ -26,6 +26,7 @@ struct ExportRows {
     QString path{};
     QJsonObject settings{};           ///< as PastImport::settings
     metering::Span starts{};          ///< of the first and the last row
+    qint64 end = 0;                   ///< the latest time in any row
     std::map<QString, qint64> rows{}; ///< by pool
 
     /// Whether `preview` is very likely a new version of this table, and not another export.

@@ -169,7 +169,8 @@ Result<void> PoolSpans::remove(const QString& pool, const QStringList& others,
     return done;
 }
 
-Result<void> PoolSpans::cut(const QString& pool, metering::Span gone)
+Result<void> PoolSpans::cut(const QString& pool, metering::Span gone,
+                            const std::vector<metering::Span>& kept)
 {
     return read().and_then([&](Facts facts) {
         const std::vector<metering::Span>& old = facts.spans[kPoolOwner + pool];
@@ -182,6 +183,7 @@ Result<void> PoolSpans::cut(const QString& pool, metering::Span gone)
                 left.push_back({std::max(span.from, gone.until), span.until});
             }
         }
+        joinInto(left, kept);
         return replace(kPoolOwner + pool, old, left);
     });
 }

@@ -29,8 +29,9 @@ public:
     /// Leaves `pool` without any period. What covered every pool now covers only `others`.
     [[nodiscard]] Result<void> remove(const QString& pool, const QStringList& others,
                                       const std::vector<metering::Span>& before);
-    /// Takes `gone` out of the periods that tables and lists gave the pool.
-    [[nodiscard]] Result<void> cut(const QString& pool, metering::Span gone);
+    /// Takes `gone`, except `kept`, out of the periods that tables and lists gave the pool.
+    [[nodiscard]] Result<void> cut(const QString& pool, metering::Span gone,
+                                   const std::vector<metering::Span>& kept);
     [[nodiscard]] Result<void> clear();
 
 private:

@@ -144,21 +144,35 @@ TextList oldRowsNotes(const OldRows& old)
     return notes;
 }
 
-Text openRowsNote(const metering::Reading& reading)
+TextList endTimeNotes(const metering::Reading& reading, qint64 now)
 {
+    constexpr qint64 kZoneMarginMs = 2 * metering::kDayMs; // allows for a wrong time zone
     qint64 open = 0;
+    qint64 late = 0;
     for (const auto& [number, day] : reading.sessions) {
         for (std::size_t at = 0; at < day.size(); ++at) {
-            open += day.end(at) == metering::kNever ? 1 : 0;
+            const bool isOpen = day.end(at) == metering::kNever;
+            open += isOpen ? 1 : 0;
+            late += (isOpen ? day.start(at) : day.end(at)) - kZoneMarginMs > now ? 1 : 0;
         }
     }
-    return open == 0 || reading.kind != QLatin1String("table")
-               ? Text()
-               : Text::tr("%n rows have no end time, so their licences count as in use until an "
-                          "end time is imported",
-                          "%n row has no end time, so its licence counts as in use until an end "
-                          "time is imported",
-                          open);
+    TextList notes;
+    if (late > 0) {
+        notes.append(Text::tr("%n rows have a time in the future. Check the file for mistyped "
+                              "dates, which distort the peaks and the period that it covers",
+                              "%n row has a time in the future. Check the file for a mistyped "
+                              "date, which distorts the peaks and the period that it covers",
+                              late));
+    }
+    if (open > 0 && reading.kind == QLatin1String("table")) {
+        notes.append(
+            Text::tr("%n rows have no end time, so their licences count as in use until an "
+                     "end time is imported",
+                     "%n row has no end time, so its licence counts as in use until an end "
+                     "time is imported",
+                     open));
+    }
+    return notes;
 }
 
 Result<void> checkPreview(UsageStore& store, const PastImport& file,
@@ -187,7 +201,7 @@ Result<void> checkPreview(UsageStore& store, const PastImport& file,
 }
 
 Result<ImportedFile> importFile(UsageStore& store, const QString& path,
-                                metering::ReadOptions options, UsageUndo* undo)
+                                metering::ReadOptions options, UsageUndo* undo, qint64 now)
 {
     QFile file(path);
     const auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered);
@@ -228,9 +242,7 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         reading->notes.append(
             Text::tr("%n duplicate rows were ignored", "%n duplicate row was ignored", repeated));
     }
-    if (const Text open = openRowsNote(*reading); !open.isEmpty()) {
-        reading->notes.append(open);
-    }
+    reading->notes += endTimeNotes(*reading, now);
     using Outcome = ImportedFile::Outcome;
     const Outcome outcome = !hasUsage                 ? Outcome::Nothing
                             : reading->unreadable > 0 ? Outcome::Partial

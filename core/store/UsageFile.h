@@ -22,14 +22,15 @@ struct ImportedFile {
 
 /// Says what became of the rows of a table's earlier version; empty if there were none.
 [[nodiscard]] TextList oldRowsNotes(const OldRows& old);
-/// Says how many rows of a table have no end time; empty if none. An import has it as a note.
-[[nodiscard]] Text openRowsNote(const metering::Reading& reading);
+/// Says how many rows end after `now` or not at all. An import has these as notes.
+[[nodiscard]] TextList endTimeNotes(const metering::Reading& reading, qint64 now);
 /// Reads a file of usage, with the column mappings that the store remembers, and stores it.
 /// Fails with "counted-twice" if an earlier import of this file read its rows differently and is
 /// not replaced, and with "overlaps-other-file" if another file had them in another time zone.
 [[nodiscard]] Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                                               metering::ReadOptions options,
-                                              UsageUndo* undo = nullptr);
+                                              UsageUndo* undo = nullptr,
+                                              qint64 now = metering::kNever);
 
 /// Fails with "overlaps-other-file" if rows in the preview of `file` were imported in another time
 /// zone. Writes nothing. A log that is longer than a table's preview is not checked.

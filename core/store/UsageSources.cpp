@@ -206,8 +206,8 @@ Result<void> UsageSources::forgetPool(const QString& pool, const QStringList& ot
     }
     return done;
 }
-/// A corrected or longer version of a file replaces what its earlier version left out.
-Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
+
+Result<void> UsageSources::forgetCaveats(const QString& source, Span span)
 {
     const auto known = caveats();
     if (!known) {
@@ -215,12 +215,18 @@ Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span spa
     }
     Result<void> done;
     for (const metering::Caveat& old : *known) {
-        if (done && old.source == reading.source && old.from >= span.from
-            && old.until <= span.until) {
+        if (done && old.source == source && old.from >= span.from && old.until <= span.until) {
             done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
                                   {caveatFact(old)});
         }
     }
+    return done;
+}
+
+/// A corrected or longer version of a file replaces what its earlier version left out.
+Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
+{
+    Result<void> done = forgetCaveats(reading.source, span);
     std::vector<metering::Caveat> news = reading.caveats;
     std::erase_if(news, metering::isSilence);
     if (reading.unreadable > 0) {

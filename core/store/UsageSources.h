@@ -32,6 +32,8 @@ public:
     [[nodiscard]] Result<std::vector<metering::Caveat>> caveats();
     /// Deletes the file's caveats that begin on the days of `reading`.
     [[nodiscard]] Result<void> forgetCaveats(const metering::Reading& reading);
+    /// Deletes the caveats of the file at `source` that lie within `span`.
+    [[nodiscard]] Result<void> forgetCaveats(const QString& source, metering::Span span);
     /// Deletes the pool's spans and caveats. `others` are the pools that still have usage.
     [[nodiscard]] Result<void> forgetPool(const QString& pool, const QStringList& others);
     [[nodiscard]] Result<std::map<QString, metering::Columns>> columnsOf();

@@ -73,7 +73,7 @@ SnapshotTableModel<ImportRow>* fillImportTable(TableView* view, const QStringLis
 }
 
 /// Whether the file was imported before, how many rows can be read, and what was assumed.
-QString previewWords(const ImportController& controller)
+QString previewWords(const ImportController& controller, const TextList& endTimes)
 {
     const metering::Reading& reading = controller.preview()->reading;
     TextList parts{controller.repeat()};
@@ -100,7 +100,7 @@ QString previewWords(const ImportController& controller)
         parts.append(
             Text::tr("%n rows will be rejected", "%n row will be rejected", reading.unreadable));
     }
-    parts.append(store::openRowsNote(reading));
+    parts += endTimes;
     return visibleText(Text::sentences(parts + reading.notes).translated());
 }
 
@@ -350,10 +350,12 @@ void ImportDialog::showProblems()
     } else if (!preview) {
         m_notice->setNotice(Glyph::Ring, Tone::Unknown, tr("Reading the file…"));
     } else if (!preview->error) {
+        const TextList endTimes =
+            store::endTimeNotes(preview->reading, m_context.clock.now().time_since_epoch().count());
         const bool isClean = preview->reading.unreadable == 0 && m_controller.canImport()
-                             && m_controller.repeat().isEmpty();
+                             && m_controller.repeat().isEmpty() && endTimes.isEmpty();
         m_notice->setNotice(isClean ? Glyph::Check : Glyph::Triangle,
-                            isClean ? Tone::Ok : Tone::Warn, previewWords(m_controller));
+                            isClean ? Tone::Ok : Tone::Warn, previewWords(m_controller, endTimes));
     } else if (const Error& why = *preview->error; why.code == QLatin1String("no-columns")) {
         m_notice->setNotice(Glyph::Ring, Tone::Accent,
                             tr("Select the columns that contain the start and end of each session. "

@@ -92,11 +92,12 @@ struct UndoableImport {
 };
 
 [[nodiscard]] Result<UndoableImport> import(const QString& place, const QString& path,
-                                            const metering::ReadOptions& options)
+                                            const metering::ReadOptions& options, qint64 now)
 {
     const auto undo = std::make_shared<store::UsageUndo>();
     const auto usage = UsageStore::open(place);
-    auto file = usage ? store::importFile(**usage, path, options, undo.get()) : fail(usage.error());
+    auto file =
+        usage ? store::importFile(**usage, path, options, undo.get(), now) : fail(usage.error());
     if (!file) {
         return fail(file.error());
     }
@@ -322,9 +323,8 @@ Async<ImportDefaults> MeteringController::importOptions()
 void MeteringController::importFile(const QString& path, const metering::ReadOptions& options)
 {
     deliver(m_pool.run<UndoableImport>(
-                [place = m_place, path, options](const std::stop_token&) {
-                    return import(place, path, options);
-                },
+                [place = m_place, path, options, now = m_clock.now().time_since_epoch().count()](
+                    const std::stop_token&) { return import(place, path, options, now); },
                 {}),
             this, [this, place = m_place](const Result<UndoableImport>& done) {
                 if (!done) {

@@ -219,7 +219,7 @@ SheetTableModel* makeSheetTableModel(report::UsageTable table, const metering::Z
         add("name", table == report::UsageTable::Hosts ? QObject::tr("Host") : QObject::tr("Name"),
             false);
         add("sessions", QObject::tr("Sessions"));
-        add("hours", QObject::tr("Hours"));
+        add("hours", QObject::tr("Licence hours"));
     }
     if (table == report::UsageTable::Hosts) {
         add("users", QObject::tr("Users"));

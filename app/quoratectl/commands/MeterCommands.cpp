@@ -173,7 +173,8 @@ void warnOfImportZone(const Arguments& arguments, UsageStore& store, const Readi
     }
     const auto store = openUsage(arguments);
     const auto file =
-        store ? store::importFile(**store, arguments.positional(0), *options) : fail(store.error());
+        store ? store::importFile(**store, arguments.positional(0), *options, nullptr, nowUtc())
+              : fail(store.error());
     if (!file) {
         return fail(file.error());
     }

@@ -135,6 +135,27 @@ TEST_F(DeletedUsage, OfAShortenedTableLeavesItsTimeUnknown)
                              kFirstOfJune + 15 * metering::kDayMs, {text("CAD")}));
 }
 
+TEST_F(DeletedUsage, OfAMistypedYearLeavesNoCoverageOrWarningBehind)
+{
+    const QByteArray good = row("a,CAD", "03") + row("b,Sim", "04");
+    const auto first = table(good + "c,CAD,2024-06-04 08:00,2059-06-04 09:00\nd,CAD,soon,\n");
+    EXPECT_TRUE(mentions(endTimeNotes(first.reading, kFirstOfJune + 9 * metering::kDayMs),
+                         "1 row has a time in the future"));
+    table(row("e,Sim", "20"), "later.csv");
+    options.removesOldRows = true;
+    EXPECT_EQ(table(good + row("c,CAD", "04")).added.old.removed, 1);
+    const metering::Usage all = load();
+    EXPECT_TRUE(all.caveats().empty());
+    EXPECT_LT(all.spans().back().until, kFirstOfJune + 20 * metering::kDayMs);
+    const auto isKnownOn = [&all](int day, const char* pool) {
+        const qint64 from = kFirstOfJune + (day - 1) * metering::kDayMs;
+        return !all.isGap(from, from + metering::kDayMs, {text(pool)});
+    };
+    EXPECT_FALSE(isKnownOn(12, "Sim"));
+    EXPECT_TRUE(isKnownOn(20, "Sim")) << "from the other file";
+    EXPECT_FALSE(isKnownOn(20, "CAD"));
+}
+
 TEST_F(DeletedUsage, NeverIncludesTheRowsOfAnotherFile)
 {
     table(row("a,CAD", "03") + row("b,CAD", "05"));
