@@ -1128,10 +1128,6 @@
         <translation>Sitzungen</translation>
     </message>
     <message>
-        <source>Hours</source>
-        <translation>Stunden</translation>
-    </message>
-    <message>
         <source>Users</source>
         <translation>Benutzer</translation>
     </message>
@@ -1478,6 +1474,10 @@
     <message>
         <source>If a pool name is misspelt, correct the file and import it again, or delete the usage of the misspelt pool on the Pools tab.</source>
         <translation>Falls ein Poolname falsch geschrieben ist, korrigieren Sie die Datei und importieren Sie sie erneut, oder löschen Sie auf der Registerkarte „Pools“ die Nutzung des falsch geschriebenen Pools.</translation>
+    </message>
+    <message>
+        <source>Licence hours</source>
+        <translation>Lizenzstunden</translation>
     </message>
 </context>
 <context>
@@ -8481,10 +8481,6 @@
         <translation>Nutzung nach %1</translation>
     </message>
     <message>
-        <source>Hours</source>
-        <translation>Stunden</translation>
-    </message>
-    <message>
         <source>Host connections</source>
         <translation>Hostverbindungen</translation>
     </message>
@@ -9107,7 +9103,7 @@
     </message>
     <message>
         <source>This run is working only on %1</source>
-        <translation>Dieser Lauf betrifft nur %1</translation>
+        <translation>Dieser Lauf arbeitet derzeit nur an %1</translation>
     </message>
     <message>
         <source>No further commands are being sent to the node</source>
@@ -18050,10 +18046,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Es wurde kein Mitglied entfernt. Prüfen Sie %1 und versuchen Sie es erneut</translation>
     </message>
     <message>
-        <source>%1 has already been removed. To finish, add %2 or another node to the cluster as soon as it is ready</source>
-        <translation>%1 wurde bereits entfernt. Fügen Sie zum Abschluss %2 oder einen anderen Knoten zum Cluster hinzu, sobald er bereit ist</translation>
-    </message>
-    <message>
         <source>Pool &quot;%1&quot; has no sessions or denials</source>
         <translation>Der Pool „%1“ enthält weder Sitzungen noch Ablehnungen</translation>
     </message>
@@ -18168,6 +18160,22 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>To remove the old rows, repeat the command with --remove-old-rows</source>
         <translation>Um die alten Zeilen zu entfernen, wiederholen Sie den Befehl mit --remove-old-rows</translation>
+    </message>
+    <message>
+        <source>Licence hours</source>
+        <translation>Lizenzstunden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows have a time in the future. Check the file for mistyped dates, which distort the peaks and the period that it covers</source>
+        <comment>%n row has a time in the future. Check the file for a mistyped date, which distorts the peaks and the period that it covers</comment>
+        <translation>
+            <numerusform>%n Zeile hat eine Zeit in der Zukunft. Prüfen Sie die Datei auf ein vertipptes Datum, das die Spitzenwerte und den abgedeckten Zeitraum verfälscht</numerusform>
+            <numerusform>%n Zeilen haben eine Zeit in der Zukunft. Prüfen Sie die Datei auf vertippte Datumsangaben, die die Spitzenwerte und den abgedeckten Zeitraum verfälschen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 has already been removed. Check that %2 is running. If it is not joining, add it or another node to the cluster</source>
+        <translation>%1 wurde bereits entfernt. Prüfen Sie, ob %2 läuft. Falls er nicht gerade beitritt, fügen Sie ihn oder einen anderen Knoten zum Cluster hinzu</translation>
     </message>
 </context>
 <context>
@@ -20362,12 +20370,20 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Zum Cluster hinzufügen</translation>
     </message>
     <message>
-        <source>Check that %1 is running and that the members can reach it</source>
-        <translation>Prüfen Sie, ob %1 läuft und für die Mitglieder erreichbar ist</translation>
-    </message>
-    <message>
         <source>Its products or version differ. Quorate lists the differences before it joins</source>
         <translation>Produkte oder Version weichen ab. Quorate nennt die Unterschiede vor dem Beitritt</translation>
+    </message>
+    <message>
+        <source>Check its connection (%1). If it was a member, reset it before you start it</source>
+        <translation>Prüfen Sie seine Verbindung (%1). War er Mitglied, setzen Sie ihn vor dem Start zurück</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>It has not finished joining. Check its power and network connection</source>
+        <translation>Der Beitritt ist nicht abgeschlossen. Prüfen Sie Stromversorgung und Netzwerkverbindung</translation>
     </message>
 </context>
 <context>

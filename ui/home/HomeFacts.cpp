@@ -276,19 +276,23 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     const bool warns = !needs.empty() || weakened + unknown > 0;
     text.tone = lost > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
     text.glyph = lost > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
-    const Text head = !needs.empty() ? Text::tr("%n items need attention",
-                                                "%n item needs attention", needs.size())
-                      : warns        ? Text::tr("No actions are pending")
-                                     : Text::tr("Nothing needs attention");
-    const Text atRisk = weakened > 0
-                            ? Text::tr("%n clusters are at risk", "%n cluster is at risk", weakened)
-                            : Text();
-    text.head = Text::sentences({head}).translated();
+    TextList facts;
+    if (!needs.empty()) {
+        facts.append(Text::tr("%n items need attention", "%n item needs attention", needs.size()));
+    }
+    if (weakened > 0) {
+        facts.append(Text::tr("%n clusters are at risk", "%n cluster is at risk", weakened));
+    }
+    if (facts.isEmpty()) {
+        facts.append(warns ? Text::tr("No actions are pending")
+                           : Text::tr("Nothing needs attention"));
+    }
+    text.head = Text::sentences({facts.takeFirst()}).translated();
     const Text scope =
         text.tone == Tone::Ok ? Text::tr("This page does not cover products or services") : Text();
-    text.rest =
-        u' '
-        + Text::sentences({atRisk, clustersSummary(lost, unknown, hasRules), scope}).translated();
+    text.rest = u' '
+                + Text::sentences(facts + TextList{clustersSummary(lost, unknown, hasRules), scope})
+                      .translated();
     if (oldest) {
         text.age = QObject::tr("oldest status: %1").arg(durationText(now - *oldest));
     }

@@ -89,8 +89,10 @@ MemberRow rowOf(const quorum::Candidate& candidate, bool wasMember)
         row.note = MembersPage::tr("Reset it before it rejoins. Quorate cannot verify the reset");
         return row;
     } else if (!candidate.ready) {
-        row.note = MembersPage::tr("Check that %1 is running and that the members can reach it")
-                       .arg(candidate.address);
+        row.note =
+            MembersPage::tr(
+                "Check its connection (%1). If it was a member, reset it before you start it")
+                .arg(candidate.address);
     } else if (!isSame) {
         row.state = MembersPage::tr("Out of sync");
         row.note = MembersPage::tr(
@@ -121,6 +123,16 @@ std::vector<MemberRow> joiningRows(const service::ClusterStatus& status)
                  .note = MembersPage::tr("Receiving the cluster's data; it does not vote yet"),
                  .tone = Tone::Accent,
                  .glyph = Glyph::Ring});
+            const NodeRecord* record = status.snapshot->node(peer.id);
+            if (peer.state == PeerState::Down || peer.state == PeerState::Grace
+                || (record != nullptr && record->error)) {
+                MemberRow& row = rows.back();
+                row.state = MembersPage::tr("Unreachable");
+                row.note = MembersPage::tr(
+                    "It has not finished joining. Check its power and network connection");
+                row.tone = Tone::Bad;
+                row.glyph = Glyph::Cross;
+            }
         }
     }
     return rows;
@@ -224,7 +236,6 @@ QWidget* MembersPage::makeForecast()
 void MembersPage::onOtherCluster()
 {
     m_candidates.forget();
-    m_seenAsVoters.clear();
     m_notice->setNotice(Glyph::None, Tone::Plain, {});
     showMembers();
 }
@@ -252,11 +263,12 @@ void MembersPage::showMembers()
         const service::StatusPtr status = cluster()->status();
         for (const quorum::VoterVerdict& voter : status->assessment.verdicts) {
             add(rowOf(voter, voter.node == status->assessment.leader));
-            m_seenAsVoters.insert(voter.node);
+            m_seenAsVoters[status->identity.id].insert(voter.node);
         }
         std::ranges::for_each(joiningRows(*status), add);
         for (const quorum::Candidate& candidate : candidates()) {
-            MemberRow row = rowOf(candidate, m_seenAsVoters.contains(candidate.id));
+            MemberRow row =
+                rowOf(candidate, m_seenAsVoters[status->identity.id].contains(candidate.id));
             if (m_candidates.error()) { // the list is from an earlier poll
                 row.state = tr("Unknown");
                 row.tone = Tone::Unknown;
@@ -381,24 +393,26 @@ void MembersPage::confirm(const service::MemberWish& wish)
     const QString action = !wish.newcomer ? tr("Remove")
                            : wish.leaving ? tr("Replace")
                                           : tr("Add to cluster");
-    deliver(service::withCertificateCheck(*cluster(), wish), this,
-            [this, asked = cluster(), action](const Result<service::MemberWish>& checked) {
-                if (!checked || asked != cluster()) {
-                    return;
-                }
-                auto change = service::changeMembers(*checked, *cluster());
-                if (checked->newcomer && m_seenAsVoters.contains(checked->newcomer->id)) {
-                    change.risks.append(Text::tr("%1 was a member and must be reset before it "
-                                                 "rejoins. Quorate cannot verify the reset.")
-                                            .arg(checked->newcomer->name));
-                }
-                m_notice->setNotice(Glyph::None, Tone::Plain, {});
-                askChange(m_context, this, {cluster()->status()->identity.id, change, action},
-                          [this, title = change.title](const Result<int>& done) {
-                              showOutcome(*m_notice, title, done);
-                              m_candidates.askSoon();
-                          });
-            });
+    deliver(
+        service::withCertificateCheck(*cluster(), wish), this,
+        [this, asked = cluster(), action](const Result<service::MemberWish>& checked) {
+            if (!checked || asked != cluster()) {
+                return;
+            }
+            auto change = service::changeMembers(*checked, *cluster());
+            if (checked->newcomer
+                && m_seenAsVoters[asked->status()->identity.id].contains(checked->newcomer->id)) {
+                change.risks.append(Text::tr("%1 was a member and must be reset before it "
+                                             "rejoins. Quorate cannot verify the reset.")
+                                        .arg(checked->newcomer->name));
+            }
+            m_notice->setNotice(Glyph::None, Tone::Plain, {});
+            askChange(m_context, this, {cluster()->status()->identity.id, change, action},
+                      [this, title = change.title](const Result<int>& done) {
+                          showOutcome(*m_notice, title, done);
+                          m_candidates.askSoon();
+                      });
+        });
 }
 
 } // namespace quorate::ui

@@ -6,6 +6,7 @@
 #include "ui/cluster/Reading.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
+#include <map>
 #include <set>
 
 class QPushButton;
@@ -64,7 +65,8 @@ private:
     QPushButton* m_replace = nullptr;
     using Candidates = std::vector<quorum::Candidate>;
     Reading<Candidates> m_candidates;
-    std::set<NodeId> m_seenAsVoters; ///< a candidate among these has been removed
+    std::map<ClusterId, std::set<NodeId>>
+        m_seenAsVoters;              ///< a candidate among these has been removed
     service::MemberWish m_postponed; ///< until the newcomer's products are in sync
 };
 

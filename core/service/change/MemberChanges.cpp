@@ -314,8 +314,8 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
         change.steps.push_back(joinStep(*wish.newcomer, cluster));
         if (wish.leaving) {
             change.steps.back().remedy =
-                Text::tr("%1 has already been removed. To finish, add %2 or another node to the "
-                         "cluster as soon as it is ready")
+                Text::tr("%1 has already been removed. Check that %2 is running. If it is not "
+                         "joining, add it or another node to the cluster")
                     .arg(name, wish.newcomer->name);
         }
     }

@@ -353,6 +353,12 @@ TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
     EXPECT_EQ(list.focusWidget()->objectName(), QStringLiteral("need-b"));
 }
 
+TEST_F(Home, AClusterAtRiskLeadsTheBanner)
+{
+    fixtures::FixtureRegistry registry({fixtures::keysEmea()});
+    EXPECT_EQ(homeBanner({}, registry, clock.now()).head, test::text("1 cluster is at risk."));
+}
+
 TEST_F(Home, OnlyAnAllClearNamesWhatItDoesNotCover)
 {
     const auto namesScope = [this](const service::ClusterStatus& status) {

@@ -101,11 +101,32 @@ TEST_F(MembersWindow, AJoiningNodeStaysListedAndARemovedOneIsNotCalledReady)
     ASSERT_TRUE(
         test::waitUntil([&] { return memberRow(id.value).contains(test::text("Removed")); }));
     EXPECT_TRUE(memberRow(test::text("node-4")).contains(test::text("Joining")));
+    window->showHome();
+    test::drainEvents();
+    window->showCluster(status.identity.id);
+    showPage("Members", "nodesPane");
+    EXPECT_TRUE(test::waitUntil([&] { return memberRow(id.value).contains(u"Removed"); }));
     dialogs.confirmAnswers = {false};
-    memberRow(id.value);
     ASSERT_TRUE(press("joinMemberButton"));
     ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
     EXPECT_TRUE(dialogs.confirmations[0].risks.back().contains(u"must be reset before it rejoins"));
+}
+
+TEST_F(MembersWindow, AJoiningNodeThatIsDownIsNotSaidToReceiveData)
+{
+    openMembers({"host 14.1.0"});
+    auto status = *clusters->at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        if (node.last) {
+            node.last->cluster.members.push_back(
+                {.id = NodeId{test::text("node-4")}, .learner = true, .state = PeerState::Down});
+        }
+    }
+    status.snapshot = snapshot;
+    clusters->at(0).setStatus(status);
+    EXPECT_TRUE(
+        test::waitUntil([&] { return memberRow(test::text("node-4")).contains(u"Unreachable"); }));
 }
 
 TEST_F(MembersWindow, ASpareNodeIsUnknownWhenTheClusterDoesNotRespond)
