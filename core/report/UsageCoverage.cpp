@@ -135,7 +135,7 @@ QStringList poolsWithOwnGaps(const Usage& usage, const Selection& selection)
     return pools + QStringList(withoutData.begin(), withoutData.end());
 }
 
-/// The sets of two or more among `pools` that belong to one cluster and are spelt almost alike.
+/// The sets of two or more among `pools` that belong to one cluster and have almost the same name.
 std::vector<QStringList> lookalikesAmong(const QStringList& pools)
 {
     std::map<std::pair<QString, QString>, QStringList> bySpelling;
@@ -144,10 +144,10 @@ std::vector<QStringList> lookalikesAmong(const QStringList& pools)
         bySpelling[{key.cluster, metering::spellingKey(key.name)}].append(pool);
     }
     std::vector<QStringList> sets;
-    for (auto& [spelling, alike] : bySpelling) {
-        if (alike.size() > 1 && !spelling.second.isEmpty()) {
-            alike.sort();
-            sets.push_back(alike);
+    for (auto& [spelling, variants] : bySpelling) {
+        if (variants.size() > 1 && !spelling.second.isEmpty()) {
+            variants.sort();
+            sets.push_back(variants);
         }
     }
     return sets;
