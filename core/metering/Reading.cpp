@@ -2,6 +2,7 @@
 #include "core/metering/Reading.h"
 
 #include "core/metering/Spelling.h"
+#include "core/metering/Strays.h"
 #include "core/metering/TextSource.h"
 #include "core/metering/Workbook.h"
 
@@ -182,6 +183,9 @@ Result<Reading> readUsage(QIODevice& device, const ReadOptions& options)
         return fail(std::move(done).error());
     }
     noteSpellings(collector);
+    if (!reading.head.isEmpty()) {
+        addStrayGaps(reading);
+    }
     return reading;
 }
 

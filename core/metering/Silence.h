@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// A silence is a period inside a log or a series of lmstat lists on which the file says nothing.
+// A silence is a period inside a file on which it says nothing. For tables, see Strays.h.
 // A reading carries it as a caveat that has neither a pool nor lines.
 
 namespace quorate::metering {

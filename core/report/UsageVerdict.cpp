@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/UsageVerdict.h"
 
+#include "core/report/LongSessions.h"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -322,10 +324,11 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
                                          "%n request was denied and not granted on retry",
                                          verdict.trueDenials));
     }
-    // A split pool comes first, because it puts the figures after it in doubt.
+    // Split pools and suspect sessions come first, because they put the figures in doubt.
     const TextList& spellings = verdict.coverage.spellings;
-    verdict.findings =
-        spellings + verdict.findings + verdict.coverage.warnings.mid(spellings.size());
+    verdict.findings = spellings + TextList{longSessionsFinding(report)} + verdict.findings
+                       + verdict.coverage.warnings.mid(spellings.size());
+    verdict.findings.removeAll(Text());
     const bool isPart = selection.only.size() > selection.only.count(field::Pool);
     verdict.level =
         std::max({verdict.pools.empty() ? Level::Unknown : levelOf(verdict.pools.front().state()),

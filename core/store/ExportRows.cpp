@@ -253,8 +253,22 @@ bool ExportRows::isEditedIn(const metering::Reading& preview) const
     const bool isWhole = preview.rows < metering::Preview::kRowsMax;
     const bool isShorter = now.from > starts.from + metering::kDayMs
                            || (isWhole && now.until < starts.until - metering::kDayMs);
-    return (now.from == starts.from || now.until == starts.until) && !isShorter
+    // Correcting a mistyped date can shorten the period, but it keeps the rows.
+    constexpr qint64 kRowsPerAddedOne = 10; // duplicates and rejected rows were not stored
+    const qint64 added = preview.rows - rowCount();
+    const bool isNarrowed = isWhole && now.from >= starts.from && now.until <= starts.until
+                            && added >= 0 && added * kRowsPerAddedOne <= preview.rows;
+    return (isNarrowed || ((now.from == starts.from || now.until == starts.until) && !isShorter))
            && sharesAPool(*this, preview);
+}
+
+qint64 ExportRows::rowCount() const
+{
+    qint64 count = 0;
+    for (const auto& pool : rows) {
+        count += pool.second;
+    }
+    return count;
 }
 
 Result<std::vector<ExportRows>> exportRows(UsageDatabase& database)

@@ -31,6 +31,7 @@ struct ExportRows {
 
     /// Whether `preview` is very likely a new version of this table, and not another export.
     [[nodiscard]] bool isEditedIn(const metering::Reading& preview) const;
+    [[nodiscard]] qint64 rowCount() const;
 };
 
 /// The rows of a table's earlier version that its new version changed or lacks.

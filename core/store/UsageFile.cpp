@@ -2,7 +2,10 @@
 #include "core/store/UsageFile.h"
 
 #include "core/base/PlainFile.h"
+#include "core/metering/Silence.h"
+#include "core/metering/Strays.h"
 
+#include <QDateTime>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -11,6 +14,7 @@ namespace quorate::store {
 namespace {
 
 constexpr qsizetype kFilesNamedMax = 3;
+constexpr qint64 kTimesNamedMax = 3;
 
 /// The names of the files among `imports` that were read in `zone`, those nearest to `file` first.
 Text filesReadIn(const QString& zone, std::vector<PastImport> imports, const PastImport& file)
@@ -113,6 +117,25 @@ TextList leftBehindNotes(const FileImport& import, std::vector<PastImport> impor
     return notes;
 }
 
+/// Rows with one kind of doubtful time.
+struct DoubtfulRows {
+    qint64 count = 0;
+    QStringList times{}; ///< the first few
+
+    void add(qint64 time, const metering::Zone& zone)
+    {
+        if (count++ < kTimesNamedMax) {
+            times.append(QDateTime::fromMSecsSinceEpoch(zone.toLocal(time), Qt::UTC)
+                             .toString(QStringLiteral("yyyy-MM-dd HH:mm")));
+        }
+    }
+    [[nodiscard]] QString examples() const
+    {
+        return (count > times.size() ? times + QStringList(QStringLiteral("…")) : times)
+            .join(QStringLiteral(", "));
+    }
+};
+
 } // namespace
 
 TextList oldRowsNotes(const OldRows& old)
@@ -147,22 +170,43 @@ TextList oldRowsNotes(const OldRows& old)
 TextList endTimeNotes(const metering::Reading& reading, qint64 now)
 {
     constexpr qint64 kZoneMarginMs = 2 * metering::kDayMs; // allows for a wrong time zone
+    const bool hasStrays =
+        !reading.head.isEmpty() && std::ranges::any_of(reading.caveats, metering::isSilence);
+    const metering::Span main =
+        hasStrays ? metering::mainPeriodOf(reading) : metering::Span{0, metering::kNever};
+    const metering::Zone zone =
+        reading.zone.isEmpty() ? metering::Zone()
+                               : metering::Zone::called(reading.zone).value_or(metering::Zone());
     qint64 open = 0;
-    qint64 late = 0;
+    DoubtfulRows late;
+    DoubtfulRows stray;
     for (const auto& [number, day] : reading.sessions) {
         for (std::size_t at = 0; at < day.size(); ++at) {
             const bool isOpen = day.end(at) == metering::kNever;
+            const qint64 last = isOpen ? day.start(at) : day.end(at);
             open += isOpen ? 1 : 0;
-            late += (isOpen ? day.start(at) : day.end(at)) - kZoneMarginMs > now ? 1 : 0;
+            if (last - kZoneMarginMs > now) {
+                late.add(last, zone);
+            } else if (day.start(at) < main.from || last > main.until) {
+                stray.add(day.start(at) < main.from ? day.start(at) : last, zone);
+            }
         }
     }
     TextList notes;
-    if (late > 0) {
-        notes.append(Text::tr("%n rows have a time in the future. Check the file for mistyped "
-                              "dates, which distort the peaks and the period that it covers",
-                              "%n row has a time in the future. Check the file for a mistyped "
-                              "date, which distorts the peaks and the period that it covers",
-                              late));
+    if (late.count > 0) {
+        notes.append(
+            Text::tr("%n rows have a time in the future (%1). Check the file for mistyped dates",
+                     "%n row has a time in the future (%1). Check the file for a mistyped date",
+                     late.count)
+                .arg(late.examples()));
+    }
+    if (stray.count > 0) {
+        notes.append(
+            Text::tr(
+                "%n rows have a time far from all others (%1). Check the file for mistyped dates",
+                "%n row has a time far from all others (%1). Check the file for a mistyped date",
+                stray.count)
+                .arg(stray.examples()));
     }
     if (open > 0 && reading.kind == QLatin1String("table")) {
         notes.append(

@@ -22,7 +22,8 @@ struct ImportedFile {
 
 /// Says what became of the rows of a table's earlier version; empty if there were none.
 [[nodiscard]] TextList oldRowsNotes(const OldRows& old);
-/// Says how many rows end after `now` or not at all. An import has these as notes.
+/// Names the rows that end after `now` or not at all, or are dated far from the others. An import
+/// has these as notes.
 [[nodiscard]] TextList endTimeNotes(const metering::Reading& reading, qint64 now);
 /// Reads a file of usage, with the column mappings that the store remembers, and stores it.
 /// Fails with "counted-twice" if an earlier import of this file read its rows differently and is

@@ -107,6 +107,11 @@ void ImportController::findEarlierVersion(const store::PastImport& file)
     m_hasEarlierVersion = found != m_memory.exports.end() && found->settings == file.settings;
     m_options.removesOldRows =
         m_hasEarlierVersion && m_removesOldRows.value_or(found->isEditedIn(m_preview->reading));
+    const metering::Reading& reading = m_preview->reading;
+    const bool isComparable = m_hasEarlierVersion && reading.rows < metering::Preview::kRowsMax;
+    m_rowsLost = isComparable
+                     ? std::max<qint64>(found->rowCount() - (reading.rows - reading.unreadable), 0)
+                     : 0;
 }
 
 void ImportController::setRemovesOldRows(bool removes)

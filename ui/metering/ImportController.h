@@ -45,6 +45,8 @@ public:
     [[nodiscard]] const Text& repeat() const { return m_repeat; }
     /// Whether a table was imported from this path before, with these settings.
     [[nodiscard]] bool hasEarlierVersion() const { return m_hasEarlierVersion; }
+    /// How many fewer readable rows the file has than its earlier version; 0 if that is not known.
+    [[nodiscard]] qint64 rowsLost() const { return m_rowsLost; }
 
 Q_SIGNALS:
     void changed();
@@ -64,6 +66,7 @@ private:
     std::shared_ptr<const metering::Preview> m_preview;
     std::optional<Error> m_error;
     bool m_hasEarlierVersion = false;
+    qint64 m_rowsLost = 0;
     std::optional<bool> m_removesOldRows; ///< the user's choice
     int m_round = 0;                      ///< used to drop outdated results
     bool m_mayRecall = true;              ///< false once a zone was recalled or chosen

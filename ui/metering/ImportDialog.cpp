@@ -84,6 +84,11 @@ QString previewWords(const ImportController& controller, const TextList& endTime
     } else if (controller.options().removesOldRows) {
         parts.append(Text::tr(
             "Rows of the earlier version that are no longer in this file will be removed"));
+        if (controller.rowsLost() > 0) {
+            parts.append(Text::tr("This file has %n rows fewer than the earlier version",
+                                  "This file has %n row fewer than the earlier version",
+                                  controller.rowsLost()));
+        }
     } else if (controller.hasEarlierVersion() && controller.repeat().isEmpty()) {
         parts.append(Text::tr("Rows that were imported from this path before are kept, even if you "
                               "have since changed them"));
@@ -211,7 +216,7 @@ QWidget* ImportDialog::makeTables()
     m_tabs->setObjectName(QStringLiteral("importTabs"));
     m_tabs->setExpanding(false);
     m_tabs->setDrawBase(false);
-    m_tabs->addTab(tr("Preview (times in %1)").arg(m_zone.name()));
+    m_tabs->addTab(QString()); // showState names the time zone
     m_tabs->addTab(tr("Rejected rows"));
     m_tables = new QStackedWidget(page);
     auto* rejected = new TableView(m_context.theme, m_tables);
@@ -237,6 +242,7 @@ void ImportDialog::showState()
     m_removeOld->setVisible(m_controller.hasEarlierVersion());
     m_removeOld->setChecked(m_controller.options().removesOldRows);
     const QString zone = m_controller.options().zone.name();
+    m_tabs->setTabText(0, tr("Preview (times in %1)").arg(zone));
     if (m_zones->findText(zone) < 0) {
         m_zones->insertItem(0, zone);
     }
@@ -307,7 +313,7 @@ void ImportDialog::showColumns()
 
 void ImportDialog::showRows()
 {
-    const PreviewRows found = previewRows(*m_controller.preview(), m_zone);
+    const PreviewRows found = previewRows(*m_controller.preview(), m_controller.options().zone);
     if (m_table == nullptr || found.heads != m_heads) {
         delete m_table;
         m_heads = found.heads;
@@ -352,8 +358,10 @@ void ImportDialog::showProblems()
     } else if (!preview->error) {
         const TextList endTimes =
             store::endTimeNotes(preview->reading, m_context.clock.now().time_since_epoch().count());
-        const bool isClean = preview->reading.unreadable == 0 && m_controller.canImport()
-                             && m_controller.repeat().isEmpty() && endTimes.isEmpty();
+        const bool isClean =
+            preview->reading.unreadable == 0 && m_controller.canImport()
+            && m_controller.repeat().isEmpty() && endTimes.isEmpty()
+            && (!m_controller.options().removesOldRows || m_controller.rowsLost() == 0);
         m_notice->setNotice(isClean ? Glyph::Check : Glyph::Triangle,
                             isClean ? Tone::Ok : Tone::Warn, previewWords(m_controller, endTimes));
     } else if (const Error& why = *preview->error; why.code == QLatin1String("no-columns")) {

@@ -197,7 +197,10 @@ void UsageBar::fillRangeMenu(QMenu* menu)
     menu->addSeparator();
     QMenu* months = menu->addMenu(tr("Month"));
     const metering::Usage& usage = m_controller->data()->sessions;
-    QDate day = wallClock(usage.until(), m_controller->zone()).date();
+    // A mistyped year must not push the real months out of the menu.
+    const qint64 now = m_context.clock.now().time_since_epoch().count();
+    QDate day =
+        wallClock(std::clamp(now, usage.from(), usage.until()), m_controller->zone()).date();
     while (day >= wallClock(usage.from(), m_controller->zone()).date()
            && months->actions().size() < kMonthsInMenu) {
         const QDate first(day.year(), day.month(), 1);

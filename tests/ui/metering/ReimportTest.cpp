@@ -181,6 +181,24 @@ TEST_F(Reimport, ReplacesACorrectedTableButNotAnotherExportWithItsName)
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
 }
 
+TEST_F(Reimport, SaysBeforeReplacingThatTheFileHasFewerRows)
+{
+    const QByteArray rows(kOneSession);
+    importIn("Asia/Tokyo", "u.csv", rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n");
+    preview("u.csv", rows);
+    EXPECT_TRUE(test::waitUntil(
+        [&] { return find<NoticeBar>("importNotice").text().contains(text("1 row fewer")); }));
+    EXPECT_EQ(find<QTabBar>("importTabs").tabText(0), text("Preview (times in Asia/Tokyo)"));
+}
+
+TEST_F(Reimport, OffersTheRealMonthsDespiteAMistypedYear)
+{
+    importIn("UTC", "u.csv", QByteArray(kOneSession) + "b,P,2026-03-01 09:00,2062-03-01 10:00\n");
+    QMenu* ranges = find<QPushButton>("rangeButton").menu();
+    Q_EMIT ranges->aboutToShow();
+    EXPECT_EQ(ranges->findChild<QMenu*>()->actions().constLast()->text(), text("March 2026"));
+}
+
 TEST_F(Reimport, UsesATypedTimeZoneOnlyIfItIsInTheList)
 {
     preview("u.csv", QByteArray(kOneSession) + "b,P,2026-03-01 09:00,n/a\n");

@@ -156,6 +156,60 @@ TEST_F(DeletedUsage, OfAMistypedYearLeavesNoCoverageOrWarningBehind)
     EXPECT_FALSE(isKnownOn(20, "CAD"));
 }
 
+class MistypedDate : public DeletedUsage {
+protected:
+    static constexpr qint64 kNow = kFirstOfJune + 40 * metering::kDayMs;
+
+    /// Forty good rows in June 2024, and `more`.
+    ImportedFile juneWith(const QByteArray& more)
+    {
+        QByteArray lines = more;
+        for (int user = 0; user < 40; ++user) {
+            lines +=
+                row("u" + QByteArray::number(user) + ",CAD", QByteArray::number(10 + user % 20));
+        }
+        return table(lines);
+    }
+};
+
+TEST_F(MistypedDate, InThePastIsNamedAndDoesNotCoverTheMonthsBetween)
+{
+    const ImportedFile file = juneWith("x,CAD,2023-06-15 08:00,2023-06-15 09:00\n");
+    EXPECT_TRUE(
+        mentions(endTimeNotes(file.reading, kNow), "far from all others (2023-06-15 08:00)"));
+    EXPECT_TRUE(load().isGap(kFirstOfJune - 31 * metering::kDayMs, kFirstOfJune));
+    EXPECT_FALSE(load().isGap(kFirstOfJune, kNow));
+}
+
+TEST_F(MistypedDate, IsNotSuspectedInASparseTable)
+{
+    const ImportedFile file =
+        table(row("a,CAD", "03") + "x,CAD,2024-01-15 08:00,2024-01-15 09:00\n");
+    EXPECT_TRUE(endTimeNotes(file.reading, kNow).isEmpty());
+    EXPECT_FALSE(load().isGap(kFirstOfJune - 31 * metering::kDayMs, kFirstOfJune));
+}
+
+TEST_F(MistypedDate, ThatLengthensASessionIsNamedInTheVerdict)
+{
+    const ImportedFile file = juneWith("x,CAD,2024-06-15 08:00,2042-06-15 09:00\n");
+    EXPECT_TRUE(mentions(endTimeNotes(file.reading, kNow), "in the future (2042-06-15 09:00)"));
+    EXPECT_TRUE(mentions(
+        verdict({.from = kFirstOfJune, .until = kNow}).findings,
+        "1 session lasts more than 7 days (CAD from 2024-06-15 08:00 to 2042-06-15 09:00)"));
+    EXPECT_FALSE(mentions(
+        verdict({.from = kFirstOfJune, .until = kFirstOfJune + 12 * metering::kDayMs}).findings,
+        "lasts"));
+    EXPECT_TRUE(load().isGap(kNow, kNow + 30 * metering::kDayMs));
+}
+
+TEST_F(MistypedDate, IsRecognisedAsCorrectedButAShortenedFileIsNot)
+{
+    juneWith("x,CAD,2023-06-15 08:00,2023-06-15 09:00\n");
+    const ExportRows earlier = usage->imports()->exports.at(0);
+    EXPECT_TRUE(earlier.isEditedIn(juneWith(row("x,CAD", "15")).reading));
+    EXPECT_FALSE(earlier.isEditedIn(table(row("x,CAD", "15")).reading));
+}
+
 TEST_F(DeletedUsage, NeverIncludesTheRowsOfAnotherFile)
 {
     table(row("a,CAD", "03") + row("b,CAD", "05"));

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Text.h"
+#include "core/report/UsageSheets.h"
+
+namespace quorate::report {
+
+/// Points out a few unusually long sessions in the selected time, since a mistyped date or a
+/// missing end raises every peak. Empty if there are none, or if they are common.
+[[nodiscard]] Text longSessionsFinding(const UsageReport& report);
+
+} // namespace quorate::report
