@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
 # Raise the version whenever the wording of run reports changes: `verify` expects the same page from the same version.
-project(quorate VERSION 0.3.2 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
+project(quorate VERSION 0.3.3 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
 set(quorate_application_id org.quorate.Quorate)
 if(WIN32)
   enable_language(RC)

@@ -78,6 +78,14 @@ QString preformatted(const QString& name, const QString& text)
                      .arg(name, escaped(text));
 }
 
+/// A success with a reservation is not shown in green.
+QString resultClass(const run::RunView& view)
+{
+    const bool isDoubtful = view.isUnverified || !view.quorumNotice.isEmpty();
+    return isDoubtful && view.phase == run::RunPhase::Succeeded ? QStringLiteral("doubtful")
+                                                                : run::toString(view.phase);
+}
+
 QString attentionText(const run::RunView& view)
 {
     if (!view.attention) {
@@ -178,7 +186,7 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
     out += QStringLiteral("<title>%1</title></head><body>\n<h1>%1</h1>\n")
                .arg(escaped(view.title.english()));
     out += QStringLiteral("<div class=\"result %1\"><p><b>%2</b></p><p>%3</p>\n")
-               .arg(run::toString(view.phase), escaped(run::displayName(view.phase).english()),
+               .arg(resultClass(view), escaped(run::displayName(view.phase).english()),
                     escaped(view.sentence.english()));
     if (!view.cause.isEmpty()) {
         out += QStringLiteral("<p><b>Cause:</b> %1</p>\n").arg(escaped(view.cause.english()));

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The report.html of versions 0.1 and 0.2, which is rendered only to verify their evidence.
+// The report.html of earlier versions, which is rendered only to verify their evidence.
 #include "core/report/ReportText.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 
 #include <utility>
 #include <vector>
@@ -110,6 +111,29 @@ bool matchesPattern(QStringView page, const QString& pattern)
 }
 
 } // namespace
+
+QString asRenderedBy(const QString& version, QString page, const run::RunView& view)
+{
+    if (version != u"0.3.0" && version != u"0.3.1" && version != u"0.3.2") {
+        return page;
+    }
+    if (version == u"0.3.0" || (version == u"0.3.1" && run::outageStart(view))) {
+        page.remove(quorumParagraph(view));
+    }
+    static const QRegularExpression duration(
+        u" In total, too few were ready for at least [^<]*(?=</p>\n</div>)"_qs);
+    static const QRegularExpression onlyNode(
+        u"<p>This run is not keeping any node except ([^<]*) out of service\\.</p>"_qs);
+    static const QRegularExpression pause(
+        u"The run will pause when [^<]* is back in service(?=</p>)"_qs);
+    page.replace(pause,
+                 u"The run will pause before "_qs
+                     + (view.pauseBefore ? escaped(view.pauseBefore->value) : u"the next step"_qs));
+    return page
+        .replace(u"<div class=\"result doubtful\">"_qs, u"<div class=\"result succeeded\">"_qs)
+        .remove(duration)
+        .replace(onlyNode, u"<p>This run is working only on \\1.</p>"_qs);
+}
 
 bool isFormerPage(const QString& page, const QJsonObject& report, const Replayed& run,
                   const procedure::Plan& plan, TimePoint madeAt)

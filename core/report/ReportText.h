@@ -39,8 +39,7 @@ QString nodesTable(const std::vector<NodeLine>& nodes);
 QString obligationsTable(const run::RunView& view);
 QString momentsTable(const History& history);
 
-/// The view's `quorumNotice` as a paragraph. The pages of version 0.3.0 lack it, and so do those
-/// of 0.3.1 if a planned outage began.
+/// The view's `quorumNotice` as a paragraph.
 QString quorumParagraph(const run::RunView& view);
 QString pageHead();
 QString heading(const QString& text);
@@ -51,6 +50,8 @@ QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoi
 /// The command and the output of every action that was started; empty if there is none.
 QString actionsList(const run::RunView& view, const procedure::Plan& plan);
 
+/// Turns the current `page` into what a version from 0.3.0 onwards wrote for the same run.
+QString asRenderedBy(const QString& version, QString page, const run::RunView& view);
 /// Whether `page` is the report.html that versions 0.1 and 0.2 wrote for this run. Its facts come
 /// from the replayed run, and the sentences that were reworded since from the archive's `report`.
 bool isFormerPage(const QString& page, const QJsonObject& report, const Replayed& run,

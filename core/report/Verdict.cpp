@@ -284,11 +284,9 @@ void Verifier::judgeRun()
 void Verifier::judgePage(const Replayed& run, const QJsonObject& report)
 {
     const QString id = QStringLiteral("page");
-    QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
-    const QString version = m_manifest.program.section(u' ', -1);
-    if (version == u"0.3.0" || (version == u"0.3.1" && run::outageStart(run.view))) {
-        page.remove(quorumParagraph(run.view));
-    }
+    const QString page =
+        asRenderedBy(m_manifest.program.section(u' ', -1),
+                     runHtml(run.view, *m_plan, m_manifest.madeAt, run.history), run.view);
     if (page.toUtf8() == contentOr(kPageName)) {
         pass(id, Text::tr("report.html matches the journal"));
     } else if (m_manifest.program == m_reader.program) {

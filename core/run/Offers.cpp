@@ -81,6 +81,39 @@ int countUpgraded(const Plan& plan, const RunState& state)
     }));
 }
 
+/// Whether the node that is out has had its installation, but was not seen on the target version.
+bool isAwaitingProof(const Plan& plan, const RunState& state)
+{
+    const bool isWrong = state.attention && state.attention->code == QLatin1String("wrong-version");
+    if (isWrong || !state.nodeOut || !detail::expectedVersion(plan, state, *state.nodeOut)) {
+        return false;
+    }
+    const NodeRecord* record =
+        state.live.snapshot ? state.live.snapshot->node(*state.nodeOut) : nullptr;
+    return record == nullptr || !record->isReachable()
+           || record->last->self.version != plan.targetVersion;
+}
+
+Text mixedVersionsText(const Plan& plan, const RunState& state)
+{
+    const int done = countUpgraded(plan, state);
+    const auto all = static_cast<int>(plan.order.size());
+    // A plan leaves out the nodes that already run its package's version.
+    const auto earlier = std::ranges::count_if(plan.sourceVersions, [&plan](const auto& node) {
+        return plan.package && node.second == plan.targetVersion
+               && std::ranges::count(plan.order, node.first) == 0;
+    });
+    if (earlier + all > 1 && isAwaitingProof(plan, state)) {
+        return Text::tr("The cluster may be left on mixed versions (%1 of %2 nodes upgraded; the "
+                        "upgrade of %3 is not verified)")
+            .arg(earlier + done - 1, earlier + all, state.nodeOut->value);
+    }
+    return done > 0 && done < all
+               ? Text::tr("The cluster will be left on mixed versions (%1 of %2 nodes upgraded)")
+                     .arg(earlier + done, earlier + all)
+               : Text();
+}
+
 /// Whether a cancel still carries out the restart that follows an installation, even a failed one.
 bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId& node)
 {
@@ -126,18 +159,8 @@ Text cancelConsequence(const Plan& plan, const RunState& state)
             parts.append(Text::tr("Quorate will clean up: %1").arg(obligation.text()));
         }
     }
-    const int done = countUpgraded(plan, state);
-    const auto all = static_cast<int>(plan.order.size());
-    if (done > 0 && done < all) {
-        // A plan leaves out the nodes that already run its package's version.
-        const auto earlier = std::ranges::count_if(plan.sourceVersions, [&plan](const auto& node) {
-            return plan.package && node.second == plan.targetVersion
-                   && std::ranges::count(plan.order, node.first) == 0;
-        });
-        parts.append(
-            Text::tr("The cluster will be left on mixed versions (%1 of %2 nodes upgraded)")
-                .arg(earlier + done)
-                .arg(earlier + all));
+    if (const Text mixed = mixedVersionsText(plan, state); !mixed.isEmpty()) {
+        parts.append(mixed);
     }
     if (parts.isEmpty()) {
         return Text::tr("Quorate will stop without making further changes to the cluster");
@@ -341,8 +364,9 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
         const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state);
         offers.push_back(
             {RunCommand::Pause,
-             before ? Text::tr("Pause before %1").arg(before->value)
-                    : Text::tr("Pause before the next step"),
+             atWork   ? Text::tr("Pause when %1 is back").arg(atWork->value)
+             : before ? Text::tr("Pause before %1").arg(before->value)
+                      : Text::tr("Pause before the next step"),
              atWork ? Text::tr("The run pauses once %1 is back in service").arg(atWork->value)
                     : Text::tr("The run pauses once the current step has finished")});
         offers.push_back(cancelOffer(plan, state));

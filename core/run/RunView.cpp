@@ -2,6 +2,7 @@
 #include "core/run/RunView.h"
 
 #include <algorithm>
+#include <span>
 
 namespace quorate::run {
 
@@ -124,6 +125,24 @@ std::optional<TimePoint> outageStart(const RunView& view)
     return first == view.steps.end() ? std::nullopt : first->startedAt;
 }
 
+namespace {
+
+/// How long too few nodes were known to be ready. A period that has not ended is not counted.
+Text shortfallText(const RunView& view, std::span<const VotersPoint> points)
+{
+    Millis total{0};
+    for (std::size_t at = 1; at < points.size(); ++at) {
+        const VotersPoint& before = points[at - 1];
+        total +=
+            before.known && before.ready < view.majority ? points[at].at - before.at : Millis(0);
+    }
+    return total < Seconds(1) ? Text()
+                              : Text::tr("In total, too few were ready for at least %1.")
+                                    .arg(toDurationText(std::chrono::floor<Seconds>(total)));
+}
+
+} // namespace
+
 Text quorumNoticeOf(const RunView& view)
 {
     // A shorter gap is a late poll, for example because this computer was busy.
@@ -140,11 +159,13 @@ Text quorumNoticeOf(const RunView& view)
         const auto next = std::next(point);
         const auto since = [point] { return toIso(point->at).left(19).replace(u'T', u' '); };
         if (point->known && point->ready < view.majority) {
-            return (hasVoters ? Text::tr("Quorum was lost during this run: at %1 UTC, the number "
-                                         "of ready voters fell to %2 of %3.")
-                              : Text::tr("The availability rules were not met during this run: at "
-                                         "%1 UTC, the number of ready nodes fell to %2 of %3."))
-                .arg(since(), point->ready, point->voters);
+            const Text loss =
+                (hasVoters ? Text::tr("Quorum was lost during this run: at %1 UTC, the number "
+                                      "of ready voters fell to %2 of %3.")
+                           : Text::tr("The availability rules were not met during this run: at "
+                                      "%1 UTC, the number of ready nodes fell to %2 of %3."))
+                    .arg(since(), point->ready, point->voters);
+            return Text::sentences({loss, shortfallText(view, {point, end})});
         }
         if (!point->known && gap.isEmpty()
             && (next == end ? until : next->at) >= point->at + kGapMin) {

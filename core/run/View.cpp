@@ -272,6 +272,11 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
         return Text::tr("Resuming: Quorate is checking every node before it continues");
     case RunPhase::Running: return at.isEmpty() ? Text::tr("The run is starting") : at;
     case RunPhase::Pausing:
+        if (const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state)) {
+            return Text::join(
+                {at, Text::tr("The run will pause when %1 is back in service").arg(atWork->value)},
+                ". ");
+        }
         return Text::join(
             {at, view.pauseBefore
                      ? Text::tr("The run will pause before %1").arg(view.pauseBefore->value)

@@ -68,6 +68,11 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
             refresh();
         }
     });
+    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this, [this] {
+        if (const auto view = m_run ? m_context.runs.view(*m_run) : nullptr) {
+            refreshAttention(*view);
+        }
+    });
 }
 
 QWidget* RunPage::makeHead()
@@ -313,10 +318,13 @@ void RunPage::refreshAttention(const run::RunView& view)
     const auto& attention = *view.attention;
     // GuidedStep shows the instructions.
     const Text next = attention.code == QLatin1String("manual") ? view.advice : attention.next;
+    const auto* cluster = m_context.clusters.service(view.cluster.id);
+    const Text node =
+        cluster != nullptr ? stoppedNodeText(view, *cluster->status()->snapshot) : Text();
     m_attention->setNotice(attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
                            attention.isFailure() ? Tone::Bad : Tone::Warn,
                            localTimes(Text::sentences({refusedCheckText(view), attention.title,
-                                                       attention.unharmed, next})
+                                                       node, attention.unharmed, next})
                                           .translated(),
                                       m_context.clock.now()));
 }

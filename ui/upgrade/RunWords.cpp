@@ -19,6 +19,25 @@ Text refusedCheckText(const run::RunView& view)
                                                 : Text();
 }
 
+Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
+{
+    const run::StepView* step = run::currentStep(view);
+    const bool hasStopped =
+        view.attention && (view.attention->isFailure() || stoppedBecause(view, "node-silent"));
+    const NodeRecord* node =
+        hasStopped && step != nullptr && step->node ? cluster.node(*step->node) : nullptr;
+    if (node == nullptr || !node->attemptedAt) {
+        return {};
+    }
+    if (!node->isReachable()) {
+        return Text::tr("%1 is currently not responding").arg(node->id.value);
+    }
+    const Version& version = node->last->self.version;
+    return version.isNull() ? Text::tr("%1 is currently responding").arg(node->id.value)
+                            : Text::tr("%1 is currently responding, on version %2")
+                                  .arg(node->id.value, version.toString());
+}
+
 bool canEndAndPlan(const run::RunView& view)
 {
     return view.attention && view.attention->isFailure() && !view.isEnding;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ClusterSnapshot.h"
 #include "core/run/RunView.h"
 
 namespace quorate::ui {
@@ -9,6 +10,9 @@ namespace quorate::ui {
 /// Marks the reason for such a stop as a past result, since the nodes may have recovered. Empty
 /// unless the run has stopped at a quorum check.
 [[nodiscard]] Text refusedCheckText(const run::RunView& view);
+/// The current state of the node on which the run has stopped, since the reason for the stop may be
+/// out of date. Empty if the run has not stopped on a node.
+[[nodiscard]] Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster);
 [[nodiscard]] bool canEndAndPlan(const run::RunView& view);
 /// Once a run has ended, its steps can no longer close obligations.
 [[nodiscard]] QString stateText(const run::ObligationView& obligation, bool ended);

@@ -109,6 +109,26 @@ TEST_F(RunRecovery, ASuccessfulRunStillSaysThatQuorumWasLost)
               view.quorumNotice);
 }
 
+TEST_F(RunRecovery, AStoppedRunSaysWhetherItsNodeIsResponding)
+{
+    const run::RunView view = fixtures::runPausedWrongVersion();
+    show(view);
+    const auto bannerWith = [this](const std::optional<Error>& error) {
+        auto status = *clusters->at(0).status();
+        auto snapshot = *status.snapshot;
+        for (NodeRecord& node : snapshot.nodes) {
+            node.attemptedAt = fixtures::sceneTime();
+            node.last = node.last.value_or(Observation{});
+            node.error = error;
+        }
+        status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
+        clusters->at(0).setStatus(status);
+        return find<NoticeBar>("runAttention")->text();
+    };
+    EXPECT_TRUE(bannerWith(Error{}).contains(u"node-2 is currently not responding."));
+    EXPECT_TRUE(bannerWith(std::nullopt).contains(u"node-2 is currently responding"));
+}
+
 TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
 {
     run::RunView view = fixtures::runAtNodeTwo();

@@ -212,6 +212,30 @@ TEST(RunPage, BeginsWithALossOfQuorumUnlessItWasPlanned)
     EXPECT_TRUE(topOf(lost).contains(u"Quorum was lost during this run"));
 }
 
+TEST(RunPage, ASuccessWithALossOfQuorumIsNotGreenAndSaysHowLongItLasted)
+{
+    run::RunView view = viewWithVoters({3, 1, 3, 1, kUnknown, 3});
+    for (int at = 0; run::VotersPoint & point : view.votersSeen) {
+        point.at = *view.startedAt + Seconds(10 * at++);
+    }
+    view.phase = run::RunPhase::Succeeded;
+    view.quorumNotice = run::quorumNoticeOf(view);
+    const QString page = runHtml(view, upgradedRun().plan, *view.startedAt);
+    EXPECT_TRUE(page.contains(u"In total, too few were ready for at least 20 s."));
+    EXPECT_FALSE(page.contains(u"result succeeded"));
+}
+
+TEST(RunPage, Version031DidNotReportALossOfQuorumBeforeAnOutage)
+{
+    run::RunView view = viewWithVoters({3, 1, 3});
+    view.steps.emplace_back().span = procedure::Span::Outage;
+    view.steps.back().startedAt = view.votersSeen.back().at;
+    view.quorumNotice = run::quorumNoticeOf(view);
+    const QString page = runHtml(view, upgradedRun().plan, *view.startedAt);
+    EXPECT_FALSE(detail::asRenderedBy(u"0.3.1"_qs, page, view).contains(u"Quorum was lost"));
+    EXPECT_TRUE(detail::asRenderedBy(u"0.3.2"_qs, page, view).contains(u"Quorum was lost"));
+}
+
 TEST(VotersChart, HasOneRiseOrFallForEachChange)
 {
     const run::RunView view = viewWithVoters({3, 3, 2, 2, 3, 2, 3, 3});

@@ -360,14 +360,14 @@ EvidenceVerdict judgedFormer(const char* run, const std::function<void(Entries&)
     entries.push_back({QString::fromLatin1(detail::kSignerName), {}});
     change(entries);
     signAgain(entries);
-    return judged(entries, {.program = QStringLiteral("quorate 0.3.2")});
+    return judged(entries, {.program = QStringLiteral("quorate 0.3.3")});
 }
 
 TEST(Tamper, EvidenceOfAnEarlierReleaseStaysIntact)
 {
     for (const char* run : {"0.2.0-succeeded", "0.2.0-failed", "0.2.0-waiting", "0.2.0-interrupted",
                             "0.3.0-succeeded", "0.3.0-failed", "0.3.0-waiting", "0.3.0-quorum-lost",
-                            "0.3.1-quorum-lost"}) {
+                            "0.3.1-quorum-lost", "0.3.2-quorum-lost"}) {
         const EvidenceVerdict verdict = judgedFormer(run, [](Entries&) {});
         EXPECT_EQ(verdict.standing(), Standing::Intact)
             << run << ": " << verdict.sentence().english().toStdString();

@@ -20,14 +20,14 @@ test::RunBench benchBefore(const char* step, procedure::Plan plan = test::cmPlan
     return bench;
 }
 
-TEST(RunTexts, APauseNeverNamesTheNodeAtWork)
+TEST(RunTexts, APauseWaitsOnlyForTheNodeAtWork)
 {
     const auto pause = [](const char* step) {
         return viewOfBench(benchBefore(step, test::mssPlan(3))).offers.front().title.english();
     };
     EXPECT_EQ(pause("Gate"), u"Pause before the next step");
-    EXPECT_EQ(pause("Drain"), u"Pause before node-2");
-    EXPECT_EQ(pause("Restart"), u"Pause before node-2");
+    EXPECT_EQ(pause("Drain"), u"Pause when node-3 is back");
+    EXPECT_EQ(pause("Restart"), u"Pause when node-3 is back");
 }
 
 TEST(RunTexts, ACancelReturnsOnlyANodeThatIsOutOfService)
@@ -40,6 +40,16 @@ TEST(RunTexts, ACancelReturnsOnlyANodeThatIsOutOfService)
     EXPECT_TRUE(cancel("Restart").startsWith(u"Quorate will return node-3 to service, then stop"));
     EXPECT_EQ(cancel("Wait"), u"Quorate will verify that node-3 is in service, then stop. The "
                               u"cluster will be left on mixed versions (1 of 3 nodes upgraded)");
+}
+
+TEST(RunTexts, ANodeThatHasNotReturnedIsNotCountedAsUpgraded)
+{
+    test::RunBench bench = benchBefore("Wait");
+    bench.node(3).answers = false;
+    bench.look();
+    const QString cancel = viewOfBench(bench).offers.back().consequence.english();
+    EXPECT_TRUE(cancel.endsWith(u"(0 of 3 nodes upgraded; the upgrade of node-3 is not verified)"))
+        << cancel.toStdString();
 }
 
 TEST(RunTexts, AWrongVersionIsNamedAndQuorumIsClaimedOnlyIfItWasSeen)
