@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Membership.h"
 
+#include "core/quorum/Standing.h"
 #include "core/quorum/Words.h"
 #include <algorithm>
 
@@ -55,11 +56,8 @@ QString notReadyNames(const Assessment& assessment, const std::optional<NodeId>&
     return names.join(QStringLiteral(", "));
 }
 
-void checkLeaving(Cautions cautions, const MemberMoment& after, const QString& name, bool isKnown,
-                  bool isReady)
+void checkLeaving(Cautions cautions, const MemberMoment& after, const QString& name, bool isReady)
 {
-    cautions.decide(Text::tr("Membership"), isKnown, Text::tr("%1 is a voter").arg(name),
-                    Text::tr("%1 is not a voter of this cluster").arg(name));
     cautions.decide(Text::tr("Quorum"), after.voters > 0 && after.margin() >= 0,
                     Text::tr("%1 of %2 voters would be ready (quorum needs %3)")
                         .arg(after.ready)
@@ -115,6 +113,22 @@ void checkNewcomer(Cautions cautions, const Candidate& newcomer, const QString& 
                           "towards quorum until then"));
 }
 
+/// Nodes join one at a time.
+void checkOtherLearners(Cautions cautions, const Candidate& newcomer,
+                        const std::vector<Learner>& learners, const std::optional<NodeId>& leaving)
+{
+    if (leaving == newcomer.id) {
+        cautions.add(Text::tr("New node"), Verdict::No, Text::tr("A node cannot replace itself"));
+    }
+    for (const Learner& other : learners) {
+        if (!newcomer.learns && other.id != newcomer.id && other.id != leaving) {
+            cautions.add(Text::tr("Other new node"), Verdict::No,
+                         Text::tr("%1 has not finished joining. Wait for it, or remove it first")
+                             .arg(other.name));
+        }
+    }
+}
+
 } // namespace
 
 Text MemberForecast::refusal() const
@@ -133,6 +147,7 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
                                const std::optional<Candidate>& newcomer, const Policy& policy)
 {
     const Assessment assessment = assess(snapshot, now, policy);
+    const std::vector<Learner> learners = learnersOf(snapshot, assessment);
     MemberForecast forecast;
     Cautions cautions(forecast.checks);
     int voters = assessment.voters;
@@ -152,9 +167,16 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
         ready -= isReady ? 1 : 0;
         forecast.moments.push_back(
             momentOf(Text::tr("After removing %1").arg(name), voters, ready));
-        checkLeaving(cautions, forecast.moments.back(), name, verdict != nullptr, isReady);
+        const bool isLearner = std::ranges::count(learners, *leaving, &Learner::id) > 0;
+        cautions.decide(Text::tr("Membership"), verdict != nullptr || isLearner,
+                        (isLearner ? Text::tr("%1 is a learner and does not vote yet")
+                                   : Text::tr("%1 is a voter"))
+                            .arg(name),
+                        Text::tr("%1 is not a voter of this cluster").arg(name));
+        checkLeaving(cautions, forecast.moments.back(), name, isReady);
     }
     if (newcomer) {
+        checkOtherLearners(cautions, *newcomer, learners, leaving);
         checkNewcomer(cautions, *newcomer, notReadyNames(assessment, leaving));
         forecast.moments.push_back(
             momentOf(Text::tr("After adding %1")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Standing.h"
 
+#include <algorithm>
+
 namespace quorate::quorum {
 
 Standing standingOf(const ClusterSnapshot& snapshot, const Assessment& assessment,
@@ -27,6 +29,37 @@ Standing standingOf(const ClusterSnapshot& snapshot, const Assessment& assessmen
     return isAnyListed && node.last ? Standing::NotMember : Standing::Member;
 }
 
+std::vector<Learner> learnersOf(const ClusterSnapshot& snapshot, const Assessment& assessment)
+{
+    const NodeRecord* leader = snapshot.node(assessment.leader.value_or(NodeId{}));
+    if (leader == nullptr || !leader->last) {
+        return {};
+    }
+    std::vector<Learner> learners;
+    for (const PeerView& peer : leader->last->cluster.members) {
+        if (peer.learner) {
+            const NodeRecord* record = snapshot.node(peer.id);
+            const bool isDown = peer.state == PeerState::Down;
+            learners.push_back({.id = peer.id,
+                                .name = peer.name.isEmpty() ? peer.id.value : peer.name,
+                                .isSilent = isDown || peer.state == PeerState::Grace
+                                            || (record != nullptr && record->error),
+                                .isDown = isDown});
+        }
+    }
+    return learners;
+}
+
+Text failedJoinText(const Learner& learner)
+{
+    return Text::tr("%1 is down and has not finished joining").arg(learner.name);
+}
+
+Text failedJoinRemedy()
+{
+    return Text::tr("Repair it, or remove it from the cluster and add another node");
+}
+
 std::vector<Disagreement> shownDisagreements(const ClusterSnapshot& snapshot,
                                              const Assessment& assessment)
 {
@@ -50,6 +83,20 @@ std::vector<Disagreement> shownDisagreements(const ClusterSnapshot& snapshot,
                 each.text = Text::tr("%1 is not a cluster member and does not count towards quorum")
                                 .arg(node.name);
             }
+        }
+    }
+    for (const Learner& learner : learnersOf(snapshot, assessment)) {
+        // A node is added to the cluster file once it votes.
+        const Text unlisted =
+            Text::tr("%1 is a cluster member but is not in the cluster file").arg(learner.name);
+        std::erase_if(shown,
+                      [&unlisted](const Disagreement& each) { return each.text == unlisted; });
+        const auto joining = std::ranges::find(
+            shown, Text::tr("%1 is a learner and does not vote yet").arg(learner.name),
+            &Disagreement::text);
+        if (learner.isDown && joining != shown.end()) {
+            joining->severity = Severity::Error;
+            joining->text = Text::sentences({failedJoinText(learner), failedJoinRemedy()});
         }
     }
     return shown;

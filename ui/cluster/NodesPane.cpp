@@ -58,9 +58,18 @@ std::vector<KeyValueItem> stateFactsOf(const service::ClusterStatus& status,
     const quorum::Standing standing =
         quorum::standingOf(*status.snapshot, status.assessment, record);
     const StateMark mark = markOf(record, verdict, standing);
-    const QString noVote = standing == quorum::Standing::NotMember
-                               ? NodesPane::tr("The cluster does not list this node as a member")
-                               : NodesPane::tr("This node is not a voter");
+    QString noVote = standing == quorum::Standing::NotMember
+                         ? NodesPane::tr("The cluster does not list this node as a member")
+                         : NodesPane::tr("This node is not a voter");
+    for (const quorum::Learner& learner : quorum::learnersOf(*status.snapshot, status.assessment)) {
+        if (learner.id == record.id) {
+            noVote =
+                learner.isDown
+                    ? Text::sentences({quorum::failedJoinText(learner), quorum::failedJoinRemedy()})
+                          .translated()
+                    : NodesPane::tr("This node is joining the cluster and does not vote yet");
+        }
+    }
     return {
         {NodesPane::tr("State"), mark.word, TextStyle::Body, mark.tone, mark.glyph},
         {NodesPane::tr("Details"),

@@ -2,6 +2,7 @@
 #include "ui/products/MembersPage.h"
 
 #include "core/platform/feature/Members.h"
+#include "core/quorum/Standing.h"
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
@@ -105,37 +106,25 @@ MemberRow rowOf(const quorum::Candidate& candidate, bool wasMember)
     return row;
 }
 
-/// The nodes that, according to the leader, receive the cluster's data but do not vote yet.
-std::vector<MemberRow> joiningRows(const service::ClusterStatus& status)
+/// A learner can be removed, unless it is waiting to be promoted.
+MemberRow rowOf(const quorum::Learner& learner, bool isCandidate)
 {
-    const NodeRecord* leader = status.snapshot->node(status.assessment.leader.value_or(NodeId{}));
-    if (leader == nullptr || !leader->last) {
-        return {};
+    MemberRow row{.id = learner.id.value,
+                  .name = learner.name,
+                  .role = MembersPage::tr("Learner"),
+                  .state = MembersPage::tr("Joining"),
+                  .note = MembersPage::tr("Receiving the cluster's data; it does not vote yet"),
+                  .tone = Tone::Accent,
+                  .glyph = Glyph::Ring,
+                  .isMember = learner.isDown || !isCandidate};
+    if (learner.isSilent) {
+        row.state = MembersPage::tr("Unreachable");
+        row.note = MembersPage::tr(
+            "It has not finished joining. Check its power and network, or replace it");
+        row.tone = Tone::Bad;
+        row.glyph = Glyph::Cross;
     }
-    std::vector<MemberRow> rows;
-    for (const PeerView& peer : leader->last->cluster.members) {
-        if (peer.learner) {
-            rows.push_back(
-                {.id = peer.id.value,
-                 .name = peer.name.isEmpty() ? peer.id.value : peer.name,
-                 .role = MembersPage::tr("Learner"),
-                 .state = MembersPage::tr("Joining"),
-                 .note = MembersPage::tr("Receiving the cluster's data; it does not vote yet"),
-                 .tone = Tone::Accent,
-                 .glyph = Glyph::Ring});
-            const NodeRecord* record = status.snapshot->node(peer.id);
-            if (peer.state == PeerState::Down || peer.state == PeerState::Grace
-                || (record != nullptr && record->error)) {
-                MemberRow& row = rows.back();
-                row.state = MembersPage::tr("Unreachable");
-                row.note = MembersPage::tr(
-                    "It has not finished joining. Check its power and network connection");
-                row.tone = Tone::Bad;
-                row.glyph = Glyph::Cross;
-            }
-        }
-    }
-    return rows;
+    return row;
 }
 
 KeyValueItem itemOf(const quorum::MemberCheck& check)
@@ -154,6 +143,12 @@ KeyValueItem itemOf(const quorum::MemberCheck& check)
 bool isOutOfSync(const service::MemberWish& wish)
 {
     return wish.newcomer && !wish.newcomer->sameProducts.value_or(true);
+}
+
+bool isAllowedAfterSync(service::MemberWish wish, const service::ClusterStatus& status)
+{
+    wish.newcomer->sameProducts = true;
+    return service::forecastOf(wish, status).refusal().isEmpty();
 }
 
 } // namespace
@@ -265,7 +260,11 @@ void MembersPage::showMembers()
             add(rowOf(voter, voter.node == status->assessment.leader));
             m_seenAsVoters[status->identity.id].insert(voter.node);
         }
-        std::ranges::for_each(joiningRows(*status), add);
+        for (const auto& learner : quorum::learnersOf(*status->snapshot, status->assessment)) {
+            add(rowOf(learner, std::ranges::any_of(candidates(), [&learner](const auto& each) {
+                          return each.id == learner.id && each.learns;
+                      })));
+        }
         for (const quorum::Candidate& candidate : candidates()) {
             MemberRow row =
                 rowOf(candidate, m_seenAsVoters[status->identity.id].contains(candidate.id));
@@ -346,7 +345,7 @@ void MembersPage::askFor(const service::MemberWish& wish)
     if (cluster() == nullptr) {
         return;
     }
-    if (!isOutOfSync(wish)) {
+    if (!isOutOfSync(wish) || !isAllowedAfterSync(wish, *cluster()->status())) {
         confirm(wish);
         return;
     }

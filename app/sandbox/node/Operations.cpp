@@ -75,8 +75,10 @@ Result<Millis> Operations::admit(const QString& name, const QString& subject,
 {
     const Kind& kind = kindOf(name);
     for (const Operation& operation : m_host.record.operations) {
+        // The leader admits one join at a time, so another that still runs here was abandoned.
+        const bool isAbandoned = name == QLatin1String("join") && operation.subject != subject;
         const bool clash =
-            operation.running()
+            operation.running() && !isAbandoned
             && (operation.kind == name || (kind.disruptive && kindOf(operation.kind).disruptive));
         if (clash) {
             return refuse(409, "operation-running",
@@ -215,6 +217,16 @@ void Operations::progress(TimePoint now)
                                  ? 1.0
                                  : std::chrono::duration<double>(now - operation.startedAt)
                                        / std::chrono::duration<double>(operation.duration);
+        if (operation.kind == QLatin1String("join")) {
+            const bool isReady =
+                m_host.consensus.stateOf(operation.subject, now) == QLatin1String("ready")
+                || operation.subject == m_host.id;
+            operation.message = isReady ? QLatin1String(kindOf(operation.kind).message)
+                                        : QStringLiteral("The new member is not responding");
+            if (!isReady) {
+                continue;
+            }
+        }
         operation.progress = std::clamp(share, 0.0, 0.99);
         if (share >= 1.0 && operation.kind != QLatin1String("join")) {
             complete(operation, now);

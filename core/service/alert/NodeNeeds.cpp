@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/NodeNeeds.h"
 
+#include "core/quorum/Standing.h"
+
 namespace quorate::service {
 namespace {
 
@@ -15,12 +17,31 @@ bool isFailure(const Outage& outage)
            || outage.state == QLatin1String("stopped");
 }
 
+Need needFor(const ClusterStatus& status, const NodeId& node)
+{
+    Need need;
+    need.id = QStringLiteral("%1/down/%2").arg(status.identity.id.value, node.value);
+    need.kind = Need::Kind::Node;
+    need.cluster = status.identity.id;
+    need.clusterName = status.identity.name;
+    need.action = Text::tr("Show nodes");
+    need.target = QStringLiteral("nodes");
+    return need;
+}
+
 } // namespace
 
 std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timeline, TimePoint now)
 {
     std::vector<Need> needs;
     const quorum::Assessment& assessment = status.assessment;
+    for (const quorum::Learner& learner : quorum::learnersOf(*status.snapshot, assessment)) {
+        if (learner.isDown) {
+            Need& need = needs.emplace_back(needFor(status, learner.id));
+            need.title = quorum::failedJoinText(learner);
+            need.text = Text::sentences({quorum::failedJoinRemedy()});
+        }
+    }
     const bool serves = assessment.state == quorum::ClusterState::Quorate
                         || assessment.state == quorum::ClusterState::AtRisk;
     const bool countsRoles = !assessment.rules.empty();
@@ -38,18 +59,12 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
             || now - outage->start < kDownMax) {
             continue;
         }
-        Need& need = needs.emplace_back();
-        need.id = QStringLiteral("%1/down/%2").arg(status.identity.id.value, verdict.node.value);
-        need.kind = Need::Kind::Node;
-        need.cluster = status.identity.id;
-        need.clusterName = status.identity.name;
+        Need& need = needs.emplace_back(needFor(status, verdict.node));
         need.title = (isSilent ? Text::tr("%1 cannot be reached") : Text::tr("%1 is down"))
                          .arg(verdict.name);
         need.text = Text::sentences(
             {countsRoles ? Text::tr("One more failure will break an availability rule")
                          : Text::tr("One more failure will stop the cluster")});
-        need.action = Text::tr("Show nodes");
-        need.target = QStringLiteral("nodes");
         need.since = outage->start;
     }
     return needs;

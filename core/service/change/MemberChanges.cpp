@@ -315,7 +315,8 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
         if (wish.leaving) {
             change.steps.back().remedy =
                 Text::tr("%1 has already been removed. Check that %2 is running. If it is not "
-                         "joining, add it or another node to the cluster")
+                         "listed as a learner, add it again. If it cannot be repaired, replace it "
+                         "with another node")
                     .arg(name, wish.newcomer->name);
         }
     }

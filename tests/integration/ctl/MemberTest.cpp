@@ -82,6 +82,37 @@ TEST(CtlMember, NobodyIsRemovedForANewcomerWhoCannotJoin)
     EXPECT_EQ(voters(ctl), 3);
 }
 
+TEST(CtlMember, ANodeThatDiesWhileJoiningCanBeReplaced)
+{
+    PracticeCluster cluster(test::text("mss"), 3, 60, 2);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const auto run = [&ctl](const char* line) { return ctl.run(test::text(line).split(u' ')); };
+    const auto says = [&run](const char* line, const char* piece) {
+        return sandboxtest::eventually([&] { return run(line).output.contains(piece); });
+    };
+    for (const char* line : {"member join node-4 --dry-run", "member join node-5 --dry-run"}) {
+        ASSERT_TRUE(sandboxtest::eventually([&] { return run(line).exitCode == 0; }));
+    }
+    QProcess join;
+    QStringList words = ctl.options() + test::text("member join node-4 --yes").split(u' ');
+    words.removeAll(test::text("--json")); // which reports no progress
+    join.start(Ctl::program(), words);
+    QByteArray shown;
+    ASSERT_TRUE(sandboxtest::eventually([&] {
+        join.waitForReadyRead(0);
+        return (shown += join.readAll()).contains("Copying");
+    })) << shown.toStdString();
+    cluster.power(4, "off");
+    EXPECT_TRUE(says("member replace node-3 node-5 --dry-run", "node-4 has not finished joining"));
+    ASSERT_TRUE(join.state() == QProcess::NotRunning || join.waitForFinished(60'000));
+    EXPECT_NE(join.exitCode(), 0);
+    EXPECT_TRUE(join.readAll().contains("The new member is not responding"));
+    const Said replaced = run("member replace node-4 node-5 --yes");
+    EXPECT_EQ(replaced.exitCode, 0) << replaced.output.toStdString();
+    EXPECT_TRUE(sandboxtest::eventually([&] { return voters(ctl) == 4; }));
+}
+
 #ifdef Q_OS_LINUX // the options of `script`, which provides the terminal, differ elsewhere
 TEST(CtlMember, NobodyIsRemovedIfTheNewcomerFailsBeforeTheConfirmation)
 {

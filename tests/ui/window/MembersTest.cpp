@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/quorum/Quorum.h"
+#include "core/service/alert/NodeNeeds.h"
 #include "tests/ui/window/ProductsFixture.h"
+#include "ui/cluster/OverviewFacts.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/shell/Links.h"
 
@@ -65,6 +68,48 @@ TEST_F(MembersWindow, WhatANewcomerIsMissingIsNamedAndInstalledBeforeAMemberIsRe
     EXPECT_TRUE(dialogs.confirmations[1].title.endsWith(test::text("with node-4")));
 }
 
+TEST_F(MembersWindow, ProductsAreNotSyncedForAReplacementThatWouldBeRefused)
+{
+    const QString leader = openMembers({});
+    auto status = *clusters->at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        node.error = node.id.value == leader ? std::nullopt : std::optional(Error{});
+    }
+    status.snapshot = snapshot;
+    clusters->at(0).setStatus(status);
+    memberRow(leader);
+    dialogs.chooseAnswers = {0};
+    dialogs.confirmAnswers = {false}; // the fixture leaves the refusal to the real service
+    ASSERT_TRUE(press("replaceMemberButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
+    EXPECT_TRUE(dialogs.confirmations[0].title.endsWith(test::text("with node-4")));
+}
+
+TEST_F(MembersWindow, ALearnerThatIsDownNeedsAttentionAndCanBeRemoved)
+{
+    openMembers({"host 14.1.0"});
+    auto status = *clusters->at(0).status();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& node : snapshot->nodes) {
+        node.last->cluster.members.push_back(
+            {.id = NodeId{test::text("node-5")}, .learner = true, .state = PeerState::Down});
+    }
+    status.snapshot = snapshot;
+    status.assessment = quorum::assess(*snapshot, status.assessedAt);
+    clusters->at(0).setStatus(status);
+    EXPECT_TRUE(memberRow(test::text("node-5")).contains(u"Unreachable"));
+    EXPECT_TRUE(find<QPushButton>("removeMemberButton")->isEnabled());
+    memberRow(test::text("node-4"));
+    EXPECT_FALSE(find<QPushButton>("joinMemberButton")->isEnabled());
+
+    const QString failed = test::text("node-5 is down and has not finished joining");
+    const auto needs = service::nodeNeeds(status, *timeline, status.assessedAt);
+    ASSERT_EQ(needs.size(), 1U);
+    EXPECT_EQ(needs.front().title.english(), failed);
+    EXPECT_TRUE(attentionOf(status, status.assessedAt).front().text.startsWith(failed));
+}
+
 TEST_F(MembersWindow, ReplacingTheLeaderSaysSoAndSetsTheLossOfDataApart)
 {
     EXPECT_TRUE(memberRow(openMembers({"host 14.1.0"})).contains(test::text("Leader")));
@@ -106,6 +151,10 @@ TEST_F(MembersWindow, AJoiningNodeStaysListedAndARemovedOneIsNotCalledReady)
     window->showCluster(status.identity.id);
     showPage("Members", "nodesPane");
     EXPECT_TRUE(test::waitUntil([&] { return memberRow(id.value).contains(u"Removed"); }));
+    for (NodeRecord& node : snapshot->nodes) { // only one node joins at a time
+        node.last->cluster.members.pop_back();
+    }
+    clusters->at(0).setStatus(status);
     dialogs.confirmAnswers = {false};
     ASSERT_TRUE(press("joinMemberButton"));
     ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));

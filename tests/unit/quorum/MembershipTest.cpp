@@ -77,6 +77,12 @@ TEST_F(Membership, ALearnerHasNothingToLoseAndCountsOnlyAtTheEnd)
     }
 }
 
+TEST_F(Membership, ANodeCannotReplaceItself)
+{
+    newcomer.id = NodeId{text("node-3")};
+    EXPECT_EQ(forecast(3, 0, "node-3", true).refusal(), text("A node cannot replace itself"));
+}
+
 TEST_F(Membership, AnEvenNumberAtTheEndIsSaidButAllowed)
 {
     const auto all = forecast(3, 0, "", true);
