@@ -1479,6 +1479,10 @@
         <source>Licence hours</source>
         <translation>Lizenzstunden</translation>
     </message>
+    <message>
+        <source>%1, has errors</source>
+        <translation>%1, mit Fehlern</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -9100,10 +9104,6 @@
     <message>
         <source>The product upgrades the other nodes automatically</source>
         <translation>Das Produkt aktualisiert die übrigen Knoten automatisch</translation>
-    </message>
-    <message>
-        <source>This run is working only on %1</source>
-        <translation>Dieser Lauf arbeitet derzeit nur an %1</translation>
     </message>
     <message>
         <source>No further commands are being sent to the node</source>
@@ -18165,17 +18165,109 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Licence hours</source>
         <translation>Lizenzstunden</translation>
     </message>
+    <message>
+        <source>A node cannot replace itself</source>
+        <translation>Ein Knoten kann sich nicht selbst ersetzen</translation>
+    </message>
+    <message>
+        <source>Other new node</source>
+        <translation>Anderer neuer Knoten</translation>
+    </message>
+    <message>
+        <source>%1 has not finished joining. Wait for it, or remove it first</source>
+        <translation>Der Beitritt von %1 ist nicht abgeschlossen. Warten Sie darauf, oder entfernen Sie den Knoten zuerst</translation>
+    </message>
+    <message>
+        <source>%1 is down and has not finished joining</source>
+        <translation>%1 ist ausgefallen, bevor der Beitritt abgeschlossen war</translation>
+    </message>
+    <message>
+        <source>Repair it, or remove it from the cluster and add another node</source>
+        <translation>Reparieren Sie den Knoten, oder entfernen Sie ihn aus dem Cluster und fügen Sie einen anderen hinzu</translation>
+    </message>
+    <message>
+        <source>%1 from %2, with no end time</source>
+        <translation>%1 ab %2, ohne Endzeit</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <translation>%1 von %2 bis %3</translation>
+    </message>
     <message numerus="yes">
-        <source>%n rows have a time in the future. Check the file for mistyped dates, which distort the peaks and the period that it covers</source>
-        <comment>%n row has a time in the future. Check the file for a mistyped date, which distorts the peaks and the period that it covers</comment>
+        <source>%n sessions last more than %1 days (the longest: %2). If their times are wrong, the peaks are too high</source>
+        <comment>%n session lasts more than %1 days (%2). If its times are wrong, the peaks are too high</comment>
         <translation>
-            <numerusform>%n Zeile hat eine Zeit in der Zukunft. Prüfen Sie die Datei auf ein vertipptes Datum, das die Spitzenwerte und den abgedeckten Zeitraum verfälscht</numerusform>
-            <numerusform>%n Zeilen haben eine Zeit in der Zukunft. Prüfen Sie die Datei auf vertippte Datumsangaben, die die Spitzenwerte und den abgedeckten Zeitraum verfälschen</numerusform>
+            <numerusform>%n Sitzung dauert länger als %1 Tage (%2). Falls ihre Zeiten falsch sind, sind die Spitzenwerte zu hoch</numerusform>
+            <numerusform>%n Sitzungen dauern länger als %1 Tage (die längste: %2). Falls ihre Zeiten falsch sind, sind die Spitzenwerte zu hoch</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 has already been removed. Check that %2 is running. If it is not joining, add it or another node to the cluster</source>
-        <translation>%1 wurde bereits entfernt. Prüfen Sie, ob %2 läuft. Falls er nicht gerade beitritt, fügen Sie ihn oder einen anderen Knoten zum Cluster hinzu</translation>
+        <source>This run is not keeping any node except %1 out of service</source>
+        <translation>Durch diesen Lauf ist kein anderer Knoten als %1 außer Betrieb</translation>
+    </message>
+    <message>
+        <source>The cluster may be left on mixed versions (%1 of %2 nodes upgraded; the upgrade of %3 is not verified)</source>
+        <translation>Die Knoten haben danach möglicherweise unterschiedliche Versionen (%1 von %2 Knoten aktualisiert; das Upgrade von %3 ist nicht verifiziert)</translation>
+    </message>
+    <message>
+        <source>Pause when %1 is back</source>
+        <translation>Anhalten, wenn %1 zurück ist</translation>
+    </message>
+    <message>
+        <source>In total, too few were ready for at least %1.</source>
+        <translation>Insgesamt waren mindestens %1 lang zu wenige bereit.</translation>
+    </message>
+    <message>
+        <source>The run will pause when %1 is back in service</source>
+        <translation>Der Lauf hält an, sobald %1 wieder in Betrieb ist</translation>
+    </message>
+    <message>
+        <source>Certificate rollback</source>
+        <translation>Zurücksetzen des Zertifikats</translation>
+    </message>
+    <message>
+        <source>Certificate replacement</source>
+        <translation>Ersetzen des Zertifikats</translation>
+    </message>
+    <message>
+        <source>%1 has already been removed. Check that %2 is running. If it is not listed as a learner, add it again. If it cannot be repaired, replace it with another node</source>
+        <translation>%1 wurde bereits entfernt. Prüfen Sie, ob %2 läuft. Wird der Knoten nicht als Learner aufgeführt, fügen Sie ihn erneut hinzu. Lässt er sich nicht reparieren, ersetzen Sie ihn durch einen anderen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows have a time in the future (%1). Check the file for mistyped dates</source>
+        <comment>%n row has a time in the future (%1). Check the file for a mistyped date</comment>
+        <translation>
+            <numerusform>%n Zeile enthält eine Zeit in der Zukunft (%1). Prüfen Sie die Datei auf ein falsch geschriebenes Datum</numerusform>
+            <numerusform>%n Zeilen enthalten eine Zeit in der Zukunft (%1). Prüfen Sie die Datei auf falsch geschriebene Datumsangaben</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows have a time far from all others (%1). Check the file for mistyped dates</source>
+        <comment>%n row has a time far from all others (%1). Check the file for a mistyped date</comment>
+        <translation>
+            <numerusform>%n Zeile enthält eine Zeit, die weit von allen anderen abweicht (%1). Prüfen Sie die Datei auf ein falsch geschriebenes Datum</numerusform>
+            <numerusform>%n Zeilen enthalten eine Zeit, die weit von allen anderen abweicht (%1). Prüfen Sie die Datei auf falsch geschriebene Datumsangaben</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This file has %n rows fewer than the earlier version</source>
+        <comment>This file has %n row fewer than the earlier version</comment>
+        <translation>
+            <numerusform>Diese Datei hat %n Zeile weniger als die frühere Version</numerusform>
+            <numerusform>Diese Datei hat %n Zeilen weniger als die frühere Version</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is currently not responding</source>
+        <translation>%1 antwortet derzeit nicht</translation>
+    </message>
+    <message>
+        <source>%1 is currently responding</source>
+        <translation>%1 antwortet derzeit</translation>
+    </message>
+    <message>
+        <source>%1 is currently responding, on version %2</source>
+        <translation>%1 antwortet derzeit mit Version %2</translation>
     </message>
 </context>
 <context>
@@ -18819,6 +18911,14 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Only this cluster</source>
         <translation>Nur dieser Cluster</translation>
+    </message>
+    <message>
+        <source>A certificate rollback is in progress on %1.</source>
+        <translation>Auf %1 wird gerade das Zertifikat zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>A certificate replacement is in progress on %1.</source>
+        <translation>Auf %1 wird gerade das Zertifikat ersetzt.</translation>
     </message>
 </context>
 <context>
@@ -19753,10 +19853,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>CA-Zertifikat auswählen</translation>
     </message>
     <message>
-        <source>Saved in the keychain. If empty, Quorate prompts when needed</source>
-        <translation>Wird im Schlüsselbund gespeichert. Wenn leer, fragt Quorate bei Bedarf nach</translation>
-    </message>
-    <message>
         <source>%1 (invalid definition)</source>
         <translation>%1 (ungültige Definition)</translation>
     </message>
@@ -19771,6 +19867,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>This definition was tested only against a simulation, not against the real product. Test the hosts first, and compare the result with the product&apos;s own console. The cluster starts in read-only mode, which you can turn off in the Cluster menu. Press F1 to see which accounts and keys you need.</source>
         <translation>Diese Definition wurde nur mit einer Simulation getestet, nicht mit dem echten Produkt. Testen Sie zuerst die Hosts und vergleichen Sie das Ergebnis mit der Konsole des Produkts. Der Cluster ist zunächst schreibgeschützt; das können Sie im Menü „Cluster“ ändern. Mit F1 erfahren Sie, welche Konten und Schlüssel Sie benötigen.</translation>
+    </message>
+    <message>
+        <source>Saved if there is a keychain. If empty, Quorate prompts for it</source>
+        <translation>Wird im Schlüsselbund gespeichert, falls vorhanden. Wenn leer, fragt Quorate nach</translation>
     </message>
 </context>
 <context>
@@ -20382,8 +20482,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Nicht erreichbar</translation>
     </message>
     <message>
-        <source>It has not finished joining. Check its power and network connection</source>
-        <translation>Der Beitritt ist nicht abgeschlossen. Prüfen Sie Stromversorgung und Netzwerkverbindung</translation>
+        <source>It has not finished joining. Check its power and network, or replace it</source>
+        <translation>Der Beitritt ist nicht abgeschlossen. Prüfen Sie Strom und Netzwerk, oder ersetzen Sie den Knoten</translation>
     </message>
 </context>
 <context>
@@ -21084,6 +21184,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>The cluster does not list this node as a member</source>
         <translation>Der Cluster führt diesen Knoten nicht als Mitglied</translation>
     </message>
+    <message>
+        <source>This node is joining the cluster and does not vote yet</source>
+        <translation>Dieser Knoten tritt dem Cluster bei und ist noch nicht stimmberechtigt</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::OverviewPane</name>
@@ -21182,14 +21286,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Change</source>
         <translation>Änderung</translation>
-    </message>
-    <message>
-        <source>Certificate rollback</source>
-        <translation>Zurücksetzen des Zertifikats</translation>
-    </message>
-    <message>
-        <source>Certificate replacement</source>
-        <translation>Ersetzen des Zertifikats</translation>
     </message>
     <message>
         <source>Locked for maintenance</source>

@@ -56,6 +56,25 @@ std::vector<KeyValueItem> factsOf(const certificate::BoardRow& row)
     }
     return items;
 }
+
+/// The replacements and rollbacks in progress, on one cluster or (if `only` is empty) on all.
+QString workText(const UiContext& context, const QString& only)
+{
+    QString text;
+    for (const ClusterId& id : context.clusters.clusters()) {
+        const auto* cluster = context.clusters.service(id);
+        const auto* work = context.exchanges != nullptr ? context.exchanges->active(id) : nullptr;
+        if (cluster != nullptr && work != nullptr && (only.isEmpty() || only == id.value)) {
+            text +=
+                (work->isRestore ? BoardPage::tr("A certificate rollback is in progress on %1.")
+                                 : BoardPage::tr("A certificate replacement is in progress on %1."))
+                    .arg(cluster->status()->identity.name)
+                + u' ';
+        }
+    }
+    return text;
+}
+
 /// The root that would make the row trusted; null if there is none or it is not at hand.
 const Certificate* untrustedRootOf(const BoardLine* line)
 {
@@ -117,6 +136,10 @@ BoardPage::BoardPage(const UiContext& context, QWidget* parent)
     splitter->setChildrenCollapsible(false);
     column->addWidget(splitter, 1);
     connect(&m_certificates, &service::CertificateService::changed, this, &BoardPage::showBoard);
+    if (context.exchanges != nullptr) {
+        connect(context.exchanges, &service::ExchangeService::progressed, this,
+                &BoardPage::showBoard);
+    }
     showBoard();
 }
 
@@ -262,7 +285,10 @@ void BoardPage::showBoard()
         board.takenAt
             ? summaryOf(summarize(board.rows, m_context.clock.now(), {.waiting = board.waiting}))
             : BoardSummary{.text = tr("Certificates have not been checked yet.")};
-    m_notice->setNotice(summary.glyph, summary.tone, summary.text);
+    const QString work = workText(m_context, m_onlyThis->isChecked() ? m_cluster : QString());
+    const bool isUnsettled = !work.isEmpty() && summary.tone == Tone::Ok;
+    m_notice->setNotice(isUnsettled ? Glyph::Turning : summary.glyph,
+                        isUnsettled ? Tone::Accent : summary.tone, work + summary.text);
     refresh();
     showChosen();
 }

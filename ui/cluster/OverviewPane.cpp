@@ -57,10 +57,8 @@ void addChange(std::vector<KeyValueItem>& items, const service::ChangeProgress& 
 
 void addExchange(std::vector<KeyValueItem>& items, const service::ExchangeProgress& exchange)
 {
-    items.push_back({OverviewPane::tr("Change"),
-                     exchange.isRestore ? OverviewPane::tr("Certificate rollback")
-                                        : OverviewPane::tr("Certificate replacement"),
-                     TextStyle::Body, Tone::Accent, Glyph::Turning});
+    items.push_back({OverviewPane::tr("Change"), exchange.title().translated(), TextStyle::Body,
+                     Tone::Accent, Glyph::Turning});
     items.push_back({OverviewPane::tr("Status"), exchange.text().translated()});
 }
 
@@ -120,13 +118,7 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
     });
     if (context.exchanges != nullptr) {
         connect(context.exchanges, &service::ExchangeService::progressed, this,
-                [this](const service::ExchangeProgress& progress) {
-                    m_exchanges[progress.cluster] = progress;
-                    if (progress.isEnded) {
-                        m_exchanges.erase(progress.cluster);
-                    }
-                    refreshWork();
-                });
+                &OverviewPane::refreshWork);
     }
     connect(m_table, &TableView::idActivated, this,
             [this] { Q_EMIT linkChosen(QStringLiteral("nodes")); });
@@ -196,24 +188,9 @@ void OverviewPane::onOtherCluster()
     m_licences.forget();
     m_products.forget();
     if (cluster() != nullptr) {
-        followChanges(*cluster());
+        connect(cluster(), &service::ClusterService::changeProgressed, this,
+                &OverviewPane::refreshWork);
     }
-}
-
-/// The list is the receiver, because the pane is disconnected when another cluster is shown.
-void OverviewPane::followChanges(service::ClusterService& cluster)
-{
-    const ClusterId id = cluster.status()->identity.id;
-    disconnect(&cluster, nullptr, m_work, nullptr);
-    connect(&cluster, &service::ClusterService::changeProgressed, m_work,
-            [this, id](const service::ChangeProgress& progress) {
-                m_changes[id] = progress;
-                if (progress.ended) {
-                    m_changes.erase(id);
-                }
-                refreshWork();
-            });
-    connect(&cluster, &QObject::destroyed, m_work, [this, id] { m_changes.erase(id); });
 }
 
 void OverviewPane::refresh()
@@ -257,7 +234,7 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
         attention.insert(attention.end(), more.begin(), more.end());
     }
     bool coversProducts = !cluster()->platform().offered<platform::Products>();
-    if (status.lease || m_changes.contains(status.identity.id)) {
+    if (status.lease || cluster()->activeChange()) {
         m_products.forget(); // the nodes differ while they are changed one by one
     } else if (status.connection == service::ConnectionState::Connected && !coversProducts) {
         m_products.keepUp(cluster());
@@ -304,12 +281,13 @@ void OverviewPane::refreshWork()
                          dotted({actTitle(active.act).translated(), active.message.translated()}),
                          TextStyle::Body, Tone::Accent, Glyph::Turning});
     }
-    if (const auto change = m_changes.find(status->identity.id); change != m_changes.end()) {
-        addChange(items, change->second);
+    if (const auto& change = cluster()->activeChange()) {
+        addChange(items, *change);
     }
-    if (const auto exchange = m_exchanges.find(status->identity.id);
-        exchange != m_exchanges.end()) {
-        addExchange(items, exchange->second);
+    if (const auto* exchange = m_context.exchanges != nullptr
+                                   ? m_context.exchanges->active(status->identity.id)
+                                   : nullptr) {
+        addExchange(items, *exchange);
     }
     if (items.empty() && status->lease) { // for example, quoratectl is making a change
         items.push_back(

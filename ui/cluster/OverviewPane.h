@@ -7,8 +7,6 @@
 #include "ui/cluster/Pane.h"
 #include "ui/cluster/Reading.h"
 
-#include <map>
-
 class QMenu;
 
 namespace quorate::ui {
@@ -33,7 +31,6 @@ protected:
     void onOtherCluster() override;
 
 private:
-    void followChanges(service::ClusterService& cluster);
     void refreshAttention(const service::ClusterStatus& status);
     void refreshWork();
     void refreshEvents();
@@ -57,9 +54,6 @@ private:
     NodeChoice* m_choice = nullptr;
     KeyValueList* m_work = nullptr;
     EventList* m_events = nullptr;
-    /// What is running, also on clusters that are not shown.
-    std::map<ClusterId, service::ChangeProgress> m_changes;
-    std::map<ClusterId, service::ExchangeProgress> m_exchanges;
 };
 
 } // namespace quorate::ui

@@ -211,7 +211,7 @@ void HostsPage::addFields(const systems::Definition& chosen)
         QLineEdit* field = makeField(title, QStringLiteral("setting-%1").arg(setting.id));
         field->setEchoMode(setting.isSecret ? QLineEdit::Password : QLineEdit::Normal);
         field->setPlaceholderText(
-            setting.isSecret ? tr("Saved in the keychain. If empty, Quorate prompts when needed")
+            setting.isSecret ? tr("Saved if there is a keychain. If empty, Quorate prompts for it")
                              : visibleText(setting.defaultValue));
         addSetting(title, field);
         (setting.isSecret ? m_secrets : m_settings)[setting.id] = field;

@@ -59,9 +59,14 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
     const auto summary = summarize(rows, now, {.waiting = board.waiting});
     const Standing standing = summary.standing();
     const QString whose = first->endsFirst.isEmpty() ? first->chain.front().name : first->endsFirst;
+    const QString when =
+        days == 0 ? QObject::tr("today") : Text::tr("in %n days", "in %n day", days).translated();
+    const bool hasErrors = std::ranges::any_of(rows, [](const certificate::BoardRow& row) {
+        return std::ranges::any_of(row.problems, &certificate::Problem::isError);
+    });
     return {.text = hasEnded    ? QObject::tr("expired")
-                    : days == 0 ? QObject::tr("today")
-                                : Text::tr("in %n days", "in %n day", days).translated(),
+                    : hasErrors ? QObject::tr("%1, has errors").arg(when)
+                                : when,
             .at = first->endsAt,
             .tone = standing == Standing::Bad       ? Tone::Bad
                     : standing == Standing::Warning ? Tone::Warn

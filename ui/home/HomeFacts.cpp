@@ -101,6 +101,9 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
     for (const auto& act : cluster.activeActs()) {
         acts.append(actTitleOn(act.act, act.node.value).translated());
     }
+    if (const auto& change = cluster.activeChange()) {
+        acts.append(change->title.translated());
+    }
     return acts.join(QStringLiteral(", "));
 }
 

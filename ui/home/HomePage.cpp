@@ -133,6 +133,10 @@ void HomePage::refresh()
         if (const auto* service = m_context.clusters.service(id)) {
             ClusterRow& row =
                 rows.emplace_back(clusterRow(m_context.clusters, *service, m_context.runs, now));
+            if (const auto* exchange =
+                    m_context.exchanges != nullptr ? m_context.exchanges->active(id) : nullptr) {
+                row.work = dotted({row.work, exchange->title().translated()});
+            }
             row.certificates = certificatesEnd(*board, id, now);
             row.backup = lastBackup(m_backups.of(id), now);
             nodes += static_cast<qsizetype>(service->status()->snapshot->nodes.size());

@@ -140,17 +140,14 @@ void ActivationsPage::focusFilter() { m_filter->focusField(); }
 
 void ActivationsPage::onOtherCluster()
 {
-    disconnect(m_followed);
-    m_isChanging = false;
     if (cluster() != nullptr) {
-        m_followed = connect(cluster(), &service::ClusterService::changeProgressed, this,
-                             [this](const service::ChangeProgress& progress) {
-                                 m_isChanging = !progress.ended;
-                                 m_differencesCard->hide();
-                                 if (progress.ended) {
-                                     m_nodes.askSoon();
-                                 }
-                             });
+        connect(cluster(), &service::ClusterService::changeProgressed, this,
+                [this](const service::ChangeProgress& progress) {
+                    m_differencesCard->hide();
+                    if (progress.ended) {
+                        m_nodes.askSoon();
+                    }
+                });
     }
     m_nodes.forget();
     m_notice->setNotice(Glyph::None, Tone::Plain, {});
@@ -209,7 +206,9 @@ void ActivationsPage::showProducts()
                                                         : tr("Nodes are out of sync"));
     m_mend->setText(m_parity.isOnlyObsolete ? tr("Remove obsolete files…") : tr("Sync nodes…"));
     m_differences->setItems(items);
-    m_differencesCard->setVisible(!items.empty() && !m_isChanging && !m_nodes.error());
+    // The nodes differ until a change has reached them all.
+    const bool isChanging = cluster() != nullptr && cluster()->activeChange();
+    m_differencesCard->setVisible(!items.empty() && !isChanging && !m_nodes.error());
     refreshActions();
 }
 

@@ -62,9 +62,7 @@ private:
     AttentionList* m_differences = nullptr;
     Reading<Nodes> m_nodes;
     product::Parity m_parity;
-    QMetaObject::Connection m_followed;
-    bool m_hadGap = false;     ///< the notice is about nodes whose products could not be read
-    bool m_isChanging = false; ///< the nodes differ until the change has reached them all
+    bool m_hadGap = false; ///< the notice is about nodes whose products could not be read
 };
 
 } // namespace quorate::ui

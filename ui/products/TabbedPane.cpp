@@ -91,6 +91,9 @@ void TabbedPane::onOtherCluster()
     if (cluster() != nullptr) {
         m_followed = connect(cluster(), &service::ClusterService::changeProgressed, this,
                              &TabbedPane::showProgress);
+        if (const auto& change = cluster()->activeChange()) {
+            showProgress(*change);
+        }
     }
     for (const Page& page : m_pages) {
         page.pane->setCluster(cluster());

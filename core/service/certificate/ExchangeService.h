@@ -5,6 +5,8 @@
 
 #include <QObject>
 
+#include <map>
+
 namespace quorate::service {
 
 /// A request to replace a cluster's certificate.
@@ -58,6 +60,7 @@ struct ExchangeProgress {
     QByteArray sha256{}; ///< of the certificate being installed
     Text identity{};     ///< as in RestorePreview
     [[nodiscard]] int done() const;
+    [[nodiscard]] Text title() const;
     /// How far it has come, for the window, the command line and the activity log.
     [[nodiscard]] Text text() const;
     [[nodiscard]] bool isComplete() const { return done() == int(sites.size()); }
@@ -72,7 +75,7 @@ public:
     /// Applying takes minutes, so allow as long as a node may take to be ready (docs/domain.md).
     static constexpr Millis kWatchMax = std::chrono::minutes(15);
 
-    using QObject::QObject;
+    explicit ExchangeService(QObject* parent = nullptr);
     ~ExchangeService() override = default;
 
     [[nodiscard]] virtual Async<std::vector<platform::CertificatePair>>
@@ -94,11 +97,16 @@ public:
     [[nodiscard]] virtual Async<ExchangeProgress>
     goBack(ClusterId cluster, QString pair, QString keepFolder, QByteArray confirmed) = 0;
 
+    /// The replacement or rollback that is being monitored; null if there is none.
+    [[nodiscard]] const ExchangeProgress* active(const ClusterId& cluster) const;
     /// Makes a pending `apply` or `goBack` resolve with its current state. Undoes nothing.
     virtual void stopWatching(const ClusterId& cluster) = 0;
 
 Q_SIGNALS:
     void progressed(const quorate::service::ExchangeProgress& progress);
+
+private:
+    std::map<ClusterId, ExchangeProgress> m_active;
 };
 
 /// Writes `certificate.pem` (the chain in order, without the root) and `key.pem` into an owner-only

@@ -21,6 +21,11 @@ int ExchangeProgress::done() const
     return int(std::ranges::count(sites, SiteProgress::State::New, &SiteProgress::state));
 }
 
+Text ExchangeProgress::title() const
+{
+    return isRestore ? Text::tr("Certificate rollback") : Text::tr("Certificate replacement");
+}
+
 Text ExchangeProgress::text() const
 {
     if (sites.empty()) {

@@ -76,7 +76,13 @@ struct ActProgress {
 class ClusterService : public QObject {
     Q_OBJECT
 public:
-    using QObject::QObject;
+    explicit ClusterService(QObject* parent = nullptr)
+        : QObject(parent)
+    {
+        connect(this, &ClusterService::changeProgressed, this, [this](const ChangeProgress& now) {
+            m_activeChange = now.ended ? std::nullopt : std::optional(now);
+        });
+    }
     ~ClusterService() override = default;
     [[nodiscard]] virtual StatusPtr status() const = 0;
     /// The data needed to reconnect. Like any cluster file, it holds no secret.
@@ -118,6 +124,10 @@ public:
         Q_UNUSED(change)
         return ready<int>(fail(cancelledError()));
     }
+    [[nodiscard]] const std::optional<ChangeProgress>& activeChange() const
+    {
+        return m_activeChange;
+    }
     /// Ends the change that is under way before its next step. False when there is none.
     [[nodiscard]] virtual bool stopChange() { return false; }
     /// Saved, so other processes see it too. If saving fails, the setting is unchanged.
@@ -152,6 +162,9 @@ Q_SIGNALS:
     void statusChanged();
     void actChanged(quorate::service::ActProgress progress);
     void changeProgressed(quorate::service::ChangeProgress progress);
+
+private:
+    std::optional<ChangeProgress> m_activeChange;
 };
 
 } // namespace quorate::service

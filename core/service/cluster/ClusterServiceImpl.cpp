@@ -288,7 +288,7 @@ void ClusterServiceImpl::readLease()
     if (!m_link.platform().capabilities().lease || m_status->nodesReachable == 0) {
         return;
     }
-    if (!m_link.isForeground()
+    if (!m_link.isForeground() && !m_status->lease
         && m_context.store.acts()
                .openActs(m_link.profile().id)
                .value_or(std::vector<store::OpenAct>())

@@ -61,6 +61,27 @@ TEST_F(Home, IsWhereTheProgramOpensOnSeveralClustersWithWhatWaitsFirst)
     EXPECT_TRUE(window->upgradePane().isRunShown());
 }
 
+TEST_F(Home, SaysThatACertificateIsMarkedForItsErrorsAndNotItsExpiry)
+{
+    auto board = fixtures::goodBoard();
+    board.rows.front().problems = {{.code = test::text("unknown-authority"), .isError = true}};
+    const ClusterId cluster{board.rows.front().place.clusterId};
+    EXPECT_TRUE(
+        certificatesEnd(board, cluster, fixtures::sceneTime()).text.endsWith(u"has errors"));
+}
+
+TEST_F(Home, ListsARunningChangeAsWork)
+{
+    openTwo();
+    const auto work = [this] {
+        return clusterRow(*clusters, clusters->at(0), runs, fixtures::sceneTime()).work;
+    };
+    Q_EMIT clusters->at(0).changeProgressed({.title = test::text("Replace node-3"), .steps = 2});
+    EXPECT_EQ(work(), u"Replace node-3");
+    Q_EMIT clusters->at(0).changeProgressed({.steps = 2, .ended = true});
+    EXPECT_EQ(work(), u"");
+}
+
 /// From the page of all clusters, with one click and the usual question.
 TEST_F(Home, ANodeThatAnEndedRunLeftOutIsResumedFromThere)
 {

@@ -4,6 +4,7 @@
 
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureClusters.h"
+#include "ui/certificates/BoardPage.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/OverviewPane.h"
 #include "ui/cluster/Practice.h"
@@ -11,6 +12,7 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/home/HomePage.h"
 #include "ui/shell/PracticeMenu.h"
 #include "ui/shell/StatusStrip.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -121,19 +123,30 @@ TEST_F(Panes, TheOverviewShowsARunningChangeOnlyForItsCluster)
     EXPECT_THAT(workOf(*window), testing::StartsWith("Locked for maintenance · Redeploy"));
 }
 
-TEST_F(Panes, TheOverviewShowsACertificateReplacementUntilItEnds)
+TEST_F(Panes, ACertificateReplacementIsShownUntilItEnds)
 {
     openUnpainted(fixtures::gatewayProd());
     fixtures::FixtureExchangeService exchanges;
     UiContext own = *context;
     own.exchanges = &exchanges;
+    fixtures::FixtureCertificateService certificates;
+    own.certificates = &certificates;
+    const BoardPage list(own, nullptr);
+    const auto* notice = list.findChild<NoticeBar*>(test::text("boardNotice"));
+    HomePage home(own, nullptr);
     OverviewPane pane(own, *window->findChild<NodeActions*>(), nullptr);
     pane.setCluster(&clusters->at(0));
     service::ExchangeProgress progress{.cluster = clusters->clusters().front()};
     Q_EMIT exchanges.progressed(progress);
     EXPECT_THAT(workOf(pane), testing::StartsWith("Certificate replacement"));
+    EXPECT_TRUE(notice->text().contains(u"replacement is in progress"));
+    home.show();
+    auto* table = home.findChild<TableView*>(test::text("clusterTable"));
+    table->selectId(progress.cluster.value);
+    EXPECT_TRUE(table->selectionAsText().contains(u"Certificate replacement"));
     progress.isEnded = true;
     Q_EMIT exchanges.progressed(progress);
+    EXPECT_FALSE(notice->text().contains(u"in progress"));
     EXPECT_EQ(workOf(pane), "Idle");
 }
 

@@ -27,6 +27,23 @@ public:
         seen.self.name = node.value;
         return ready<Observation>(seen);
     }
+    Async<platform::Lease> acquireLease(QString owner, QString, std::stop_token) override
+    {
+        m_lease = platform::Lease{.owner = owner, .expiresAt = TimePoint::max()};
+        return ready<platform::Lease>(*m_lease);
+    }
+    Async<bool> releaseLease(QString, std::stop_token) override
+    {
+        m_lease.reset();
+        return ready<bool>(true);
+    }
+    Async<std::optional<platform::Lease>> readLease(std::stop_token) override
+    {
+        return ready<std::optional<platform::Lease>>(m_lease);
+    }
+
+private:
+    std::optional<platform::Lease> m_lease;
 };
 
 /// Answers only while it is taken apart, as one whose requests end with it.
@@ -151,6 +168,18 @@ TEST_F(ClusterIdentityTest, OfTwoThatLookAlikeEachKeepsItsOwn)
         ASSERT_TRUE(kept);
         EXPECT_TRUE((*kept)->reveal().contains(server)) << "signs in with what it was given";
     }
+}
+
+TEST_F(ClusterIdentityTest, ALeaseThatIsReleasedInTheBackgroundIsNoLongerShown)
+{
+    ClusterService& cluster = *registry->service(connect(kHere));
+    cluster.setForeground(true);
+    ASSERT_TRUE(test::waitFor(cluster.refresh()));
+    ASSERT_TRUE(test::waitFor(cluster.platform().acquireLease(text("a"), {}, {})));
+    ASSERT_TRUE(test::waitUntil([&] { return cluster.status()->lease.has_value(); }));
+    cluster.setForeground(false);
+    ASSERT_TRUE(test::waitFor(cluster.platform().releaseLease(text("a"), {})));
+    EXPECT_TRUE(test::waitUntil([&] { return !cluster.status()->lease; }));
 }
 
 TEST_F(ClusterIdentityTest, AnotherClusterAtTheSameAddressIsNotActedOn)
