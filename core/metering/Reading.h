@@ -90,6 +90,7 @@ struct ReadOptions {
     qint64 rowsMax = 0;                     ///< maximum table rows to read; 0: all
     bool isReplacement = false;  ///< remove what the file added when it was read with other options
     bool removesOldRows = false; ///< remove what the table's earlier version had and this one lacks
+    QString earlierPath{}; ///< of that version, if the table has been saved under another name
 };
 
 /// Reads CSV, TSV, XLSX, FlexNet debug logs and lmstat output, detecting the format and gzip.

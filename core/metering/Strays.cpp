@@ -13,7 +13,6 @@
 namespace quorate::metering {
 namespace {
 
-constexpr qint64 kStrayDistanceMs = 30 * kDayMs;
 constexpr qint64 kTimesPerStray = 20; ///< at most 5% of a table's times are stray at either end
 
 /// Start and end times that are not separated by more than kStrayDistanceMs.

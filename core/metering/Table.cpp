@@ -3,9 +3,7 @@
 
 #include "core/metering/Checkouts.h"
 #include "core/metering/TextSource.h"
-#include "core/metering/Workbook.h"
 
-#include <QBuffer>
 #include <QDate>
 #include <QRegularExpression>
 
@@ -113,6 +111,10 @@ public:
             return;
         }
         if (isHeadAgain(cells)) {
+            return;
+        }
+        if (isTotal(cells)) {
+            m_into.addNote(Text::tr("Rows with totals were skipped"));
             return;
         }
         ++m_into.reading().rows;
@@ -252,6 +254,19 @@ private:
                && decoded(cells[at]).trimmed() == head;
     }
 
+    /// A row without a start time that begins with a word such as "Total".
+    [[nodiscard]] bool isTotal(const std::vector<std::string_view>& cells) const
+    {
+        const auto at = std::size_t(m_head.startColumn());
+        if (at < cells.size() && cells[at].find_first_of("0123456789") != std::string_view::npos) {
+            return false;
+        }
+        static const QRegularExpression word(
+            QStringLiteral("^((grand\\s|sub)?totals?|sum|(gesamt|zwischen)?summe|gesamt):?$"),
+            QRegularExpression::CaseInsensitiveOption);
+        return word.match(decoded(*std::ranges::find_if_not(cells, isEmpty)).trimmed()).hasMatch();
+    }
+
     [[nodiscard]] Text judgeCount(const std::vector<std::string_view>& cells) const
     {
         const auto wanted = std::size_t(m_head.cells.size());
@@ -326,15 +341,6 @@ private:
     qint64 m_uncounted = 0;
 };
 
-/// Returns a reader positioned after the header.
-Result<RowReader> openRows(QIODevice& device, const ReadOptions& options, const TableHead& head)
-{
-    auto rows = RowReader::open(device, options.encoding, head.separator);
-    while (rows && rows->line() < head.line && rows->nextRow()) {
-    }
-    return rows;
-}
-
 /// Detects the file's date order. Reads dates until only one order fits them all.
 Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const TableHead& head,
                          Collector& into)
@@ -395,6 +401,14 @@ void noteColumns(const TableHead& head, Collector& into)
 
 } // namespace
 
+Result<RowReader> openRows(QIODevice& device, const ReadOptions& options, const TableHead& head)
+{
+    auto rows = RowReader::open(device, options.encoding, head.separator);
+    while (rows && rows->line() < head.line && rows->nextRow()) {
+    }
+    return rows;
+}
+
 Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector& collector)
 {
     const auto head = findHead(device, options);
@@ -442,57 +456,3 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
 }
 
 } // namespace quorate::metering::detail
-
-namespace quorate::metering {
-namespace {
-
-/// The columns and samples of a text file, or of the largest sheet of a workbook.
-Result<Preview> previewColumns(QIODevice& device, const ReadOptions& options)
-{
-    constexpr std::size_t kSamples = 3;
-    if (isZip(device)) {
-        auto sheets = readWorkbook(device);
-        if (!sheets || sheets->empty()) {
-            return sheets ? Result<Preview>(Preview()) : fail(std::move(sheets).error());
-        }
-        QBuffer largest(&std::ranges::max_element(*sheets, {}, [](const Worksheet& sheet) {
-                             return sheet.csv.size();
-                         })->csv);
-        largest.open(QIODevice::ReadWrite);
-        return previewColumns(largest, options);
-    }
-    const auto head = detail::guessHead(device, options);
-    auto rows = head ? detail::openRows(device, options, *head) : fail(head.error());
-    if (!rows) {
-        return fail(std::move(rows).error());
-    }
-    Preview preview{.columns = head->cells, .meanings = detail::meaningsOf(*head)};
-    while (preview.samples.size() < kSamples && rows->nextRow()) {
-        QStringList cells;
-        for (const std::string_view cell : rows->cells()) {
-            cells.append(decoded(cell).trimmed());
-        }
-        preview.samples.push_back(cells);
-    }
-    return preview;
-}
-
-} // namespace
-
-Result<Preview> previewTable(QIODevice& device, ReadOptions options)
-{
-    options.rowsMax = Preview::kRowsMax;
-    auto reading = readUsage(device, options);
-    const bool isTable =
-        reading ? !reading->head.isEmpty()
-                : reading.error().code == QLatin1String("no-columns") || !options.columns.empty();
-    auto preview = isTable ? previewColumns(device, options) : Preview();
-    if (preview && reading) {
-        preview->reading = *std::move(reading);
-    } else if (preview) {
-        preview->error = std::move(reading).error();
-    }
-    return preview;
-}
-
-} // namespace quorate::metering

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/metering/Reading.h"
+#include "core/metering/TextSource.h"
 
 namespace quorate::metering::detail {
 
@@ -49,5 +50,8 @@ enum class TableEvent { Unknown, Out, In, Denied, Harmless };
 [[nodiscard]] Result<TableHead> guessHead(QIODevice& device, const ReadOptions& options);
 /// Searches the first rows for the header, trying each supported separator.
 [[nodiscard]] Result<TableHead> findHead(QIODevice& device, const ReadOptions& options);
+/// Returns a reader positioned after the header.
+[[nodiscard]] Result<RowReader> openRows(QIODevice& device, const ReadOptions& options,
+                                         const TableHead& head);
 
 } // namespace quorate::metering::detail

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/UsageVerdict.h"
 
-#include "core/report/LongSessions.h"
+#include "core/report/SuspectSessions.h"
 
 #include <algorithm>
 #include <set>
@@ -324,9 +324,14 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
                                          "%n request was denied and not granted on retry",
                                          verdict.trueDenials));
     }
-    // Split pools and suspect sessions come first, because they put the figures in doubt.
+    // What puts the figures in doubt comes right after the cause of a bad result.
     const TextList& spellings = verdict.coverage.spellings;
-    verdict.findings = spellings + TextList{longSessionsFinding(report)} + verdict.findings
+    const bool isShort =
+        !verdict.pools.empty() && verdict.pools.front().state() > PoolState::Unknown;
+    const qsizetype cause = isShort ? 1 : 0;
+    verdict.findings = verdict.findings.mid(0, cause) + spellings
+                       + TextList{longSessionsFinding(report), isolatedSessionsFinding(report)}
+                       + verdict.findings.mid(cause)
                        + verdict.coverage.warnings.mid(spellings.size());
     verdict.findings.removeAll(Text());
     const bool isPart = selection.only.size() > selection.only.count(field::Pool);

@@ -187,8 +187,9 @@ Result<void> forgetPeriod(UsageDatabase& database, const ExportRows& earlier,
             metering::Span& span = byId.try_emplace(rows.name(metering::field::Pool, at),
                                                     metering::Span{metering::kNever, 0})
                                        .first->second;
-            span = {std::min(span.from, rows.start(at)),
-                    std::max(span.until, lastTimeOf(rows, at))};
+            // A long session does not show that anything else was recorded in its time.
+            const qint64 last = std::min(lastTimeOf(rows, at), rows.start(at) + metering::kQuietMs);
+            span = {std::min(span.from, rows.start(at)), std::max(span.until, last)};
         }
         for (const auto& pool : byId) {
             auto& spans = known[names.text(metering::field::Pool, pool.first)];
@@ -302,7 +303,10 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
     if (!all) {
         return fail(all.error());
     }
-    const auto found = std::ranges::find(*all, table.path, &ExportRows::path);
+    auto found = std::ranges::find(*all, table.path, &ExportRows::path);
+    if (found == all->end() && table.removesOldRows) {
+        found = std::ranges::find(*all, table.earlierPath, &ExportRows::path);
+    }
     const ExportRows earlier = found == all->end() ? ExportRows() : *found;
     const ExportRows period = periodOf(*table.reading);
     const metering::Span starts = period.starts;
@@ -325,6 +329,7 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
     for (const QString& pool : tablePools(*table.reading)) {
         next.rows[pool] += (*after)[pool] - (*before)[pool];
     }
+    next.path = table.path;
     next.starts = old->pools.isEmpty() ? starts
                                        : metering::Span{std::min(starts.from, next.starts.from),
                                                         std::max(starts.until, next.starts.until)};

@@ -47,6 +47,7 @@ struct TableImport {
     QString path{};
     QJsonObject settings{};
     bool removesOldRows = false;
+    QString earlierPath{}; ///< empty: `path`
     const metering::Reading* reading = nullptr;
     const metering::Names* names = nullptr; ///< the store's
     /// Gives rows of `reading` the ids of `names`.

@@ -46,6 +46,7 @@ struct ImportMemory {
 struct FileImport {
     PastImport file{};
     bool removesOldRows = false; ///< see ReadOptions
+    QString earlierPath{};
     std::vector<std::pair<PastImport, metering::Reading>> replaced{};
     /// The file as earlier imports that are not replaced read it. If one of them would count any
     /// of its rows again, the import fails with the error beside it.

@@ -194,19 +194,17 @@ TextList endTimeNotes(const metering::Reading& reading, qint64 now)
     }
     TextList notes;
     if (late.count > 0) {
-        notes.append(
-            Text::tr("%n rows have a time in the future (%1). Check the file for mistyped dates",
-                     "%n row has a time in the future (%1). Check the file for a mistyped date",
-                     late.count)
-                .arg(late.examples()));
+        notes.append(Text::tr("%n rows have a time in the future (%1)",
+                              "%n row has a time in the future (%1)", late.count)
+                         .arg(late.examples()));
     }
     if (stray.count > 0) {
-        notes.append(
-            Text::tr(
-                "%n rows have a time far from all others (%1). Check the file for mistyped dates",
-                "%n row has a time far from all others (%1). Check the file for a mistyped date",
-                stray.count)
-                .arg(stray.examples()));
+        notes.append(Text::tr("%n rows have a time far from all others (%1)",
+                              "%n row has a time far from all others (%1)", stray.count)
+                         .arg(stray.examples()));
+    }
+    if (!notes.isEmpty()) {
+        notes.append(Text::tr("Check the file for mistyped dates"));
     }
     if (open > 0 && reading.kind == QLatin1String("table")) {
         notes.append(
@@ -264,7 +262,9 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     if (!memory) {
         return fail(memory.error());
     }
-    FileImport import{.file = *self, .removesOldRows = options.removesOldRows};
+    FileImport import{.file = *self,
+                      .removesOldRows = options.removesOldRows,
+                      .earlierPath = options.earlierPath};
     const auto found = addEarlier(import, file, *memory, options.isReplacement);
     const bool isCompared =
         memory->conflictsWith(*self).size() == import.replaced.size() + import.kept.size();
@@ -286,7 +286,8 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
         reading->notes.append(
             Text::tr("%n duplicate rows were ignored", "%n duplicate row was ignored", repeated));
     }
-    reading->notes += endTimeNotes(*reading, now);
+    const TextList doubts = endTimeNotes(*reading, now);
+    reading->notes += doubts;
     using Outcome = ImportedFile::Outcome;
     const Outcome outcome = !hasUsage                 ? Outcome::Nothing
                             : reading->unreadable > 0 ? Outcome::Partial
@@ -302,7 +303,9 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                         .added = *added,
                         .repeat = memory->repeatText(*self),
                         .mayCountTwice = hasAdded && !isCompared,
-                        .hasReplaced = hasUsage && !import.replaced.empty()};
+                        .hasReplaced = hasUsage && !import.replaced.empty(),
+                        .hasDoubtfulTimes = !doubts.isEmpty(),
+                        .keptPath = options.removesOldRows ? QString() : options.earlierPath};
 }
 
 } // namespace quorate::store

@@ -274,6 +274,7 @@ Result<void> UsageImport::addFileRows(const Import& import, const FileImport* fi
         .path = file->file.path,
         .settings = file->file.settings,
         .removesOldRows = file->removesOldRows,
+        .earlierPath = file->earlierPath,
         .reading = &import.reading,
         .names = &import.names,
         .translated = [&import](const Sessions& rows) { return import.translated(rows); }};

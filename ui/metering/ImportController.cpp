@@ -103,11 +103,20 @@ void ImportController::look()
 
 void ImportController::findEarlierVersion(const store::PastImport& file)
 {
-    const auto found = std::ranges::find(m_memory.exports, file.path, &store::ExportRows::path);
-    m_hasEarlierVersion = found != m_memory.exports.end() && found->settings == file.settings;
-    m_options.removesOldRows =
-        m_hasEarlierVersion && m_removesOldRows.value_or(found->isEditedIn(m_preview->reading));
     const metering::Reading& reading = m_preview->reading;
+    const std::vector<store::ExportRows>& exports = m_memory.exports;
+    auto found = std::ranges::find(exports, file.path, &store::ExportRows::path);
+    const auto isSimilar = [&](const store::ExportRows& other) {
+        return other.settings == file.settings && other.isEditedIn(reading);
+    };
+    const bool isRenamed = found == exports.end() && m_repeat.isEmpty()
+                           && std::ranges::count_if(exports, isSimilar) == 1;
+    found = isRenamed ? std::ranges::find_if(exports, isSimilar) : found;
+    m_options.earlierPath = isRenamed ? found->path : QString();
+    m_hasEarlierVersion = found != exports.end() && found->settings == file.settings;
+    // A similar file with another name may come from another server, so the operator decides.
+    m_options.removesOldRows =
+        m_hasEarlierVersion && m_removesOldRows.value_or(!isRenamed && isSimilar(*found));
     const bool isComparable = m_hasEarlierVersion && reading.rows < metering::Preview::kRowsMax;
     m_rowsLost = isComparable
                      ? std::max<qint64>(found->rowCount() - (reading.rows - reading.unreadable), 0)

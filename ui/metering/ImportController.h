@@ -43,7 +43,8 @@ public:
     [[nodiscard]] bool canImport() const;
     /// Says that the file was imported before; empty if it was not.
     [[nodiscard]] const Text& repeat() const { return m_repeat; }
-    /// Whether a table was imported from this path before, with these settings.
+    /// Whether a table was imported from this path before, with these settings, or looks like an
+    /// earlier version of this one (ReadOptions::earlierPath).
     [[nodiscard]] bool hasEarlierVersion() const { return m_hasEarlierVersion; }
     /// How many fewer readable rows the file has than its earlier version; 0 if that is not known.
     [[nodiscard]] qint64 rowsLost() const { return m_rowsLost; }

@@ -89,6 +89,11 @@ QString previewWords(const ImportController& controller, const TextList& endTime
                                   "This file has %n row fewer than the earlier version",
                                   controller.rowsLost()));
         }
+    } else if (!controller.options().earlierPath.isEmpty()) {
+        parts.append(
+            Text::tr("This file resembles \"%1\". If it is a corrected version, select the option "
+                     "to replace that file below. Otherwise, the old rows are still counted")
+                .arg(QFileInfo(controller.options().earlierPath).fileName()));
     } else if (controller.hasEarlierVersion() && controller.repeat().isEmpty()) {
         parts.append(Text::tr("Rows that were imported from this path before are kept, even if you "
                               "have since changed them"));
@@ -142,7 +147,7 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     column->addLayout(m_columns);
     column->addWidget(makeTables(), 1);
     auto* buttons = new QHBoxLayout;
-    m_removeOld = new QCheckBox(tr("Replace the earlier version of this file"), this);
+    m_removeOld = new QCheckBox(this);
     m_removeOld->setObjectName(QStringLiteral("removeOldRowsCheck"));
     connect(m_removeOld, &QCheckBox::clicked, &m_controller, &ImportController::setRemovesOldRows);
     buttons->addWidget(m_removeOld);
@@ -239,6 +244,10 @@ void ImportDialog::showState()
     m_import->setEnabled(m_controller.canImport());
     m_import->setText(m_controller.options().isReplacement ? tr("Replace earlier import")
                                                            : tr("Import"));
+    const QString earlier = QFileInfo(m_controller.options().earlierPath).fileName();
+    m_removeOld->setText(
+        earlier.isEmpty() ? tr("Replace the earlier version of this file")
+                          : captionOf(tr("Replace the rows of \"%1\"").arg(visibleText(earlier))));
     m_removeOld->setVisible(m_controller.hasEarlierVersion());
     m_removeOld->setChecked(m_controller.options().removesOldRows);
     const QString zone = m_controller.options().zone.name();
@@ -358,10 +367,11 @@ void ImportDialog::showProblems()
     } else if (!preview->error) {
         const TextList endTimes =
             store::endTimeNotes(preview->reading, m_context.clock.now().time_since_epoch().count());
-        const bool isClean =
-            preview->reading.unreadable == 0 && m_controller.canImport()
-            && m_controller.repeat().isEmpty() && endTimes.isEmpty()
-            && (!m_controller.options().removesOldRows || m_controller.rowsLost() == 0);
+        const metering::ReadOptions& options = m_controller.options();
+        const bool isSafe =
+            options.removesOldRows ? m_controller.rowsLost() == 0 : options.earlierPath.isEmpty();
+        const bool isClean = preview->reading.unreadable == 0 && m_controller.canImport()
+                             && m_controller.repeat().isEmpty() && endTimes.isEmpty() && isSafe;
         m_notice->setNotice(isClean ? Glyph::Check : Glyph::Triangle,
                             isClean ? Tone::Ok : Tone::Warn, previewWords(m_controller, endTimes));
     } else if (const Error& why = *preview->error; why.code == QLatin1String("no-columns")) {

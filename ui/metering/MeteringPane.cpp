@@ -329,6 +329,7 @@ void MeteringPane::previewImport(const QString& path)
             connect(dialog, &ImportDialog::chosen, this,
                     [this, path, dialog](const metering::ReadOptions& options) {
                         m_previewedNotes = dialog->controller().preview()->reading.notes;
+                        m_replacedPath = options.removesOldRows ? options.earlierPath : QString();
                         m_imported->hide();
                         m_outcome->setNotice(Glyph::Ring, Tone::Unknown, tr("Importing…"));
                         m_controller->importFile(path, options);
@@ -341,13 +342,15 @@ void MeteringPane::showImported(const store::ImportedFile& file)
 {
     const metering::Reading& reading = file.reading;
     const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete
-                         && file.added.old.pools.isEmpty() && !file.mayCountTwice;
+                         && file.added.old.pools.isEmpty() && !file.mayCountTwice
+                         && !file.hasDoubtfulTimes && file.keptPath.isEmpty();
     m_outcome->setNotice(Glyph::None, Tone::Plain, {});
     m_imported->setNotice(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
                           importWords(file, std::exchange(m_previewedNotes, {})),
                           m_controller->canUndoImport() ? tr("Undo import") : QString());
     m_rejectedBefore = m_rejectedRows;
     m_rejectedRows.erase(reading.source);
+    m_rejectedRows.erase(m_replacedPath);
     if (!reading.troubles.empty()) {
         m_rejectedRows[reading.source] = {reading.unreadable, reading.troubles};
     }

@@ -61,6 +61,7 @@ private:
     std::map<QString, Rejected> m_rejectedRows;         ///< of each file's last import, by path
     std::map<QString, Rejected> m_rejectedBefore;       ///< restored when the last import is undone
     TextList m_previewedNotes;                          ///< not repeated after the import
+    QString m_replacedPath;                             ///< of the file that the import replaces
     Reading<std::vector<platform::LiveSession>> m_live; ///< what the cluster itself lists
     /// Polls each cluster for new usage. Each Reading's value is the next cursor.
     std::map<ClusterId, Reading<QString>> m_news;

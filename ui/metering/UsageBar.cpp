@@ -331,6 +331,7 @@ void UsageBar::fillReportMenu(QMenu* menu)
     addChoice(menu, tr("Shared database…"),
               !m_context.settings->value(kDatabase).toString().isEmpty(),
               [this] { askDatabase(); });
+    menu->addAction(tr("Reload data"), m_controller, &MeteringController::load);
     if (!hasData) {
         return;
     }

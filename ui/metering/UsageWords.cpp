@@ -10,6 +10,7 @@
 #include <QCompleter>
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QFileInfo>
 #include <QKeyEvent>
 #include <QLocale>
 #include <QPushButton>
@@ -165,6 +166,11 @@ QString importWords(const store::ImportedFile& file, const TextList& seen)
         parts.prepend(Text::tr("The earlier import of this file was replaced"));
     } else if (file.mayCountTwice) {
         parts += {file.repeat, Text::tr("Its usage may now be counted twice")};
+    }
+    if (!file.keptPath.isEmpty()) {
+        parts.append(Text::tr("All rows of \"%1\" are still counted. If this file corrects it, "
+                              "undo the import and repeat it with the option to replace those rows")
+                         .arg(QFileInfo(file.keptPath).fileName()));
     }
     const store::OldRows& old = file.added.old;
     parts += store::oldRowsNotes(old);

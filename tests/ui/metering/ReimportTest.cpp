@@ -181,6 +181,26 @@ TEST_F(Reimport, ReplacesACorrectedTableButNotAnotherExportWithItsName)
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
 }
 
+TEST_F(Reimport, OffersToReplaceAFileThatWasCorrectedUnderAnotherName)
+{
+    const QByteArray rows(kOneSession);
+    importIn("Asia/Tokyo", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
+    const QByteArray corrected = rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n";
+    importIn("Asia/Tokyo", "u2.csv", corrected);
+    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("are still counted")));
+    EXPECT_EQ(pane->controller().board().facts.sessions, 3);
+    clickAndReload(actionOf("importResult"));
+    preview("u2.csv", corrected);
+    auto& replace = find<QCheckBox>("removeOldRowsCheck");
+    ASSERT_TRUE(test::waitUntil([&] { return replace.text().contains(text("\"u.csv\"")); }));
+    replace.click();
+    clickAndReload(find<QPushButton>("importButton"));
+    EXPECT_EQ(pane->controller().board().facts.sessions, 2);
+    importIn("Asia/Tokyo", "u2.csv", rows + "c,P,2026-03-01 09:00,2026-03-01 10:00\n");
+    EXPECT_EQ(pane->controller().board().facts.sessions, 2)
+        << "its rows are now known by the new name";
+}
+
 TEST_F(Reimport, SaysBeforeReplacingThatTheFileHasFewerRows)
 {
     const QByteArray rows(kOneSession);

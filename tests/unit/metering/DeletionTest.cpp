@@ -179,6 +179,9 @@ TEST_F(MistypedDate, InThePastIsNamedAndDoesNotCoverTheMonthsBetween)
         mentions(endTimeNotes(file.reading, kNow), "far from all others (2023-06-15 08:00)"));
     EXPECT_TRUE(load().isGap(kFirstOfJune - 31 * metering::kDayMs, kFirstOfJune));
     EXPECT_FALSE(load().isGap(kFirstOfJune, kNow));
+    EXPECT_TRUE(file.hasDoubtfulTimes);
+    EXPECT_TRUE(mentions(verdict({.from = kFirstOfJune, .until = kNow}).findings,
+                         "1 stored session is dated far from all others (2023-06-15 08:00)"));
 }
 
 TEST_F(MistypedDate, IsNotSuspectedInASparseTable)
@@ -200,6 +203,26 @@ TEST_F(MistypedDate, ThatLengthensASessionIsNamedInTheVerdict)
         verdict({.from = kFirstOfJune, .until = kFirstOfJune + 12 * metering::kDayMs}).findings,
         "lasts"));
     EXPECT_TRUE(load().isGap(kNow, kNow + 30 * metering::kDayMs));
+}
+
+TEST_F(MistypedDate, ThatCannotBeRemovedStillCoversNoTime)
+{
+    juneWith("x,CAD,2024-06-15 08:00,2042-06-15 09:00\n");
+    table(row("y,CAD", "16"), "other.csv");
+    options.removesOldRows = true;
+    EXPECT_TRUE(juneWith(row("x,CAD", "15")).added.old.areMixed);
+    const qint64 until = kNow + 30 * metering::kDayMs;
+    EXPECT_TRUE(load().isGap(kNow, until));
+    EXPECT_TRUE(mentions(verdict({.from = kNow, .until = until}).findings, "1 session lasts"));
+}
+
+TEST_F(DeletedUsage, IsNotNeededForARowOfTotals)
+{
+    const ImportedFile file =
+        table(row("a,CAD", "03") + row("Total,CAD", "04") + "Total,2\n,Summe:,,\nb,CAD,,\n");
+    EXPECT_EQ(file.added.sessions.added, 2);
+    EXPECT_EQ(file.reading.unreadable, 1);
+    EXPECT_TRUE(mentions(file.reading.notes, "Rows with totals were skipped"));
 }
 
 TEST_F(MistypedDate, IsRecognisedAsCorrectedButAShortenedFileIsNot)

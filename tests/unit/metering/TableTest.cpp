@@ -114,7 +114,7 @@ TEST(Tables, SayWhichCellsAreEmpty)
     const auto reading = readBytes("user,product,pool,start,end\n"
                                    "a, ,,2024-03-01 09:00,\n"
                                    "b,,Q,2024-03-01 09:00,\n"
-                                   "Total,,,,\n");
+                                   "b,,,,\n");
     EXPECT_EQ(reading->rows - reading->unreadable, 2);
     EXPECT_TRUE(
         english(reading->notes)

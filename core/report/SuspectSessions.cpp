@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/report/LongSessions.h"
+#include "core/report/SuspectSessions.h"
 
 #include "core/base/Text.h"
+#include "core/metering/Names.h"
 #include "core/metering/Sessions.h"
+#include "core/metering/Strays.h"
 #include "core/metering/Usage.h"
 #include "core/report/Sheet.h"
 #include "core/report/UsageSheets.h"
@@ -17,9 +19,44 @@ namespace quorate::report {
 namespace {
 
 constexpr qint64 kLongSessionDays = 7;
-constexpr qint64 kSessionsPerLongOne = 20; ///< where more than 5% are long, that is normal use
+constexpr qint64 kSessionsPerSuspect = 20; ///< more than 5% is normal use
+constexpr qint64 kAlmostAYearMs = 300 * metering::kDayMs;
+constexpr std::size_t kIsolatedMax = 10; ///< more sessions together are a short export
 
 } // namespace
+
+Text isolatedSessionsFinding(const UsageReport& report)
+{
+    const metering::Sessions& sessions = report.usage.sessions();
+    const std::size_t all = sessions.size();
+    const QStringList selected = report.selection.pools();
+    const metering::Names& names = report.usage.names();
+    QStringList times;
+    std::size_t first = 0; // of a group of sessions that start close to each other
+    for (std::size_t next = 1; next <= all; ++next) {
+        if (next < all
+            && sessions.start(next) - sessions.start(next - 1) <= metering::kStrayDistanceMs) {
+            continue;
+        }
+        for (std::size_t at = first; next - first <= kIsolatedMax && at < next; ++at) {
+            const QString pool =
+                names.text(metering::field::Pool, sessions.name(metering::field::Pool, at));
+            if (selected.isEmpty() || selected.contains(pool)) {
+                times.append(cellText(moment(sessions.start(at)), report.zone));
+            }
+        }
+        first = next;
+    }
+    if (times.isEmpty() || times.size() * kSessionsPerSuspect > qint64(all)) {
+        return {};
+    }
+    return Text::tr("%n stored sessions are dated far from all others (%1). If their dates are "
+                    "mistyped, usage may be higher than shown",
+                    "%n stored session is dated far from all others (%1). If its date is mistyped, "
+                    "usage may be higher than shown",
+                    times.size())
+        .arg(someOf(times));
+}
 
 Text longSessionsFinding(const UsageReport& report)
 {
@@ -48,7 +85,7 @@ Text longSessionsFinding(const UsageReport& report)
             ++count;
         }
     }
-    if (count == 0 || count * kSessionsPerLongOne > all) {
+    if (count == 0 || (count * kSessionsPerSuspect > all && lengthOf(longest) < kAlmostAYearMs)) {
         return {};
     }
     const Text pool = someOf({usage.names().shownPool(poolOf(longest))});
