@@ -9115,7 +9115,7 @@
     </message>
     <message>
         <source>This run is not keeping any node out of service</source>
-        <translation>Durch diesen Lauf ist kein Knoten außer Betrieb</translation>
+        <translation>Für diesen Lauf ist derzeit kein Knoten außer Betrieb</translation>
     </message>
     <message>
         <source>Its users were not interrupted</source>
@@ -9540,10 +9540,6 @@
     <message>
         <source>Keep waiting</source>
         <translation>Weiter warten</translation>
-    </message>
-    <message>
-        <source>The timeout restarts. No command is sent</source>
-        <translation>Das Zeitlimit beginnt von vorn. Es wird kein Befehl gesendet</translation>
     </message>
     <message>
         <source>Stop waiting</source>
@@ -18182,10 +18178,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>%1 ist ausgefallen, bevor der Beitritt abgeschlossen war</translation>
     </message>
     <message>
-        <source>Repair it, or remove it from the cluster and add another node</source>
-        <translation>Reparieren Sie den Knoten, oder entfernen Sie ihn aus dem Cluster und fügen Sie einen anderen hinzu</translation>
-    </message>
-    <message>
         <source>%1 from %2, with no end time</source>
         <translation>%1 ab %2, ohne Endzeit</translation>
     </message>
@@ -18200,10 +18192,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
             <numerusform>%n Sitzung dauert länger als %1 Tage (%2). Falls ihre Zeiten falsch sind, sind die Spitzenwerte zu hoch</numerusform>
             <numerusform>%n Sitzungen dauern länger als %1 Tage (die längste: %2). Falls ihre Zeiten falsch sind, sind die Spitzenwerte zu hoch</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>This run is not keeping any node except %1 out of service</source>
-        <translation>Durch diesen Lauf ist kein anderer Knoten als %1 außer Betrieb</translation>
     </message>
     <message>
         <source>The cluster may be left on mixed versions (%1 of %2 nodes upgraded; the upgrade of %3 is not verified)</source>
@@ -18234,22 +18222,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>%1 wurde bereits entfernt. Prüfen Sie, ob %2 läuft. Wird der Knoten nicht als Learner aufgeführt, fügen Sie ihn erneut hinzu. Lässt er sich nicht reparieren, ersetzen Sie ihn durch einen anderen</translation>
     </message>
     <message numerus="yes">
-        <source>%n rows have a time in the future (%1). Check the file for mistyped dates</source>
-        <comment>%n row has a time in the future (%1). Check the file for a mistyped date</comment>
-        <translation>
-            <numerusform>%n Zeile enthält eine Zeit in der Zukunft (%1). Prüfen Sie die Datei auf ein falsch geschriebenes Datum</numerusform>
-            <numerusform>%n Zeilen enthalten eine Zeit in der Zukunft (%1). Prüfen Sie die Datei auf falsch geschriebene Datumsangaben</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n rows have a time far from all others (%1). Check the file for mistyped dates</source>
-        <comment>%n row has a time far from all others (%1). Check the file for a mistyped date</comment>
-        <translation>
-            <numerusform>%n Zeile enthält eine Zeit, die weit von allen anderen abweicht (%1). Prüfen Sie die Datei auf ein falsch geschriebenes Datum</numerusform>
-            <numerusform>%n Zeilen enthalten eine Zeit, die weit von allen anderen abweicht (%1). Prüfen Sie die Datei auf falsch geschriebene Datumsangaben</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>This file has %n rows fewer than the earlier version</source>
         <comment>This file has %n row fewer than the earlier version</comment>
         <translation>
@@ -18268,6 +18240,66 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1 is currently responding, on version %2</source>
         <translation>%1 antwortet derzeit mit Version %2</translation>
+    </message>
+    <message>
+        <source>Rows with totals were skipped</source>
+        <translation>Summenzeilen wurden übersprungen</translation>
+    </message>
+    <message>
+        <source>Repair it, or replace it on Nodes &gt; Members</source>
+        <translation>Reparieren Sie den Knoten, oder ersetzen Sie ihn unter Knoten &gt; Mitglieder</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n stored sessions are dated far from all others (%1). If their dates are mistyped, usage may be higher than shown</source>
+        <comment>%n stored session is dated far from all others (%1). If its date is mistyped, usage may be higher than shown</comment>
+        <translation>
+            <numerusform>Das Datum von %n gespeicherten Sitzung weicht weit von allen anderen ab (%1). Falls es falsch geschrieben ist, kann die Nutzung höher sein als angezeigt</numerusform>
+            <numerusform>Das Datum von %n gespeicherten Sitzungen weicht weit von allen anderen ab (%1). Falls es falsch geschrieben ist, kann die Nutzung höher sein als angezeigt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 is out of service for this run</source>
+        <translation>Für diesen Lauf ist nur %1 außer Betrieb</translation>
+    </message>
+    <message>
+        <source>The timeout restarts. The step is not repeated, and the run continues once it has finished</source>
+        <translation>Das Zeitlimit beginnt neu. Der Schritt wird nicht wiederholt, und der Lauf geht weiter, sobald er abgeschlossen ist</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows have a time in the future (%1)</source>
+        <comment>%n row has a time in the future (%1)</comment>
+        <translation>
+            <numerusform>%n Zeile enthält eine Zeit in der Zukunft (%1)</numerusform>
+            <numerusform>%n Zeilen enthalten eine Zeit in der Zukunft (%1)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows have a time far from all others (%1)</source>
+        <comment>%n row has a time far from all others (%1)</comment>
+        <translation>
+            <numerusform>%n Zeile enthält eine Zeit, die weit von allen anderen abweicht (%1)</numerusform>
+            <numerusform>%n Zeilen enthalten eine Zeit, die weit von allen anderen abweicht (%1)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the file for mistyped dates</source>
+        <translation>Prüfen Sie die Datei auf falsch geschriebene Datumsangaben</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster now has %n voters, down from %1.</source>
+        <comment>The cluster now has %n voter, down from %1.</comment>
+        <translation>
+            <numerusform>Der Cluster hat jetzt %n stimmberechtigten Knoten statt zuvor %1.</numerusform>
+            <numerusform>Der Cluster hat jetzt %n stimmberechtigte Knoten statt zuvor %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This file resembles &quot;%1&quot;. If it is a corrected version, select the option to replace that file below. Otherwise, the old rows are still counted</source>
+        <translation>Diese Datei ähnelt „%1“. Falls sie eine korrigierte Version ist, wählen Sie unten die Option zum Ersetzen. Andernfalls zählen die alten Zeilen weiterhin</translation>
+    </message>
+    <message>
+        <source>All rows of &quot;%1&quot; are still counted. If this file corrects it, undo the import and repeat it with the option to replace those rows</source>
+        <translation>Alle Zeilen von „%1“ zählen weiterhin. Falls diese Datei sie korrigiert, machen Sie den Import rückgängig und wiederholen Sie ihn mit der Option zum Ersetzen dieser Zeilen</translation>
     </message>
 </context>
 <context>
@@ -20062,6 +20094,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Replace the earlier version of this file</source>
         <translation>Frühere Version dieser Datei ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace the rows of &quot;%1&quot;</source>
+        <translation>Zeilen von „%1“ ersetzen</translation>
     </message>
 </context>
 <context>
@@ -23314,6 +23350,10 @@ SHA-256 %4</translation>
     <message>
         <source>Indefinitely</source>
         <translation>Unbegrenzt</translation>
+    </message>
+    <message>
+        <source>Reload data</source>
+        <translation>Daten neu laden</translation>
     </message>
 </context>
 <context>

@@ -55,10 +55,7 @@ Text failedJoinText(const Learner& learner)
     return Text::tr("%1 is down and has not finished joining").arg(learner.name);
 }
 
-Text failedJoinRemedy()
-{
-    return Text::tr("Repair it, or remove it from the cluster and add another node");
-}
+Text failedJoinRemedy() { return Text::tr("Repair it, or replace it on Nodes > Members"); }
 
 std::vector<Disagreement> shownDisagreements(const ClusterSnapshot& snapshot,
                                              const Assessment& assessment)

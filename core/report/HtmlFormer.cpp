@@ -123,7 +123,7 @@ QString asRenderedBy(const QString& version, QString page, const run::RunView& v
     static const QRegularExpression duration(
         u" In total, too few were ready for at least [^<]*(?=</p>\n</div>)"_qs);
     static const QRegularExpression onlyNode(
-        u"<p>This run is not keeping any node except ([^<]*) out of service\\.</p>"_qs);
+        u"<p>Only ([^<]*) is out of service for this run\\.</p>"_qs);
     static const QRegularExpression pause(
         u"The run will pause when [^<]* is back in service(?=</p>)"_qs);
     page.replace(pause,

@@ -110,8 +110,7 @@ Text unharmedOf(const procedure::Plan& plan, const RunState& state)
     }
     if (state.nodeOut) {
         return plan.voters > 1
-                   ? Text::tr("This run is not keeping any node except %1 out of service")
-                         .arg(state.nodeOut->value)
+                   ? Text::tr("Only %1 is out of service for this run").arg(state.nodeOut->value)
                    : Text::tr("No further commands are being sent to the node");
     }
     return state.current < 0 ? Text::tr("No changes were made to any node")

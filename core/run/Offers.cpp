@@ -283,7 +283,8 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
             Text::tr("The run continues despite the warnings. Your name is recorded"));
     } else if (code == QLatin1String("limit-passed")) {
         add(RunCommand::Resume, Text::tr("Keep waiting"),
-            Text::tr("The timeout restarts. No command is sent"));
+            Text::tr("The timeout restarts. The step is not repeated, and the run continues once "
+                     "it has finished"));
         if (state.returnTo != RunPhase::Cancelling && step->kind == StepKind::WaitAllReady) {
             add(RunCommand::SkipStep, Text::tr("Stop waiting"), skipConsequence(plan, *step));
         }

@@ -46,6 +46,11 @@ Text smallerText(const service::ClusterStatus& status, TimePoint now)
             smaller += spanOf(status, index, now);
         }
     }
+    if (const int voters = status.assessment.voters; voters > 0 && voters < most) {
+        return Text::tr("The cluster now has %n voters, down from %1.",
+                        "The cluster now has %n voter, down from %1.", voters)
+            .arg(most);
+    }
     return smaller < Seconds(1)
                ? Text()
                : Text::tr("The cluster also ran with fewer members for %1, all of them ready.")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Timeline.h"
 
+#include "core/quorum/Standing.h"
+
 #include <algorithm>
 
 namespace quorate::service {
@@ -14,6 +16,7 @@ constexpr QLatin1String kCutOff("cut off");
 constexpr QLatin1String kLost("lost");
 constexpr QLatin1String kRuleBroken("rule broken"); ///< like kLost, where voters do not count
 constexpr QLatin1String kSilent("out of reach");
+constexpr QLatin1String kNoVoter("non-voter"); ///< ends the outage of a learner or removed node
 
 /// A brief connection drop is not an incident. Source: docs/limits.md, "late" after 10 s.
 constexpr Millis kDoubtMax = Seconds(10);
@@ -22,12 +25,15 @@ constexpr Millis kAfterOrder = Seconds(60);
 /// How precisely the last good time is known after a crash. Same interval as the margin history.
 constexpr Millis kKeepInterval = std::chrono::minutes(5);
 
-bool isGood(const QString& state) { return state == kReady || state == kServing; }
+bool isGood(const QString& state)
+{
+    return state == kReady || state == kServing || state == kNoVoter;
+}
 
 /// True if the state came from the node itself, not from what others say about a silent node.
 bool isAnswer(const QString& state)
 {
-    return state != kDown && state != kCutOff && state != kSilent;
+    return state != kDown && state != kCutOff && state != kSilent && state != kNoVoter;
 }
 
 int badness(const QString& state)
@@ -229,8 +235,29 @@ void Timeline::look(const ClusterId& id)
             see({id, verdict.node}, verdict.name, version, *seen);
         }
     }
+    if (status->assessment.leader) {
+        seeNonVoters(*status);
+    }
     if (const auto seen = seenOf(*status)) {
         see({id, {}}, status->identity.name, {}, *seen);
+    }
+}
+
+void Timeline::seeNonVoters(const ClusterStatus& status)
+{
+    const ClusterId& id = status.identity.id;
+    auto down = quorum::learnersOf(*status.snapshot, status.assessment);
+    std::erase_if(down, std::not_fn(&quorum::Learner::isDown));
+    for (const quorum::Learner& each : down) {
+        see({id, each.id}, each.name, {},
+            {kDown, witnesses(*status.snapshot, each.id, PeerState::Down)});
+    }
+    for (const auto& [key, known] : m_known) {
+        if (key.first == id && known.outage && !key.second.isEmpty()
+            && status.assessment.verdictOf(key.second) == nullptr
+            && std::ranges::count(down, key.second, &quorum::Learner::id) == 0) {
+            see(key, QString(known.outage->name), {}, {kNoVoter, console()});
+        }
     }
 }
 

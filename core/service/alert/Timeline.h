@@ -80,6 +80,7 @@ private:
         bool isOfRun = false; ///< a run brings back the nodes it takes out
     };
     void look(const ClusterId& id);
+    void seeNonVoters(const ClusterStatus& status);
     void noteOrders(const ClusterService& service, const ClusterId& id);
     void order(const Key& key, const Text& what, bool isOfRun);
     void noteOrderOfOthers(const Key& key);

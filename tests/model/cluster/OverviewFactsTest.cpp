@@ -201,6 +201,8 @@ TEST(History, ExplainsADipInWhichTheClusterWasOnlySmaller)
     EXPECT_EQ(historyCaption(status, sceneTime()),
               QStringLiteral("A node was not ready once, for 2 s. The cluster also ran with fewer "
                              "members for 10 s, all of them ready."));
+    status.assessment.voters = 2;
+    EXPECT_TRUE(historyCaption(status, sceneTime()).endsWith(u"now has 2 voters, down from 3."));
 }
 TEST(Versions, AreNamedByNode)
 {

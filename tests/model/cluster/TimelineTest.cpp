@@ -177,6 +177,32 @@ TEST_F(Watched, ANodeThatAnEndedRunLeftDownStopsBeingPlannedEvenAfterARestart)
     EXPECT_EQ(outages().at(0).plannedBy, QString());
 }
 
+TEST_F(Watched, TheOutageOfANodeEndsWhenItIsRemoved)
+{
+    see(threeNodes());
+    see(withSecond(false, PeerState::Down));
+    see({threeNodes()[0], threeNodes()[2]});
+    ASSERT_EQ(outages().size(), 1U);
+    EXPECT_EQ(outages()[0].end, clock.now());
+}
+
+TEST_F(Watched, ALearnerThatIsDownIsAnOutage)
+{
+    auto status = fixtures::makeStatus(fixtures::gatewayProd().identity, threeNodes(), clock.now());
+    auto snapshot = *status.snapshot;
+    for (NodeRecord& node : snapshot.nodes) {
+        node.last->cluster.members.push_back(
+            {.id = NodeId{text("node-4")}, .learner = true, .state = PeerState::Down});
+    }
+    status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
+    clusters.at(0).setStatus(status);
+    ASSERT_EQ(outages().size(), 1U);
+    EXPECT_EQ(outages()[0].name, text("node-4"));
+    EXPECT_EQ(outages()[0].end, std::nullopt);
+    see(threeNodes());
+    EXPECT_EQ(outages()[0].end, clock.now());
+}
+
 class Needs : public Watched {
 protected:
     void watchNodes()
