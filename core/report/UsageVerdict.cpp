@@ -153,12 +153,13 @@ Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast,
     switch (forecast.kind) {
     case Forecast::Kind::Reached: {
         const auto week = zone.bounds(Period::Week, forecast.at, forecast.at);
-        return Text::tr("In the last full week of all stored data (%2 to %3), %1 reached its "
-                        "current limit of %n licences",
-                        "In the last full week of all stored data (%2 to %3), %1 reached its "
-                        "current limit of %n licence",
-                        licences)
-            .arg(use.title(), day(week[0]), day(week[1] - 1));
+        return Text::
+            tr("In the last full week of all stored data (%2 to %3), %1 reached or exceeded its "
+               "current limit of %n licences",
+               "In the last full week of all stored data (%2 to %3), %1 reached or exceeded its "
+               "current limit of %n licence",
+               licences)
+                .arg(use.title(), day(week[0]), day(week[1] - 1));
     }
     case Forecast::Kind::At:
         return Text::tr("If the trend in all stored data continues, the typical weekly peak of %1 "

@@ -46,12 +46,18 @@ Result<void> deleteExportFact(UsageDatabase& database, const ExportRows& table, 
                         {exportFact(table, pool)});
 }
 
-Result<void> replaceExport(UsageDatabase& database, const ExportRows& old, const ExportRows& table)
+Result<void> deleteExport(UsageDatabase& database, const ExportRows& table)
 {
     Result<void> done;
-    for (const auto& row : old.rows) {
-        done = done ? deleteExportFact(database, old, row.first) : done;
+    for (const auto& row : table.rows) {
+        done = done ? deleteExportFact(database, table, row.first) : done;
     }
+    return done;
+}
+
+Result<void> insertExport(UsageDatabase& database, const ExportRows& table)
+{
+    Result<void> done;
     for (const auto& row : table.rows) {
         done = done ? database.run(
                    QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?)"),
@@ -246,6 +252,40 @@ Result<OldRows> handleOldRows(UsageDatabase& database, const TableImport& table,
     return done.map([&old] { return old; });
 }
 
+/// Deletes the records of the table's path and of the file that it replaces, and returns them as
+/// one.
+Result<ExportRows> takeEarlierVersions(UsageDatabase& database, const TableImport& table)
+{
+    const auto all = exportRows(database);
+    if (!all) {
+        return fail(all.error());
+    }
+    ExportRows both;
+    for (const ExportRows& each : *all) {
+        const bool isReplaced = table.removesOldRows && each.path == table.earlierPath
+                                && each.settings == table.settings;
+        if (each.path != table.path && !isReplaced) {
+            continue;
+        }
+        if (const auto deleted = deleteExport(database, each); !deleted) {
+            return fail(deleted.error());
+        }
+        if (both.path.isEmpty() || (isReplaced && both.settings != each.settings)) {
+            both = each;
+        } else if (both.settings == each.settings) {
+            both.path =
+                table.earlierPath; // the caveats of the table's own path are replaced anyway
+            both.starts = {std::min(both.starts.from, each.starts.from),
+                           std::max(both.starts.until, each.starts.until)};
+            both.end = std::max(both.end, each.end);
+            for (const auto& pool : each.rows) {
+                both.rows[pool.first] += pool.second;
+            }
+        }
+    }
+    return both;
+}
+
 } // namespace
 
 bool ExportRows::isEditedIn(const metering::Reading& preview) const
@@ -299,15 +339,11 @@ Result<std::vector<ExportRows>> exportRows(UsageDatabase& database)
 Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
                           const std::function<Result<void>()>& merge)
 {
-    const auto all = exportRows(database);
-    if (!all) {
-        return fail(all.error());
+    const auto found = takeEarlierVersions(database, table);
+    if (!found) {
+        return fail(found.error());
     }
-    auto found = std::ranges::find(*all, table.path, &ExportRows::path);
-    if (found == all->end() && table.removesOldRows) {
-        found = std::ranges::find(*all, table.earlierPath, &ExportRows::path);
-    }
-    const ExportRows earlier = found == all->end() ? ExportRows() : *found;
+    const ExportRows& earlier = *found;
     const ExportRows period = periodOf(*table.reading);
     const metering::Span starts = period.starts;
     // A rolling export begins and ends later than the one before it.
@@ -335,7 +371,7 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
                                                         std::max(starts.until, next.starts.until)};
     next.end =
         table.removesOldRows && old->pools.isEmpty() ? period.end : std::max(period.end, next.end);
-    return replaceExport(database, earlier, next).and_then([&old] { return old; });
+    return insertExport(database, next).and_then([&old] { return old; });
 }
 
 Result<void> forgetExportRows(UsageDatabase& database, const QString& pool)

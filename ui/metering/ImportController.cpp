@@ -107,16 +107,17 @@ void ImportController::findEarlierVersion(const store::PastImport& file)
     const std::vector<store::ExportRows>& exports = m_memory.exports;
     auto found = std::ranges::find(exports, file.path, &store::ExportRows::path);
     const auto isSimilar = [&](const store::ExportRows& other) {
-        return other.settings == file.settings && other.isEditedIn(reading);
+        return other.path != file.path && other.settings == file.settings
+               && other.isEditedIn(reading);
     };
-    const bool isRenamed = found == exports.end() && m_repeat.isEmpty()
-                           && std::ranges::count_if(exports, isSimilar) == 1;
+    const bool isCopy = found == exports.end() && !m_repeat.isEmpty();
+    const bool isRenamed = !isCopy && std::ranges::count_if(exports, isSimilar) == 1;
     found = isRenamed ? std::ranges::find_if(exports, isSimilar) : found;
     m_options.earlierPath = isRenamed ? found->path : QString();
     m_hasEarlierVersion = found != exports.end() && found->settings == file.settings;
     // A similar file with another name may come from another server, so the operator decides.
     m_options.removesOldRows =
-        m_hasEarlierVersion && m_removesOldRows.value_or(!isRenamed && isSimilar(*found));
+        m_hasEarlierVersion && m_removesOldRows.value_or(!isRenamed && found->isEditedIn(reading));
     const bool isComparable = m_hasEarlierVersion && reading.rows < metering::Preview::kRowsMax;
     m_rowsLost = isComparable
                      ? std::max<qint64>(found->rowCount() - (reading.rows - reading.unreadable), 0)

@@ -2,6 +2,7 @@
 #include "ui/metering/MeteringController.h"
 
 #include "core/base/PlainFile.h"
+#include "ui/metering/UsageWords.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -84,6 +85,20 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
         return fail(std::move(saved).error());
     }
     return MeteringController::tr("Saved to %1.").arg(path);
+}
+
+/// The last days of the data are of no interest if they come from a mistyped year.
+[[nodiscard]] report::UsageQuestion beforeFutureRows(report::UsageQuestion question,
+                                                     const metering::Usage& usage,
+                                                     const metering::Zone& zone, TimePoint now)
+{
+    const qint64 limit = now.time_since_epoch().count() + metering::kQuietMs;
+    const std::size_t past = usage.sessionAt(limit);
+    if (question.days > 0 && !question.first.isValid() && usage.until() > limit && past > 0) {
+        question.last = wallClock(usage.sessions().start(past - 1), zone).date();
+        question.first = question.last.addDays(1 - question.days);
+    }
+    return question;
 }
 
 struct UndoableImport {
@@ -212,6 +227,7 @@ void MeteringController::setData(UsageDataPtr data)
         m_zone = zones.isEmpty() ? *m_defaultZone
                                  : metering::Zone::called(zones.front()).value_or(*m_defaultZone);
     }
+    m_question = beforeFutureRows(m_question, m_data->sessions, m_zone, m_clock.now());
     const bool isEmpty = m_data->sessions.isEmpty() && m_data->denials.sessions().size() == 0;
     setState(isEmpty ? State::Empty : State::Ready);
     answer();

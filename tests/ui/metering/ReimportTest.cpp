@@ -189,7 +189,6 @@ TEST_F(Reimport, OffersToReplaceAFileThatWasCorrectedUnderAnotherName)
     importIn("Asia/Tokyo", "u2.csv", corrected);
     EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("are still counted")));
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
-    clickAndReload(actionOf("importResult"));
     preview("u2.csv", corrected);
     auto& replace = find<QCheckBox>("removeOldRowsCheck");
     ASSERT_TRUE(test::waitUntil([&] { return replace.text().contains(text("\"u.csv\"")); }));
@@ -213,7 +212,9 @@ TEST_F(Reimport, SaysBeforeReplacingThatTheFileHasFewerRows)
 
 TEST_F(Reimport, OffersTheRealMonthsDespiteAMistypedYear)
 {
+    pane->controller().ask({.days = 7});
     importIn("UTC", "u.csv", QByteArray(kOneSession) + "b,P,2026-03-01 09:00,2062-03-01 10:00\n");
+    EXPECT_EQ(find<QPushButton>("rangeButton").text(), QStringLiteral("2026-02-23 – 2026-03-01"));
     QMenu* ranges = find<QPushButton>("rangeButton").menu();
     Q_EMIT ranges->aboutToShow();
     EXPECT_EQ(ranges->findChild<QMenu*>()->actions().constLast()->text(), text("March 2026"));
