@@ -37,7 +37,8 @@ Problem missingIssuer(const Certificate& last)
     const Text cure =
         last.isAuthority ? Text::tr(
             "Add it to the end of the chain or, if it is your own root, add it as a trusted CA")
-                         : Text::tr("Add it to the chain after the server certificate");
+                         : Text::tr("Add it to the chain after the server certificate or, if it is "
+                                    "your own root, add it as a trusted CA");
     return refusal(last.isAuthority ? "unknown-authority" : "missing-intermediate", text,
                    Text::join({cure, where}, ". "));
 }

@@ -270,6 +270,7 @@ void ExchangeController::watch(const std::function<Async<service::ExchangeProgre
             set(Phase::Ended);
         } else {
             m_error = end.error();
+            m_context.certificates->rescan(); // the cluster may have the certificate after all
             set(m_preview ? Phase::Rehearsed : Phase::Empty);
         }
     });

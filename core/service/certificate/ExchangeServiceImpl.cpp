@@ -256,6 +256,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
             }
             return self->send(
                 wish.cluster, exchangeOf(preview.pair, *preview.candidate, preview.rehearsal.chain),
+                leaf.sha256,
                 (preview.pair.isDefault ? Text::tr("Cluster certificate replacement started: %1")
                                         : Text::tr("Replacement of the certificate %2 started: %1"))
                     .arg(certificate::identityOf(leaf), preview.pair.id));
@@ -335,11 +336,11 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
 }
 
 Async<int> ExchangeServiceImpl::send(const ClusterId& cluster, const CertificateExchange& exchange,
-                                     const Text& title)
+                                     const QByteArray& sha256, const Text& title)
 {
     ClusterService* service = m_clusters.service(cluster);
     return service == nullptr ? ready<int>(fail(unknownCluster()))
-                              : service->carryOut(exchangeChange(exchange, title));
+                              : service->carryOut(exchangeChange(exchange, sha256, title));
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::watchFor(const ClusterId& cluster,
@@ -417,14 +418,15 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
             (restore.pair.isDefault ? Text::tr("Cluster certificate rollback started: %1")
                                     : Text::tr("Rollback of the certificate %2 started: %1"))
                 .arg(target.identity, restore.pair.id);
-        return andThen(self->send(cluster, restore.exchange, title), [self, cluster, restore](int) {
-            return self ? self->watchFor(cluster, restore.pair,
-                                         {.name = restore.name,
-                                          .isRestore = true,
-                                          .sha256 = restore.preview.sha256,
-                                          .identity = restore.preview.identity})
-                        : ready<ExchangeProgress>(fail(cancelledError()));
-        });
+        return andThen(self->send(cluster, restore.exchange, target.sha256, title),
+                       [self, cluster, restore](int) {
+                           return self ? self->watchFor(cluster, restore.pair,
+                                                        {.name = restore.name,
+                                                         .isRestore = true,
+                                                         .sha256 = restore.preview.sha256,
+                                                         .identity = restore.preview.identity})
+                                       : ready<ExchangeProgress>(fail(cancelledError()));
+                       });
     });
 }
 

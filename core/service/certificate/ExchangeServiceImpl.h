@@ -38,7 +38,8 @@ private:
     [[nodiscard]] Async<bool> keepFormer(const ExchangeWish& wish, const QString& pair,
                                          const certificate::Certificate& next);
     [[nodiscard]] Async<int> send(const ClusterId& cluster,
-                                  const platform::CertificateExchange& exchange, const Text& title);
+                                  const platform::CertificateExchange& exchange,
+                                  const QByteArray& sha256, const Text& title);
     [[nodiscard]] Async<ExchangeProgress> watchFor(const ClusterId& cluster,
                                                    const platform::CertificatePair& pair,
                                                    ExchangeProgress progress);

@@ -135,6 +135,13 @@ Error ChangeWords::explained(Error error) const
                          "try again"));
         }
     }
+    if (isUnanswered && !hasBegun && !step.byHand && isNoAnswer(error)
+        && error.code != QLatin1String("limit-passed") && error.code != QLatin1String("not-sent")) {
+        error.cure = Text::join({Text::tr("The request got no response, so it may have been "
+                                          "carried out. Check the result before you try again"),
+                                 error.cure},
+                                ". ");
+    }
     if (done > 0) {
         const Text where =
             error.kind == ErrorKind::Cancelled

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A certificate replacement, as ChangeRun carries it out.
 #include "core/service/certificate/ExchangeChange.h"
+#include "core/certificate/Read.h"
+#include "tests/fixtures/FixtureCertificates.h"
 
 #include "tests/unit/runner/NodeActFixture.h"
 
@@ -12,6 +14,7 @@ class ExchangingPlatform final : public WatchingPlatform, public platform::Certi
 public:
     Resolver<bool> answer;
     int renewed = 0;
+    std::vector<platform::CertificatePair> pairs;
 
     Result<void*> findOffered(std::type_index /*type*/) override
     {
@@ -37,7 +40,7 @@ public:
     Async<std::vector<platform::CertificatePair>>
     certificatePairs(std::stop_token /*stop*/) override
     {
-        return refuse<std::vector<platform::CertificatePair>>();
+        return ready<std::vector<platform::CertificatePair>>(pairs);
     }
     Async<std::shared_ptr<const Secret>> readPair(QString /*id*/, std::stop_token /*stop*/) override
     {
@@ -61,11 +64,12 @@ protected:
             return noted;
         };
         run = std::make_unique<ChangeRun>(
-            environment, exchangeChange({.id = text("web")}, text("Replace certificate web")),
-            nullptr);
+            environment,
+            exchangeChange({.id = text("web")}, wanted, text("Replace certificate web")), nullptr);
         return run->start();
     }
 
+    QByteArray wanted;
     ManualClock clock;
     ExchangingPlatform cluster;
     Result<void> noted;
@@ -104,6 +108,15 @@ TEST_F(ExchangeChange, ReportsAPairThatSomebodyElseChanged)
     EXPECT_EQ(cluster.released, 1);
 }
 
+TEST_F(ExchangeChange, SucceedsIfTheClusterHasTheCertificateAfterALostResponse)
+{
+    cluster.pairs = {{.id = text("web"), .chainPem = fixtures::serverPem()}};
+    wanted = certificate::readBundle(fixtures::serverPem()).certificates.front().sha256;
+    cluster.sendErrors = {kSilent, kSilent, kSilent};
+    EXPECT_TRUE(test::waitFor(start()));
+    EXPECT_EQ(cluster.keys.size(), 2);
+}
+
 TEST_F(ExchangeChange, DoesNotBlameSomebodyElseAfterALostResponse)
 {
     const Error changed = makeError(ErrorKind::Conflict, text("pair-changed"), text("changed"));
@@ -111,6 +124,7 @@ TEST_F(ExchangeChange, DoesNotBlameSomebodyElseAfterALostResponse)
     const auto ended = test::waitFor(start());
     ASSERT_FALSE(ended);
     EXPECT_EQ(ended.error().code, kSilent.code);
+    EXPECT_TRUE(ended.error().cure.english().contains(u"may have been carried out"));
     EXPECT_EQ(cluster.keys.count(cluster.keys.first()), cluster.keys.size());
 }
 
