@@ -1730,10 +1730,6 @@
         <translation>Hängen Sie es an die Kette an. Ist es Ihre eigene Root-CA, fügen Sie sie als vertrauenswürdige CA hinzu</translation>
     </message>
     <message>
-        <source>Add it to the chain after the server certificate</source>
-        <translation>Fügen Sie es nach dem Serverzertifikat in die Kette ein</translation>
-    </message>
-    <message>
         <source>%1 more</source>
         <translation>%1 weitere</translation>
     </message>
@@ -18013,14 +18009,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>The pools %1 have almost the same name but are counted separately. If they are one product, their peaks are too low</source>
         <translation>Die Pools %1 haben fast denselben Namen, werden aber getrennt gezählt. Falls es sich um ein Produkt handelt, sind ihre Spitzenwerte zu niedrig</translation>
     </message>
-    <message numerus="yes">
-        <source>In the last full week of all stored data (%2 to %3), %1 reached its current limit of %n licences</source>
-        <comment>In the last full week of all stored data (%2 to %3), %1 reached its current limit of %n licence</comment>
-        <translation>
-            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenz erreicht</numerusform>
-            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenzen erreicht</numerusform>
-        </translation>
-    </message>
     <message>
         <source>There is no forecast, because the weekly peaks in all stored data show no steady growth</source>
         <translation>Es gibt keine Prognose, da die wöchentlichen Spitzenwerte aller gespeicherten Daten nicht stetig wachsen</translation>
@@ -18300,6 +18288,26 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>All rows of &quot;%1&quot; are still counted. If this file corrects it, undo the import and repeat it with the option to replace those rows</source>
         <translation>Alle Zeilen von „%1“ zählen weiterhin. Falls diese Datei sie korrigiert, machen Sie den Import rückgängig und wiederholen Sie ihn mit der Option zum Ersetzen dieser Zeilen</translation>
+    </message>
+    <message numerus="yes">
+        <source>In the last full week of all stored data (%2 to %3), %1 reached or exceeded its current limit of %n licences</source>
+        <comment>In the last full week of all stored data (%2 to %3), %1 reached or exceeded its current limit of %n licence</comment>
+        <translation>
+            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenz erreicht oder überschritten</numerusform>
+            <numerusform>In der letzten vollen Woche aller gespeicherten Daten (%2 bis %3) hat %1 das derzeitige Limit von %n Lizenzen erreicht oder überschritten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add it to the chain after the server certificate or, if it is your own root, add it as a trusted CA</source>
+        <translation>Fügen Sie es der Kette nach dem Serverzertifikat hinzu oder, falls es Ihr eigenes Stammzertifikat ist, als vertrauenswürdige CA</translation>
+    </message>
+    <message>
+        <source>The request got no response, so it may have been carried out. Check the result before you try again</source>
+        <translation>Die Anfrage blieb unbeantwortet und wurde daher möglicherweise ausgeführt. Prüfen Sie das Ergebnis, bevor Sie es erneut versuchen</translation>
+    </message>
+    <message>
+        <source>The other nodes currently report ready</source>
+        <translation>Die anderen Knoten melden sich derzeit als bereit</translation>
     </message>
 </context>
 <context>

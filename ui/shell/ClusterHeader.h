@@ -5,6 +5,8 @@
 
 #include <QWidget>
 
+#include <set>
+
 class QTabBar;
 
 namespace quorate::ui {
@@ -44,6 +46,7 @@ private:
     QuorumBanner* m_banner = nullptr;
     NoticeBar* m_notice = nullptr;
     QTabBar* m_tabs = nullptr;
+    std::set<RunId> m_overdue;
 };
 
 } // namespace quorate::ui

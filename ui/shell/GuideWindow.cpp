@@ -3,9 +3,11 @@
 
 #include "core/base/PlainFile.h"
 
+#include <QCoreApplication>
 #include <QDir>
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QSplitter>
@@ -120,6 +122,7 @@ GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
         openPage(link.fileName().section(QLatin1Char('.'), 0, 0)); // the guide's own pages only
     });
     showList();
+    m_search->installEventFilter(this);
     m_search->setFocus();
 }
 
@@ -195,8 +198,14 @@ void GuideWindow::showPage(int index)
 
 bool GuideWindow::eventFilter(QObject* watched, QEvent* event)
 {
-    if (event->type() == QEvent::Resize) {
+    if (watched != m_search && event->type() == QEvent::Resize) {
         fitPictures();
+    }
+    if (watched == m_search && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        if (key == Qt::Key_PageUp || key == Qt::Key_PageDown) {
+            return QCoreApplication::sendEvent(m_text, event);
+        }
     }
     return QDialog::eventFilter(watched, event);
 }

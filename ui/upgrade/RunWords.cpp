@@ -22,6 +22,15 @@ Text refusedCheckText(const run::RunView& view)
 Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
 {
     const run::StepView* step = run::currentStep(view);
+    if (step != nullptr && stoppedBecause(view, "gate-refused")) {
+        const bool areReady = std::ranges::all_of(cluster.nodes, [step](const NodeRecord& other) {
+            return other.id == step->node
+                   || (other.isReachable() && other.last->self.state == NodeState::Ready);
+        });
+        return areReady && cluster.nodes.size() > 1
+                   ? Text::tr("The other nodes currently report ready")
+                   : Text();
+    }
     const bool hasStopped =
         view.attention && (view.attention->isFailure() || stoppedBecause(view, "node-silent"));
     const NodeRecord* node =

@@ -10,8 +10,8 @@ namespace quorate::ui {
 /// Marks the reason for such a stop as a past result, since the nodes may have recovered. Empty
 /// unless the run has stopped at a quorum check.
 [[nodiscard]] Text refusedCheckText(const run::RunView& view);
-/// The current state of the node on which the run has stopped, since the reason for the stop may be
-/// out of date. Empty if the run has not stopped on a node.
+/// The current state of the nodes that made the run stop, since the reason for the stop may be out
+/// of date. Empty if there is nothing to add.
 [[nodiscard]] Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster);
 [[nodiscard]] bool canEndAndPlan(const run::RunView& view);
 /// Once a run has ended, its steps can no longer close obligations.

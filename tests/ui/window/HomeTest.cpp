@@ -20,10 +20,12 @@
 #include <QAction>
 #include <QDir>
 #include <QDropEvent>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTest>
 #include <QTextBrowser>
 
@@ -353,6 +355,9 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
             << file.toStdString() << " is not embedded";
     }
     EXPECT_EQ(all, files.size() + 3) << "and the terms, the installation and the limits";
+    guide->openPage(QStringLiteral("metering"));
+    QTest::keyClick(guide->findChild<QLineEdit*>(), Qt::Key_PageDown);
+    EXPECT_GT(text->verticalScrollBar()->value(), 0);
     guide->search(QStringLiteral("kubeconfig etcd"));
     EXPECT_GT(pages->count(), 0);
     EXPECT_LT(pages->count(), all);

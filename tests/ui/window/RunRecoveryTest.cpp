@@ -127,6 +127,11 @@ TEST_F(RunRecovery, AStoppedRunSaysWhetherItsNodeIsResponding)
     };
     EXPECT_TRUE(bannerWith(Error{}).contains(u"node-2 is currently not responding."));
     EXPECT_TRUE(bannerWith(std::nullopt).contains(u"node-2 is currently responding"));
+    run::RunView refused = view;
+    refused.attention.emplace().code = QStringLiteral("gate-refused");
+    runs.update(refused);
+    EXPECT_FALSE(bannerWith(Error{}).contains(u"currently report ready"));
+    EXPECT_TRUE(bannerWith(std::nullopt).contains(u"currently report ready"));
 }
 
 TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
@@ -262,6 +267,9 @@ TEST_F(RunRecovery, TheHeaderCallsAnOutagePlannedUntilTheRunStops)
     view.phase = run::RunPhase::Paused;
     runs.update(view);
     EXPECT_FALSE(banner->sentence().contains(u"(planned)"));
+    view.phase = run::RunPhase::Running;
+    runs.update(view);
+    EXPECT_FALSE(banner->sentence().contains(u"(planned)")) << "the node has not returned";
 }
 
 } // namespace
