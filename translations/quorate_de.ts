@@ -80,14 +80,6 @@
         <translation>Der Knoten hat einen Fehler gemeldet</translation>
     </message>
     <message>
-        <source>Other nodes are not affected.</source>
-        <translation>Andere Knoten sind nicht betroffen.</translation>
-    </message>
-    <message>
-        <source>Check the details and the node&apos;s log before you try again.</source>
-        <translation>Prüfen Sie die Details und das Protokoll des Knotens, bevor Sie es erneut versuchen.</translation>
-    </message>
-    <message>
         <source>Invalid response</source>
         <translation>Ungültige Antwort</translation>
     </message>
@@ -198,6 +190,14 @@
     <message>
         <source>Quorate could not reach the node.</source>
         <translation>Quorate konnte den Knoten nicht erreichen.</translation>
+    </message>
+    <message>
+        <source>The request was not confirmed.</source>
+        <translation>Die Anfrage wurde nicht bestätigt.</translation>
+    </message>
+    <message>
+        <source>Check the cluster&apos;s state and the node&apos;s log before you try again.</source>
+        <translation>Prüfen Sie den Zustand des Clusters und das Protokoll des Knotens, bevor Sie es erneut versuchen.</translation>
     </message>
 </context>
 <context>
@@ -18126,10 +18126,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Um einen solchen Pool zu korrigieren, löschen Sie seine Nutzung auf der Registerkarte „Pools“ und importieren Sie danach seine Dateien erneut</translation>
     </message>
     <message>
-        <source>To remove the old rows, import the file again and select &quot;Replace the earlier version of this file&quot;</source>
-        <translation>Um die alten Zeilen zu entfernen, importieren Sie die Datei erneut und wählen Sie „Frühere Version dieser Datei ersetzen“</translation>
-    </message>
-    <message>
         <source>%1: refused, no changes were made</source>
         <translation>%1: abgelehnt, es wurde nichts geändert</translation>
     </message>
@@ -18237,14 +18233,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Repair it, or replace it on Nodes &gt; Members</source>
         <translation>Reparieren Sie den Knoten, oder ersetzen Sie ihn unter Knoten &gt; Mitglieder</translation>
     </message>
-    <message numerus="yes">
-        <source>%n stored sessions are dated far from all others (%1). If their dates are mistyped, usage may be higher than shown</source>
-        <comment>%n stored session is dated far from all others (%1). If its date is mistyped, usage may be higher than shown</comment>
-        <translation>
-            <numerusform>Das Datum von %n gespeicherten Sitzung weicht weit von allen anderen ab (%1). Falls es falsch geschrieben ist, kann die Nutzung höher sein als angezeigt</numerusform>
-            <numerusform>Das Datum von %n gespeicherten Sitzungen weicht weit von allen anderen ab (%1). Falls es falsch geschrieben ist, kann die Nutzung höher sein als angezeigt</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Only %1 is out of service for this run</source>
         <translation>Für diesen Lauf ist nur %1 außer Betrieb</translation>
@@ -18285,10 +18273,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>This file resembles &quot;%1&quot;. If it is a corrected version, select the option to replace that file below. Otherwise, the old rows are still counted</source>
         <translation>Diese Datei ähnelt „%1“. Falls sie eine korrigierte Version ist, wählen Sie unten die Option zum Ersetzen. Andernfalls zählen die alten Zeilen weiterhin</translation>
     </message>
-    <message>
-        <source>All rows of &quot;%1&quot; are still counted. If this file corrects it, undo the import and repeat it with the option to replace those rows</source>
-        <translation>Alle Zeilen von „%1“ zählen weiterhin. Falls diese Datei sie korrigiert, machen Sie den Import rückgängig und wiederholen Sie ihn mit der Option zum Ersetzen dieser Zeilen</translation>
-    </message>
     <message numerus="yes">
         <source>In the last full week of all stored data (%2 to %3), %1 reached or exceeded its current limit of %n licences</source>
         <comment>In the last full week of all stored data (%2 to %3), %1 reached or exceeded its current limit of %n licence</comment>
@@ -18308,6 +18292,22 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The other nodes currently report ready</source>
         <translation>Die anderen Knoten melden sich derzeit als bereit</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n sessions are dated far from all others (%1). If their dates are mistyped, usage may be higher than shown</source>
+        <comment>%n session is dated far from all others (%1). If its date is mistyped, usage may be higher than shown</comment>
+        <translation>
+            <numerusform>Das Datum von %n Sitzung weicht weit von allen anderen ab (%1). Falls es falsch geschrieben ist, kann die Nutzung höher sein als angezeigt</numerusform>
+            <numerusform>Das Datum von %n Sitzungen weicht weit von allen anderen ab (%1). Falls es falsch geschrieben ist, kann die Nutzung höher sein als angezeigt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Usage of %1 may be lower than shown, because rows from an earlier version of an imported file are still counted</source>
+        <translation>Die Nutzung von %1 kann niedriger sein als angezeigt, da Zeilen aus einer früheren Version einer importierten Datei weiterhin zählen</translation>
+    </message>
+    <message>
+        <source>To remove the old rows, import the file again and select the option to replace them</source>
+        <translation>Um die alten Zeilen zu entfernen, importieren Sie die Datei erneut und wählen Sie die Option zum Ersetzen</translation>
     </message>
 </context>
 <context>

@@ -42,8 +42,10 @@ struct Caveat {
     QString source{}; ///< the path of the file
     qint64 from = 0;
     qint64 until = 0;
-    qint64 lines = 0; ///< lines that could not be read
-    QString pool{};   ///< if set: reservations filled this pool, or users queued for it
+    /// Lines that could not be read. If negative, the figures may be too high instead, because
+    /// `pool` still has rows of an earlier version of the file.
+    qint64 lines = 0;
+    QString pool{}; ///< if set: reservations filled this pool, or users queued for it
     bool operator==(const Caveat&) const = default;
 };
 

@@ -86,6 +86,21 @@ QString resultClass(const run::RunView& view)
                                                                 : run::toString(view.phase);
 }
 
+/// The problem after which a run was ended may be a consequence of another.
+QString otherStops(const QString& cause, const History& history)
+{
+    QStringList named{cause};
+    QString out;
+    for (const Moment& moment : history.moments) {
+        if (moment.kind == QLatin1String("attention") && !named.contains(moment.text)) {
+            named.append(moment.text);
+            out += QStringLiteral("<p><b>The run also stopped:</b> %1</p>\n")
+                       .arg(escaped(moment.text));
+        }
+    }
+    return out;
+}
+
 QString attentionText(const run::RunView& view)
 {
     if (!view.attention) {
@@ -190,6 +205,7 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
                     escaped(view.sentence.english()));
     if (!view.cause.isEmpty()) {
         out += QStringLiteral("<p><b>Cause:</b> %1</p>\n").arg(escaped(view.cause.english()));
+        out += otherStops(view.cause.english(), history);
     }
     out += quorumParagraph(view) + QStringLiteral("</div>\n") + attentionText(view);
     out += factsList(view, plan, now);

@@ -126,6 +126,8 @@ QString asRenderedBy(const QString& version, QString page, const run::RunView& v
         u"<p>Only ([^<]*) is out of service for this run\\.</p>"_qs);
     static const QRegularExpression pause(
         u"The run will pause when [^<]* is back in service(?=</p>)"_qs);
+    static const QRegularExpression otherStop(u"<p><b>The run also stopped:</b> [^<]*</p>\n"_qs);
+    page.remove(otherStop);
     page.replace(pause,
                  u"The run will pause before "_qs
                      + (view.pauseBefore ? escaped(view.pauseBefore->value) : u"the next step"_qs));

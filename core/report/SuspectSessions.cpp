@@ -41,7 +41,9 @@ Text isolatedSessionsFinding(const UsageReport& report)
         for (std::size_t at = first; next - first <= kIsolatedMax && at < next; ++at) {
             const QString pool =
                 names.text(metering::field::Pool, sessions.name(metering::field::Pool, at));
-            if (selected.isEmpty() || selected.contains(pool)) {
+            const bool isShort =
+                sessions.end(at) - sessions.start(at) <= kLongSessionDays * metering::kDayMs;
+            if (isShort && (selected.isEmpty() || selected.contains(pool))) {
                 times.append(cellText(moment(sessions.start(at)), report.zone));
             }
         }
@@ -50,9 +52,9 @@ Text isolatedSessionsFinding(const UsageReport& report)
     if (times.isEmpty() || times.size() * kSessionsPerSuspect > qint64(all)) {
         return {};
     }
-    return Text::tr("%n stored sessions are dated far from all others (%1). If their dates are "
+    return Text::tr("%n sessions are dated far from all others (%1). If their dates are "
                     "mistyped, usage may be higher than shown",
-                    "%n stored session is dated far from all others (%1). If its date is mistyped, "
+                    "%n session is dated far from all others (%1). If its date is mistyped, "
                     "usage may be higher than shown",
                     times.size())
         .arg(someOf(times));

@@ -202,6 +202,7 @@ struct CaveatsByKind {
     std::vector<Caveat> rejected;
     QStringList crowded;
     QStringList begunEarlier;
+    QStringList outdated;
 };
 
 CaveatsByKind selectedCaveats(const UsageReport& report)
@@ -218,7 +219,9 @@ CaveatsByKind selectedCaveats(const UsageReport& report)
         if (caveat.pool.isEmpty()) {
             found.rejected.push_back(caveat);
         } else if (pools == report.selection.only.end() || pools->second.contains(caveat.pool)) {
-            if (caveat.lines == 0) {
+            if (caveat.lines < 0) {
+                found.outdated.append(caveat.pool);
+            } else if (caveat.lines == 0) {
                 found.crowded.append(caveat.pool);
             } else if (lacksEarlierLog(usage, caveat)) {
                 found.begunEarlier.append(caveat.pool);
@@ -245,7 +248,7 @@ Coverage coverageOf(const UsageReport& report)
     const Usage& usage = report.usage;
     const qint64 from = report.selection.from.value_or(0);
     const qint64 until = report.selection.until.value_or(kNever);
-    const auto [rejected, crowded, begunEarlier] = selectedCaveats(report);
+    const auto [rejected, crowded, begunEarlier, outdated] = selectedCaveats(report);
     Coverage coverage;
     TextList& warnings = coverage.warnings;
     const bool hasNoData = usage.spans().empty()
@@ -283,6 +286,11 @@ Coverage coverageOf(const UsageReport& report)
             Text::tr("Usage of %1 may be higher than shown, because licences were already in use "
                      "at the start of the log. Import the earlier log too")
                 .arg(someOf(begunEarlier)));
+    }
+    if (!outdated.isEmpty()) {
+        warnings.append(Text::tr("Usage of %1 may be lower than shown, because rows from an "
+                                 "earlier version of an imported file are still counted")
+                            .arg(someOf(outdated)));
     }
     coverage.doubtful = crowded + begunEarlier + partial;
     addSpellings(coverage, report);

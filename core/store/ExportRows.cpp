@@ -183,8 +183,9 @@ Result<void> removeOldRows(UsageDatabase& database, const TableImport& table, me
 /// The earlier version no longer covers its period. Only the time of the remaining rows stays
 /// known.
 Result<void> forgetPeriod(UsageDatabase& database, const ExportRows& earlier,
-                          const metering::Names& names)
+                          const TableImport& import)
 {
+    const metering::Names& names = *import.names;
     const metering::Span period{earlier.starts.from, earlier.end};
     std::map<QString, std::vector<metering::Span>> known;
     const auto collect = [&](UsageKind /*kind*/, qint64 /*day*/, const metering::Sessions& rows) {
@@ -211,6 +212,7 @@ Result<void> forgetPeriod(UsageDatabase& database, const ExportRows& earlier,
     UsageNames table(database);
     UsageSources sources(database, table);
     return done.and_then([&] { return sources.forgetCaveats(earlier.path, period); })
+        .and_then([&] { return sources.forgetCaveats(import.path, period); })
         .and_then([&covers] { return covers.all(); })
         .and_then([&sources](const auto& spans) { return sources.setSpans(spans); });
 }
@@ -248,42 +250,43 @@ Result<OldRows> handleOldRows(UsageDatabase& database, const TableImport& table,
     }
     auto done = removable.empty() ? Result<void>()
                                   : removeOldRows(database, table, earlier.starts, removable);
-    done = done && table.removesOldRows ? forgetPeriod(database, earlier, *table.names) : done;
+    done = done && table.removesOldRows ? forgetPeriod(database, earlier, table) : done;
     return done.map([&old] { return old; });
 }
 
-/// Deletes the records of the table's path and of the file that it replaces, and returns them as
-/// one.
-Result<ExportRows> takeEarlierVersions(UsageDatabase& database, const TableImport& table)
+bool isRenamedFrom(const ExportRows& other, const TableImport& table)
 {
-    const auto all = exportRows(database);
-    if (!all) {
-        return fail(all.error());
-    }
-    ExportRows both;
-    for (const ExportRows& each : *all) {
-        const bool isReplaced = table.removesOldRows && each.path == table.earlierPath
-                                && each.settings == table.settings;
-        if (each.path != table.path && !isReplaced) {
-            continue;
-        }
-        if (const auto deleted = deleteExport(database, each); !deleted) {
-            return fail(deleted.error());
-        }
-        if (both.path.isEmpty() || (isReplaced && both.settings != each.settings)) {
-            both = each;
-        } else if (both.settings == each.settings) {
-            both.path =
-                table.earlierPath; // the caveats of the table's own path are replaced anyway
-            both.starts = {std::min(both.starts.from, each.starts.from),
-                           std::max(both.starts.until, each.starts.until)};
-            both.end = std::max(both.end, each.end);
-            for (const auto& pool : each.rows) {
-                both.rows[pool.first] += pool.second;
-            }
+    return other.path == table.earlierPath && other.settings == table.settings;
+}
+
+/// The record of the table's own path, or, with `withRenamed`, that and the record of its earlier
+/// name as one.
+ExportRows earlierVersion(const std::vector<ExportRows>& all, const TableImport& table,
+                          bool withRenamed)
+{
+    const auto found = std::ranges::find(all, table.path, &ExportRows::path);
+    const ExportRows own = found == all.end() ? ExportRows() : *found;
+    const auto other = std::ranges::find_if(
+        all, [&table](const ExportRows& each) { return isRenamedFrom(each, table); });
+    ExportRows both = withRenamed && other != all.end() ? *other : own;
+    if (both.path != own.path && both.settings == own.settings) {
+        both.starts = {std::min(both.starts.from, own.starts.from),
+                       std::max(both.starts.until, own.starts.until)};
+        both.end = std::max(both.end, own.end);
+        for (const auto& pool : own.rows) {
+            both.rows[pool.first] += pool.second;
         }
     }
     return both;
+}
+
+/// The old rows of a similar file that is kept. One that shares few rows is another export.
+Result<OldRows> rowsLeftUnderOtherName(UsageDatabase& database, const TableImport& table,
+                                       ExportRows both)
+{
+    return handleOldRows(database, table, both).map([&both](const OldRows& old) {
+        return old.left * 2 <= both.rowCount() ? old : OldRows();
+    });
 }
 
 } // namespace
@@ -339,11 +342,11 @@ Result<std::vector<ExportRows>> exportRows(UsageDatabase& database)
 Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
                           const std::function<Result<void>()>& merge)
 {
-    const auto found = takeEarlierVersions(database, table);
-    if (!found) {
-        return fail(found.error());
+    const auto all = exportRows(database);
+    if (!all) {
+        return fail(all.error());
     }
-    const ExportRows& earlier = *found;
+    const ExportRows earlier = earlierVersion(*all, table, table.removesOldRows);
     const ExportRows period = periodOf(*table.reading);
     const metering::Span starts = period.starts;
     // A rolling export begins and ends later than the one before it.
@@ -356,6 +359,10 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
         && (table.removesOldRows || (isSamePeriod && sharesAPool(earlier, *table.reading)));
     ExportRows next = isNewVersion ? earlier : ExportRows{table.path, table.settings, starts};
     auto old = isNewVersion ? handleOldRows(database, table, next) : OldRows();
+    const bool keepsPeriod = old && !old->pools.isEmpty();
+    if (old && !table.removesOldRows && !table.earlierPath.isEmpty()) {
+        old = rowsLeftUnderOtherName(database, table, earlierVersion(*all, table, true));
+    }
     auto before = old ? storedRows(database, starts, *table.names) : fail(old.error());
     const auto merged = before ? merge() : fail(before.error());
     auto after = merged ? storedRows(database, starts, *table.names) : fail(merged.error());
@@ -366,12 +373,20 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
         next.rows[pool] += (*after)[pool] - (*before)[pool];
     }
     next.path = table.path;
-    next.starts = old->pools.isEmpty() ? starts
-                                       : metering::Span{std::min(starts.from, next.starts.from),
-                                                        std::max(starts.until, next.starts.until)};
-    next.end =
-        table.removesOldRows && old->pools.isEmpty() ? period.end : std::max(period.end, next.end);
-    return insertExport(database, next).and_then([&old] { return old; });
+    next.starts = keepsPeriod ? metering::Span{std::min(starts.from, next.starts.from),
+                                               std::max(starts.until, next.starts.until)}
+                              : starts;
+    next.end = table.removesOldRows && !keepsPeriod ? period.end : std::max(period.end, next.end);
+    old->period = {starts.from, period.end};
+    Result<void> done;
+    for (const ExportRows& each : *all) {
+        done = done && (each.path == table.path || each.path == earlier.path)
+                   ? deleteExport(database, each)
+                   : done;
+    }
+    return done.and_then([&] { return insertExport(database, next); }).and_then([&old] {
+        return old;
+    });
 }
 
 Result<void> forgetExportRows(UsageDatabase& database, const QString& pool)

@@ -40,6 +40,7 @@ struct OldRows {
     qint64 left = 0;       ///< at least this many are still stored
     QStringList pools{};   ///< those that have, or may have, such rows left
     bool areMixed = false; ///< with other files' rows in one of `pools`, so they cannot be removed
+    metering::Span period{}; ///< of the new version
 };
 
 /// A table that is being imported.

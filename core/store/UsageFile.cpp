@@ -304,8 +304,7 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                         .repeat = memory->repeatText(*self),
                         .mayCountTwice = hasAdded && !isCompared,
                         .hasReplaced = hasUsage && !import.replaced.empty(),
-                        .hasDoubtfulTimes = !doubts.isEmpty(),
-                        .keptPath = options.removesOldRows ? QString() : options.earlierPath};
+                        .hasDoubtfulTimes = !doubts.isEmpty()};
 }
 
 } // namespace quorate::store

@@ -19,7 +19,6 @@ struct ImportedFile {
     bool mayCountTwice = false; ///< an earlier import with other settings could not be compared
     bool hasReplaced = false;
     bool hasDoubtfulTimes = false; ///< see endTimeNotes
-    QString keptPath{};            ///< of a similar file whose rows were not replaced
 };
 
 /// Says what became of the rows of a table's earlier version; empty if there were none.

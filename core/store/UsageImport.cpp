@@ -248,6 +248,12 @@ Result<void> UsageImport::merge(const metering::Reading& reading, const FileImpo
         written = written && !terms.isEmpty() ? m_pools.setTerms(terms) : written;
     }
     written = written ? m_sources.addSpan(reading) : written;
+    for (const QString& pool : added.old.left > 0 ? added.old.pools : QStringList()) {
+        const metering::Span period = added.old.period;
+        written = written && !pool.isEmpty()
+                      ? m_sources.addCaveat({reading.source, period.from, period.until, -1, pool})
+                      : written;
+    }
     written = written ? m_sources.keepColumns(reading) : written;
     return written && added.late > 0 ? m_names.forgetNames() : written;
 }

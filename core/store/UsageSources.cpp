@@ -223,6 +223,11 @@ Result<void> UsageSources::forgetCaveats(const QString& source, Span span)
     return done;
 }
 
+Result<void> UsageSources::addCaveat(const metering::Caveat& caveat)
+{
+    return m_database.run(kRaiseFact, {caveatFact(caveat), caveat.lines});
+}
+
 /// A corrected or longer version of a file replaces what its earlier version left out.
 Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
 {
@@ -235,7 +240,7 @@ Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span spa
     for (metering::Caveat& caveat : news) {
         caveat.source = reading.source;
         caveat.from = caveat.from == 0 ? span.from : caveat.from;
-        done = done ? m_database.run(kRaiseFact, {caveatFact(caveat), caveat.lines}) : done;
+        done = done ? addCaveat(caveat) : done;
     }
     return done;
 }

@@ -30,6 +30,7 @@ public:
     [[nodiscard]] Result<void> addSpan(const metering::Reading& reading);
     [[nodiscard]] Result<void> setSpans(const std::vector<metering::Span>& spans);
     [[nodiscard]] Result<std::vector<metering::Caveat>> caveats();
+    [[nodiscard]] Result<void> addCaveat(const metering::Caveat& caveat);
     /// Deletes the file's caveats that begin on the days of `reading`.
     [[nodiscard]] Result<void> forgetCaveats(const metering::Reading& reading);
     /// Deletes the caveats of the file at `source` that lie within `span`.

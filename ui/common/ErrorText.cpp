@@ -56,9 +56,10 @@ KindText kindText(ErrorKind kind)
             ErrorWords::tr("Completed steps were not rolled back."),
             ErrorWords::tr("Wait for the cluster's current operation to finish, then try again.")};
     case ErrorKind::Server:
-        return {ErrorWords::tr("The node reported an error"),
-                ErrorWords::tr("Other nodes are not affected."),
-                ErrorWords::tr("Check the details and the node's log before you try again.")};
+        return {
+            ErrorWords::tr("The node reported an error"),
+            ErrorWords::tr("The request was not confirmed."),
+            ErrorWords::tr("Check the cluster's state and the node's log before you try again.")};
     case ErrorKind::Protocol:
         return {ErrorWords::tr("Invalid response"), ErrorWords::tr("The response was discarded."),
                 ErrorWords::tr("Check that the address belongs to a node with a supported version. "

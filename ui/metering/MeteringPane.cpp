@@ -343,7 +343,7 @@ void MeteringPane::showImported(const store::ImportedFile& file)
     const metering::Reading& reading = file.reading;
     const bool isWhole = file.outcome == store::ImportedFile::Outcome::Complete
                          && file.added.old.pools.isEmpty() && !file.mayCountTwice
-                         && !file.hasDoubtfulTimes && file.keptPath.isEmpty();
+                         && !file.hasDoubtfulTimes;
     m_outcome->setNotice(Glyph::None, Tone::Plain, {});
     m_imported->setNotice(isWhole ? Glyph::Check : Glyph::Triangle, isWhole ? Tone::Ok : Tone::Warn,
                           importWords(file, std::exchange(m_previewedNotes, {})),

@@ -10,7 +10,6 @@
 #include <QCompleter>
 #include <QCoreApplication>
 #include <QDateTime>
-#include <QFileInfo>
 #include <QKeyEvent>
 #include <QLocale>
 #include <QPushButton>
@@ -167,19 +166,14 @@ QString importWords(const store::ImportedFile& file, const TextList& seen)
     } else if (file.mayCountTwice) {
         parts += {file.repeat, Text::tr("Its usage may now be counted twice")};
     }
-    if (!file.keptPath.isEmpty()) {
-        parts.append(Text::tr("All rows of \"%1\" are still counted. If this file corrects it, "
-                              "undo the import and repeat it with the option to replace those rows")
-                         .arg(QFileInfo(file.keptPath).fileName()));
-    }
     const store::OldRows& old = file.added.old;
     parts += store::oldRowsNotes(old);
     if (!old.pools.isEmpty()) {
         parts.append(old.areMixed
                          ? Text::tr("To correct such a pool, delete its usage on the Pools tab, "
                                     "then import its files again")
-                         : Text::tr("To remove the old rows, import the file again and select "
-                                    "\"Replace the earlier version of this file\""));
+                         : Text::tr("To remove the old rows, import the file again and select the "
+                                    "option to replace them"));
     }
     if (file.reading.unreadable > 0) {
         parts.append(

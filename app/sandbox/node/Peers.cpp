@@ -38,7 +38,8 @@ Result<QJsonObject> post(httplib::SSLClient& client, const QByteArray& secret, c
         QJsonDocument(body).toJson(QJsonDocument::Compact).toStdString(), "application/json");
     if (!answer) {
         return refuse(503, "peer-unreachable",
-                      QString::fromStdString(httplib::to_string(answer.error())));
+                      QStringLiteral("It could not reach another member (%1)")
+                          .arg(QString::fromStdString(httplib::to_string(answer.error()))));
     }
     Result<QJsonObject> object = parseJsonObject(QByteArray::fromStdString(answer->body));
     if (!object || answer->status == 200) {

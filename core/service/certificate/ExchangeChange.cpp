@@ -62,7 +62,7 @@ Change exchangeChange(const platform::CertificateExchange& exchange, const QByte
                     return;
                 }
                 const Error& error = sent.error();
-                if (isNoAnswer(error) || isByGap(error)) {
+                if (leavesOutcomeOpen(error)) {
                     *unanswered = error;
                 }
                 const bool isChanged = error.code == QLatin1String("pair-changed");

@@ -12,6 +12,12 @@ bool isNoAnswer(const Error& error)
 
 bool isByGap(const Error& error) { return error.kind == ErrorKind::Cancelled && error.retryable; }
 
+bool leavesOutcomeOpen(const Error& error)
+{
+    return isNoAnswer(error) || isByGap(error)
+           || (error.kind == ErrorKind::Server && error.retryable);
+}
+
 bool endsLooking(const Error& error)
 {
     const bool passes = error.kind == ErrorKind::Conflict || error.kind == ErrorKind::Storage;
@@ -135,7 +141,7 @@ Error ChangeWords::explained(Error error) const
                          "try again"));
         }
     }
-    if (isUnanswered && !hasBegun && !step.byHand && isNoAnswer(error)
+    if (isUnanswered && !hasBegun && !step.byHand && leavesOutcomeOpen(error)
         && error.code != QLatin1String("limit-passed") && error.code != QLatin1String("not-sent")) {
         error.cure = Text::join({Text::tr("The request got no response, so it may have been "
                                           "carried out. Check the result before you try again"),

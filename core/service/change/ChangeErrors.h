@@ -9,6 +9,9 @@ namespace quorate::service {
 
 bool isNoAnswer(const Error& error);
 bool isByGap(const Error& error);
+/// Whether the request may have been carried out despite the error. That includes a node that is
+/// temporarily unavailable, since it may have passed the request on.
+bool leavesOutcomeOpen(const Error& error);
 /// True if further polling is pointless until a person fixes the cause. Other errors say nothing
 /// about the step, which continues.
 bool endsLooking(const Error& error);

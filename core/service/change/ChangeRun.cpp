@@ -236,7 +236,7 @@ void ChangeRun::onSent(Result<OperationStatus> answer)
     }
     const Error& error = answer.error();
     const bool isOpen = step().act ? !step().byHand && !isRefusal(error)
-                                   : m_sends < kSendsMax && (isNoAnswer(error) || isByGap(error));
+                                   : m_sends < kSendsMax && leavesOutcomeOpen(error);
     if (isOpen) {
         say(Text::tr("No response: %1").arg(error.message), 0);
         m_unanswered = error;

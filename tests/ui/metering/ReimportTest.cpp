@@ -187,7 +187,8 @@ TEST_F(Reimport, OffersToReplaceAFileThatWasCorrectedUnderAnotherName)
     importIn("Asia/Tokyo", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
     const QByteArray corrected = rows + "b,P,2026-03-01 09:00,2026-03-01 10:00\n";
     importIn("Asia/Tokyo", "u2.csv", corrected);
-    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("are still counted")));
+    EXPECT_TRUE(find<NoticeBar>("importResult").text().contains(text("is still counted")));
+    EXPECT_TRUE(headline().contains(text("Usage of p may be lower than shown")));
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
     preview("u2.csv", corrected);
     auto& replace = find<QCheckBox>("removeOldRowsCheck");
@@ -195,6 +196,7 @@ TEST_F(Reimport, OffersToReplaceAFileThatWasCorrectedUnderAnotherName)
     replace.click();
     clickAndReload(find<QPushButton>("importButton"));
     EXPECT_EQ(pane->controller().board().facts.sessions, 2);
+    EXPECT_FALSE(headline().contains(text("may be lower")));
     importIn("Asia/Tokyo", "u2.csv", rows + "c,P,2026-03-01 09:00,2026-03-01 10:00\n");
     EXPECT_EQ(pane->controller().board().facts.sessions, 2)
         << "its rows are now known by the new name";

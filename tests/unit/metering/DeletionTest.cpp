@@ -112,6 +112,7 @@ TEST_F(DeletedUsage, IsNotNeededToReplaceTheEarlierVersionOfATable)
     take(version("20", "07-04", "cad"));
     for (int round = 0; round < 2; ++round) {
         const OldRows kept = take(version("1", "06-04", "CAD")).added.old;
+        EXPECT_TRUE(mentions(verdict().findings, "Usage of CAD and cad may be lower"));
         EXPECT_EQ(kept.left, 3) << "the warning is repeated";
         EXPECT_EQ(kept.pools, QStringList({text("CAD"), text("cad")}));
     }
@@ -181,7 +182,7 @@ TEST_F(MistypedDate, InThePastIsNamedAndDoesNotCoverTheMonthsBetween)
     EXPECT_FALSE(load().isGap(kFirstOfJune, kNow));
     EXPECT_TRUE(file.hasDoubtfulTimes);
     EXPECT_TRUE(mentions(verdict({.from = kFirstOfJune, .until = kNow}).findings,
-                         "1 stored session is dated far from all others (2023-06-15 08:00)"));
+                         "1 session is dated far from all others (2023-06-15 08:00)"));
 }
 
 TEST_F(MistypedDate, IsNotSuspectedInASparseTable)

@@ -167,8 +167,14 @@ TEST(RunPage, BeginsWithTheCauseAndListsNothingThatDidNotHappen)
     Replayed made = replayed(run);
     made.view.cause = QStringLiteral("node-3 <broke>");
     made.view.obligations = {{.title = QStringLiteral("Never opened")}};
+    for (const char* stop : {"Old version", "node-3 <broke>", "Old version"}) {
+        made.history.moments.push_back({.kind = u"attention"_qs, .text = QLatin1String(stop)});
+    }
     const QString page = runHtml(made.view, run.plan, run.endedAt, made.history);
-    EXPECT_TRUE(page.section(QStringLiteral("<h2"), 0, 0).contains(u"node-3 &lt;broke&gt;"));
+    const QString top = page.section(QStringLiteral("<h2"), 0, 0);
+    EXPECT_EQ(top.count(u"node-3 &lt;broke&gt;"_qs), 1);
+    EXPECT_EQ(top.count(u"Old version"_qs), 1);
+    EXPECT_FALSE(detail::asRenderedBy(u"0.3.2"_qs, top, made.view).contains(u"Old version"));
     EXPECT_FALSE(page.contains(u"Never opened"));
 }
 

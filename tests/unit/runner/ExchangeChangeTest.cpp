@@ -117,6 +117,16 @@ TEST_F(ExchangeChange, SucceedsIfTheClusterHasTheCertificateAfterALostResponse)
     EXPECT_EQ(cluster.keys.size(), 2);
 }
 
+TEST_F(ExchangeChange, IsSentAgainIfTheNodeCouldNotReachTheLeader)
+{
+    Error unavailable = makeError(ErrorKind::Server, text("peer-unreachable"), text("no leader"));
+    unavailable.retryable = true;
+    cluster.sendErrors = {unavailable};
+    cluster.answer.resolve(true);
+    EXPECT_TRUE(test::waitFor(start()));
+    EXPECT_EQ(cluster.keys.size(), 2);
+}
+
 TEST_F(ExchangeChange, DoesNotBlameSomebodyElseAfterALostResponse)
 {
     const Error changed = makeError(ErrorKind::Conflict, text("pair-changed"), text("changed"));
