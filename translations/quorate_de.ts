@@ -18309,6 +18309,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>To remove the old rows, import the file again and select the option to replace them</source>
         <translation>Um die alten Zeilen zu entfernen, importieren Sie die Datei erneut und wählen Sie die Option zum Ersetzen</translation>
     </message>
+    <message>
+        <source>%1. Before that: %2</source>
+        <translation>%1. Zuvor: %2</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

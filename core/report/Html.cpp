@@ -89,13 +89,13 @@ QString resultClass(const run::RunView& view)
 /// The problem after which a run was ended may be a consequence of another.
 QString otherStops(const QString& cause, const History& history)
 {
-    QStringList named{cause};
+    QStringList named;
     QString out;
     for (const Moment& moment : history.moments) {
-        if (moment.kind == QLatin1String("attention") && !named.contains(moment.text)) {
+        if (moment.kind == QLatin1String("attention") && !cause.contains(moment.text)
+            && !named.contains(moment.text)) {
             named.append(moment.text);
-            out += QStringLiteral("<p><b>The run also stopped:</b> %1</p>\n")
-                       .arg(escaped(moment.text));
+            out += QStringLiteral("<p><b>Another stop:</b> %1</p>\n").arg(escaped(moment.text));
         }
     }
     return out;

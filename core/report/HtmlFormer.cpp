@@ -126,8 +126,9 @@ QString asRenderedBy(const QString& version, QString page, const run::RunView& v
         u"<p>Only ([^<]*) is out of service for this run\\.</p>"_qs);
     static const QRegularExpression pause(
         u"The run will pause when [^<]* is back in service(?=</p>)"_qs);
-    static const QRegularExpression otherStop(u"<p><b>The run also stopped:</b> [^<]*</p>\n"_qs);
-    page.remove(otherStop);
+    static const QRegularExpression otherStop(u"<p><b>Another stop:</b> [^<]*</p>\n"_qs);
+    static const QRegularExpression laterCause(u"(?<=<p><b>Cause:</b> )[^<]*?\\. Before that: "_qs);
+    page.remove(otherStop).remove(laterCause);
     page.replace(pause,
                  u"The run will pause before "_qs
                      + (view.pauseBefore ? escaped(view.pauseBefore->value) : u"the next step"_qs));

@@ -141,6 +141,11 @@ void Commands::cancelCommanded()
         return;
     }
     if (paused && m_state.returnTo == RunPhase::Cancelling) {
+        if (m_state.attention && m_state.attention->isFailure()
+            && m_state.attention->title.english() != m_state.cause.english()) {
+            m_state.cause =
+                Text::tr("%1. Before that: %2").arg(m_state.attention->title, m_state.cause);
+        }
         if (m_state.stage != Stage::Between) {
             const bool hasFailed =
                 m_flow.progress().state == StepState::Failed || !m_state.attention;

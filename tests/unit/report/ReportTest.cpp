@@ -175,6 +175,9 @@ TEST(RunPage, BeginsWithTheCauseAndListsNothingThatDidNotHappen)
     EXPECT_EQ(top.count(u"node-3 &lt;broke&gt;"_qs), 1);
     EXPECT_EQ(top.count(u"Old version"_qs), 1);
     EXPECT_FALSE(detail::asRenderedBy(u"0.3.2"_qs, top, made.view).contains(u"Old version"));
+    EXPECT_EQ(
+        detail::asRenderedBy(u"0.3.2"_qs, u"<p><b>Cause:</b> B. Before that: A</p>"_qs, made.view),
+        u"<p><b>Cause:</b> A</p>");
     EXPECT_FALSE(page.contains(u"Never opened"));
 }
 

@@ -55,5 +55,26 @@ TEST(Phases, AFailedRunKeepsItsCause)
     EXPECT_EQ(view().cause, stop.title);
 }
 
+TEST(Phases, TheCauseBeginsWithAFailureThatAppearsWhileTheRunIsBeingCancelled)
+{
+    test::RunBench bench(test::cmPlan(3));
+    bench.start();
+    bench.stepTo(QStringLiteral("Wait"));
+    bench.node(3).answers = false;
+    bench.look();
+    bench.wait(std::chrono::hours(5));
+    bench.look();
+    const auto view = [&bench] { return viewOf(bench.plan, bench.state, bench.now); };
+    ASSERT_EQ(view().attention.value_or(Attention{}).code, u"limit-passed");
+    bench.node(3).answers = true;
+    bench.node(3).version = Version{14, 1, 0, 0};
+    bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("test")});
+    bench.lookOn();
+    bench.feed(event::Commanded{RunCommand::Cancel, QStringLiteral("test")});
+    EXPECT_EQ(view().phase, RunPhase::Failed);
+    EXPECT_TRUE(view().cause.english().startsWith(u"The upgrade failed on node-3"));
+    EXPECT_TRUE(view().cause.english().contains(u"timed out"));
+}
+
 } // namespace
 } // namespace quorate::run
