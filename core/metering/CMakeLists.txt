@@ -4,3 +4,13 @@ quorate_library(NAME metering
     Settle.cpp Strays.cpp Sums.cpp Table.cpp TableHead.cpp TablePreview.cpp TextSource.cpp TimeText.cpp Usage.cpp Workbook.cpp Zone.cpp
   LINKS quorate::base Threads::Threads
   PRIVATE_LINKS LibArchive::LibArchive ZLIB::ZLIB)
+quorate_library(NAME metering_store
+  SOURCES store/ExportRows.cpp store/PastImports.cpp store/PoolSpans.cpp store/UsageDatabase.cpp store/UsageDays.cpp
+    store/UsageDeletion.cpp store/UsageFile.cpp store/UsageImport.cpp store/UsageNames.cpp store/UsagePools.cpp
+    store/UsageSources.cpp store/UsageStore.cpp store/UsageSums.cpp store/UsageUndo.cpp
+  LINKS quorate::metering quorate::store)
+quorate_library(NAME metering_report
+  SOURCES report/SessionRows.cpp report/Sheet.cpp report/SheetCharts.cpp report/SheetCover.cpp report/SheetPages.cpp
+    report/SheetPdf.cpp report/SuspectSessions.cpp report/UsageBoard.cpp report/UsageCoverage.cpp report/UsageSheets.cpp
+    report/UsageSummary.cpp report/UsageVerdict.cpp report/UsageVerdictText.cpp
+  LINKS quorate::metering quorate::report)

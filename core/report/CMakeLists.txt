@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME report
-  SOURCES Evidence.cpp EvidenceFiles.cpp History.cpp Html.cpp HtmlFormer.cpp HtmlTables.cpp Json.cpp PdfWriter.cpp SessionRows.cpp Sheet.cpp SheetCharts.cpp SheetCover.cpp SheetPages.cpp SheetPdf.cpp Signer.cpp SuspectSessions.cpp UsageBoard.cpp UsageCoverage.cpp UsageSheets.cpp UsageSummary.cpp UsageVerdict.cpp UsageVerdictText.cpp Verdict.cpp VerdictText.cpp
-    VotersChart.cpp Zip.cpp
-  LINKS quorate::metering quorate::run quorate::procedure quorate::domain quorate::base
+  SOURCES Evidence.cpp EvidenceFiles.cpp History.cpp Html.cpp HtmlFormer.cpp HtmlTables.cpp Json.cpp PdfWriter.cpp Signer.cpp
+    Verdict.cpp VerdictText.cpp VotersChart.cpp Zip.cpp
+  LINKS quorate::run quorate::procedure quorate::domain quorate::base
   PRIVATE_LINKS LibArchive::LibArchive OpenSSL::Crypto haru::haru)
 
 # PDF reports embed DejaVu Sans. It is compiled in, so that a server needs no fonts.

@@ -5,6 +5,8 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace quorate::tidy {
 namespace {
 
@@ -15,16 +17,41 @@ struct Layer {
 
 /// A folder may include folders of a lower rank, and itself. Two folders of one
 /// rank do not know each other. What is not listed may not exist: a new folder finds its place here
-/// first.
+/// first. A subfolder that is listed is a layer of its own.
 constexpr Layer kLayers[] = {
-    {"core/os", 0},         {"core/base", 1},     {"core/domain", 2},      {"core/translation", 2},
-    {"core/log", 2},        {"core/quorum", 3},   {"core/certificate", 3}, {"core/metering", 3},
-    {"core/product", 3},    {"core/package", 3},  {"core/procedure", 4},   {"core/net", 4},
-    {"core/secret", 4},     {"core/ssh", 4},      {"core/system", 5},      {"core/run", 6},
-    {"core/platform", 6},   {"core/simulate", 7}, {"core/store", 7},       {"core/report", 7},
-    {"core/service", 8},    {"ui/common", 9},     {"ui/context", 10},      {"ui/connect", 11},
-    {"ui/cluster", 11},     {"ui/shell", 13},     {"app/sandbox", 14},     {"app/helper", 14},
-    {"app/quoratectl", 14}, {"app/quorate", 14},  {"app/screenshots", 14},
+    {"core/os", 0},
+    {"core/base", 1},
+    {"core/domain", 2},
+    {"core/translation", 2},
+    {"core/log", 2},
+    {"core/quorum", 3},
+    {"core/certificate", 3},
+    {"core/metering", 3},
+    {"core/product", 3},
+    {"core/package", 3},
+    {"core/procedure", 4},
+    {"core/net", 4},
+    {"core/secret", 4},
+    {"core/ssh", 4},
+    {"core/system", 5},
+    {"core/run", 6},
+    {"core/platform", 6},
+    {"core/simulate", 7},
+    {"core/store", 7},
+    {"core/report", 7},
+    {"core/service", 8},
+    {"core/metering/store", 8},
+    {"core/metering/report", 8},
+    {"ui/common", 9},
+    {"ui/context", 10},
+    {"ui/connect", 11},
+    {"ui/cluster", 11},
+    {"ui/shell", 13},
+    {"app/sandbox", 14},
+    {"app/helper", 14},
+    {"app/quoratectl", 14},
+    {"app/quorate", 14},
+    {"app/screenshots", 14},
 };
 
 /// The subfolders of one folder may include those of the same or a lower rank. The files directly
@@ -71,13 +98,21 @@ int rankOf(const QString& folder)
     return folder.startsWith(QLatin1String("ui/")) ? kPaneRank : -1;
 }
 
+QString layerOf(const QString& path)
+{
+    const QString subfolder = path.section(QLatin1Char('/'), 0, 2);
+    const bool isListed = std::ranges::any_of(
+        kLayers, [&](const Layer& layer) { return subfolder == QLatin1String(layer.folder); });
+    return isListed ? subfolder : path.section(QLatin1Char('/'), 0, 1);
+}
+
 QString judge(const SourceText& source, const QString& included)
 {
-    const QString target = included.section(QLatin1Char('/'), 0, 1);
+    const QString target = layerOf(included);
     if (source.area() == QStringLiteral("tests")) {
         return {};
     }
-    if (target == source.folder()) {
+    if (target == layerOf(source.path)) {
         const auto own = partRankOf(source.path);
         return own && partRankOf(included) > own
                    ? QStringLiteral("%1 includes %2, which is in a higher part of its folder "
@@ -95,7 +130,7 @@ QString judge(const SourceText& source, const QString& included)
         return QStringLiteral("%1 includes %2: it is a program without a window")
             .arg(source.folder(), included);
     }
-    const int own = rankOf(source.folder());
+    const int own = rankOf(layerOf(source.path));
     const int other = rankOf(target);
     if (own >= 0 && other >= 0 && other < own) {
         return {};

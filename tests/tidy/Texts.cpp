@@ -28,9 +28,9 @@ constexpr NoText kNoTexts[] = {
     {"^core/platform/",
      R"(^ count=1 |\| (map|tonumber)|^not supported for learner$)"}, // dd, jq, etcd
     {"^app/quoratectl/commands/", "^quoratectl run confirm "},
-    {"^core/report/Sheet", ""},                  // PDF
+    {"^core/metering/report/Sheet", ""},         // PDF
     {"^core/report/PdfWriter", "begin|endcmap"}, // a character map
-    {"^core/store/",
+    {"^core/(metering/)?store/",
      "\\b(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|PRAGMA|BEGIN|FROM|WHERE|ORDER BY|AND|JOIN|"
      "VALUES|LIMIT|LOCK TABLE|TEXT|INTEGER|BIGINT|SET)\\b| = \\?|^[a-z_]+(, [a-z_]+){3}"},
     {"^core/platform/.*/KubeClient", "'GMT'"},

@@ -3,8 +3,8 @@
 
 #include "core/base/PlainFile.h"
 #include "core/metering/Merge.h"
-#include "core/report/UsageSheets.h"
-#include "core/store/UsageFile.h"
+#include "core/metering/report/UsageSheets.h"
+#include "core/metering/store/UsageFile.h"
 
 #include <QDateTime>
 #include <algorithm>

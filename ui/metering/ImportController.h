@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/metering/Reading.h"
+#include "core/metering/store/PastImports.h"
 #include "core/service/Pool.h"
-#include "core/store/PastImports.h"
 
 #include <QDate>
 namespace quorate::ui {

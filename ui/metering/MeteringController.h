@@ -2,9 +2,9 @@
 #pragma once
 
 #include "core/base/Clock.h"
-#include "core/report/UsageBoard.h"
+#include "core/metering/report/UsageBoard.h"
+#include "core/metering/store/UsageFile.h"
 #include "core/service/Pool.h"
-#include "core/store/UsageFile.h"
 #include "ui/metering/ImportController.h"
 
 namespace quorate::ui {

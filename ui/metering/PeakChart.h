@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/metering/Zone.h"
-#include "core/report/UsageBoard.h"
+#include "core/metering/report/UsageBoard.h"
 #include "ui/common/theme/Theme.h"
 
 #include <QtCharts/QChartView>

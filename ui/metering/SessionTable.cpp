@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/SessionTable.h"
 
-#include "core/report/SessionRows.h"
+#include "core/metering/report/SessionRows.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/FilterBar.h"
 #include "ui/common/table/StateDelegate.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/Clock.h"
-#include "core/report/UsageBoard.h"
+#include "core/metering/report/UsageBoard.h"
 #include "core/service/Pool.h"
 #include "ui/common/theme/Theme.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/metering/report/UsageBoard.h"
 #include "core/platform/feature/Metering.h"
-#include "core/report/UsageBoard.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
 namespace quorate::ui {

@@ -2,7 +2,7 @@
 #include "ui/metering/UsageTabs.h"
 
 #include "core/base/VisibleText.h"
-#include "core/store/UsageDeletion.h"
+#include "core/metering/store/UsageDeletion.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/report/UsageBoard.h"
-#include "core/store/UsageFile.h"
+#include "core/metering/report/UsageBoard.h"
+#include "core/metering/store/UsageFile.h"
 #include "ui/common/theme/Glyph.h"
 #include "ui/common/theme/Tokens.h"
 

@@ -4,10 +4,10 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/MeterReport.h"
 #include "core/base/Clock.h"
-#include "core/report/UsageSummary.h"
+#include "core/metering/report/UsageSummary.h"
+#include "core/metering/store/UsageDeletion.h"
+#include "core/metering/store/UsageFile.h"
 #include "core/service/Services.h"
-#include "core/store/UsageDeletion.h"
-#include "core/store/UsageFile.h"
 
 #include <QDir>
 #include <QJsonArray>

@@ -6,9 +6,9 @@
 #include "core/base/Clock.h"
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
-#include "core/report/UsageSheets.h"
-#include "core/report/UsageSummary.h"
-#include "core/store/UsageFile.h"
+#include "core/metering/report/UsageSheets.h"
+#include "core/metering/report/UsageSummary.h"
+#include "core/metering/store/UsageFile.h"
 
 #include <QFile>
 #include <QJsonArray>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/quoratectl/Arguments.h"
-#include "core/report/Sheet.h"
-#include "core/store/UsageStore.h"
+#include "core/metering/report/Sheet.h"
+#include "core/metering/store/UsageStore.h"
 
 namespace quorate::ctl {
 

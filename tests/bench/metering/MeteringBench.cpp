@@ -3,7 +3,7 @@
 // into a table with an index on product and start; the hourly peaks of each product, against the
 // same question in SQL. QUORATE_BENCH_SESSIONS makes it fewer.
 #include "core/metering/Peaks.h"
-#include "core/store/UsageStore.h"
+#include "core/metering/store/UsageStore.h"
 #include "tests/bench/metering/UsageYear.h"
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"

@@ -2,5 +2,5 @@
 # Against the real practice nodes.
 quorate_test(NAME nodeadmin_sandbox LABEL integration TIMEOUT 300
   SOURCES SandboxFixture.cpp SandboxTest.cpp
-  LINKS quorate::platform_nodeadmin quorate::store
+  LINKS quorate::platform_nodeadmin quorate::metering_store
   PROGRAMS quorate-sandbox)

@@ -2,8 +2,8 @@
 #include "tests/integration/nodeadmin/SandboxFixture.h"
 
 #include "core/metering/Peaks.h"
+#include "core/metering/store/UsageStore.h"
 #include "core/platform/feature/Metering.h"
-#include "core/store/UsageStore.h"
 
 #include <QCryptographicHash>
 #include <QFile>

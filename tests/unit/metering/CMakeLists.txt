@@ -4,7 +4,7 @@ quorate_test(NAME metering_unit LABEL unit
   LINKS quorate::metering Qt6::Sql)
 quorate_test(NAME usage_store_unit LABEL unit
   SOURCES DeletionTest.cpp Postgres.cpp ServerFilesTest.cpp StoreTest.cpp TableFilesTest.cpp UndoTest.cpp VerdictTest.cpp
-  LINKS quorate::store quorate::report LibArchive::LibArchive)
+  LINKS quorate::metering_store quorate::metering_report LibArchive::LibArchive)
 # The command line as its users meet it: the real program, without any cluster.
 quorate_test(NAME meter_ctl LABEL integration
   SOURCES CtlTest.cpp

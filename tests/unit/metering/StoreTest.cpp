@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/metering/store/UsageStore.h"
 #include "core/os/Os.h"
-#include "core/store/UsageStore.h"
 
-#include "core/report/UsageSummary.h"
+#include "core/metering/report/UsageSummary.h"
 #include "tests/support/Environment.h"
 #include "tests/support/Missing.h"
 #include "tests/support/TempDir.h"

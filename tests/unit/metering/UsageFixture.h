@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/report/UsageSummary.h"
-#include "core/store/UsageFile.h"
+#include "core/metering/report/UsageSummary.h"
+#include "core/metering/store/UsageFile.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads our PDFs back with Poppler's programs.
-#include "core/report/Sheet.h"
+#include "core/metering/report/Sheet.h"
 
 #include "tests/support/ChildProcess.h"
 #include "tests/support/TempDir.h"

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/metering/report/UsageSummary.h"
+
+#include <set>
+
+// The figures and charts on the first pages of a PDF, which is always in English.
+
+namespace quorate::report {
+namespace {
+
+using metering::Period;
+
+constexpr std::size_t kChartsMax = 12; ///< docs/limits.md
+
+Severity severityOf(PoolState state)
+{
+    constexpr std::array kByState{Severity::Good, Severity::None, Severity::Warning,
+                                  Severity::Critical, Severity::Critical};
+    return kByState.at(std::size_t(state));
+}
+
+Severity severityOf(UsageVerdict::Level level)
+{
+    constexpr std::array kByLevel{Severity::Good, Severity::None, Severity::Warning,
+                                  Severity::Critical};
+    return kByLevel.at(std::size_t(level));
+}
+
+/// The finest period whose bars can be told apart, and its caption.
+std::pair<Period, QString> barPeriod(const metering::PeakTable& hourly)
+{
+    constexpr std::size_t kHourlyMax = 8UL * 24;
+    constexpr std::size_t kDailyMax = 190UL * 24;
+    if (hourly.periods() <= kHourlyMax) {
+        return {Period::Hour, QStringLiteral("Hourly peak of licences in use.")};
+    }
+    return hourly.periods() <= kDailyMax
+               ? std::pair(Period::Day, QStringLiteral("Daily peak of licences in use."))
+               : std::pair(Period::Week, QStringLiteral("Weekly peak of licences in use."));
+}
+
+/// `pool` gives the limit; empty: none. A bar is split where the limit changes.
+std::vector<UsageChart::Bar> barsOf(const UsageReport& report, const metering::Selection& selection,
+                                    Period period, const QString& pool)
+{
+    const metering::Usage& usage = report.usage;
+    const std::vector<qint64> periods = boundsOf(usage, selection, period, report.zone);
+    std::set<qint64> bounds(periods.begin(), periods.end());
+    for (const metering::PoolSize& size : usage.pools()) {
+        if (size.pool == pool && !periods.empty()) {
+            bounds.insert(std::clamp(size.since, periods.front(), periods.back()));
+        }
+    }
+    const metering::PeakTable table = totalPeaks(usage, selection, {bounds.begin(), bounds.end()});
+    std::vector<UsageChart::Bar> bars;
+    for (std::size_t at = 0; at < table.periods(); ++at) {
+        const qint64 from = table.bounds[at];
+        const qint64 until = table.bounds[at + 1];
+        const int peak = usage.isGap(from, until, selection.pools()) ? -1 : int(table.at(at, 1));
+        const int licences = licencesAt(usage, pool, from);
+        bars.push_back({from, until, peak, licences, severityOf(poolState(peak, licences))});
+    }
+    return bars;
+}
+
+QString legendOf(const std::vector<UsageChart::Bar>& bars)
+{
+    QString legend;
+    const auto add = [&](auto test, const char* text) {
+        legend += QLatin1String(std::ranges::any_of(bars, test) ? text : "");
+    };
+    using Bar = UsageChart::Bar;
+    add([](const Bar& bar) { return bar.licences > 0; }, " Dashed line: number of licences.");
+    add([](const Bar& bar) { return bar.severity == Severity::Warning; }, " Amber: nearly full.");
+    add([](const Bar& bar) { return bar.severity == Severity::Critical; },
+        " Red: full or exceeded.");
+    add([](const Bar& bar) { return bar.peak < 0; }, " Grey: no data.");
+    return legend;
+}
+
+/// Rounded, but 0 only for an unused pool and 100 only for one that is exactly full.
+qint64 utilisationOf(int peak, int licences)
+{
+    constexpr qint64 kPercent = 100;
+    const qint64 rounded = qRound64(double(peak * kPercent) / std::max(licences, 1));
+    if (peak == 0 || peak == licences) {
+        return rounded;
+    }
+    return peak < licences ? std::clamp<qint64>(rounded, 1, kPercent - 1)
+                           : std::max(rounded, kPercent + 1);
+}
+
+Sheet poolSummary(const UsageVerdict& verdict)
+{
+    Sheet sheet{.title = QStringLiteral("Summary by pool"),
+                .keys =
+                    QStringLiteral("pool date peak licences utilisation days state").split(u' '),
+                .heads = verbatim(
+                    QStringLiteral(
+                        "Pool|Date of peak|Peak|Licences|Peak utilisation (%)|Days exceeded|Status")
+                        .split(u'|')),
+                .count = verdict.pools.size()};
+    std::vector<QVariantList> rows;
+    for (const PoolUse& use : verdict.pools) {
+        const int size = use.peakLicences;
+        const auto ifSized = [size](qint64 value) {
+            return size > 0 ? QVariant(value) : QVariant();
+        };
+        rows.push_back({use.title().english(), use.peakDay, use.peak, ifSized(size),
+                        ifSized(utilisationOf(use.peak, size)), ifSized(use.daysExceeded),
+                        statusCell(use, sheet)});
+    }
+    sheet.row = [rows](std::size_t at) { return rows[at]; };
+    return sheet;
+}
+
+} // namespace
+
+Cover illustrated(Cover cover, const UsageReport& report, const UsageFacts& facts)
+{
+    const std::vector<PoolUse>& pools = facts.verdict.pools;
+    cover.severity = severityOf(facts.verdict.level);
+    cover.summary = poolSummary(facts.verdict);
+    cover.week = facts.week;
+    const auto period = barPeriod(facts.hourly);
+    const auto add = [&](const QString& title, const metering::Selection& of, const QString& pool) {
+        if (auto bars = barsOf(report, of, period.first, pool); !bars.empty()) {
+            cover.charts.push_back(
+                {title, QString(period.second + legendOf(bars)), std::move(bars)});
+        }
+    };
+    metering::Selection selection = report.selection;
+    const bool isFiltered = selection.only.size() > selection.only.count(metering::field::Pool);
+    if (isFiltered && facts.peak > 0) {
+        add(QStringLiteral("Filtered usage"), selection, {});
+    }
+    for (std::size_t at = 0; at < std::min(pools.size(), kChartsMax); ++at) {
+        selection.only = {{metering::field::Pool, {pools[at].pool}}};
+        const QString name = pools[at].title().english();
+        add(isFiltered ? QStringLiteral("%1 (whole pool)").arg(name) : name, selection,
+            pools[at].pool);
+    }
+    if (pools.size() > kChartsMax) {
+        cover.lines.append(QStringLiteral("Only the first %1 of the %2 pools have a chart")
+                               .arg(kChartsMax)
+                               .arg(pools.size()));
+    }
+    return cover;
+}
+
+} // namespace quorate::report

@@ -1,0 +1,351 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/metering/report/UsageVerdict.h"
+
+#include "core/metering/report/SuspectSessions.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace quorate::report {
+namespace {
+
+using namespace metering;
+using Level = UsageVerdict::Level;
+
+double fullnessOf(int peak, int licences) { return licences > 0 ? double(peak) / licences : 0; }
+
+QStringList poolsWithTrueDenials(const UsageReport& report, const Usage& denials)
+{
+    std::set<quint32> ids;
+    const auto fates = denials.sessions().size() > 0 ? judgeDenials(denials, report.usage)
+                                                     : std::vector<DenialFate>();
+    for (std::size_t at = 0; at < fates.size(); ++at) {
+        const qint64 time = denials.sessions().start(at);
+        if (fates[at].isTrue() && time >= report.selection.from.value_or(time)
+            && time < report.selection.until.value_or(kNever)) {
+            ids.insert(denials.sessions().name(field::Pool, at));
+        }
+    }
+    QStringList pools;
+    for (const quint32 id : ids) {
+        pools.append(denials.names().text(field::Pool, id));
+    }
+    return pools;
+}
+
+QString dateIn(qint64 utc, const Zone& zone)
+{
+    return cellText(moment(utc), zone).section(u' ', 0, 0);
+}
+
+/// A day, or the part of it in which a pool had one size.
+struct PoolDay {
+    QString date{};
+    int peak = 0;
+    int licences = 0;
+};
+
+void addPeaks(PoolUse& use, const std::vector<PoolDay>& days)
+{
+    for (const PoolDay& day : days) {
+        if (day.peak > use.peak) {
+            use.peak = day.peak;
+            use.peakLicences = day.licences;
+            use.peakDay = day.date;
+        }
+        if (std::pair(fullnessOf(day.peak, day.licences), day.peak)
+            > std::pair(fullnessOf(use.fullestPeak, use.fullestLicences), use.fullestPeak)) {
+            use.fullestPeak = day.peak;
+            use.fullestLicences = day.licences;
+            use.fullestDay = day.date;
+        }
+    }
+    std::set<QString> sameState{use.fullestDay};
+    std::set<QString> exceeded;
+    for (const PoolDay& day : days) {
+        const PoolState state = poolState(day.peak, day.licences);
+        if (day.licences == use.fullestLicences
+            && state == poolState(use.fullestPeak, use.fullestLicences)) {
+            sameState.insert(day.date);
+        }
+        if (state == PoolState::Exceeded) {
+            exceeded.insert(day.date);
+        }
+    }
+    use.otherDays = int(sameState.size()) - 1;
+    use.daysExceeded = int(exceeded.size());
+}
+
+/// Empty unless the pool's size changed in the selected time.
+Text changeFinding(const PoolUse& use, const UsageReport& report)
+{
+    int changes = 0;
+    int before = 0;
+    Text last;
+    for (const PoolSize& size : report.usage.pools()) {
+        if (size.pool != use.pool) {
+            continue;
+        }
+        if (before > 0 && size.licences != before
+            && size.since > report.selection.from.value_or(report.usage.from())
+            && size.since < report.selection.until.value_or(kNever)) {
+            last =
+                (++changes == 1
+                     ? Text::tr("The number of licences for %1 changed from %2 to %3 on %4")
+                     : Text::tr("The number of licences for %1 last changed on %4, from %2 to %3"))
+                    .arg(use.title(), before, size.licences, dateIn(size.since, report.zone));
+        }
+        before = size.licences;
+    }
+    return last;
+}
+
+void addPoolFindings(UsageVerdict& verdict, const UsageReport& report)
+{
+    QStringList unknown;
+    QStringList others;
+    TextList changes;
+    int named = 0;
+    for (const PoolUse& use : verdict.pools) {
+        changes.append(changeFinding(use, report));
+        if (use.isUnassigned) {
+            verdict.findings << Text::tr(
+                "Some sessions name no product, so they are not counted against "
+                "the licences of any pool");
+        } else if (use.fullestLicences == 0) {
+            unknown.append(use.name);
+        } else if (use.state() > PoolState::Unknown) {
+            if (named++ < kNamedMax) {
+                verdict.findings << shortageText(use) << std::exchange(changes.back(), {});
+                // The summary of a single pool states its peak.
+                verdict.findings << (use.isFullestAtPeak() || verdict.pools.size() == 1
+                                         ? Text()
+                                         : peakText(use));
+            } else {
+                others.append(use.name);
+            }
+        }
+    }
+    if (!others.isEmpty()) {
+        verdict.findings.append(Text::tr("Also near or over the limit: %1").arg(someOf(others)));
+    }
+    if (!unknown.isEmpty()) {
+        verdict.findings.append(
+            Text::tr("The number of licences is unknown for %1").arg(someOf(unknown)));
+    }
+    if (verdict.findings.isEmpty() && verdict.pools.size() > 1) {
+        if (verdict.pools.front().state() == PoolState::Enough) {
+            verdict.findings.append(Text::tr("No pool came close to its limit"));
+        }
+        verdict.findings.append(peakText(verdict.pools.front()));
+    }
+    changes.removeAll(Text());
+    verdict.findings += changes.mid(0, kNamedMax);
+    verdict.findings.removeAll(Text());
+}
+
+/// Empty unless the forecast is a warning or `isWanted`.
+Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast, bool isWanted,
+                     const Zone& zone)
+{
+    const auto day = [&zone](qint64 time) { return dateIn(time, zone); };
+    switch (forecast.kind) {
+    case Forecast::Kind::Reached: {
+        const auto week = zone.bounds(Period::Week, forecast.at, forecast.at);
+        return Text::
+            tr("In the last full week of all stored data (%2 to %3), %1 reached or exceeded its "
+               "current limit of %n licences",
+               "In the last full week of all stored data (%2 to %3), %1 reached or exceeded its "
+               "current limit of %n licence",
+               licences)
+                .arg(use.title(), day(week[0]), day(week[1] - 1));
+    }
+    case Forecast::Kind::At:
+        return Text::tr("If the trend in all stored data continues, the typical weekly peak of %1 "
+                        "reaches the limit of %2 around %3 (between %4 and %5)")
+            .arg(use.title(), licences, day(forecast.at), day(forecast.earliest),
+                 day(forecast.latest));
+    case Forecast::Kind::TooShort:
+        return isWanted ? Text::tr("A forecast needs 8 full weeks of data, but %n are available",
+                                   "A forecast needs 8 full weeks of data, but %n is available",
+                                   forecast.weeks)
+                        : Text();
+    case Forecast::Kind::Uncertain:
+        return isWanted ? Text::tr("There is no forecast, because the weekly peaks in all stored "
+                                   "data show no steady growth")
+                        : Text();
+    case Forecast::Kind::Far: break;
+    }
+    return isWanted ? Text::tr("If the trend in all stored data continues, the limit of %1 will "
+                               "not be reached within the forecast range")
+                          .arg(licences)
+                    : Text();
+}
+
+/// A forecast uses all data, however short the selected range.
+void addForecasts(UsageVerdict& verdict, const UsageReport& report, const Groups& byPool)
+{
+    const Usage& usage = report.usage;
+    const PeakTable weekly = peaks(usage, byPool, boundsOf(usage, {}, Period::Week, report.zone));
+    const bool isWanted = verdict.pools.size() == 1 && verdict.level == Level::Good;
+    TextList findings;
+    for (std::size_t at = 1; at < byPool.size(); ++at) {
+        const QString pool = usage.names().text(field::Pool, byPool.names[at][0]);
+        const auto use = std::ranges::find(verdict.pools, pool, &PoolUse::pool);
+        const int licences = licencesAt(usage, pool, kNever);
+        if (use == verdict.pools.end() || licences == 0) {
+            continue;
+        }
+        PeakTable own{weekly.bounds, 2, std::vector<quint32>(weekly.periods() * 2)};
+        for (std::size_t week = 0; week < weekly.periods(); ++week) {
+            own.peaks[week * 2 + 1] = weekly.at(week, at);
+        }
+        findings.append(forecastFinding(*use, licences,
+                                        forecast(own, usage, quint32(licences), {pool}), isWanted,
+                                        report.zone));
+    }
+    findings.removeAll(Text());
+    std::ranges::sort(findings, {}, &Text::english);
+    verdict.findings += findings.mid(0, kNamedMax);
+}
+
+Level levelOf(PoolState state)
+{
+    switch (state) {
+    case PoolState::Enough: return Level::Good;
+    case PoolState::Unknown: return Level::Unknown;
+    case PoolState::NearlyFull: return Level::Warning;
+    case PoolState::Full:
+    case PoolState::Exceeded: break;
+    }
+    return Level::Critical;
+}
+
+} // namespace
+
+PoolState poolState(int peak, int licences)
+{
+    return licences <= 0                    ? PoolState::Unknown
+           : peak > licences                ? PoolState::Exceeded
+           : peak == licences               ? PoolState::Full
+           : peak >= kNearlyFull * licences ? PoolState::NearlyFull
+                                            : PoolState::Enough;
+}
+
+Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& denials)
+{
+    const Usage& usage = report.usage;
+    const auto groups = group(usage, {}, {field::Pool});
+    if (!groups) {
+        return fail(groups.error());
+    }
+    // Each peak is compared with the licences of its own time.
+    const std::vector<qint64> whole = wholeOf(usage, report.selection);
+    std::set<qint64> bounds(whole.begin(), whole.end());
+    std::map<QString, std::size_t> groupOf;
+    for (const PoolSize& size : usage.pools()) {
+        bounds.insert(std::clamp(size.since, whole.front(), whole.back()));
+        groupOf[size.pool] = 0;
+    }
+    for (std::size_t at = 1; at < groups->size(); ++at) {
+        groupOf[usage.names().text(field::Pool, groups->names[at][0])] = at;
+    }
+    const std::set<qint64> resizes = bounds;
+    for (const qint64 midnight :
+         report.zone.bounds(Period::Day, std::max(whole.front(), usage.from()),
+                            std::max(whole.back(), usage.from()))) {
+        bounds.insert(std::clamp(midnight, whole.front(), whole.back()));
+    }
+    const PeakTable table = peaks(usage, *groups, {bounds.begin(), bounds.end()});
+    std::vector<PoolDay> days(table.periods());
+    for (std::size_t at = 0; at < days.size(); ++at) {
+        days[at].date = dateIn(table.bounds[at], report.zone);
+    }
+    UsageReport unfiltered = report;
+    unfiltered.selection.only.clear();
+    const Coverage coverage = coverageOf(unfiltered);
+    const QStringList denied = poolsWithTrueDenials(report, denials);
+    const QStringList doubtful = coverage.doubtful + denied;
+    std::vector<PoolUse> all;
+    for (const auto& [pool, number] : groupOf) {
+        const int licences = licencesAt(usage, pool, report.selection.until.value_or(kNever) - 1);
+        PoolUse use{pool,    usage.names().shownPool(pool), licences, 0, usage.termsOf(pool), 0,
+                    licences};
+        for (std::size_t at = 0; at < days.size(); ++at) {
+            days[at].peak = number == 0 ? 0 : int(table.at(at, number));
+            days[at].licences = resizes.contains(table.bounds[at])
+                                    ? licencesAt(usage, pool, table.bounds[at])
+                                    : days[at - 1].licences;
+        }
+        use.peakLicences = licences;
+        addPeaks(use, days);
+        use.mayBeFuller = coverage.isIncomplete || coverage.hasGaps || doubtful.contains(pool);
+        use.hasDenials = denied.contains(pool);
+        use.isUnassigned = pool.isEmpty() && licences == 0 && groupOf.size() > 1;
+        all.push_back(use);
+    }
+    std::ranges::sort(all, {}, &PoolUse::name);
+    return all;
+}
+
+Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
+                               const std::vector<PoolUse>& pools)
+{
+    const Selection& selection = report.selection;
+    const auto byPool = group(report.usage, selection, {field::Pool});
+    if (!byPool) {
+        return fail(byPool.error());
+    }
+    UsageVerdict verdict{.coverage = coverageOf(report)};
+    const PeakTable used = peaks(report.usage, *byPool, wholeOf(report.usage, selection));
+    for (std::size_t at = 1; at < byPool->size(); ++at) {
+        const QString pool = report.usage.names().text(field::Pool, byPool->names[at][0]);
+        const auto use = std::ranges::find(pools, pool, &PoolUse::pool);
+        if (use != pools.end() && use->peak > 0 && used.at(0, at) > 0) {
+            verdict.pools.push_back(*use);
+        }
+    }
+    std::ranges::sort(verdict.pools, std::greater(), [](const PoolUse& use) {
+        return std::tuple(use.state(), fullnessOf(use.fullestPeak, use.fullestLicences), use.name);
+    });
+    addPoolFindings(verdict, report);
+    if (verdict.pools.empty() && !verdict.coverage.isIncomplete) {
+        verdict.findings.append(Text::tr("No licences were in use in this selection"));
+    }
+    if (denials.sessions().size() > 0) {
+        verdict.trueDenials = std::ranges::count_if(
+            turnedAway(denials, report.usage, selection).at, [&](qint64 time) {
+                return time >= selection.from.value_or(time)
+                       && time < selection.until.value_or(kNever);
+            });
+    }
+    if (verdict.trueDenials > 0) {
+        verdict.findings.append(Text::tr("%n requests were denied and not granted on retry",
+                                         "%n request was denied and not granted on retry",
+                                         verdict.trueDenials));
+    }
+    // What puts the figures in doubt comes right after the cause of a bad result.
+    const TextList& spellings = verdict.coverage.spellings;
+    const bool isShort =
+        !verdict.pools.empty() && verdict.pools.front().state() > PoolState::Unknown;
+    const qsizetype cause = isShort ? 1 : 0;
+    verdict.findings = verdict.findings.mid(0, cause) + spellings
+                       + TextList{longSessionsFinding(report), isolatedSessionsFinding(report)}
+                       + verdict.findings.mid(cause)
+                       + verdict.coverage.warnings.mid(spellings.size());
+    verdict.findings.removeAll(Text());
+    const bool isPart = selection.only.size() > selection.only.count(field::Pool);
+    verdict.level =
+        std::max({verdict.pools.empty() ? Level::Unknown : levelOf(verdict.pools.front().state()),
+                  isPart || !verdict.coverage.warnings.isEmpty() ? Level::Unknown : Level::Good,
+                  verdict.trueDenials > 0 ? Level::Warning : Level::Good});
+    if (isPart) {
+        verdict.findings.append(Text::tr("Only usage that matches the filter is counted"));
+    } else {
+        addForecasts(verdict, report, *byPool);
+    }
+    return verdict;
+}
+
+} // namespace quorate::report

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/metering/store/PastImports.h"
+
+#include "core/base/PlainFile.h"
+
+#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <algorithm>
+
+namespace quorate::store {
+namespace {
+
+/// Imports are facts, so that undoing one forgets it.
+constexpr QStringView kImportPrefix = u"import/";
+/// A zone is stored beside the columns, under a header that earlier releases never look up.
+constexpr QStringView kZoneHeadPrefix = u"\nzone\n";
+constexpr qint64 kFingerprintBytes = 1 << 20; ///< with the size, enough to tell files apart
+
+QString importFact(const PastImport& import)
+{
+    const QJsonArray parts{import.path, import.fingerprint, import.start, import.settings};
+    return kImportPrefix.toString()
+           + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
+}
+
+qint64 earliestIn(const metering::Reading& reading)
+{
+    qint64 earliest = metering::kNever;
+    for (const metering::Days* days : {&reading.sessions, &reading.denials, &reading.marks}) {
+        for (std::size_t at = 0; !days->empty() && at < days->begin()->second.size(); ++at) {
+            earliest = std::min(earliest, days->begin()->second.start(at));
+        }
+    }
+    return earliest == metering::kNever ? 0 : earliest;
+}
+
+} // namespace
+
+Result<PastImport> PastImport::of(const QString& path, const metering::ReadOptions& options,
+                                  const metering::Reading& reading)
+{
+    QFile file(path);
+    if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
+        return fail(std::move(opened).error());
+    }
+    const QByteArray hash = QCryptographicHash::hash(
+        QByteArray::number(file.size()) + file.read(kFingerprintBytes), QCryptographicHash::Sha256);
+    const auto known = options.columnsOf.find(reading.head);
+    const bool isRemembered = options.columns.empty() && known != options.columnsOf.end();
+    QJsonArray columns;
+    for (const auto& [name, column] : isRemembered ? known->second : options.columns) {
+        columns.append(QJsonArray{name, column});
+    }
+    const qint64 start = earliestIn(reading);
+    return PastImport{realPath(path),
+                      QString::fromLatin1(hash.toHex()),
+                      reading.zone == options.zone.name() ? options.zone.toLocal(start) : start,
+                      {{QStringLiteral("zone"), reading.zone},
+                       {QStringLiteral("dates"), options.dates},
+                       {QStringLiteral("encoding"), options.encoding},
+                       {QStringLiteral("columns"), columns},
+                       {QStringLiteral("firstDay"),
+                        options.firstDay ? QJsonValue(*options.firstDay) : QJsonValue()}}};
+}
+
+QString PastImport::zone() const { return settings[u"zone"].toString(); }
+metering::ReadOptions PastImport::options() const
+{
+    metering::ReadOptions options{.zone = metering::Zone::called(zone()).value_or(metering::Zone()),
+                                  .dates = quint8(settings[u"dates"].toInt()),
+                                  .encoding = settings[u"encoding"].toString()};
+    const QJsonArray columns = settings[u"columns"].toArray();
+    for (const auto& column : columns) {
+        options.columns.emplace_back(column[0].toString(), column[1].toString());
+    }
+    if (settings[u"firstDay"].isDouble()) {
+        options.firstDay = settings[u"firstDay"].toInteger();
+    }
+    return options;
+}
+
+const PastImport* ImportMemory::find(const PastImport& file) const
+{
+    auto found = std::ranges::find(imports, file.fingerprint, &PastImport::fingerprint);
+    if (found == imports.end()) {
+        found = std::ranges::find_if(imports, [&file](const PastImport& past) {
+            return past.path == file.path && past.start == file.start;
+        });
+    }
+    return found == imports.end() ? nullptr : &*found;
+}
+std::vector<PastImport> ImportMemory::conflictsWith(const PastImport& file) const
+{
+    std::vector<PastImport> found;
+    std::ranges::copy_if(imports, std::back_inserter(found), [&file](const PastImport& past) {
+        return past.settings != file.settings
+               && (past.fingerprint == file.fingerprint
+                   || (past.path == file.path && past.start == file.start));
+    });
+    return found;
+}
+
+Text ImportMemory::repeatText(const PastImport& file) const
+{
+    const std::vector<PastImport> conflicts = conflictsWith(file);
+    if (conflicts.empty()) {
+        return std::ranges::count(imports, file.fingerprint, &PastImport::fingerprint) > 0
+                   ? Text::tr("This file was already imported")
+                   : Text();
+    }
+    const QString zone = conflicts.front().zone();
+    return zone.isEmpty() || zone == file.zone()
+               ? Text::tr("This file was already imported with other settings")
+               : Text::tr("This file was already imported with the time zone %1")
+                     .arg(conflicts.front().options().zone.name());
+}
+
+QStringList ImportMemory::importZones() const
+{
+    QStringList names;
+    std::ranges::transform(imports, std::back_inserter(names), &PastImport::zone);
+    names.removeAll(QString());
+    names.removeDuplicates();
+    names.sort();
+    return names;
+}
+
+QStringList zonesUnlike(QStringList zones, const metering::Zone& zone,
+                        const std::vector<qint64>& times)
+{
+    zones.removeAll(zone.name());
+    zones.removeIf([&](const QString& name) {
+        const metering::Zone other = metering::Zone::called(name).value_or(zone);
+        return std::ranges::all_of(
+            times, [&](qint64 time) { return other.toLocal(time) == zone.toLocal(time); });
+    });
+    return zones;
+}
+
+Result<ImportMemory> importMemory(UsageDatabase& database)
+{
+    ImportMemory memory;
+    auto facts = database.query(QStringLiteral("SELECT name FROM meter_facts WHERE name LIKE ?"),
+                                {QString(kImportPrefix.toString() + u'%')});
+    while (facts && facts->next()) {
+        const QString fact = facts->value(0).toString().mid(kImportPrefix.size());
+        const QJsonArray parts = QJsonDocument::fromJson(fact.toUtf8()).array();
+        memory.imports.push_back({parts.at(0).toString(), parts.at(1).toString(),
+                                  parts.at(2).toInteger(), parts.at(3).toObject()});
+    }
+    auto zones = facts ? database.query(
+                     QStringLiteral("SELECT head, source FROM meter_columns WHERE place < 0"))
+                       : fail(facts.error());
+    if (!zones) {
+        return fail(std::move(zones).error());
+    }
+    while (zones->next()) {
+        memory.zones[zones->value(0).toString().mid(kZoneHeadPrefix.size())] =
+            zones->value(1).toString();
+    }
+    return exportRows(database).map([&memory](std::vector<ExportRows> exports) {
+        memory.exports = std::move(exports);
+        return memory;
+    });
+}
+
+Result<void> rememberImport(UsageDatabase& database, const FileImport& import,
+                            const metering::Reading& reading)
+{
+    const auto memory = importMemory(database);
+    if (!memory) {
+        return fail(memory.error());
+    }
+    Result<void> done;
+    const auto run = [&](const QString& statement, const QVariantList& values) {
+        done = done ? database.run(statement, values) : done;
+    };
+    const QString forget = QStringLiteral("DELETE FROM meter_facts WHERE name = ?");
+    for (const auto& replaced : import.replaced) {
+        run(forget, {importFact(replaced.first)});
+    }
+    for (const PastImport& past : memory->imports) { // a scheduled import leaves only one fact
+        if (past.path == import.file.path && past.settings == import.file.settings) {
+            run(forget, {importFact(past)});
+        }
+    }
+    run(QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, 1)"),
+        {importFact(import.file)});
+    if (!reading.zone.isEmpty()) {
+        run(QStringLiteral("INSERT INTO meter_columns (head, place, name, source) VALUES (?, -1, "
+                           "'zone', ?) ON CONFLICT (head, place) DO UPDATE SET source = "
+                           "excluded.source"),
+            {QString(kZoneHeadPrefix.toString() + reading.head), reading.zone});
+    }
+    return done;
+}
+
+} // namespace quorate::store

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/metering/store/UsagePools.h"
+
+namespace quorate::store {
+
+using metering::PoolSize;
+
+Result<std::vector<PoolSize>> UsagePools::pools()
+{
+    auto query = m_database.query(
+        QStringLiteral("SELECT pool, since, licences FROM meter_pools ORDER BY pool, since"));
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::vector<PoolSize> sizes;
+    while (query->next()) {
+        sizes.push_back(
+            {query->value(0).toString(), query->value(1).toLongLong(), query->value(2).toInt()});
+    }
+    return sizes;
+}
+
+/// Skips the write if the pool already has this size at that time.
+Result<void> UsagePools::setPool(const PoolSize& size)
+{
+    const auto present = m_database.number(
+        QStringLiteral("SELECT licences FROM meter_pools WHERE pool = ? AND since "
+                       "<= ? ORDER BY since DESC LIMIT 1"),
+        {size.pool, size.since});
+    if (!present) {
+        return fail(present.error());
+    }
+    if (*present == size.licences && size.licences != 0) {
+        return {};
+    }
+    return m_database.run(
+        QStringLiteral("INSERT INTO meter_pools (pool, since, licences) VALUES (?, ?, ?) ON "
+                       "CONFLICT (pool, since) DO UPDATE SET licences = excluded.licences"),
+        {size.pool, size.since, size.licences});
+}
+
+Result<void> UsagePools::changeSizes(const std::vector<PoolSize>& removed,
+                                     const std::vector<PoolSize>& added)
+{
+    Result<void> done;
+    for (const PoolSize& size : removed) {
+        done = done ? m_database.run(
+                   QStringLiteral("DELETE FROM meter_pools WHERE pool = ? AND since = ?"),
+                   {size.pool, size.since})
+                    : done;
+    }
+    for (const PoolSize& size : added) {
+        done = done ? setPool(size) : done;
+    }
+    return done;
+}
+
+Result<std::vector<metering::PoolTerms>> UsagePools::terms()
+{
+    auto query = m_database.query(QStringLiteral("SELECT pool, type, number, version, enforcement "
+                                                 "FROM meter_terms ORDER BY pool"));
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::vector<metering::PoolTerms> all;
+    while (query->next()) {
+        all.push_back({query->value(0).toString(), query->value(1).toString(),
+                       query->value(2).toString(), query->value(3).toString(),
+                       query->value(4).toString()});
+    }
+    return all;
+}
+
+Result<void> UsagePools::setTerms(const metering::PoolTerms& terms)
+{
+    // An empty QString could be bound as NULL.
+    const auto text = [](const QString& of) { return of.isEmpty() ? QStringLiteral("") : of; };
+    return m_database.run(
+        QStringLiteral("INSERT INTO meter_terms (pool, type, number, version, enforcement) "
+                       "VALUES (?, ?, ?, ?, ?) ON CONFLICT (pool) DO UPDATE SET type = "
+                       "excluded.type, number = excluded.number, version = excluded.version, "
+                       "enforcement = excluded.enforcement WHERE meter_terms.type <> "
+                       "excluded.type OR meter_terms.number <> excluded.number OR "
+                       "meter_terms.version <> excluded.version OR meter_terms.enforcement "
+                       "<> excluded.enforcement"),
+        {terms.pool, text(terms.type), text(terms.number), text(terms.version),
+         text(terms.enforcement)});
+}
+
+} // namespace quorate::store

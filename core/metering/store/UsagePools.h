@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/metering/Sums.h"
+#include "core/metering/store/UsageDatabase.h"
+
+namespace quorate::store {
+
+/// The sizes and terms of licence pools.
+class UsagePools {
+public:
+    explicit UsagePools(UsageDatabase& database)
+        : m_database(database)
+    {}
+
+    [[nodiscard]] Result<std::vector<metering::PoolSize>> pools();
+    [[nodiscard]] Result<void> setPool(const metering::PoolSize& size);
+    [[nodiscard]] Result<void> changeSizes(const std::vector<metering::PoolSize>& removed,
+                                           const std::vector<metering::PoolSize>& added);
+    [[nodiscard]] Result<std::vector<metering::PoolTerms>> terms();
+    [[nodiscard]] Result<void> setTerms(const metering::PoolTerms& terms);
+
+private:
+    UsageDatabase& m_database;
+};
+
+} // namespace quorate::store

@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/metering/store/UsageSources.h"
+
+#include "core/metering/Silence.h"
+#include "core/metering/store/PoolSpans.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace quorate::store {
+
+using metering::kNever;
+using metering::Names;
+using metering::PoolKey;
+using metering::Span;
+namespace field = metering::field;
+
+namespace {
+
+const QString kRaiseFact =
+    QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?) ON CONFLICT (name) DO "
+                   "UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value");
+const QString kFactOf = QStringLiteral("SELECT value FROM meter_facts WHERE name = ?");
+
+/// Marks a cluster that has reported all its sessions since pools were separated by cluster.
+QString apartFact(const QString& cluster) { return QStringLiteral("apart/") + cluster; }
+/// The time up to which a cluster has reported its sessions.
+QString toldFact(const QString& cluster) { return QStringLiteral("told/") + cluster; }
+
+/// Caveats are facts, not a table, which every user of a shared database would need rights on.
+const QString kCaveatPrefix = QStringLiteral("caveat/");
+
+QString caveatFact(const metering::Caveat& caveat)
+{
+    const QJsonArray parts{caveat.source, caveat.from, caveat.until, caveat.pool};
+    return kCaveatPrefix + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
+}
+
+} // namespace
+
+Result<bool> UsageSources::isMixed(const QString& cluster)
+{
+    const auto mixed = m_database.number(kFactOf, {QStringLiteral("mixed-pools")});
+    const auto apart = mixed ? m_database.number(kFactOf, {apartFact(cluster)}) : mixed;
+    return apart ? Result<bool>(*mixed != 0 && *apart == 0) : fail(apart.error());
+}
+
+Result<void> UsageSources::takePools(Names& names, const metering::Reading& reading)
+{
+    metering::NameTable& known = names.tables[field::Pool];
+    const metering::NameTable& told = reading.names.tables[field::Pool];
+    std::map<QString, QString> keys; // name → key, for the pools that this cluster inherits
+    for (quint32 id = 1; id < told.size(); ++id) {
+        const QString name = told.text(id);
+        const QStringList namesakes = names.poolsCalled(name);
+        if (!name.isEmpty() && namesakes == QStringList(name)) {
+            keys[name] = PoolKey{name, reading.cluster}.text();
+        }
+    }
+    if (keys.empty()) {
+        return {};
+    }
+    metering::NameTable renamed;
+    for (quint32 id = 1; id < known.size(); ++id) {
+        const auto found = keys.find(known.text(id));
+        renamed.append(found == keys.end() ? known.utf8(id) : found->second.toStdString());
+    }
+    known = renamed;
+    auto done = m_database.run(QStringLiteral("DELETE FROM meter_names WHERE field = ?"),
+                               {int(field::Pool)});
+    std::vector<quint32> before;
+    for (const metering::NameTable& table : names.tables) {
+        before.push_back(table.size());
+    }
+    before[field::Pool] = 1; // rewrite all but the empty string
+    before.push_back(quint32(names.attributes.size()));
+    done = done ? m_names.addNames(names, before) : done;
+    for (const auto& [name, key] : keys) {
+        for (const char* table : {"meter_pools", "meter_terms"}) {
+            done = done ? m_database.run(QStringLiteral("UPDATE %1 SET pool = ? WHERE pool = ?")
+                                             .arg(QLatin1String(table)),
+                                         {key, name})
+                        : done;
+        }
+    }
+    return done;
+}
+
+Result<void> UsageSources::keepCluster(Names& names, const metering::Reading& reading)
+{
+    if (reading.cluster.isEmpty()) {
+        return {};
+    }
+    auto kept =
+        m_database.run(QStringLiteral("INSERT INTO meter_clusters (cluster, name) VALUES (?, ?) ON "
+                                      "CONFLICT (cluster) DO UPDATE SET name = excluded.name WHERE "
+                                      "meter_clusters.name <> excluded.name"),
+                       {reading.cluster, reading.clusterName});
+    const auto mixed = kept ? isMixed(reading.cluster) : Result<bool>(fail(kept.error()));
+    if (!mixed) {
+        return fail(mixed.error());
+    }
+    return *mixed ? takePools(names, reading) : kept;
+}
+
+/// Returns false for practice data that would mix with real usage. Real usage replaces stored
+/// practice data.
+Result<bool> UsageSources::admit(const metering::Reading& reading)
+{
+    const auto holdsPractice = m_database.number(kFactOf, {QStringLiteral("practice")});
+    const auto known = holdsPractice ? spans() : fail(holdsPractice.error());
+    if (!known) {
+        return fail(known.error());
+    }
+    Result<void> done;
+    if (reading.isPractice && *holdsPractice == 0) {
+        if (m_database.isShared() || !known->empty()) {
+            return false;
+        }
+        done = m_database.run(
+            QStringLiteral("INSERT INTO meter_facts (name, value) VALUES ('practice', 1)"));
+    } else if (!reading.isPractice && *holdsPractice != 0
+               && !(reading.sessions.empty() && reading.denials.empty() && reading.marks.empty())) {
+        done = PoolSpans(m_database).clear();
+        for (const char* table : {"meter_days", "meter_sums", "meter_spans"}) {
+            done = done ? m_database.run(QStringLiteral("DELETE FROM %1").arg(QLatin1String(table)))
+                        : done;
+        }
+        const QString ofAnyCluster =
+            metering::PoolKey{QStringLiteral("%"), QStringLiteral("%")}.text();
+        for (const char* table : {"meter_pools", "meter_terms"}) {
+            done = done ? m_database.run(
+                       QStringLiteral("DELETE FROM %1 WHERE pool LIKE ?").arg(QLatin1String(table)),
+                       {ofAnyCluster})
+                        : done;
+        }
+        done =
+            done ? m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = 'practice'"))
+                 : done;
+    }
+    return done.map([] { return true; });
+}
+
+Result<std::vector<metering::Caveat>> UsageSources::caveats()
+{
+    auto query =
+        m_database.query(QStringLiteral("SELECT name, value FROM meter_facts WHERE name LIKE ?"),
+                         {QString(kCaveatPrefix + u'%')});
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::vector<metering::Caveat> all;
+    while (query->next()) {
+        const QString fact = query->value(0).toString().mid(kCaveatPrefix.size());
+        const QJsonArray parts = QJsonDocument::fromJson(fact.toUtf8()).array();
+        all.push_back({parts.at(0).toString(), parts.at(1).toInteger(), parts.at(2).toInteger(),
+                       query->value(1).toLongLong(), parts.at(3).toString()});
+    }
+    return all;
+}
+
+Result<void> UsageSources::forgetCaveats(const metering::Reading& reading)
+{
+    const auto known = caveats();
+    if (!known) {
+        return fail(known.error());
+    }
+    Result<void> done;
+    for (const metering::Caveat& old : *known) {
+        const qint64 day = old.from / metering::kDayMs;
+        if (done && old.source == reading.source
+            && (reading.sessions.contains(day) || reading.denials.contains(day)
+                || reading.marks.contains(day))) {
+            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
+                                  {caveatFact(old)});
+        }
+    }
+    return done;
+}
+
+Result<void> UsageSources::forgetPool(const QString& pool, const QStringList& others)
+{
+    PoolSpans covers(m_database);
+    const auto left =
+        spans()
+            .and_then([&](const auto& before) { return covers.remove(pool, others, before); })
+            .and_then([&] { return covers.all(); });
+    const auto known = left ? caveats() : fail(left.error());
+    if (!known) {
+        return fail(known.error());
+    }
+    auto done = setSpans(*left);
+    for (const metering::Caveat& old : *known) {
+        // Rejected rows may belong to any pool that has data for their time.
+        const bool isKept =
+            old.pool.isEmpty()
+                ? std::ranges::any_of(*left,
+                                      [&old](const Span& span) {
+                                          return span.from <= old.until && span.until >= old.from;
+                                      })
+                : old.pool != pool;
+        if (done && !isKept) {
+            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
+                                  {caveatFact(old)});
+        }
+    }
+    return done;
+}
+
+Result<void> UsageSources::forgetCaveats(const QString& source, Span span)
+{
+    const auto known = caveats();
+    if (!known) {
+        return fail(known.error());
+    }
+    Result<void> done;
+    for (const metering::Caveat& old : *known) {
+        if (done && old.source == source && old.from >= span.from && old.until <= span.until) {
+            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
+                                  {caveatFact(old)});
+        }
+    }
+    return done;
+}
+
+Result<void> UsageSources::addCaveat(const metering::Caveat& caveat)
+{
+    return m_database.run(kRaiseFact, {caveatFact(caveat), caveat.lines});
+}
+
+/// A corrected or longer version of a file replaces what its earlier version left out.
+Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
+{
+    Result<void> done = forgetCaveats(reading.source, span);
+    std::vector<metering::Caveat> news = reading.caveats;
+    std::erase_if(news, metering::isSilence);
+    if (reading.unreadable > 0) {
+        news.push_back({.from = span.from, .until = span.until, .lines = reading.unreadable});
+    }
+    for (metering::Caveat& caveat : news) {
+        caveat.source = reading.source;
+        caveat.from = caveat.from == 0 ? span.from : caveat.from;
+        done = done ? addCaveat(caveat) : done;
+    }
+    return done;
+}
+
+Result<qint64> UsageSources::toldUntil(const QString& cluster)
+{
+    const auto told = m_database.number(kFactOf, {toldFact(cluster)});
+    if (!told || *told != 0) {
+        return told;
+    }
+    const auto all = spans(); // fallback for a cluster watched by an older version
+    return all ? Result<qint64>(all->empty() ? 0 : all->back().until) : fail(all.error());
+}
+
+Result<void> UsageSources::setTold(const metering::Reading& reading, qint64 until)
+{
+    if (reading.cluster.isEmpty()) {
+        return {};
+    }
+    auto done = m_database.run(kRaiseFact, {toldFact(reading.cluster), until});
+    return done && reading.isPoolList ? m_database.run(kRaiseFact, {apartFact(reading.cluster), 1})
+                                      : done;
+}
+
+Result<std::vector<Span>> UsageSources::spans()
+{
+    auto query =
+        m_database.query(QStringLiteral("SELECT since, until FROM meter_spans ORDER BY since"));
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::vector<Span> all;
+    while (query->next()) {
+        all.push_back({query->value(0).toLongLong(), query->value(1).toLongLong()});
+    }
+    return all;
+}
+
+/// A file covers the period from its first timestamp to its last, except for its silences.
+Result<void> UsageSources::addSpan(const metering::Reading& reading)
+{
+    Span span{kNever, reading.seenAt.value_or(0)};
+    for (const auto* days : {&reading.sessions, &reading.denials}) {
+        for (const auto& [number, sessions] : *days) {
+            for (std::size_t at = 0; at < sessions.size(); ++at) {
+                const qint64 end = sessions.end(at);
+                span.from = std::min(span.from, sessions.start(at));
+                span.until = std::max(span.until, end == kNever ? sessions.start(at) : end);
+            }
+        }
+    }
+    for (const auto& [number, marks] : reading.marks) {
+        for (std::size_t at = 0; at < marks.size(); ++at) {
+            using Kind = metering::Origin::Kind;
+            const metering::Session mark = marks.at(at);
+            if (mark.origin.kind != Kind::Alive && mark.origin.kind != Kind::Restart) {
+                span = {std::min(span.from, mark.start), std::max(span.until, mark.end)};
+            }
+        }
+    }
+    span.from = std::min(span.from, reading.seenAt.value_or(kNever));
+    if (auto told = setTold(reading, span.until); !told) {
+        return told;
+    }
+    auto before = spans();
+    if (!before || span.from == kNever) {
+        return before ? Result<void>() : fail(std::move(before).error());
+    }
+    if (auto set = reading.cluster.isEmpty() ? setCaveats(reading, span) : Result<void>(); !set) {
+        return set;
+    }
+    std::vector<Span> all = *before;
+    for (const Span& part : metering::withoutSilences(span, reading)) {
+        if (auto added = PoolSpans(m_database).add(reading, part, *before); !added) {
+            return added;
+        }
+        all = metering::joined(std::move(all), part);
+    }
+    return all == *before ? Result<void>() : setSpans(all);
+}
+
+Result<void> UsageSources::setSpans(const std::vector<Span>& spans)
+{
+    auto written = m_database.run(QStringLiteral("DELETE FROM meter_spans"));
+    for (const Span& each : spans) {
+        written = written ? m_database.run(
+                      QStringLiteral("INSERT INTO meter_spans (since, until) VALUES (?, ?)"),
+                      {each.from, each.until})
+                          : written;
+    }
+    return written;
+}
+
+Result<std::map<QString, metering::Columns>> UsageSources::columnsOf()
+{
+    auto query = m_database.query(QStringLiteral(
+        "SELECT head, name, source FROM meter_columns WHERE place >= 0 ORDER BY head, place"));
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::map<QString, metering::Columns> all;
+    while (query->next()) {
+        all[query->value(0).toString()].emplace_back(query->value(1).toString(),
+                                                     query->value(2).toString());
+    }
+    return all;
+}
+
+Result<void> UsageSources::keepColumns(const metering::Reading& reading)
+{
+    auto done = reading.columns.empty()
+                    ? Result<void>()
+                    : m_database.run(QStringLiteral("DELETE FROM meter_columns WHERE head = ?"),
+                                     {reading.head});
+    int place = 0;
+    for (const auto& [name, column] : reading.columns) {
+        done = done ? m_database.run(
+                   QStringLiteral("INSERT INTO meter_columns (head, place, name, source) "
+                                  "VALUES (?, ?, ?, ?)"),
+                   {reading.head, place++, name, column})
+                    : done;
+    }
+    return done;
+}
+
+} // namespace quorate::store
