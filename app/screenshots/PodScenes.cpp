@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 #include "ui/common/table/TableView.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/upgrade/UpgradePane.h"

@@ -2,7 +2,7 @@
 #include "app/screenshots/Scenes.h"
 
 #include "core/domain/PlatformFacts.h"
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/upgrade/UpgradePane.h"

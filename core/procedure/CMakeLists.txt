@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME procedure
-  SOURCES Checks.cpp ChecksCluster.cpp ChecksNodes.cpp Duration.cpp Loader.cpp LoaderRules.cpp LoaderSteps.cpp ManualText.cpp
-    LoaderGuided.cpp Methods.cpp NodeChoices.cpp Parameters.cpp Paths.cpp Values.cpp
-    Plan.cpp PlanCurrent.cpp PlanJson.cpp PlanRead.cpp PlanSources.cpp PlanText.cpp Planner.cpp PlannerJudge.cpp Unroll.cpp Warnings.cpp Words.cpp
-    Yaml.cpp YamlMerge.cpp YamlReader.cpp
+  SOURCES Duration.cpp Parameters.cpp Paths.cpp Plan.cpp Values.cpp Words.cpp
+    yaml/Yaml.cpp yaml/YamlMerge.cpp yaml/YamlReader.cpp
+    check/Checks.cpp check/ChecksCluster.cpp check/ChecksNodes.cpp
+    load/Loader.cpp load/LoaderGuided.cpp load/LoaderRules.cpp load/LoaderSteps.cpp
+    plan/ManualText.cpp plan/Methods.cpp plan/NodeChoices.cpp plan/PlanCurrent.cpp plan/PlanJson.cpp plan/PlanRead.cpp
+    plan/PlanSources.cpp plan/PlanText.cpp plan/Planner.cpp plan/PlannerJudge.cpp plan/Unroll.cpp plan/Warnings.cpp
   LINKS quorate::quorum quorate::domain quorate::base
   PRIVATE_LINKS yaml-cpp)
 # The shipped procedures and system definitions, and the scripts for nodes, are part of the program; operators' own come from a folder.

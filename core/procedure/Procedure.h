@@ -101,7 +101,7 @@ struct Block {
 };
 
 struct CheckSpec {
-    QString id; ///< a check in core/procedure/Checks.h: "all-nodes-ready", "disk-free", …
+    QString id; ///< a check in core/procedure/check/Checks.h: "all-nodes-ready", "disk-free", …
     Severity severity = Severity::Error;
     Text title;
     Text cure;

@@ -2,7 +2,7 @@
 #include "core/report/Evidence.h"
 
 #include "core/base/PlainFile.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
 
 #include <QCryptographicHash>

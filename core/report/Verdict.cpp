@@ -3,7 +3,7 @@
 
 #include "core/base/Json.h"
 #include "core/base/PlainFile.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
 #include "core/report/ReportText.h"
 

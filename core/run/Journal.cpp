@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/Journal.h"
 
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/run/Replay.h"
 
 #include <QJsonDocument>

@@ -3,7 +3,7 @@
 
 #include "core/base/Result.h"
 #include "core/domain/Availability.h"
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 
 #include <memory>
 #include <optional>

@@ -2,7 +2,7 @@
 #include "core/system/Folders.h"
 
 #include "core/base/PlainFile.h"
-#include "core/procedure/Yaml.h"
+#include "core/procedure/yaml/Yaml.h"
 
 #include <QDir>
 #include <QRegularExpression>

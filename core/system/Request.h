@@ -3,7 +3,7 @@
 
 #include "core/base/Time.h"
 #include "core/domain/Command.h"
-#include "core/procedure/YamlReader.h"
+#include "core/procedure/yaml/YamlReader.h"
 
 namespace quorate::systems {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/Definition.h"
 
-#include "core/procedure/YamlReader.h"
+#include "core/procedure/yaml/YamlReader.h"
 
 namespace quorate::systems {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 
 #include <cstdint>
 

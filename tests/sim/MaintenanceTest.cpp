@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Loader.h"
-#include "core/procedure/Planner.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/load/Loader.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/simulate/ModelAnswers.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"

@@ -2,7 +2,7 @@
 #include "tests/sim/SimRuns.h"
 
 #include "core/procedure/Paths.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/simulate/ModelAnswers.h"
 #include "core/system/Folders.h"
 

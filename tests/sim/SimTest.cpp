@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Loader.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/load/Loader.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/simulate/ModelAnswers.h"
 #include "core/simulate/Scenarios.h"
 #include "tests/sim/SimRuns.h"

@@ -57,6 +57,10 @@ constexpr Layer kLayers[] = {
 /// The subfolders of one folder may include those of the same or a lower rank. The files directly
 /// in that folder, which are what its subfolders share and what joins them, have no rank.
 constexpr Layer kParts[] = {
+    {"core/procedure/yaml/", 0},
+    {"core/procedure/check/", 0},
+    {"core/procedure/load/", 1},
+    {"core/procedure/plan/", 2},
     {"core/service/cluster/", 0},
     {"core/service/change/", 0},
     {"core/service/run/", 1},

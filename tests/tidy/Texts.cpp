@@ -21,8 +21,8 @@ constexpr NoText kNoTexts[] = {
     {"^core/(base/Log|service/run/RunLog)", ""},
     {"^core/service/SupportBundle", "^Created: |Not included: |^The store %1 does not exist"},
     {"^core/(net/Handshake|store/Activity|platform/described/Jobs)", R"(^\[%1|^start job )"},
-    {"^core/procedure/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
-    {"^core/procedure/Checks", "^bytes-min "},
+    {"^core/procedure/plan/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
+    {"^core/procedure/check/Checks", "^bytes-min "},
     {"^core/(procedure|run|system)/",
      "^(node nodes |all first |operation-failed |url method |Bearer )"},
     {"^core/platform/",
@@ -41,7 +41,8 @@ constexpr NoText kNoTexts[] = {
     {"^app/quoratectl/commands/", // their names
      "^(clusters?|system|node|package|product|service|backup|replication|member) [a-z-]+$"},
     // Documents and tools that are always in English.
-    {"^core/(report/(Html|VotersChart|History|Evidence)|procedure/PlanText|certificate/BoardFiles)",
+    {"^core/(report/(Html|VotersChart|History|Evidence)|procedure/plan/PlanText|certificate/"
+     "BoardFiles)",
      ""},
     {"^(app/quorate/(DemoDriver|main)|ui/common/SceneRenderer)", ""},
     // Names, formats and commands.
@@ -57,7 +58,7 @@ constexpr NoText kNoTexts[] = {
     {"",
      "^(cut off|not ready|rule broken|out of reach|licence log|table of events|control plane)$"},
     {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
-    {"^core/(certificate/X509|procedure/(Paths|LoaderSteps))",
+    {"^core/(certificate/X509|procedure/(Paths|load/LoaderSteps))",
      R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},
     {"^core/(net/CurlError|run/detail/Captured)",
      "^(unknown ca|so this output may be incomplete.)$"},

@@ -7,7 +7,7 @@
 #include "tests/tidy/Texts.h"
 
 #include "core/base/PlainFile.h"
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 #include "core/system/Folders.h"
 
 #include <QDir>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/procedure/Checks.h"
+#include "core/procedure/check/Checks.h"
 #include "core/run/RunView.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/chart/LaneChart.h"

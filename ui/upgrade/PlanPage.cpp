@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"

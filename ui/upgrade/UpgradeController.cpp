@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradeController.h"
 
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/MethodChoice.h"
 

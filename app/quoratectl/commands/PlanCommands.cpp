@@ -3,9 +3,9 @@
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "core/base/PlainFile.h"
-#include "core/procedure/Catalogue.h"
-#include "core/procedure/Planner.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/check/Catalogue.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/Systems.h"
 
 #include <QDateTime>

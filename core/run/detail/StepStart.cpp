@@ -2,7 +2,7 @@
 #include "core/run/detail/StepStart.h"
 
 #include "core/domain/FindStaged.h"
-#include "core/procedure/Checks.h"
+#include "core/procedure/check/Checks.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Conditions.h"
 #include "core/run/detail/Order.h"

@@ -2,7 +2,7 @@
 #include "core/service/run/Estimates.h"
 
 #include "core/procedure/Duration.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/run/Replay.h"
 
 #include <algorithm>

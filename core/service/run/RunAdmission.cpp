@@ -3,8 +3,8 @@
 
 #include "core/os/Os.h"
 #include "core/platform/LeaseRefusal.h"
-#include "core/procedure/Checks.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/check/Checks.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/UpgradeServiceImpl.h"

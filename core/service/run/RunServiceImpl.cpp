@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunServiceImpl.h"
 
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/RunForwarding.h"
 #include "core/service/run/Runner.h"

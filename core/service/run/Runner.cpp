@@ -3,7 +3,7 @@
 
 #include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
 #include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"

@@ -5,8 +5,8 @@
 #include "core/domain/ClusterSnapshot.h"
 #include "core/package/PackageFile.h"
 #include "core/platform/Platform.h"
-#include "core/procedure/Checks.h"
-#include "core/procedure/Methods.h"
+#include "core/procedure/check/Checks.h"
+#include "core/procedure/plan/Methods.h"
 #include "core/simulate/Simulate.h"
 
 #include <QObject>

@@ -3,8 +3,8 @@
 
 #include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
-#include "core/procedure/Loader.h"
 #include "core/procedure/Paths.h"
+#include "core/procedure/load/Loader.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/VendorPackages.h"

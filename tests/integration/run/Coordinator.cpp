@@ -3,7 +3,7 @@
 // waits for a person. Says one JSON line; exit code 0 when it succeeded. With --lives it does so in
 // a child of its own again and again, until a child ends by itself: each is a process of its own
 // with nothing but the disk in common, without the time that loading the program takes.
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/service/Services.h"
 #include "tests/integration/run/DyingJournal.h"
 

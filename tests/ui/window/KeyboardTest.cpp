@@ -3,7 +3,7 @@
 // is.
 #include "tests/ui/window/WindowFixture.h"
 
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 #include "tests/support/TempDir.h"
 #include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/ConnectDialog.h"

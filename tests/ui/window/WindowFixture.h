@@ -3,8 +3,8 @@
 
 #include "tests/support/Test.h"
 
-#include "core/procedure/Loader.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/load/Loader.h"
+#include "core/procedure/plan/Planner.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/ui/common/DialogsFake.h"

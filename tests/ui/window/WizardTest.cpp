@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/UpgradePane.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Checks.h"
+#include "core/procedure/check/Checks.h"
 
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/Samples.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Loader.h"
+#include "core/procedure/load/Loader.h"
 
 #include "core/domain/PlatformFacts.h"
-#include "core/procedure/Checks.h"
 #include "core/procedure/Words.h"
-#include "core/procedure/Yaml.h"
+#include "core/procedure/check/Checks.h"
+#include "core/procedure/yaml/Yaml.h"
 #include "tests/support/DataDriven.h"
 #include "tests/support/Environment.h"
 #include "tests/support/SchemaCheck.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/procedure/Loader.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/load/Loader.h"
+#include "core/procedure/plan/Planner.h"
 
 namespace quorate::test {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Outages, spreads, guided steps, captured values, routes and windows, from the loader to the plan.
 #include "core/domain/ControlPlane.h"
-#include "core/procedure/Methods.h"
 #include "core/procedure/Paths.h"
+#include "core/procedure/plan/Methods.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/OutageSamples.h"
 #include "tests/unit/procedure/Samples.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Parameters.h"
 
-#include "core/procedure/Checks.h"
-#include "core/procedure/Loader.h"
+#include "core/procedure/check/Checks.h"
+#include "core/procedure/load/Loader.h"
 #include "tests/support/Environment.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/Samples.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A plan is judged at each start: its own hash proves nothing, since anybody can compute it.
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/Samples.h"
 

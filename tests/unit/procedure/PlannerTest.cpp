@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 
 #include "core/procedure/Duration.h"
 #include "core/procedure/Paths.h"
-#include "core/procedure/Yaml.h"
+#include "core/procedure/yaml/Yaml.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/Samples.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/unit/procedure/Samples.h"
 
-#include "core/procedure/Loader.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/load/Loader.h"
 #include "tests/support/Test.h"
 
 namespace quorate::test {

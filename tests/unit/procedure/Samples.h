@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 
 namespace quorate::test {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Procedures that run the actions of a system definition, from the loader to the plan's text.
-#include "core/procedure/Loader.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/load/Loader.h"
+#include "core/procedure/plan/Planner.h"
 #include "tests/support/Test.h"
 #include "tests/unit/procedure/Samples.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/YamlReader.h"
+#include "core/procedure/yaml/YamlReader.h"
 
 #include "tests/support/Test.h"
 

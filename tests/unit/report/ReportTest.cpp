@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/report/ReportText.h"
 #include "tests/support/Test.h"
 #include "tests/unit/report/Runs.h"

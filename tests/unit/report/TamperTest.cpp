@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
 #include "core/report/Verdict.h"
 #include "tests/support/Environment.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/Replay.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/run/SnapshotJson.h"
 
 #include "tests/support/Test.h"

@@ -6,8 +6,8 @@
 //   report/evidence.zip  the evidence of the first
 //   answers.json         for each command, the values of its JSON output by path, except prose
 // Never regenerate it. If a test fails here, users of that release would be affected too.
-#include "core/procedure/Loader.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/load/Loader.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/service/Services.h"
 #include "core/store/Store.h"
 #include "tests/support/ChildProcess.h"

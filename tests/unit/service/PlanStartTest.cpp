@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run starts only with a plan that its procedure gives for the cluster as it is at that moment.
-#include "core/procedure/Planner.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
 #include "core/service/run/RunServiceImpl.h"
 #include "core/service/run/UpgradeServiceImpl.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the services know of runs and procedures without being asked to carry any out.
-#include "core/procedure/Planner.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/run/Replay.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
 #include "core/service/run/RunServiceImpl.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/platform/kubernetes/config/Kubeconfig.h"
-#include "core/procedure/Yaml.h"
+#include "core/procedure/yaml/Yaml.h"
 
 #include <functional>
 

@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/load/Loader.h"
+
+#include "core/base/PlainFile.h"
+#include "core/domain/PlatformFacts.h"
+#include "core/procedure/Parameters.h"
+#include "core/procedure/Paths.h"
+#include "core/procedure/Words.h"
+#include "core/procedure/check/Checks.h"
+#include "core/procedure/load/LoaderGuided.h"
+#include "core/procedure/load/LoaderSteps.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+
+#include <algorithm>
+#include <set>
+
+namespace quorate::procedure {
+namespace {
+
+constexpr int kFilesMax = 200; ///< in an operator's folder. Our own bound
+constexpr int kListMax = 100;  ///< paths, checks, obligations of one procedure. Our own bound
+
+std::vector<SupportedPath> readPaths(yaml::Report& report, yaml::MapReader& in)
+{
+    std::vector<SupportedPath> out;
+    for (const yaml::Node& item : in.sequence(word("versions")).items) {
+        yaml::MapReader path(report, item, QStringLiteral("versions[%1]").arg(out.size()),
+                             field::path());
+        out.push_back(SupportedPath{path.range(word("from")), path.range(word("to")),
+                                    path.flagOr(word("one-minor-at-a-time"), false)});
+        if (path.has(word("via"))) {
+            out.back().via = path.version(word("via"));
+            if (!out.back().to.contains(out.back().via)) {
+                path.reject(word("via"), Text::tr("must be within the range given in \"to\""));
+            }
+        }
+    }
+    if (out.empty() || out.size() > kListMax) {
+        in.reject(word("versions"), Text::tr("must have 1 to %1 entries").arg(kListMax));
+    }
+    return out;
+}
+
+std::vector<ObligationSpec> readObligations(yaml::Report& report, yaml::MapReader& in)
+{
+    std::vector<ObligationSpec> out;
+    std::set<QString> seen;
+    for (const yaml::Node& item : in.sequenceOrEmpty(word("obligations")).items) {
+        yaml::MapReader one(report, item, QStringLiteral("obligations[%1]").arg(out.size()),
+                            field::obligation());
+        out.push_back(ObligationSpec{one.idText(word("id")), one.prose(word("title")),
+                                     one.proseOrEmpty(word("if-connection-lost"))});
+        if (!seen.insert(out.back().id).second) {
+            one.reject(word("id"), Text::tr("\"%1\" appears more than once").arg(out.back().id));
+        }
+    }
+    if (out.size() > kListMax) {
+        in.reject(word("obligations"), Text::tr("must have at most %1 entries").arg(kListMax));
+    }
+    return out;
+}
+
+QString readDefault(yaml::MapReader& in, ParameterType type)
+{
+    const QString key = word("default");
+    if (type == ParameterType::Flag) {
+        return in.flagOr(key, false) ? word("true") : word("false");
+    }
+    const QString text = in.textOr(key, {});
+    if (const Text problem = parameterProblem(type, text); !problem.isEmpty()) {
+        in.reject(key, problem);
+    }
+    return text;
+}
+
+std::vector<ParameterSpec> readParameters(yaml::Report& report, yaml::MapReader& in)
+{
+    std::vector<ParameterSpec> out;
+    std::set<QString> seen{word("node")}; // stands for the node's name in every text
+    for (const yaml::Node& item : in.sequenceOrEmpty(word("parameters")).items) {
+        yaml::MapReader one(report, item, QStringLiteral("parameters[%1]").arg(out.size()),
+                            field::parameter());
+        ParameterSpec spec;
+        spec.id = one.idText(word("id"));
+        spec.type = ParameterType(
+            parameterTypeWords().indexOf(one.choice(word("type"), parameterTypeWords())));
+        spec.title = one.prose(word("title"));
+        spec.defaultValue = readDefault(one, spec.type);
+        if (!seen.insert(spec.id).second) {
+            one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(spec.id));
+        }
+        out.push_back(std::move(spec));
+    }
+    if (out.size() > kListMax) {
+        in.reject(word("parameters"), Text::tr("must have at most %1 entries").arg(kListMax));
+    }
+    return out;
+}
+
+std::map<QString, QString> readNumbers(yaml::Report& report, yaml::MapReader& check,
+                                       const QString& id)
+{
+    std::map<QString, QString> out;
+    const QStringList known = checkParameters(id);
+    const yaml::Node& node = check.mapOrEmpty(word("parameters"));
+    if (node.entries.empty()) {
+        return out;
+    }
+    if (known.isEmpty()) {
+        check.reject(word("parameters"), Text::tr("the check \"%1\" has no parameters").arg(id));
+        return out;
+    }
+    yaml::MapReader in(report, node, check.path(word("parameters")), known);
+    for (const QString& key : known) {
+        if (in.has(key)) {
+            constexpr qint64 kValueMax = 1'000'000'000'000'000;
+            out[key] = QString::number(in.integer(key, 0, kValueMax));
+        }
+    }
+    return out;
+}
+
+std::vector<CheckSpec> readChecks(yaml::Report& report, yaml::MapReader& in)
+{
+    std::vector<CheckSpec> out;
+    std::set<QString> seen;
+    for (const yaml::Node& item : in.sequence(word("checks")).items) {
+        yaml::MapReader one(report, item, QStringLiteral("checks[%1]").arg(out.size()),
+                            field::check());
+        CheckSpec spec;
+        spec.id = one.choice(word("id"), checkIds());
+        spec.severity =
+            severityFrom(one.choice(word("severity"), severityWords())).value_or(Severity::Error);
+        spec.title = one.prose(word("title"));
+        spec.cure = one.prose(word("cure"));
+        spec.beforeEachNode = one.flagOr(word("before-each-node"), true);
+        spec.parameters = readNumbers(report, one, spec.id);
+        if (!seen.insert(spec.id).second) {
+            one.reject(word("id"), Text::tr("\"%1\" appears more than once").arg(spec.id));
+        }
+        out.push_back(std::move(spec));
+    }
+    return out;
+}
+
+/// The version check only sees its parameters, so the procedure's paths are copied into them.
+void fillPaths(Procedure& procedure)
+{
+    for (CheckSpec& check : procedure.checks) {
+        if (check.id == word("versions-supported")) {
+            check.parameters[word("paths")] = pathsText(procedure.paths);
+            if (procedure.isDowngrade) {
+                check.parameters[word("downgrade")] = word("1");
+            }
+        }
+    }
+}
+
+QStringList readCapabilities(yaml::MapReader& in)
+{
+    const QStringList names = in.texts(word("capabilities"));
+    for (const QString& name : names) {
+        if (!actWords().contains(name)) {
+            in.reject(word("capabilities"), Text::tr("unknown value \"%1\"; expected %2")
+                                                .arg(name.left(60), yaml::oneOf(actWords())));
+        }
+    }
+    return names;
+}
+
+void readUsers(yaml::Report& report, yaml::MapReader& in, Procedure& procedure)
+{
+    yaml::MapReader users(report, in.map(word("users")), word("users"), field::users());
+    if (!users.has(word("cut-off"))) {
+        users.reject(word("cut-off"),
+                     Text::tr("missing; expected %1").arg(Text::tr("true or false")));
+    }
+    procedure.cutsUsersOff = users.flagOr(word("cut-off"), false);
+    procedure.userImpact = users.prose(word("impact"));
+}
+
+/// Returns the id in a field of the form "$id", or an empty string if it has another form.
+QString readReference(yaml::MapReader& in, const QString& key, ParameterType type,
+                      const Procedure& head)
+{
+    const yaml::Node* value = in.node().find(key);
+    if (value == nullptr || !value->text.startsWith(u'$')) {
+        return {};
+    }
+    const QString id = value->text.mid(1);
+    const auto found = std::ranges::find(head.parameters, id, &ParameterSpec::id);
+    if (found == head.parameters.end() || found->type != type) {
+        in.reject(key, Text::tr("\"%1\" must be a parameter of type %2")
+                           .arg(id.left(60), parameterTypeWords().at(int(type))));
+    }
+    return id;
+}
+
+const SystemActions* readSystem(yaml::MapReader& in, const SystemLookup& systems, Procedure& out)
+{
+    const yaml::Node* named = in.node().find(word("system"));
+    const SystemActions* system = systems && named != nullptr ? systems(named->text) : nullptr;
+    if (system == nullptr) {
+        out.system =
+            systemKindFrom(in.choice(word("system"), systemWords())).value_or(SystemKind::Generic);
+        return nullptr;
+    }
+    out.system = SystemKind{named->text};
+    out.runningVersion = system->runningVersion;
+    out.definitionSha256 = system->sha256;
+    out.formerDefinitionSha256 = system->formerSha256;
+    return system;
+}
+
+void readRequirements(yaml::Report& report, yaml::MapReader& in, Procedure& out)
+{
+    constexpr qint64 kNodesMax = 1000;
+    yaml::MapReader needs(report, in.map(word("requires")), word("requires"),
+                          field::requirements());
+    out.requirements = {.nodesMin = int(needs.integerOr(word("nodes-min"), 1, 1, kNodesMax)),
+                        .role = detail::optionalText(needs, "role"),
+                        .fact = detail::optionalText(needs, "fact"),
+                        .withoutFact = detail::optionalText(needs, "without-fact"),
+                        .reason = needs.proseOrEmpty(word("reason"))};
+    if (needs.has(word("nodes-max"))) {
+        out.requirements.nodesMax =
+            int(needs.integer(word("nodes-max"), out.requirements.nodesMin, kNodesMax));
+    }
+}
+
+/// What decides whether the procedure fits a cluster, and how it compares with others.
+void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
+{
+    if (in.has(word("requires"))) {
+        readRequirements(report, in, out);
+    }
+    if (in.has(word("method"))) {
+        yaml::MapReader method(report, in.map(word("method")), word("method"), field::method());
+        out.keepsCluster = detail::optionalFlag(method, "keeps-cluster");
+        out.skipsVersions = detail::optionalFlag(method, "skips-versions");
+    }
+    out.isDowngrade = in.flagOr(word("downgrade"), false);
+    out.allowsOtherPaths =
+        in.choiceOr(word("other-paths"), {word("refuse"), word("warn")}, word("refuse"))
+        == word("warn");
+    out.sourceFrom = readReference(in, word("from"), ParameterType::Text, out);
+    if (in.has(word("from")) && out.sourceFrom.isEmpty()) {
+        in.reject(word("from"), Text::tr("must name a parameter, such as $running-version"));
+    }
+    out.formerSha256 = in.digests(word("former-sha256"));
+}
+
+Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)
+{
+    yaml::MapReader in(report, root, {}, field::procedure());
+    Procedure out;
+    in.integer(word("format"), 1, 1);
+    out.id = ProcedureId{in.idText(word("id"))};
+    out.title = in.prose(word("title"));
+    const SystemActions* system = readSystem(in, systems, out);
+    if (in.has(word("platform"))) {
+        out.platform = in.choice(word("platform"), platformNames());
+    }
+    yaml::MapReader source(report, in.map(word("source")), word("source"), field::source());
+    out.sourceDocument = source.text(word("document"));
+    out.sourceSection = source.text(word("section"));
+    out.paths = readPaths(report, in);
+    readUsers(report, in, out);
+    out.needsPackage = in.flagOr(word("needs-package"), true);
+    out.wantsBackup = in.flagOr(word("wants-backup"), false);
+    const QStringList capabilities = readCapabilities(in);
+    out.capabilities.assign(capabilities.begin(), capabilities.end());
+    out.parameters = readParameters(report, in);
+    out.stabilisationFrom = readReference(in, word("stabilisation"), ParameterType::Duration, out);
+    if (out.stabilisationFrom.isEmpty()) {
+        out.stabilisation = in.durationOr(word("stabilisation"), out.stabilisation);
+    }
+    if (out.stabilisation < kStabilisationMin || out.stabilisation > kStabilisationMax) {
+        in.reject(word("stabilisation"), Text::tr("must be between 10 s and 60 min"));
+    }
+    out.targetFrom = readReference(in, word("target"), ParameterType::Text, out);
+    if (in.has(word("target")) && (out.targetFrom.isEmpty() || out.needsPackage)) {
+        in.reject(
+            word("target"),
+            Text::tr("must name a parameter, such as $version, and needs-package must be false"));
+    }
+    readMethod(report, in, out);
+    out.values = detail::readValues(report, in, out, system);
+    out.obligations = readObligations(report, in);
+    out.checks = readChecks(report, in);
+    out.undo = in.prose(word("undo"));
+    const yaml::Node& steps = in.sequence(word("steps"));
+    if (!report.error) {
+        out.blocks = detail::readBlocks(report, steps, out, system);
+    }
+    fillPaths(out);
+    return out;
+}
+
+Result<Procedure> readFile(const QString& path, const QString& shownName)
+{
+    const auto text = readPlainFile(path, yaml::Limits{}.bytesMax, "procedure-unreadable");
+    return text ? parseProcedure(*text, shownName) : fail(text.error());
+}
+
+Result<std::vector<Procedure>> loadFolder(const QString& folder, const QString& shownFolder)
+{
+    std::vector<Procedure> out;
+    const QStringList names = QDir(folder).entryList({word("*.yaml")}, QDir::Files, QDir::Name);
+    if (names.size() > kFilesMax) {
+        return fail(ErrorKind::Validation, word("too-many-procedures"),
+                    Text::tr("%1 contains more than %2 procedures").arg(shownFolder).arg(kFilesMax),
+                    Text::tr("Move unused procedures out of this folder"));
+    }
+    for (const QString& name : names) {
+        auto read = readFile(QDir(folder).filePath(name),
+                             shownFolder.isEmpty() ? name : QDir(shownFolder).filePath(name));
+        if (!read) {
+            return fail(read.error());
+        }
+        out.push_back(std::move(*read));
+    }
+    return out;
+}
+
+} // namespace
+
+Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& fileName,
+                                 const SystemLookup& systems)
+{
+    const QString code = word("bad-procedure");
+    const auto root = yaml::parse(yamlText, fileName, code);
+    if (!root) {
+        return fail(root.error());
+    }
+    yaml::Report report{fileName, code, Text::tr("Correct the file and try again"), std::nullopt};
+    Procedure procedure = readProcedure(report, *root, systems);
+    if (report.error) {
+        return fail(*report.error);
+    }
+    procedure.sha256 = QCryptographicHash::hash(yamlText, QCryptographicHash::Sha256);
+    return procedure;
+}
+
+Result<std::vector<Procedure>> loadProcedures(const QString& folder)
+{
+    auto all = loadFolder(QStringLiteral(":/quorate/procedures"), {});
+    if (!all || folder.isEmpty()) {
+        return all;
+    }
+    auto own = loadFolder(folder, folder);
+    if (!own) {
+        return own;
+    }
+    for (Procedure& procedure : *own) {
+        const bool isTaken = std::any_of(all->begin(), all->end(), [&](const Procedure& known) {
+            return known.id == procedure.id;
+        });
+        if (isTaken) {
+            return fail(ErrorKind::Validation, word("procedure-id-taken"),
+                        Text::tr("Two procedures have the ID \"%1\"").arg(procedure.id.value),
+                        Text::tr("Give the procedure in %1 a unique ID").arg(folder));
+        }
+        all->push_back(std::move(procedure));
+    }
+    return all;
+}
+
+} // namespace quorate::procedure

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/procedure/Procedure.h"
+#include "core/procedure/load/Loader.h"
+#include "core/procedure/yaml/YamlReader.h"
+
+namespace quorate::procedure::detail {
+
+/// Reads a procedure's `steps`, a list of blocks. Errors go to `report`.
+std::vector<Block> readBlocks(yaml::Report& report, const yaml::Node& list, const Procedure& head,
+                              const SystemActions* system);
+
+} // namespace quorate::procedure::detail

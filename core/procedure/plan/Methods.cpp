@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/plan/Methods.h"
+
+#include <algorithm>
+
+namespace quorate::procedure {
+
+Method describeMethod(const Procedure& procedure, const ClusterSnapshot& snapshot,
+                      const std::optional<Package>& package, PlanOptions options)
+{
+    std::erase_if(options.parameters, [&procedure](const auto& given) {
+        return std::ranges::count(procedure.parameters, given.first, &ParameterSpec::id) == 0;
+    });
+    Method method{.id = procedure.id,
+                  .title = procedure.title,
+                  .keepsCluster = procedure.keepsCluster,
+                  .skipsVersions = procedure.skipsVersions,
+                  .servesUsers = !procedure.cutsUsersOff};
+    const Result<Plan> plan = makePlan(procedure, snapshot, package, options);
+    if (!plan) {
+        method.refusal = plan.error();
+        method.needsInput = plan.error().code == QLatin1String("no-package")
+                            || plan.error().code == QLatin1String("bad-parameter");
+        return method;
+    }
+    const auto blocked =
+        std::ranges::find(plan->warnings, QLatin1String("gate-will-refuse"), &PlanWarning::id);
+    if (blocked != plan->warnings.end()) {
+        method.refusal = makeError(ErrorKind::Precondition, blocked->id, blocked->text);
+        return method;
+    }
+    // Nobody is served while the only node is out.
+    method.servesUsers =
+        method.servesUsers
+        && std::ranges::count(plan->warnings, QLatin1String("single-node"), &PlanWarning::id) == 0;
+    method.duration = plan->expectedDuration();
+    method.isMeasured = !plan->estimates.empty();
+    return method;
+}
+
+} // namespace quorate::procedure

@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/plan/Planner.h"
+
+#include "core/procedure/Duration.h"
+#include "core/procedure/Parameters.h"
+#include "core/procedure/Paths.h"
+#include "core/procedure/Words.h"
+#include "core/procedure/plan/PlannerJudge.h"
+#include "core/procedure/plan/Scale.h"
+#include "core/procedure/plan/Unroll.h"
+
+#include <algorithm>
+
+namespace quorate::procedure {
+namespace {
+
+using detail::refuse;
+
+/// The nodes' current versions; each node must have reported its own. Without a package only voters
+/// matter, since workers are not queried directly. `assumed` is for ready nodes that report none.
+Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
+                                             const quorum::Assessment& assessment, bool votersOnly,
+                                             const std::optional<Version>& assumed)
+{
+    std::map<NodeId, Version> versions;
+    QStringList silent;
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (votersOnly && assessment.verdictOf(node.id) == nullptr) {
+            continue;
+        }
+        if (node.last && !node.last->self.version.isNull()) {
+            versions[node.id] = node.last->self.version;
+        } else if (assumed && node.last && node.last->self.state == NodeState::Ready) {
+            versions[node.id] = *assumed;
+        } else {
+            silent.append(node.name.isEmpty() ? node.id.value : node.name);
+        }
+    }
+    if (!silent.isEmpty() || versions.empty()) {
+        return refuse(
+            "nodes-unknown",
+            silent.isEmpty() ? Text::tr("No nodes are known in this cluster")
+                             : Text::tr("The version of these nodes is unknown: %1")
+                                   .arg(silent.join(QStringLiteral(", "))),
+            Text::tr("Return the nodes to service or remove obsolete members, then plan again"));
+    }
+    return versions;
+}
+
+/// The nodes that the operator chose, in leave order. Only voters are allowed, because other nodes
+/// cannot be shown to be back.
+Result<std::vector<NodeId>> chosenOf(const Procedure& procedure, const ClusterSnapshot& snapshot,
+                                     const quorum::Assessment& assessment,
+                                     const std::vector<NodeId>& wanted)
+{
+    for (const NodeId& node : wanted) {
+        if (assessment.verdictOf(node) != nullptr) {
+            continue;
+        }
+        return snapshot.node(node) == nullptr
+                   ? refuse("node-unknown",
+                            Text::tr("The cluster has no node \"%1\"").arg(node.value),
+                            Text::tr("Check the node name"))
+                   : refuse("node-not-voter",
+                            Text::tr("%1 is not a voter, and \"%2\" applies only to voters")
+                                .arg(node.value, procedure.title),
+                            Text::tr("Drain this node and return it to service separately"));
+    }
+    std::vector<NodeId> order = quorum::leaveOrder(snapshot, assessment);
+    std::erase_if(order, [&](const NodeId& node) {
+        const bool isWanted = wanted.empty() || std::ranges::find(wanted, node) != wanted.end();
+        return assessment.verdictOf(node) == nullptr || !isWanted;
+    });
+    // A cordoned node blocks all others from leaving, so it goes first.
+    std::stable_partition(order.begin(), order.end(), [&](const NodeId& node) {
+        const NodeRecord* record = snapshot.node(node);
+        return node != assessment.leader && record->last && record->last->self.cordoned;
+    });
+    return order;
+}
+
+/// Every node in the snapshot once: non-voters first, then the result of quorum::leaveOrder.
+std::vector<NodeId> orderOf(const ClusterSnapshot& snapshot, const quorum::Assessment& assessment)
+{
+    const std::vector<NodeId> voters = quorum::leaveOrder(snapshot, assessment);
+    std::vector<NodeId> order;
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (std::find(voters.begin(), voters.end(), node.id) == voters.end()) {
+            order.push_back(node.id);
+        }
+    }
+    std::sort(order.begin(), order.end());
+    order.insert(order.end(), voters.begin(), voters.end());
+    return order;
+}
+
+/// Removes the nodes that already run the package's version from the order, and returns them. A
+/// plan made after a run was cut short then covers only the remaining nodes.
+std::vector<NodeId> takeOnTarget(Plan& plan)
+{
+    std::vector<NodeId> left;
+    std::vector<NodeId> order;
+    for (const NodeId& node : plan.order) {
+        (plan.sourceVersions.at(node) == plan.targetVersion ? left : order).push_back(node);
+    }
+    plan.order = std::move(order);
+    return left;
+}
+
+PlanPackage packageOf(const Package& package)
+{
+    return PlanPackage{package.id(),      package.manifest.name, package.manifest.version,
+                       package.sizeBytes, package.sha256,        package.signedBy,
+                       package.path,      package.files};
+}
+
+void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
+              const PlanOptions& options)
+{
+    const detail::Scale scale(options.speed);
+    plan.procedure = procedure.id;
+    plan.procedureTitle = procedure.title;
+    plan.procedureSha256 = procedure.sha256;
+    plan.cluster = snapshot.identity;
+    plan.policy = options.policy;
+    plan.policy.freshnessMax = scale.freshness(plan.policy.freshnessMax);
+    plan.stabilisation = scale.stabilisation(procedure.stabilisation);
+    plan.greenInterval = scale.greenInterval(Plan{}.greenInterval);
+    plan.speed = options.speed;
+    plan.parameters = options.parameters;
+    plan.cutsUsersOff = procedure.cutsUsersOff;
+    plan.userImpact = procedure.userImpact;
+    plan.undo = procedure.undo;
+    plan.checks = procedure.checks;
+    plan.obligations = procedure.obligations;
+    plan.plannedAt = snapshot.takenAt;
+    plan.values = procedure.values;
+    plan.window = options.window;
+    plan.backupFolder = procedure.wantsBackup ? options.backupFolder : QString();
+}
+
+/// The version that the operator gives for ready nodes that report none; nullopt if none is needed,
+/// or the procedure asks for none.
+Result<std::optional<Version>> assumedVersion(const Procedure& procedure,
+                                              const ClusterSnapshot& snapshot,
+                                              const ParameterValues& values)
+{
+    const auto reportsNone = [](const NodeRecord& node) {
+        return node.last && node.last->self.state == NodeState::Ready
+               && node.last->self.version.isNull();
+    };
+    if (procedure.sourceFrom.isEmpty() || std::ranges::none_of(snapshot.nodes, reportsNone)) {
+        return std::optional<Version>();
+    }
+    const auto version = Version::parseVendor(values.at(procedure.sourceFrom).trimmed());
+    if (!version) {
+        return fail(
+            ErrorKind::Validation, QStringLiteral("bad-parameter"),
+            Text::tr("The nodes do not report their version, so the parameter \"%1\" is required")
+                .arg(procedure.sourceFrom),
+            Text::tr("Copy the version from the product's console"));
+    }
+    return std::optional(*version);
+}
+
+/// Sets order, versions and package for a procedure that installs one. `left` receives the nodes
+/// that already run its version.
+Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
+                            const Package& package, const quorum::Assessment& assessment,
+                            const ParameterValues& values, std::vector<NodeId>& left)
+{
+    const auto assumed = assumedVersion(procedure, snapshot, values);
+    auto versions = assumed.and_then([&](const std::optional<Version>& version) {
+        return versionsOf(snapshot, assessment, false, version);
+    });
+    if (!versions) {
+        return fail(versions.error());
+    }
+    plan.sourceVersions = std::move(*versions);
+    if (auto judged = detail::judgeVersions(procedure, package, plan.sourceVersions); !judged) {
+        if (!detail::isOnlyAWarning(procedure, judged.error())) {
+            return judged;
+        }
+        plan.warnings.push_back(
+            {judged.error().code, Severity::Warning,
+             Text::tr("The path to %1 is not listed as supported. Check the release notes. %2.")
+                 .arg(package.manifest.version.toString(), judged.error().cure)});
+    }
+    if (*assumed) {
+        plan.warnings.push_back(
+            {word("version-unverified"), Severity::Warning,
+             Text::tr("The nodes do not report their version, so Quorate cannot verify the "
+                      "upgrade. You must verify it manually.")});
+    }
+    if (procedure.needsPackage) {
+        plan.package = packageOf(package);
+    }
+    plan.targetVersion = package.manifest.version;
+    plan.order = orderOf(snapshot, assessment);
+    left = takeOnTarget(plan);
+    return {};
+}
+
+Result<void> scopeByChoice(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
+                           const quorum::Assessment& assessment, const std::vector<NodeId>& wanted)
+{
+    auto versions =
+        versionsOf(snapshot, assessment, true,
+                   procedure.definitionSha256.isEmpty() ? std::nullopt : std::optional(Version{}));
+    if (!versions) {
+        return fail(versions.error());
+    }
+    plan.sourceVersions = std::move(*versions);
+    plan.targetVersion = std::ranges::max_element(plan.sourceVersions, {}, [](const auto& entry) {
+                             return entry.second;
+                         })->second;
+    auto order = chosenOf(procedure, snapshot, assessment, wanted);
+    if (!order) {
+        return fail(order.error());
+    }
+    plan.order = std::move(*order);
+    return detail::judgeTested(procedure, plan);
+}
+
+/// The version that a parameter pins, as a package without files. The nodes fetch it themselves.
+Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& values)
+{
+    const QString& text = values.at(procedure.targetFrom);
+    const auto version = Version::parseVendor(text).and_then(
+        [&](const Version&) { return runningVersionOf(text, procedure.runningVersion); });
+    if (!version) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
+                    Text::tr("The parameter \"%1\" must be the exact version to install")
+                        .arg(procedure.targetFrom),
+                    Text::tr("Enter it as the vendor or the package manager writes it, for example "
+                             "22.7R2.3 or 3.5.16-4"));
+    }
+    return Package{.manifest = {.version = *version}};
+}
+
+Result<void> setStabilisation(Plan& plan, const Procedure& procedure, const ParameterValues& values)
+{
+    if (procedure.stabilisationFrom.isEmpty()) {
+        return {};
+    }
+    const auto time = durationFrom(values.at(procedure.stabilisationFrom));
+    if (!time || *time < kStabilisationMin || *time > kStabilisationMax) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
+                    Text::tr("The parameter \"%1\" must be between 10 s and 60 min")
+                        .arg(procedure.stabilisationFrom));
+    }
+    plan.stabilisation = detail::Scale(plan.speed).stabilisation(*time);
+    return {};
+}
+
+void copyRoles(Plan& plan, const ClusterSnapshot& snapshot)
+{
+    const AvailabilityRules& rules = plan.cluster.rules;
+    for (const NodeRecord& node : snapshot.nodes) {
+        for (const AvailabilityRule& rule : rules) {
+            if (ownerRule(rules) == nullptr && node.last
+                && node.last->self.roles.contains(rule.role)) {
+                plan.roles[node.id].append(rule.role);
+            }
+        }
+    }
+}
+
+/// True if any node reports an election term, meaning that the cluster elects a leader.
+bool hasTerms(const ClusterSnapshot& snapshot)
+{
+    return std::ranges::any_of(snapshot.nodes, [](const NodeRecord& node) {
+        return node.last && node.last->cluster.term > 0;
+    });
+}
+
+} // namespace
+
+Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
+                      const std::optional<Package>& package, const PlanOptions& options)
+{
+    if (const auto judged = detail::judgeInput(procedure, snapshot, package, options); !judged) {
+        return fail(judged.error());
+    }
+    const auto values = parameterValues(procedure, options.parameters);
+    if (!values) {
+        return fail(values.error());
+    }
+    Plan plan;
+    copyHead(plan, procedure, snapshot, options);
+    const quorum::Assessment assessment = quorum::assess(snapshot, snapshot.takenAt, plan.policy);
+    std::vector<NodeId> voters;
+    for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
+        voters.push_back(verdict.node);
+    }
+    plan.voters = assessment.voters;
+    std::vector<NodeId> left;
+    const auto toTarget = [&](const Package& target) {
+        return scopeByPackage(plan, procedure, snapshot, target, assessment, *values, left);
+    };
+    const auto scoped = setStabilisation(plan, procedure, *values).and_then([&] {
+        return procedure.needsPackage ? toTarget(*package)
+               : procedure.targetFrom.isEmpty()
+                   ? scopeByChoice(plan, procedure, snapshot, assessment, options.nodes)
+                   : pinnedTarget(procedure, *values).and_then(toTarget);
+    });
+    copyRoles(plan, snapshot);
+    if (!scoped) {
+        return fail(scoped.error());
+    }
+    if (std::ranges::is_permutation(plan.order, options.order)) {
+        plan.order = options.order;
+    }
+    if (auto unrolled = detail::unroll(plan, procedure,
+                                       {snapshot, voters, options.capabilities, *values,
+                                        options.variables, options.estimates});
+        !unrolled) {
+        return fail(std::move(unrolled).error());
+    }
+    if (plan.steps.size() > detail::kPlanStepsMax) {
+        return fail(ErrorKind::Validation, QStringLiteral("plan-too-long"),
+                    Text::tr("The plan would have more than %1 steps").arg(detail::kPlanStepsMax),
+                    Text::tr("Reduce the number of repetitions, or plan for fewer nodes"));
+    }
+    if (const auto judged = detail::judgeTexts(plan); !judged) {
+        return fail(judged.error());
+    }
+    std::ranges::move(detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
+                                          !options.lacksLease),
+                      std::back_inserter(plan.warnings));
+    if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
+        plan.warnings.push_back(
+            {QStringLiteral("voters-not-proved"), Severity::Info,
+             Text::tr("Quorate cannot verify which nodes vote, so the run will stop after draining "
+                      "a node and will not take it offline. To avoid this, connect with %1.")
+                 .arg(assessment.proofMissing)});
+    }
+    return plan;
+}
+
+} // namespace quorate::procedure

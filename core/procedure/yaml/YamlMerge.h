@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/procedure/yaml/Yaml.h"
+
+namespace quorate::procedure::yaml {
+
+/// Replaces the merge entry (`<<`) at index `at` with the fields of its maps; private to `parse`.
+/// Earlier maps override later ones. A field of `node` overrides them all, but must come after `<<`
+/// to do so. Returns an error message, or an empty text.
+[[nodiscard]] Text mergeMaps(Node& node, std::size_t at);
+
+} // namespace quorate::procedure::yaml
