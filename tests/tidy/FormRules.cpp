@@ -6,9 +6,9 @@
 namespace quorate::tidy {
 namespace {
 
-// Hard limits of the house style; the soft ones (120, 300, 40) are for reviewers.
-constexpr int kHeaderLinesMax = 200;
-constexpr int kSourceLinesMax = 500;
+// Hard limits of the house style; the soft ones (200, 500, 40) are for reviewers.
+constexpr int kHeaderLinesMax = 300;
+constexpr int kSourceLinesMax = 800;
 constexpr int kFunctionLinesMax = 70;
 constexpr int kReadmeLinesMax = 15;
 

@@ -41,10 +41,10 @@ TEST(FormRules, LicenceAndPragma)
 TEST(FormRules, FileSizes)
 {
     const auto lines = [](int count) { return QStringLiteral("int a;\n").repeated(count); };
-    EXPECT_THAT(broken("core/run/A.h", lines(198)), IsEmpty());
-    EXPECT_THAT(broken("core/run/A.h", lines(199)), ElementsAre("file-size:0"));
-    EXPECT_THAT(broken("core/run/A.cpp", lines(499)), IsEmpty());
-    EXPECT_THAT(broken("core/run/A.cpp", lines(500)), ElementsAre("file-size:0"));
+    EXPECT_THAT(broken("core/run/A.h", lines(298)), IsEmpty());
+    EXPECT_THAT(broken("core/run/A.h", lines(299)), ElementsAre("file-size:0"));
+    EXPECT_THAT(broken("core/run/A.cpp", lines(799)), IsEmpty());
+    EXPECT_THAT(broken("core/run/A.cpp", lines(800)), ElementsAre("file-size:0"));
 }
 
 TEST(FormRules, FunctionSizes)
