@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/alert/Alerts.h"
 #include "core/service/alert/Attention.h"
 #include "ui/context/UiContext.h"
 

@@ -3,6 +3,7 @@
 
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/load/Loader.h"
+#include "core/service/run/ReportGlue.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/upgrade/UpgradePane.h"

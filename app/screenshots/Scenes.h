@@ -2,6 +2,9 @@
 #pragma once
 
 #include "core/service/Services.h"
+#include "core/service/alert/ActivityFeed.h"
+#include "core/service/alert/Alerts.h"
+#include "core/service/alert/Timeline.h"
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"

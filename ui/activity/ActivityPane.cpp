@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/activity/ActivityPane.h"
 
+#include "core/service/alert/ActivityFeed.h"
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"

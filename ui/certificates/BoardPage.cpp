@@ -2,9 +2,12 @@
 #include "ui/certificates/BoardPage.h"
 
 #include "core/service/certificate/ByHand.h"
+#include "core/service/certificate/ExchangeService.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "ui/certificates/Intake.h"
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/common/Format.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/FilterBar.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"

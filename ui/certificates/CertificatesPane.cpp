@@ -6,6 +6,7 @@
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/certificates/RequestDialog.h"
 #include "ui/certificates/TrustPage.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PageScroll.h"
 
 #include <QVBoxLayout>

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/ExchangeController.h"
 
+#include "core/base/Clock.h"
 #include "core/certificate/Files.h"
 #include "core/certificate/LastKnown.h"
 #include "core/certificate/Summary.h"
+#include "core/net/TrustStore.h"
 #include "core/service/certificate/ByHand.h"
+#include "core/service/certificate/CertificateService.h"
 #include "ui/certificates/Intake.h"
 
 #include <algorithm>

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/ExchangePage.h"
 
+#include "core/net/TrustStore.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/cluster/Environments.h"
 #include "ui/certificates/BoardTable.h"
 #include "ui/certificates/Intake.h"
 #include "ui/certificates/RequestList.h"
 #include "ui/common/Format.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"

@@ -3,6 +3,7 @@
 
 #include "core/certificate/Files.h"
 #include "core/service/certificate/CertificateService.h"
+#include "ui/common/dialog/Dialogs.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

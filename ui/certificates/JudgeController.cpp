@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/JudgeController.h"
 
+#include "core/base/Clock.h"
 #include "ui/certificates/Intake.h"
+#include "ui/common/dialog/Dialogs.h"
 
 #include <QFileInfo>
 

@@ -3,6 +3,7 @@
 
 #include "ui/certificates/BoardPage.h"
 #include "ui/certificates/Intake.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"

@@ -2,6 +2,7 @@
 #include "ui/certificates/RequestList.h"
 
 #include "core/service/certificate/SigningRequests.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 

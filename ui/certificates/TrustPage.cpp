@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/TrustPage.h"
 
+#include "core/net/TrustStore.h"
 #include "ui/certificates/Intake.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Lists.h"

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/certificate/CertificateService.h"
+#include "core/service/cluster/ClusterService.h"
 #include "ui/common/table/SnapshotTableModel.h"
 #include "ui/context/UiContext.h"
 

@@ -2,6 +2,8 @@
 #include "ui/cluster/ChangeQuestion.h"
 
 #include "core/base/Log.h"
+#include "core/service/cluster/ClusterRegistry.h"
+#include "ui/common/dialog/Dialogs.h"
 
 namespace quorate::ui {
 namespace {

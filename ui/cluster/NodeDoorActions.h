@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/cluster/Doors.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/context/UiContext.h"
 
 #include <QObject>

@@ -3,6 +3,8 @@
 
 #include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Products.h"
+#include "core/service/alert/ActivityFeed.h"
+#include "core/service/certificate/ExchangeService.h"
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"

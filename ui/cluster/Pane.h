@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/cluster/ClusterService.h"
 #include "ui/context/UiContext.h"
 
 #include <QPointer>

@@ -3,6 +3,7 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/common/TypedPath.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"

@@ -3,6 +3,7 @@
 
 #include "core/service/cluster/Environments.h"
 #include "ui/common/TypedPath.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/FingerprintPage.h"
 
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/connect/CertificateView.h"
 
 #include <QCheckBox>

@@ -3,6 +3,7 @@
 
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"

@@ -1,30 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/Clock.h"
-#include "core/service/alert/ActivityFeed.h"
-#include "core/service/alert/Alerts.h"
-#include "core/service/alert/Attention.h"
-#include "core/service/alert/Timeline.h"
-#include "core/service/certificate/CertificateService.h"
-#include "core/service/certificate/ExchangeService.h"
-#include "core/service/cluster/ClusterRegistry.h"
-#include "core/service/run/ReportGlue.h"
-#include "core/service/run/RunService.h"
-#include "core/service/run/UpgradeService.h"
-#include "ui/common/dialog/Dialogs.h"
-#include "ui/common/theme/Theme.h"
+#include "core/base/Async.h"
 
 #include <functional>
 
 class QSettings;
 
+namespace quorate {
+class Clock;
+} // namespace quorate
+
 namespace quorate::service {
+class ActivityFeed;
+class Alerts;
+class Attention;
+class CertificateService;
+class ClusterRegistry;
+class ExchangeService;
+class RunService;
 class SigningRequests;
 class Systems;
+class Timeline;
+class UpgradeService;
+struct EvidenceIdentity;
 } // namespace quorate::service
 
 namespace quorate::ui {
+
+class Dialogs;
+class Theme;
 
 /// What windows and panes are given instead of globals. Everything in it outlives them; `settings`
 /// may be null (then layouts are not remembered).

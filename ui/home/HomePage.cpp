@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomePage.h"
 
+#include "core/service/certificate/ExchangeService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"

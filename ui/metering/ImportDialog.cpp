@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/ImportDialog.h"
 
+#include "core/base/Clock.h"
 #include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"

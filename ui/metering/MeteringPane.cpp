@@ -5,6 +5,7 @@
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"

@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/metering/store/UsageDeletion.h"
 #include "ui/common/Format.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"

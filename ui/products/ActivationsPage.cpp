@@ -7,6 +7,7 @@
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/cluster/Practice.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/FilterBar.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"

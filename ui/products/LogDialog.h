@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/feature/Properties.h"
+#include "core/service/cluster/ClusterService.h"
 #include "ui/context/UiContext.h"
 
 #include <QDialog>

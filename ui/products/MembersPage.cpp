@@ -5,6 +5,7 @@
 #include "core/quorum/Standing.h"
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"

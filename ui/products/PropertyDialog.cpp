@@ -2,7 +2,9 @@
 #include "ui/products/PropertyDialog.h"
 
 #include "core/service/change/ProductChanges.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"

@@ -2,6 +2,7 @@
 #include "ui/products/ReplicationPage.h"
 
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Lists.h"

@@ -6,6 +6,7 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/platform/feature/Properties.h"
 #include "core/platform/feature/Workloads.h"
+#include "core/service/alert/ActivityFeed.h"
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ProductChanges.h"
 #include "core/service/cluster/StatusWords.h"

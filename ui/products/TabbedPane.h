@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/cluster/Pane.h"
+#include "ui/common/theme/Theme.h"
 
 #include <functional>
 #include <vector>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/CleanupPage.h"
 
+#include "core/service/run/RunService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"

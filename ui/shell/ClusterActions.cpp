@@ -4,6 +4,7 @@
 #include "core/service/cluster/ConfirmedVoters.h"
 #include "core/service/cluster/Environments.h"
 #include "ui/cluster/StateWords.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/connect/ConnectDialog.h"
 
 namespace quorate::ui {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/cluster/ClusterService.h"
+#include "core/service/run/RunService.h"
 #include "ui/context/UiContext.h"
 
 #include <QWidget>

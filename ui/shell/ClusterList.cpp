@@ -2,6 +2,7 @@
 #include "ui/shell/ClusterList.h"
 
 #include "core/base/VisibleText.h"
+#include "core/service/alert/Attention.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/shell/CleanupPage.h"

@@ -3,6 +3,7 @@
 
 #include "core/service/cluster/Environments.h"
 #include "ui/cluster/StateWords.h"
+#include "ui/common/dialog/Dialogs.h"
 
 #include <QActionGroup>
 

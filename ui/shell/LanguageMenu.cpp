@@ -2,6 +2,7 @@
 #include "ui/shell/LanguageMenu.h"
 
 #include "core/translation/Languages.h"
+#include "ui/common/dialog/Dialogs.h"
 
 #include <QActionGroup>
 #include <QSettings>

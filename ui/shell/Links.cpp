@@ -2,6 +2,7 @@
 #include "ui/shell/Links.h"
 
 #include "ui/certificates/JudgeDialog.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/products/LogDialog.h"
 #include "ui/products/TabbedPane.h"
 #include "ui/shell/CleanupPage.h"

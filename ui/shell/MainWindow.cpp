@@ -2,8 +2,10 @@
 #include "ui/shell/MainWindow.h"
 
 #include "core/base/VisibleText.h"
+#include "core/service/alert/ActivityFeed.h"
 #include "ui/certificates/CertificatesPane.h"
 #include "ui/cluster/StateWords.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/home/HomePage.h"
 #include "ui/home/WelcomePage.h"

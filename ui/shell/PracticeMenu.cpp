@@ -3,6 +3,7 @@
 
 #include "ui/cluster/Practice.h"
 #include "ui/cluster/StateWords.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PlainLabel.h"
 
 #include <QFileInfo>

@@ -4,6 +4,7 @@
 #include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
 #include "ui/common/Format.h"
+#include "ui/common/theme/Theme.h"
 
 namespace quorate::ui {
 namespace {

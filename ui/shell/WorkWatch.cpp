@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/WorkWatch.h"
 
+#include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/run/RunService.h"
 #include "ui/cluster/Practice.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QGuiApplication>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/run/RunView.h"
 #include "ui/upgrade/UpgradeController.h"
 
 namespace quorate::ui {

@@ -3,6 +3,7 @@
 #include "core/base/VisibleText.h"
 #include "core/procedure/plan/Planner.h"
 #include "ui/common/Format.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/run/RunService.h"
 #include "ui/context/UiContext.h"
 #include "ui/upgrade/PhaseBoard.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/SaveReport.h"
 
+#include "core/service/run/RunService.h"
 #include "ui/cluster/EvidenceText.h"
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/upgrade/RunPage.h"

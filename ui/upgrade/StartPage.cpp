@@ -2,8 +2,11 @@
 #include "ui/upgrade/StartPage.h"
 
 #include "core/base/VisibleText.h"
+#include "core/service/run/RunService.h"
+#include "core/service/run/UpgradeService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Card.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradePane.h"
 
+#include "core/service/run/RunService.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/MethodChoice.h"
 #include "ui/upgrade/RunPage.h"

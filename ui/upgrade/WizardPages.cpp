@@ -4,6 +4,7 @@
 #include "ui/cluster/Practice.h"
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Card.h"

@@ -3,6 +3,10 @@
 
 #include "core/certificate/Read.h"
 #include "core/certificate/Request.h"
+#include "core/service/alert/ActivityFeed.h"
+#include "core/service/alert/Attention.h"
+#include "core/service/alert/Timeline.h"
+#include "core/service/run/ReportGlue.h"
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/TempDir.h"

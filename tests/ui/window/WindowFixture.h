@@ -5,6 +5,9 @@
 
 #include "core/procedure/load/Loader.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/service/alert/ActivityFeed.h"
+#include "core/service/alert/Timeline.h"
+#include "core/service/run/ReportGlue.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/ui/common/DialogsFake.h"
