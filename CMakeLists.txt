@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
-# Raise the version whenever the wording of run reports changes: `verify` expects the same page from the same version.
-project(quorate VERSION 0.3.3 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
+project(quorate VERSION 0.3.4 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
 set(quorate_application_id org.quorate.Quorate)
 if(WIN32)
   enable_language(RC)
@@ -16,6 +15,7 @@ option(QUORATE_UNITY "Compile several sources at once: a third of the time from 
 option(QUORATE_TESTS "Build the tests" ON)
 option(QUORATE_FUZZ "Build all for libFuzzer: what an input reaches is counted (needs clang)" OFF)
 option(QUORATE_BENCH "Build the benchmarks" OFF)
+set(QUORATE_OPTIMISE "" CACHE STRING "Libraries that an unoptimised build compiles with -O1, because users or tests wait for them")
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
 include(QuorateDependencies)
@@ -57,7 +57,7 @@ if(QUORATE_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
-if(QUORATE_FUZZ OR (QUORATE_TESTS AND LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL Clang))
+if(QUORATE_FUZZ OR (QUORATE_TESTS AND QUORATE_SANITIZE AND LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL Clang))
   enable_testing()
   add_subdirectory(tests/fuzz)
 endif()

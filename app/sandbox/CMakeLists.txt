@@ -3,12 +3,11 @@
 quorate_library(NAME sandbox
   SOURCES ActivationFile.cpp Authority.cpp Files.cpp PackageFile.cpp Processes.cpp Settings.cpp
   LINKS quorate::base OpenSSL::Crypto PRIVATE_LINKS Qt6::Network)
-quorate_plain_program(NAME quorate-sandbox
+quorate_program(NAME quorate-sandbox
   SOURCES api/Routes.cpp api/CertificateRoutes.cpp api/MemberRoutes.cpp api/MeteringRoutes.cpp api/NodeRoutes.cpp api/PackageRoutes.cpp api/ProductRoutes.cpp api/ReplicationRoutes.cpp
           api/Api.cpp node/ClusterCertificate.cpp cli/Commands.cpp cli/CommandsControl.cpp node/Consensus.cpp node/EventHub.cpp node/Faults.cpp api/LeaseRoutes.cpp node/Node.cpp
           node/Backups.cpp node/Host.cpp node/Members.cpp node/Operations.cpp node/Products.cpp node/Replication.cpp node/Services.cpp node/Software.cpp node/Views.cpp node/NodeRecord.cpp cli/Options.cpp
           node/Peers.cpp api/Server.cpp node/ServiceSettings.cpp cli/Run.cpp cli/Supervisor.cpp node/Uploads.cpp main.cpp cli/ActivationCommand.cpp
-  OF sandbox base os
-  LINKS tl::expected OpenSSL::SSL OpenSSL::Crypto Threads::Threads httplib::httplib Qt6::Network CLI11::CLI11)
+  LINKS quorate::sandbox OpenSSL::SSL OpenSSL::Crypto Threads::Threads httplib::httplib Qt6::Network CLI11::CLI11)
 # The only source that includes CLI11, which is slow to compile.
 set_source_files_properties(cli/Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

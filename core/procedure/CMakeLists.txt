@@ -9,10 +9,7 @@ quorate_library(NAME procedure
   LINKS quorate::quorum quorate::domain quorate::base
   PRIVATE_LINKS yaml-cpp)
 # The shipped procedures and system definitions, and the scripts for nodes, are part of the program; operators' own come from a folder.
-function(quorate_add_procedures target)
-  file(GLOB procedures CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/procedures/*.yaml
-    ${CMAKE_SOURCE_DIR}/resources/systems/*/*.yaml ${CMAKE_SOURCE_DIR}/resources/system-template/*.yaml
-    ${CMAKE_SOURCE_DIR}/resources/node/*.sh)
-  qt_add_resources(${target} quorate_procedures PREFIX /quorate BASE ${CMAKE_SOURCE_DIR}/resources FILES ${procedures})
-endfunction()
-quorate_add_procedures(quorate_procedure)
+file(GLOB procedures CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/procedures/*.yaml
+  ${CMAKE_SOURCE_DIR}/resources/systems/*/*.yaml ${CMAKE_SOURCE_DIR}/resources/system-template/*.yaml
+  ${CMAKE_SOURCE_DIR}/resources/node/*.sh)
+qt_add_resources(quorate_procedure quorate_procedures PREFIX /quorate BASE ${CMAKE_SOURCE_DIR}/resources FILES ${procedures})

@@ -10,8 +10,5 @@ find_path(QUORATE_FONT_DIR DejaVuSans.ttf REQUIRED
   PATHS /usr/share/fonts /usr/local/share/fonts /Library/Fonts $ENV{HOME}/Library/Fonts
   PATH_SUFFIXES truetype/dejavu dejavu-sans-fonts dejavu TTF
   DOC "Folder with DejaVuSans.ttf and DejaVuSans-Bold.ttf (Debian: fonts-dejavu-core)")
-function(quorate_add_fonts target)
-  qt_add_resources(${target} quorate_fonts PREFIX /quorate/fonts BASE ${QUORATE_FONT_DIR}
-    FILES ${QUORATE_FONT_DIR}/DejaVuSans.ttf ${QUORATE_FONT_DIR}/DejaVuSans-Bold.ttf)
-endfunction()
-quorate_add_fonts(quorate_report)
+qt_add_resources(quorate_report quorate_fonts PREFIX /quorate/fonts BASE ${QUORATE_FONT_DIR}
+  FILES ${QUORATE_FONT_DIR}/DejaVuSans.ttf ${QUORATE_FONT_DIR}/DejaVuSans-Bold.ttf)

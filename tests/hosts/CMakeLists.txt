@@ -24,14 +24,14 @@ function(quorate_host_tests script)
         set(lock second_host_lab)
       endif()
     endif()
-    add_test(NAME ${name} COMMAND ${file} $<TARGET_FILE:quoratectl_plain> ${case})
+    add_test(NAME ${name} COMMAND ${file} $<TARGET_FILE:quoratectl> ${case})
     # They wait most of the time, so they start early.
     set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT 900 COST 5000 RESOURCE_LOCK ${lock} SKIP_RETURN_CODE 77
       ENVIRONMENT "${quorate_test_environment}")
     if(arg_KUBERNETES)
       set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED lab)
     endif()
-    file(APPEND ${quorate_test_list} "${name} integration quoratectl_plain\n")
+    file(APPEND ${quorate_test_list} "${name} integration quoratectl\n")
   endforeach()
 endfunction()
 

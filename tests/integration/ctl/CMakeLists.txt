@@ -8,11 +8,11 @@ quorate_test(NAME ctl_integration LABEL integration TIMEOUT 1200
   SHARDS 2)
 quorate_rare_cases(ctl_integration
   CtlCm.goesOneMinor* CtlFault.aFailedVerification* CtlProduct.BehindAWebServer* CtlReplication.AnUpgrade* CtlRun.ctrlC*)
-# Mostly waiting for limits: two shards, so that ctest overlaps them. What goes wrong here is not memory.
+# Mostly waiting for limits: two shards, so that ctest overlaps them.
 quorate_test(NAME ctl_fault_matrix LABEL integration TIMEOUT 1500
   SOURCES FaultMatrixTest.cpp
   LINKS quorate::ctl_driver
-  PROGRAMS quorate-sandbox quoratectl_plain
+  PROGRAMS quorate-sandbox quoratectl
   SHARDS 2)
 # The daily faults: a node that cannot be asked, a failed operation, a node that stays away and a harmless fault.
 quorate_rare_cases(ctl_fault_matrix */hang */garbage */http500 */returnsold */verifyfails */slow)

@@ -83,11 +83,7 @@ Ctl::Ctl(const PracticeCluster& cluster)
     : m_cluster(cluster)
 {}
 
-QString Ctl::program()
-{
-    return test::buildPath(
-        qEnvironmentVariable("QUORATE_TEST_CTL", QStringLiteral("bin/quoratectl")));
-}
+QString Ctl::program() { return test::buildPath(QStringLiteral("bin/quoratectl")); }
 
 QStringList Ctl::options() const
 {

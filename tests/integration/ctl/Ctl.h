@@ -43,7 +43,6 @@ public:
     /// All that was said so far, on both channels.
     [[nodiscard]] const QByteArray& heard() const { return m_heard; }
     void hear(const QByteArray& more) { m_heard += more; }
-    /// The environment variable QUORATE_TEST_CTL names another one, below the build folder.
     [[nodiscard]] static QString program();
 
 private:

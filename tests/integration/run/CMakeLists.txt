@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A run whose program is killed at every place of its journal, against the real practice cluster. run_coordinator is
 # the program that dies; it is no test of its own.
-quorate_plain_program(NAME run_coordinator SOURCES Coordinator.cpp DyingJournal.cpp LINKS quorate::plain)
+quorate_program(NAME run_coordinator SOURCES Coordinator.cpp DyingJournal.cpp LINKS quorate::quoratectl)
 quorate_test(NAME run_kill_integration LABEL integration TIMEOUT 2400
   SOURCES KillTest.cpp
   LINKS quorate::ctl_driver
-  PROGRAMS quorate-sandbox quoratectl_plain run_coordinator)
+  PROGRAMS quorate-sandbox quoratectl run_coordinator)
 quorate_rare_cases(run_kill_integration *EachRecord*)
 set_tests_properties(run_kill_integration_rare PROPERTIES TIMEOUT 4800)
