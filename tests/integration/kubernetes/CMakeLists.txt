@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+include(${CMAKE_SOURCE_DIR}/tests/lab/Schedule.cmake)
 quorate_library(NAME lab_platform
   SOURCES LabCtl.cpp LabPlatform.cpp LabWatch.cpp WebWorkload.cpp
   LINKS quorate::platform_kubernetes quorate::quorum quorate::lab
@@ -20,9 +21,14 @@ quorate_test(NAME kubernetes_maintenance_integration LABEL integration TIMEOUT 1
   SOURCES MaintenanceTest.cpp VotersTest.cpp RemoveMemberTest.cpp
   LINKS quorate::lab_platform
   PROGRAMS quoratectl)
+quorate_rare_cases(kubernetes_maintenance_integration LabVoters.* LostNode.*)
 # What befalls API servers and tokens, with more labs of its own: the answers to it are also tested without Kubernetes (transport_kube).
 quorate_test(NAME kubernetes_disturbance_integration LABEL integration TIMEOUT 1500 LAB
   SOURCES DisturbanceTest.cpp FiveNodesTest.cpp
   LINKS quorate::lab_platform
   PROGRAMS quoratectl)
-set_tests_properties(kubernetes_disturbance_integration PROPERTIES LABELS "integration;rare")
+
+get_directory_property(names TESTS)
+foreach(name IN LISTS names)
+  quorate_schedule_lab(${name} kubernetes)
+endforeach()

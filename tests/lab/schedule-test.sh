@@ -1,0 +1,30 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Tests schedule.txt and affected.sh. Usage: schedule-test.sh FILE, where FILE lists the build's tests, each first on its line.
+set -euo pipefail
+here=$(dirname "$0")
+
+expect() { # what actual expected
+  [[ $2 == "$3" ]] || { echo "$1: expected '$3', got '$2'" >&2; exit 1; }
+}
+adds() { expect "the tests for '$1'" "$(tr ' ' '\n' <<<"$1" | "$here/affected.sh" | xargs)" "$2"; }
+rows() { grep '^[a-z]' "$here/schedule.txt"; }
+
+adds '' ''
+adds 'README.md docs/core/ssh/Client.cpp' ''
+adds 'resources/systems/etcd/system.yaml tests/hosts/etcd.sh' hosts_etcd_not_ready
+adds tests/lab/stand-ins/mss/cspctl hosts_mss_vm_join
+adds resources/systems/mss-legacy/system.yaml hosts_mss-legacy_installer_fails
+adds tests/lab/stand-ins/appliance.py 'hosts_ciphertrust_panes hosts_pulse-secure_panes'
+adds 'README.md resources/node/job.sh' 'hosts_ssh_oddities hosts_faults_two_consoles'
+adds core/platform/kubernetes/CMakeLists.txt 'kubernetes_integration kubernetes_maintenance_integration_rare'
+
+for system in "$here"/../../resources/systems/*/; do
+  path=resources/systems/$(basename "$system")/system.yaml
+  expect "the number of tests for $path" "$("$here/affected.sh" <<<"$path" | wc -l)" 1
+done
+
+# The list has no line for the rare cases of a program.
+expect "unknown tests" "$(rows | awk 'NR == FNR { known[$1]; known[$1 "_rare"]; next } !($1 in known) { print $1 }' "$1" -)" ''
+expect "lanes over 420 s" "$(rows | awk '{ sum[$2 ($4 == "daily" ? " daily" : " added")] += $3 }
+  END { for (lane in sum) if (sum[lane] > 420) print lane }')" ''
