@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Shared by the tests of products with a REST API (tests/lab/stand-ins/appliance.py): a keychain, and the operator's part.
+# shellcheck shell=bash source=lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 has_keychain() {
@@ -38,7 +39,7 @@ expect_version() { # version
 }
 
 expect_json() { # jq condition, arguments of quoratectl…
-  ctl_json "${@:2}" >"$output" || true
+  ctl_json "${@:2}" >"$output" || expect_no_crash # the exit status of `status` describes the cluster
   jq -se ".[-1] | $1" "$output" >/dev/null || fail "'${*:2}' does not satisfy $1: $(head -c 3000 "$output")"
 }
 

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The CipherTrust Manager definition against its stand-ins.
-# shellcheck disable=SC2046
+# shellcheck disable=SC2046 # lists of options and hosts are split on purpose
 source "$(dirname "$0")/appliance.sh"
 
 readonly v8=2.8.1+7031 v9=2.9.0+7577 v10=2.10.0+7973 v11=2.11.0+9432
 
+# shellcheck disable=SC2086 # one name for each host
 connect_managers() { # options…
   ctl connect --system ciphertrust --ssh-config lab/ssh_config --environment test --user admin --password-stdin \
     --secret backup-password=key-password "$@" $(printf 'host-%s ' $hosts) <lab/password
@@ -37,7 +38,7 @@ case_online() {
   start_managers 2 $v10 $v11
   prepare online $v11
   fault 2 install
-  refused upgrade --plan plan.yaml --yes
+  refused operation-failed upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'migration failed'
   repair 2 install
   ctl run retry
@@ -50,7 +51,7 @@ case_online_in_three_hops() {
   local version
   start_managers 2 $v8 $v9 $v10 $v11
   expect_json '[.methods[] | select(.fits).id] == ["ciphertrust-rebuild"]' methods $(package_options $v11) --param version=2.11.0
-  refused plan --procedure ciphertrust-online $(package_options $v11) --backup-folder backups
+  refused unsupported-path plan --procedure ciphertrust-online $(package_options $v11) --backup-folder backups
   expect_output '2\.9.*2\.10.*2\.11'
   note "the first hop locks the database for nearly as long as the vendor allows"
   stand_in 1 '{"migration_seconds": 28}' >/dev/null
@@ -71,10 +72,10 @@ case_single() {
   stage forged/*
   plan ciphertrust-single --package forged/* --backup-folder backups
   fault 1 backup
-  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  refused operation-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
   expect_stop operation-failed 'backup failed'
   repair 1 backup
-  refused run retry
+  refused operation-failed run retry
   expect_stop operation-failed 'signature'
   cancel_failed_run
   expect_version $v8
@@ -84,7 +85,7 @@ case_single() {
   stage 610-*
   plan ciphertrust-single --package 610-* --backup-folder backups
   on 1 'echo 11000000 >/etc/free-kib'
-  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  refused checks-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
   expect_output '12 GB'
   on 1 'echo 20000000 >/etc/free-kib'
   ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
@@ -96,19 +97,19 @@ case_single() {
 case_more_space_for_a_new_database() {
   start_managers 1 2.15.0+12000 2.16.0+12500
   prepare single 2.16.0+12500
-  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  refused operation-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
   expect_stop operation-failed 'needs 35000 MB'
   expect_history backup:1 backup-key:1
 }
 
 case_downgrade() {
   start_managers 1 $v11 $v10
-  refused plan --procedure ciphertrust-single $(package_options $v10) --backup-folder backups
+  refused package-not-newer plan --procedure ciphertrust-single $(package_options $v10) --backup-folder backups
   prepare downgrade $v10
-  refused upgrade --plan plan.yaml --yes
+  refused warnings-not-accepted upgrade --plan plan.yaml --yes
   expect_output 'erases all keys'
   fault 1 install
-  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node downgrade manual-steps)
+  refused operation-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node downgrade manual-steps)
   expect_stop operation-failed 'migration failed'
   repair 1 install
   ctl_start run retry
@@ -117,10 +118,11 @@ case_downgrade() {
   kill -TERM "$driver"
   await "the first interrupt" grep -q 'Ctrl-C again' driver.log
   kill -TERM "$driver"
-  ctl_wait || true
+  exits 1 ctl_wait
   stand_in 1 "$(jq -Rc '{password: .}' lab/password)" >/dev/null
   connect_managers --accept-certificate "$(served_fingerprint 1)"
-  refused run confirm # the interrupt has asked for a pause
+  exits 1 ctl run confirm # the interrupt has asked for a pause
+  expect_phase paused
   ctl run resume
   expect_history backup:1 backup-key:1 install:1 install:1
   expect_version $v10
@@ -136,7 +138,7 @@ cmupdate() {
   lab in "$source_dir"/tests/lab/stand-ins/ciphertrust/${command/ARCHIVE/$(archive $v11)} <<<y
 }
 set_audit_store() { for host in $hosts; do stand_in "$host" "{\"audit_in_database\": \"$1\"}" >/dev/null; done; }
-failing_cmupdate() { ! cmupdate || fail "cmupdate should have failed"; }
+failing_cmupdate() { exits 1 cmupdate; }
 
 case_offline() {
   start_managers 2 $v10 $v11
@@ -147,7 +149,7 @@ case_offline() {
   note "the operator confirms what was not done"
   guided 'Run cmupdate prepare'
   cp "$folder/run.json" "$folder/prepare.json"
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_stop operation-failed 'no archive of version 2.11.0'
   cp "$folder/prepare.json" "$folder/run.json"
   cmupdate
@@ -183,7 +185,7 @@ case_rebuild() {
   fault 1 admit
   ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
   guided 'Block the clients'
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_stop operation-failed 'may not add nodes'
   repair 1 admit
   ctl_start run retry
@@ -201,11 +203,11 @@ case_rebuild_cancelled() {
   fault 1 install
   ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
   guided 'Block the clients'
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_stop operation-failed 'migration failed'
   ctl_start run cancel
   guided 'Unblock the clients' expect_one_cluster
-  ctl_wait || true
+  exits 1 ctl_wait
   expect_phase failed
   expect_history backup:1 backup-key:1 remove:1 delete:2 delete:1 install:1 new:1 join:2
   expect_version $v10
@@ -213,12 +215,12 @@ case_rebuild_cancelled() {
 
 case_panes() {
   start_managers 2 $v10
-  lab in "$quoratectl" --home "$home" system try "$source_dir/resources/systems/ciphertrust" host-1 --ssh-config lab/ssh_config \
+  run_ctl system try "$source_dir/resources/systems/ciphertrust" host-1 --ssh-config lab/ssh_config \
     --ca lab/ca.crt --user admin --password-stdin <lab/password >"$output"
   expect_output '2\.10\.0\+7973'
   ctl service list
   expect_output nae-kmip
-  refused product licences # one has expired
+  exits 1 ctl product licences # one has expired
   expect_output 'KMIP clients.*2040-01-31'
   expect_output 'DDC.*2020-01-31'
   ctl backup take host-2 --backup-folder backups --yes
@@ -233,7 +235,7 @@ case_panes() {
   expect_json '.nodes[1].reason | test("different states")' status
   stand_in 2 '{"code": "q"}' >/dev/null
   expect_json '.nodes[1].reason | test("code q")' status
-  refused node reboot host-1 --yes
+  refused gate-refused node reboot host-1 --yes
   expect_output host-2
 }
 

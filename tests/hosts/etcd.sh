@@ -30,7 +30,7 @@ case_upgrade() {
   cp "$deb" .
   deb=${deb##*/}
   lab load
-  refused package stage "$deb" --sha256 "$(printf %064d 0)"
+  refused package-sha256-mismatch package stage "$deb" --sha256 "$(printf %064d 0)"
   ctl package stage "$deb" --sha256 "$(sha256 "$deb")"
   ctl plan --procedure etcd-upgrade --package "$deb" --param stabilisation="10 s" -o plan.yaml
   grep -q 'force-confold' plan.yaml || fail "the plan does not show the commands"
@@ -118,10 +118,10 @@ case_dead_service() {
   trace_install
   connect etcd
   lab load
-  refused plan --procedure etcd-upgrade --package "$(packages etcd-old)" -o plan.yaml
+  refused package-not-newer plan --procedure etcd-upgrade --package "$(packages etcd-old)" -o plan.yaml
   cp "$(packages etcd-old)" etcd-server_3.5.99-1_amd64.deb
   prepare_upgrade etcd-server_3.5.99-1_amd64.deb
-  refused upgrade --plan plan.yaml --yes
+  refused operation-failed upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'cannot be downgraded'
   expect_equal "number of installations" "$(events install | wc -w)" 1
   expect_unharmed
@@ -132,11 +132,11 @@ case_half_installed() {
   start_etcd
   lab load
   repack "$deb" "$folder/unmet/${deb##*/}" "sed -i 's/^Depends: /&libmissing1, /' DEBIAN/control"
-  refused package stage "$folder"/unmet/*.deb --sha256 "$(sha256 "$folder"/unmet/*.deb)"
+  refused package-refused package stage "$folder"/unmet/*.deb --sha256 "$(sha256 "$folder"/unmet/*.deb)"
   expect_output libmissing1
   repack "$deb" "$folder/failing/${deb##*/}" "sed -i '1a echo The postinst script gave up. >\&2; exit 1' DEBIAN/postinst"
   prepare_upgrade "$folder"/failing/*.deb
-  refused upgrade --plan plan.yaml --yes
+  refused operation-failed upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'postinst script gave up|post-installation script'
   local host
   host=$(events install)
@@ -146,7 +146,7 @@ case_half_installed() {
   cancel_failed_run
   # A rolling restart must not upgrade that member by surprise.
   plan etcd-restart --nodes "host-$host"
-  refused upgrade --plan plan.yaml --yes
+  refused operation-failed upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'restart would change the version'
   expect_etcd_version 3.4
   expect_unharmed
@@ -171,11 +171,11 @@ case_not_restarted() {
   sed -i '/!= "\$before"/d' "$(copy_definition etcd)/system.yaml"
   sed -i '/wait-back/,/limit/{s/limit: .*/limit: 20 s/;/expected/d}' "$home/systems/etcd/etcd-upgrade.yaml"
   for host in $hosts; do on "$host" 'printf "#!/bin/sh\nexit 101\n" >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d'; done
-  refused connect --system etcd --ssh-config lab/ssh_config --environment test host-1 host-2 host-3
+  refused system-not-accepted connect --system etcd --ssh-config lab/ssh_config --environment test host-1 host-2 host-3
   expect_output accept-system
   connect etcd --accept-system
   prepare_upgrade "$(packages etcd)"
-  refused upgrade --plan plan.yaml --yes
+  exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop 'wrong-version|limit-passed' '3\.4|restart'
   expect_equal "number of installations" "$(events install | wc -w)" 1
 }
@@ -183,7 +183,7 @@ case_not_restarted() {
 case_unsupported_path() {
   start_etcd
   cp "$deb" etcd-server_3.6.0-1_amd64.deb
-  refused plan --procedure etcd-upgrade --package etcd-server_3.6.0-1_amd64.deb -o plan.yaml
+  refused unsupported-path plan --procedure etcd-upgrade --package etcd-server_3.6.0-1_amd64.deb -o plan.yaml
   expect_output '3\.6\.0'
 }
 
@@ -196,8 +196,9 @@ case_not_ready() {
     'systemctl kill -s STOP etcd|systemctl kill -s CONT etcd' \
     'nft "add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c ip saddr 10.78.0.11-10.78.0.13 drop"|nft flush ruleset'; do
     on "$victim" "${fault%|*}"
-    ctl status && fail "the cluster is reported as healthy after: ${fault%|*}"
-    refused node reboot "host-$other" --yes
+    note "${fault%|*}"
+    exits 1 ctl status
+    refused gate-refused node reboot "host-$other" --yes
     expect_output "host-$victim"
     on "$victim" "${fault#*|}"
     await_healthy

@@ -112,9 +112,9 @@ case_power_cut_in_work() {
   lab off "$host"
   sleep 5
   lab on "$host"
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_stop job-lost "host-$host"
-  ctl run resume || true
+  refused not-offered run resume
   expect_equal "installations" "$(events install)" "$host"
   await_healthy
   ctl run retry
@@ -131,7 +131,7 @@ case_power_cut_of_bystander() {
   bystander=$(grep -vx -e "$first" -e "$leader" <<<"$hosts")
   await "the first member to be back" on "$first" 'curl -fsm 1 127.0.0.1:2379/version | grep server...3.5'
   lab off "$bystander"
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_stop 'checks-failed|gate-refused|gate-unknown' "host-$bystander"
   expect_equal "installations" "$(events install)" "$first"
   lab on "$bystander"
@@ -141,11 +141,11 @@ case_power_cut_of_bystander() {
 }
 
 case_full_disk() {
-  local host
+  local host status=0
   start_etcd
   host=$(followers | tail -n 1)
   on "$host" 'mkdir -p /var/lib/quorate; mount -t tmpfs -o size=2m,mode=700 tmpfs /var/lib/quorate'
-  refused package stage "$deb" --sha256 "$(sha256 "$deb")"
+  refused package-refused package stage "$deb" --sha256 "$(sha256 "$deb")"
   expect_output "host-$host"
   expect_output 'space|disk'
   on "$host" 'mount -o remount,size=400m /var/lib/quorate'
@@ -156,7 +156,9 @@ case_full_disk() {
   await "the installation on host-$host" grep -q install "$(host_file "$host" /var/log/trace)"
   on "$host" 'cat /dev/zero >/var/lib/quorate/filler 2>/dev/null || true; rm /run/hold-install'
   # The job may still finish. If it cannot be recorded, the run has to say why and must not repeat it.
-  if ! ctl_wait; then
+  ctl_wait || status=$?
+  if ((status != 0)); then
+    expect_equal "the exit status" "$status" 1
     expect_stop '.*' 'space|disk'
     expect_equal "installations on host-$host" "$(events install | grep -o "$host" | wc -l)" 1
     expect_unharmed
@@ -198,9 +200,9 @@ case_two_consoles() {
   ctl_start upgrade --plan plan.yaml --yes
   await_event install
   home=$folder/second
-  refused upgrade --plan second.yaml --yes
+  refused lease-held upgrade --plan second.yaml --yes
   expect_output 'lease|coordinat'
-  refused node reboot "host-$leader" --yes
+  refused gate-refused node reboot "host-$leader" --yes
   expect_equal "restarts by the second console" "$(events restart)" ""
   home=$first
   release install
@@ -241,7 +243,7 @@ case_host_key_changes_in_reboot() {
   await_event reboot
   on "$host" 'cd /etc/ssh; rm ssh_host_ed25519_key*; ssh-keygen -q -t ed25519 -N "" -f ssh_host_ed25519_key; rm /run/hold-reboot'
   local began=$SECONDS
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   ((SECONDS - began < 90)) || fail "the run waited instead of reporting the new key"
   expect_stop host-key-changed "host key of host-$host"
   ssh-keygen -q -R "10.78.0.1$host" -f lab/known_hosts

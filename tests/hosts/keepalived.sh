@@ -29,7 +29,7 @@ case_upgrade() {
 }
 
 expect_no_upgrade() { # pattern of the cause
-  refused upgrade --plan plan.yaml --yes
+  refused checks-failed upgrade --plan plan.yaml --yes
   expect_output "$1"
   expect_equal "installations" "$(events install)" ""
   [[ $(run_json 2>/dev/null | jq -r .phase) != paused ]] || ctl run cancel
@@ -41,7 +41,7 @@ case_unfit_pair() {
   on "$standby" 'echo 1 >/etc/keepalived/hold'
   await "the fault to be seen" is_unhealthy
   expect_no_upgrade "host-$standby"
-  refused node reboot "host-$owner" --yes
+  refused gate-refused node reboot "host-$owner" --yes
   on "$standby" 'echo 0 >/etc/keepalived/hold'
   await_healthy
 
@@ -58,7 +58,7 @@ case_unfit_pair() {
   note "a killed keepalived leaves the address behind"
   on "$owner" 'systemctl kill -s KILL keepalived'
   await "a second owner" on "$standby" 'ip address show | grep -F 10.78.0.100/'
-  ctl status && fail "two owners are reported as healthy"
+  exits 2 ctl status
   expect_output 'left the virtual address behind'
   expect_no_upgrade "host-$owner"
 }
@@ -70,7 +70,7 @@ case_cancel() {
   repack "$deb" "$folder/failing/${deb##*/}" "printf '#!/bin/sh\necho The preinst script gave up. >&2; exit 1\n' >DEBIAN/preinst; chmod 755 DEBIAN/preinst"
   stage "$folder"/failing/*.deb
   plan keepalived-upgrade --package "$folder"/failing/*.deb
-  refused upgrade --plan plan.yaml --yes
+  refused operation-failed upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'preinst script gave up|pre-installation script'
   expect_output 'keepalived is stopped'
   on "$standby" '! systemctl is-active keepalived' || fail "keepalived was not stopped for the installation"

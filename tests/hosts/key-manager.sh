@@ -51,7 +51,7 @@ expect_serving() { # version
   expect_nothing_owed
   expect_equal "Maximum processes" "$(sql "select value from settings where name = 'Maximum processes'")" 12
   expect_equal "the versions" "$(sql "select version from servers union select value from settings where name = 'schema'")" "$1"
-  expect_equal "the job that was running" "$(sql 'select state from jobs where id = 1')" done
+  expect_equal "the job that was running" "$(sql 'select state from jobs where id = 1')" 'done'
   on_each "$hosts" 'supervisorctl status'
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
   on_each '1 3' 'systemctl -q is-active nginx'
@@ -89,7 +89,7 @@ case_script_fails() {
   start_key_manager second-sshd --param oracle=true
   on 2 'touch /run/fail-upgrade'
   sql "update settings set value = '6.2.0' where name = 'licence'"
-  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'Cannot write the component settings'
   on 1 '! systemctl -q is-active nginx'
   on 2 'rm /run/fail-upgrade'
@@ -103,17 +103,17 @@ case_no_second_way() {
   start_key_manager console-access
   mv plan.yaml console.yaml
   plan key-manager-upgrade --package "$package" --backup-folder backups
-  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop '.*' 'No fallback SSH port'
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
-  ctl run cancel || true
+  cancel_failed_run
 
   stop_at='Back up the database' operate operator upgrade --plan console.yaml --yes "${warnings[@]}"
   on 2 'pkill -x ssh-server-g3'
-  keep_operating operator && fail "the run went on"
+  exits 1 keep_operating operator
   expect_stop '.*' 'service ssh-server-g3 start'
   on_each '2 3' 'service ssh-server-g3 start'
-  operate operator run cancel || true
+  operate operator run cancel
   expect_serving 6.2.0
 }
 

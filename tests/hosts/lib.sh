@@ -2,10 +2,11 @@
 # Shared by the tests on real hosts. A test script defines functions named case_NAME and ends with `run_case "$@"`.
 # Usage: SCRIPT QUORATECTL NAME. Set QUORATE_KEEP_LAB=1 to keep the hosts' disks and the console's home folder.
 # Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority.
+# shellcheck shell=bash
 set -euo pipefail
 
-readonly source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
-readonly lab_script=$source_dir/tests/lab/hosts.sh
+source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
+readonly source_dir lab_script=$source_dir/tests/lab/hosts.sh
 readonly patience=180 # seconds; generous, because the tests share the machine with others
 ssh_options=('Host *' '  KexAlgorithms curve25519-sha256') # the default key exchange costs far more processor time
 
@@ -95,16 +96,45 @@ repack() { # source target script
 
 # ---------------------------------------------------------------------------------------------------- quoratectl
 
+# Passes an exit status on. One that quoratectl never uses fails the case at its end, even if the caller ignores it or tries again.
+record_crash() { # status command
+  (($1 <= 3)) || echo "status $1 from quoratectl $2" >>"$folder/crashes"
+  return "$1"
+}
+expect_no_crash() { [[ ! -e $folder/crashes ]] || fail "$(<"$folder/crashes")"; }
+
+run_ctl() { lab in "$quoratectl" --home "$home" "$@" || record_crash $? "$*"; }
+
 # Runs quoratectl. Its output goes to the test's log and to the file $output.
 ctl() {
   local status=0
   note "quoratectl $*"
-  lab in "$quoratectl" --home "$home" "$@" >"$output" 2>&1 || status=$?
+  run_ctl "$@" >"$output" 2>&1 || status=$?
   grep -v 'B/s$\|bytes/s$' "$output" | cut -c 1-600 | tail -n 60 | sed 's/^/        /' || true
   return "$status"
 }
-ctl_json() { lab in "$quoratectl" --home "$home" --json "$@"; }
-refused() { ! ctl "$@" || fail "this should have been refused"; }
+ctl_json() { run_ctl --json "$@"; }
+
+exits() { # status command…
+  local actual=0
+  "${@:2}" || actual=$?
+  expect_equal "the exit status of '${*:2}'" "$actual" "$1"
+}
+
+# Prints the error codes in the log. The output does not name that of a paused run.
+codes_since() { # time
+  awk -v since="$1" '$1 >= since' "$home"/logs/quoratectl*.log | sed -nE 's/^[^[]* (error|gate): \[[^],]+, ([^],]+).*/\2/p' | sort -u
+}
+
+# quoratectl fails with this error code, and exits with 1. The command `status` exits with 3 after any error.
+refused() { # code arguments of quoratectl…
+  local since codes status=1
+  [[ ${*: -1} != status ]] || status=3
+  since=$(date -u +%FT%T.%3NZ)
+  exits "$status" ctl "${@:2}"
+  codes=$(codes_since "$since")
+  grep -qxF -- "$1" <<<"$codes" || fail "expected the error code $1, got '$(xargs <<<"$codes")'"
+}
 
 # Starts quoratectl in the background; $driver is its process ID.
 ctl_start() {
@@ -112,7 +142,7 @@ ctl_start() {
   "$lab_script" in "$folder/lab" "$quoratectl" --home "$home" "$@" >"$folder/driver.log" 2>&1 </dev/null &
   driver=$!
 }
-ctl_wait() {
+reap_driver() {
   local status=0
   wait "$driver" 2>/dev/null || status=$?
   driver=
@@ -120,14 +150,19 @@ ctl_wait() {
   cut -c 1-400 "$output" | sed 's/^/        /'
   return "$status"
 }
+ctl_wait() { reap_driver || record_crash $? "in the background"; }
 ctl_kill() {
   note "kill -9"
   kill -9 "$driver"
-  ctl_wait || true
+  exits 137 reap_driver
 }
 
 is_healthy() { ctl_json status | jq -e '[.nodes[].state] | unique == ["ready"]'; }
-is_unhealthy() { ! is_healthy; }
+is_unhealthy() {
+  local status=0
+  ctl_json status >"$folder/status.json" || status=$?
+  jq -ne --argjson status "$status" 'input.nodes | length > 0 and ($status > 0 or any(.state != "ready"))' "$folder/status.json"
+}
 await_healthy() { await "all nodes to be ready" is_healthy; }
 
 connect() { # system [options…]
@@ -177,7 +212,8 @@ keep_operating() { # function [number of the next guided step]
     [[ -n $id ]] || break
     step=$(run_json | jq --arg id "$id" '.stepList[] | select(.id == $id)')
     [[ ! $(jq -r .state <<<"$step") =~ done|skipped ]] || continue # announced twice, or dropped by a cancel
-    instructions=$(jq -r .instructions <<<"$step") link=$(jq -r .link <<<"$step") value= walks_away=
+    # shellcheck disable=SC2034 # the function reads $instructions
+    instructions=$(jq -r .instructions <<<"$step") link=$(jq -r .link <<<"$step") value='' walks_away=''
     note "operator: $(jq -r .title <<<"$step")"
     [[ -z $link ]] || lab in curl --noproxy '*' -ks -m 20 -o /dev/null "${lab_names[@]}" "$link" ||
       fail "the link $link leads nowhere"
@@ -228,7 +264,7 @@ expect_phase() { expect_equal "the run's phase" "$(run_json | jq -r .phase)" "$1
 
 # A run that is cancelled at a failed step ends as failed, so the command exits with 1.
 cancel_failed_run() {
-  refused run cancel
+  exits 1 ctl run cancel
   expect_phase failed
 }
 
@@ -245,6 +281,7 @@ expect_stop() { # pattern of the code, pattern of the cause
 }
 
 # The writer lost nothing, the rule held, and no more than the given number of hosts (default 1) were down at once.
+# shellcheck disable=SC2120 # the argument is optional
 expect_unharmed() {
   lab verdict || fail "a write was lost or the availability rule was broken"
   (($(jq .mostDown "$folder/lab/load.json") <= ${1:-1})) || fail "too many hosts were down at the same time"
@@ -275,6 +312,7 @@ enter_folder() { # quoratectl
   home=$folder/console
   output=$folder/output
   export LC_ALL=C.UTF-8 DBUS_SESSION_BUS_ADDRESS=disabled:
+  export ASAN_OPTIONS=${ASAN_OPTIONS:-}:exitcode=70 UBSAN_OPTIONS=${UBSAN_OPTIONS:-}:exitcode=70 # by default 1, like a refusal
   unset SSH_AUTH_SOCK
   trap clean_up EXIT
   trap 'exit 143' INT TERM
@@ -294,11 +332,13 @@ take_precedence() { # arguments of the script
 
 run_case() { # quoratectl name
   local reason
-  (($# == 2)) && declare -F "case_$2" >/dev/null ||
+  if (($# != 2)) || ! declare -F "case_$2" >/dev/null; then
     fail "usage: $0 QUORATECTL CASE, where CASE is one of: $(compgen -A function case_ | cut -c 6- | xargs)"
+  fi
   reason=$("$lab_script" check 2>&1) || missing "${reason#lab: }"
   [[ -n ${QUORATE_TEST_NO_PRECEDENCE:-} ]] || take_precedence "$@"
   enter_folder "$1"
   "case_$2"
+  expect_no_crash
   note "passed"
 }

@@ -49,7 +49,7 @@ upgrade() { operate operator upgrade --plan plan.yaml --yes --accept={users-cut-
 
 case_upgrade() {
   start_legacy 3
-  ! plan_upgrade 14.0.0 || fail "a version without replication was accepted"
+  refused unsupported-path plan --procedure mss-legacy-upgrade --param running-version=12.4.0 --param version=14.0.0 -o plan.yaml
   expect_output 14.0.0
   plan_upgrade 12.4.1
   upgrade
@@ -65,7 +65,7 @@ case_installer_fails() {
   on 2 'touch /run/fail-install'
   upgrade
   ctl run deny
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_phase paused
   on 2 'echo 12.4.0 >/MSSData/version; systemctl start nginx'
   operate operator run cancel
@@ -76,11 +76,11 @@ case_installer_fails() {
 # The operator forgets one certificate, so a test fails.
 case_replicate() {
   start_legacy 3 standalone
-  ctl cert trust "${addresses[@]}" --save fetched --yes || true
+  exits 1 ctl cert trust "${addresses[@]}" --save fetched --yes
   ctl plan --procedure mss-legacy-replicate -o plan.yaml
   forgets_import=3 operate operator upgrade --plan plan.yaml --yes --accept={no-lease,manual-steps}
   ctl run deny
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_phase paused
   import 1 3
   operate operator run resume

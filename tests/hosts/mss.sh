@@ -18,7 +18,9 @@ operator() { # title host
     Check*) if [[ $(on "$2" 'appliance-console updates') == 0 ]]; then value=no; else value=yes; fi ;;
     'Start SSH'*) on "$2" 'appliance-console start-ssh' ;;
     'Stop SSH'*) on "$2" 'appliance-console stop-ssh' ;;
-    Join*) told=$instructions && join_as_told || note "the join failed" ;;
+    Join*)
+      told=$instructions
+      join_as_told || note "the join failed" ;;
   esac
 }
 
@@ -65,11 +67,11 @@ case_linux_installer_fails() {
   plan_installer "${with_kubeconfig[@]}"
   on 2 'touch /run/fail-verify'
   on 3 'rm /etc/csp/vendor-key'
-  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'AppArmor'
   expect_equal "installations" "$(events install)" '1 2'
   on 2 'rm /run/fail-verify; cspctl verify; cspctl start; cspctl enable'
-  refused run confirm
+  refused operation-failed run confirm
   expect_stop operation-failed 'unknown key'
   on 3 'echo y | /var/lib/quorate/packages/*/install-mss-14.1.0.sh'
   ctl run confirm
@@ -90,7 +92,7 @@ case_vm_update() {
     sleep 20 # twice the stabilisation time; a run that goes on meanwhile is recorded as a violation
     on 2 'cspctl start; cspctl enable'
   ) &
-  operate operator run resume && fail "the run went on"
+  exits 1 operate operator run resume
   expect_stop operation-failed 'could not be scaled'
   on 1 'rm /run/fail-scale'
   operate operator run retry
@@ -109,13 +111,13 @@ join_node() { # linux|vm
   [[ $1 == vm ]] || with_kubeconfig=()
   connect_stand_in "mss-$1" "${with_kubeconfig[@]}" --accept-system
   ctl plan --procedure "mss-$1-join" --param new-node=host-1 -o plan.yaml
-  refused upgrade --plan plan.yaml --yes "${warnings[@]}"
+  refused operation-failed upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'already a member'
   cancel_failed_run
 
   ctl plan --procedure "mss-$1-join" --param new-node=host-2 -o plan.yaml
   on 2 'echo mss hacloud >/var/opt/opentext/csp/state/products'
-  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'does not list host-2 as Ready'
   on 2 'echo mss >/var/opt/opentext/csp/state/products'
   join_as_told
@@ -123,6 +125,7 @@ join_node() { # linux|vm
   operate operator run retry
   expect_vendor_order
   hosts=$(seq 2) home=$folder/second-console
+  # shellcheck disable=SC2317 # connect calls it
   is_healthy() { # two voters have none to spare, so the status is "at risk"
     { ctl_json status || (($? == 1)); } | jq -e '[.nodes[].state] == ["ready", "ready"]'
   }

@@ -39,20 +39,20 @@ case_unfit_cluster() {
   local other victim
   { read -r victim && read -r other; } < <(followers)
   note "a library is missing from the package"
-  refused package stage "${debs[0]}" --sha256 "$(sha256 "${debs[0]}")"
+  refused package-refused package stage "${debs[0]}" --sha256 "$(sha256 "${debs[0]}")"
   expect_output ydiff
 
   note "a replica is cut off from the primary"
   on "$victim" 'nft "add table ip t; add chain ip t c { type filter hook output priority 0; }; add rule ip t c ip daddr 10.78.0.11-10.78.0.13 tcp dport 5432 reject with tcp reset"'
   await "the replica to be reported" is_unhealthy
-  refused node reboot "host-$other" --yes
+  refused gate-refused node reboot "host-$other" --yes
   expect_output "host-$victim"
   on "$victim" 'nft flush ruleset'
   await_healthy
 
   note "an etcd member is down while its database is healthy"
   on "$victim" 'systemctl stop etcd'
-  refused node reboot "host-$other" --yes
+  refused gate-refused node reboot "host-$other" --yes
   expect_output "host-$victim"
   on "$victim" 'systemctl start etcd'
   expect_unharmed
@@ -67,7 +67,7 @@ case_switchover_refused() {
   await_event switchover
   on "$primary" 'nft "add table ip t; add chain ip t c { type filter hook output priority 0; }; add rule ip t c meta skuid postgres tcp dport 8008 reject with tcp reset"'
   release switchover
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_stop operation-failed 'Switchover failed|no good candidates'
   expect_equal "the primary" "$(lab leader)" "$primary"
   [[ " $(events install) " != *" $primary "* ]] || fail "the primary was upgraded"

@@ -70,7 +70,7 @@ case_template() {
   ctl upgrade --plan plan.yaml --yes
   expect_once_each restart
   on 1 'systemctl stop nginx'
-  refused node reboot host-2 --yes
+  refused gate-refused node reboot host-2 --yes
 }
 
 run_case "$@"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The Pulse Secure definition against its stand-ins.
-# shellcheck disable=SC2046
+# shellcheck disable=SC2046 # lists of options and hosts are split on purpose
 source "$(dirname "$0")/appliance.sh"
 
 start_gateways() { # hosts mode version [options of connect…]
@@ -98,7 +98,7 @@ case_vip_moved_after_planning() {
   stage_by_hand
   stage_by_hand
   guided 'is the passive node' click fail-over
-  ctl_wait && fail "the run went on"
+  exits 1 ctl_wait
   expect_stop operation-failed 'owns the VIP'
   cancel_failed_run
   expect_history export:2 stage:2 stage:1 fail-over:2
@@ -161,7 +161,7 @@ case_panes() {
   expect_json '.nodes[1].reason | test("disabled.*0x00001002")' status
   stand_in 2 '{"code": 200708}' >/dev/null
   await_healthy
-  ctl status || true
+  ctl status
   expect_output 'internal gateway'
 }
 

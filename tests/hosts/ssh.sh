@@ -29,9 +29,9 @@ case_oddities() {
   note "sudo with a password"
   lab run 1 chpasswd <<<"admin:$password"
   on 1 'echo "admin ALL=(ALL) ALL" >/etc/sudoers.d/admin; rm -r /var/lib/quorate'
-  refused status </dev/null
+  refused prompt-declined status </dev/null
   expect_output 'sudo|password'
-  refused --password-stdin status <<<wrong
+  refused prompt-declined --password-stdin status <<<wrong
   expect_output 'sudo|password'
   ctl --password-stdin package stage "$deb" --sha256 "$(sha256 "$deb")" <<<"$password"
   ctl --password-stdin backup take --backup-folder backups --yes <<<"$password"
@@ -42,7 +42,7 @@ case_oddities() {
   note "a changed host key"
   on 1 'cd /etc/ssh; rm ssh_host_ed25519_key*; ssh-keygen -q -t ed25519 -N "" -f ssh_host_ed25519_key; systemctl restart ssh'
   cp lab/known_hosts known_hosts.before
-  refused --password-stdin status <<<"$password"
+  refused host-key-changed --password-stdin status <<<"$password"
   expect_output 'host key of host-1 has changed'
   cmp lab/known_hosts known_hosts.before
 }
