@@ -38,7 +38,7 @@ case_online() {
   start_managers 2 $v10 $v11
   prepare online $v11
   fault 2 install
-  refused operation-failed upgrade --plan plan.yaml --yes
+  exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'migration failed'
   repair 2 install
   ctl run retry
@@ -72,10 +72,10 @@ case_single() {
   stage forged/*
   plan ciphertrust-single --package forged/* --backup-folder backups
   fault 1 backup
-  refused operation-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  exits 1 ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
   expect_stop operation-failed 'backup failed'
   repair 1 backup
-  refused operation-failed run retry
+  exits 1 ctl run retry
   expect_stop operation-failed 'signature'
   cancel_failed_run
   expect_version $v8
@@ -97,7 +97,7 @@ case_single() {
 case_more_space_for_a_new_database() {
   start_managers 1 2.15.0+12000 2.16.0+12500
   prepare single 2.16.0+12500
-  refused operation-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  exits 1 ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
   expect_stop operation-failed 'needs 35000 MB'
   expect_history backup:1 backup-key:1
 }
@@ -109,7 +109,7 @@ case_downgrade() {
   refused warnings-not-accepted upgrade --plan plan.yaml --yes
   expect_output 'erases all keys'
   fault 1 install
-  refused operation-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node downgrade manual-steps)
+  exits 1 ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node downgrade manual-steps)
   expect_stop operation-failed 'migration failed'
   repair 1 install
   ctl_start run retry

@@ -121,7 +121,7 @@ case_dead_service() {
   refused package-not-newer plan --procedure etcd-upgrade --package "$(packages etcd-old)" -o plan.yaml
   cp "$(packages etcd-old)" etcd-server_3.5.99-1_amd64.deb
   prepare_upgrade etcd-server_3.5.99-1_amd64.deb
-  refused operation-failed upgrade --plan plan.yaml --yes
+  exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'cannot be downgraded'
   expect_equal "number of installations" "$(events install | wc -w)" 1
   expect_unharmed
@@ -136,7 +136,7 @@ case_half_installed() {
   expect_output libmissing1
   repack "$deb" "$folder/failing/${deb##*/}" "sed -i '1a echo The postinst script gave up. >\&2; exit 1' DEBIAN/postinst"
   prepare_upgrade "$folder"/failing/*.deb
-  refused operation-failed upgrade --plan plan.yaml --yes
+  exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'postinst script gave up|post-installation script'
   local host
   host=$(events install)
@@ -146,7 +146,7 @@ case_half_installed() {
   cancel_failed_run
   # A rolling restart must not upgrade that member by surprise.
   plan etcd-restart --nodes "host-$host"
-  refused operation-failed upgrade --plan plan.yaml --yes
+  exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'restart would change the version'
   expect_etcd_version 3.4
   expect_unharmed

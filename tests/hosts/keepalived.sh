@@ -70,7 +70,7 @@ case_cancel() {
   repack "$deb" "$folder/failing/${deb##*/}" "printf '#!/bin/sh\necho The preinst script gave up. >&2; exit 1\n' >DEBIAN/preinst; chmod 755 DEBIAN/preinst"
   stage "$folder"/failing/*.deb
   plan keepalived-upgrade --package "$folder"/failing/*.deb
-  refused operation-failed upgrade --plan plan.yaml --yes
+  exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop operation-failed 'preinst script gave up|pre-installation script'
   expect_output 'keepalived is stopped'
   on "$standby" '! systemctl is-active keepalived' || fail "keepalived was not stopped for the installation"

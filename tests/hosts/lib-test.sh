@@ -17,10 +17,7 @@ rejects "got '0'" refused run-unknown run list
 rejects "got '2'" refused run-unknown run show --no-such-option
 expect_no_crash
 
-# The code of an earlier command does not count.
-quoratectl=false rejects 'expected the error code' refused run-unknown run show
-
-# This program logs the right code, and then dies.
+# This program prints the right code, and then dies.
 printf '#!/bin/sh\n"%s" "$@"\nkill -KILL $$\n' "$quoratectl" >crashing
 chmod +x crashing
 quoratectl=$folder/crashing

@@ -121,19 +121,12 @@ exits() { # status command…
   expect_equal "the exit status of '${*:2}'" "$actual" "$1"
 }
 
-# Prints the error codes in the log. The output does not name that of a paused run.
-codes_since() { # time
-  awk -v since="$1" '$1 >= since' "$home"/logs/quoratectl*.log | sed -nE 's/^[^[]* (error|gate): \[[^],]+, ([^],]+).*/\2/p' | sort -u
-}
-
-# quoratectl fails with this error code, and exits with 1. The command `status` exits with 3 after any error.
+# quoratectl prints this error code and exits with 1, or with 3 if the command is `status`. For a run that stops, see expect_stop.
 refused() { # code arguments of quoratectl…
-  local since codes status=1
+  local status=1
   [[ ${*: -1} != status ]] || status=3
-  since=$(date -u +%FT%T.%3NZ)
   exits "$status" ctl "${@:2}"
-  codes=$(codes_since "$since")
-  grep -qxF -- "$1" <<<"$codes" || fail "expected the error code $1, got '$(xargs <<<"$codes")'"
+  grep -qF -- "($1)" "$output" || fail "expected the error code $1"
 }
 
 # Starts quoratectl in the background; $driver is its process ID.

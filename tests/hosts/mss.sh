@@ -71,7 +71,7 @@ case_linux_installer_fails() {
   expect_stop operation-failed 'AppArmor'
   expect_equal "installations" "$(events install)" '1 2'
   on 2 'rm /run/fail-verify; cspctl verify; cspctl start; cspctl enable'
-  refused operation-failed run confirm
+  exits 1 ctl run confirm
   expect_stop operation-failed 'unknown key'
   on 3 'echo y | /var/lib/quorate/packages/*/install-mss-14.1.0.sh'
   ctl run confirm
@@ -111,7 +111,7 @@ join_node() { # linux|vm
   [[ $1 == vm ]] || with_kubeconfig=()
   connect_stand_in "mss-$1" "${with_kubeconfig[@]}" --accept-system
   ctl plan --procedure "mss-$1-join" --param new-node=host-1 -o plan.yaml
-  refused operation-failed upgrade --plan plan.yaml --yes "${warnings[@]}"
+  exits 1 ctl upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'already a member'
   cancel_failed_run
 
