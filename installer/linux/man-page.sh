@@ -20,7 +20,7 @@ case $name in
   *) purpose='run a practice cluster on this computer' ;;
 esac
 page=$(
-  printf '.TH %s 1 "" "Quorate %s"\n.SH NAME\n%s \\- %s\n' "$(echo "$name" | tr a-z A-Z)" "$2" "$name" "$purpose"
+  printf '.TH %s 1 "" "Quorate %s"\n.SH NAME\n%s \\- %s\n' "$(echo "$name" | tr '[:lower:]' '[:upper:]')" "$2" "$name" "$purpose"
   verbatim '.SH DESCRIPTION' "$name" --help
   if [ "$name" = quoratectl ]; then
     echo '.SH COMMANDS'

@@ -15,7 +15,7 @@ cpack --config "$build/CPackConfig.cmake"
 rm -rf "$build/files"
 cmake --install "$build" --strip --prefix "$build/files" >/dev/null
 find "$build/files" -mindepth 1 -depth \( -type d -printf 'RMDir "$INSTDIR/%P"\n' -o -printf 'Delete "$INSTDIR/%P"\n' \) |
-  tr / '\\' >"$build/removals.nsh"
+  tr / "\\\\" >"$build/removals.nsh"
 version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$build/CMakeCache.txt")
 makensis -V2 -INPUTCHARSET UTF8 -DVERSION="$version" -DFILES="$build/files" -DREMOVALS="$build/removals.nsh" \
   -DOUTPUT="$build/packages/quorate-$version-windows-x64-setup.exe" installer/windows/quorate.nsi

@@ -4,10 +4,12 @@
 # Qt, QtKeychain and libpq become DLLs; everything else is static. A package is rebuilt when its function below changes.
 set -euo pipefail
 
-readonly here=$(dirname "$(readlink -f "$0")")
+here=$(dirname "$(readlink -f "$0")")
+readonly here
 readonly cache=${QUORATE_WINDOWS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorate-windows}
 readonly prefix=$cache/prefix target=x86_64-w64-mingw32
-export CC=$target-gcc-posix CXX=$target-g++-posix MAKEFLAGS=-j$(nproc)
+MAKEFLAGS=-j$(nproc)
+export CC=$target-gcc-posix CXX=$target-g++-posix MAKEFLAGS
 
 with_cmake() { # options…
   cmake -S . -B cross -G Ninja --toolchain "$here/mingw.cmake" -DCMAKE_BUILD_TYPE=Release -DCMAKE_FIND_ROOT_PATH="$prefix" \

@@ -5,6 +5,7 @@
 #              file, which also works on a full disk.
 #   output     what the job printed. At 4 MiB it becomes output.previous; the very first part stays as output.first.
 # Its variables start with q_, which those of a definition cannot.
+# shellcheck shell=sh disable=SC2154 # variables.sh sets the rest
 q_job=$1
 cd "$q_job" && ln -s "$2:$$" claim || exit
 flush() { sync "$q_job" "$q_job/.." "$q_job/../.." 2>/dev/null || sync; }
@@ -16,6 +17,7 @@ export PATH QUORATE_DIR HOME
 umask 022
 
 perform() {
+  # shellcheck source=/dev/null
   . "$q_job/variables.sh"
   cd / || return
   if [ -n "$q_staged" ] && ! (cd "$q_staged" && sha256sum -c .sha256sums); then

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The functions that Quorate defines in each shell that it holds on a node. POSIX sh only; nothing is installed.
 # A function that refuses prints one word first, which core/platform/described turns into an error.
+# shellcheck shell=sh
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 LC_ALL=C
 if [ "$(id -u)" = 0 ]; then
@@ -58,7 +59,7 @@ q_read_lease() {
   { read -r q_now _ </proc/uptime; } 2>/dev/null || q_now=$(date +%s)
   q_now=${q_now%.*}
   { { read -r q_of_boot q_since q_until && read -r q_owner && read -r q_note; } <"$q_lease_dir/lease"; } 2>/dev/null &&
-    [ "$q_of_boot" = "$q_boot" ] || q_owner= q_until=0
+    [ "$q_of_boot" = "$q_boot" ] || q_owner='' q_until=0
 }
 
 q_print_lease() { # WORD

@@ -7,7 +7,8 @@ source "$(dirname "$0")/../hosts/lib.sh"
 readonly rounds=${QUORATE_BENCH_ROUNDS:-3}
 readonly many_hosts=${QUORATE_BENCH_HOSTS:-50}
 readonly mebibytes=${QUORATE_BENCH_MIB:-1024}
-readonly rows=$(readlink -m "${QUORATE_BENCH_ROWS:-/dev/null}")
+rows=$(readlink -m "${QUORATE_BENCH_ROWS:-/dev/null}")
+readonly rows
 ssh_options=() # OpenSSH's defaults
 declare -A series
 
@@ -81,6 +82,7 @@ upgrade_with_quorate() {
 }
 
 upgrade_with_ansible() {
+  # shellcheck disable=SC2086 # one name for each host
   run_ansible '-o ControlMaster=auto -o ControlPersist=60s' ansible-playbook -i "$(printf 'host-%s,' $order)" \
     -e "package=$deb snapshot=$folder/snapshot.db leader=host-$leader successor=$successor" \
     "$source_dir/tests/bench/hosts-playbook.yaml"
@@ -134,6 +136,7 @@ compare_status() { # Ansible's command
   size=$(wc -w <<<"$hosts")
   for ((round = 0; round < 2 * rounds + 1; ++round)); do
     measure "status-$size" ctl_json status
+    # shellcheck disable=SC2086 # one name for each host
     measure "ansible-$size" run_ansible '-o ControlMaster=no' ansible all -i "$(printf 'host-%s,' $hosts)" -m command -a "$1"
   done
   compare "\`status\` of $size hosts from cold, against \`ansible -m command\`" "status-$size" "ansible-$size" ≤ 0.5

@@ -4,8 +4,9 @@
 # removed. Usage: deb.sh FILE.deb [FOLDER for the pictures]. It needs root.
 set -euo pipefail
 
-readonly deb=$(readlink -f "$1") pictures=${2:-}
-readonly work=$(mktemp -d)
+deb=$(readlink -f "$1")
+work=$(mktemp -d)
+readonly deb work pictures=${2:-}
 readonly root=$work/root
 trap 'rm -rf --one-file-system "$work"' EXIT
 chmod 755 "$work"

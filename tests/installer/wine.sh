@@ -4,9 +4,12 @@
 # Usage: wine.sh BUILD [CHECK…]   The checks are the functions check_* below; by default all of them. `ssh` needs root.
 set -euo pipefail
 
-readonly here=$(dirname "$(readlink -f "$0")") build=$(readlink -f "$1")
+here=$(dirname "$(readlink -f "$0")")
+build=$(readlink -f "$1")
+readonly here build
 shift
-readonly results=$build/wine work=$(mktemp -d)
+work=$(mktemp -d)
+readonly results=$build/wine work
 export WINEPREFIX=$work/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree=;mshtml=;winedbg.exe=' LC_ALL=C.UTF-8 WINEPATH='C:\Prögram Files\Quorate'
 readonly installed="$WINEPREFIX/drive_c/Prögram Files/Quorate" data="$WINEPREFIX/drive_c/Jörg's données 数据"
 
@@ -15,6 +18,7 @@ stop_programs() {
   [[ ! -d $work/lab ]] || "$here/../lab/hosts.sh" down "$work/lab" || true
   wineserver -k || true
   local file
+  # shellcheck disable=SC2013 # these paths have no spaces
   for file in $(grep -lsz "^WINEPREFIX=$WINEPREFIX\$" /proc/[0-9]*/environ); do
     kill -KILL "${file//[^0-9]/}" 2>/dev/null || true
   done
@@ -43,6 +47,7 @@ check_unit() {
   filter=-$(sed 's/#.*//' "$here/not-on-windows.txt" | tr -s ' \n' :)
   cp "$(sed -n 's/^Qt6_DIR:PATH=//p' "$build/CMakeCache.txt")/../../../bin/Qt6Test.dll" "$installed"
   cd "$WINEPREFIX/drive_c" # GoogleTest cannot restart itself in a folder with Chinese letters
+  # shellcheck disable=SC2013 # names have no spaces
   for name in $(awk '$2 == "unit" { print $1 }' "$build/generated/tests.txt"); do
     cp "$build/tests/$name.exe" "$installed"
     QUORATE_SOURCE_DIR=Z:$here/../.. QUORATE_BINARY_DIR=Z:$build QUORATE_TEST_SLOWNESS=3 WINEQT_PLUGIN_PATH=Z:$build/files \
@@ -138,7 +143,8 @@ check_ssh() {
 mkdir -p "$results"
 env -u WINEPREFIX Xvfb -displayfd 3 -screen 0 1366x900x24 -nolisten tcp 3>"$work/display" 2>/dev/null &
 wait_for test -s "$work/display"
-export DISPLAY=:$(<"$work/display")
+DISPLAY=:$(<"$work/display")
+export DISPLAY
 wine winecfg -v win10 2>/dev/null
 for font in 'Segoe UI' 'MS Shell Dlg' 'MS Shell Dlg 2' Tahoma; do
   wine reg add 'HKCU\Software\Wine\Fonts\Replacements' /v "$font" /d Inter >/dev/null

@@ -43,7 +43,7 @@ def attempt(function, *arguments):
     """Returns None if the call fails, as any call to a cluster under test may."""
     try:
         return function(*arguments)
-    except Exception:
+    except Exception:  # noqa: BLE001 - a host that is down fails in a different way for each client library
         return None
 
 
@@ -178,7 +178,7 @@ class Load:
             number += 1
             try:
                 self.system.write(hosts[turn % len(hosts)], number)
-            except Exception:
+            except Exception:  # noqa: BLE001 - whatever the failure, the write was not acknowledged
                 turn += 1
                 continue
             self.acknowledged.add(number)

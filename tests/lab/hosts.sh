@@ -7,10 +7,10 @@ set -euo pipefail
 self=$(readlink -f "$0")
 here=${self%/*}
 cache=${QUORATE_LAB_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorate-lab}
-for part in common host-image host-machine host-systems; do
-  # shellcheck source=/dev/null
-  source "$here/lib/$part.sh"
-done
+source "$here/lib/common.sh"
+source "$here/lib/host-image.sh"
+source "$here/lib/host-machine.sh"
+source "$here/lib/host-systems.sh"
 
 usage() {
   cat <<'HELP'

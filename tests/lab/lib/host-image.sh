@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The root file system that all lab hosts share, and the packages that tests upgrade to. Sourced by hosts.sh.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 # Increase a number when its recipe changes, so that an old cache is not used.
 readonly root=$cache/hosts-root-r2

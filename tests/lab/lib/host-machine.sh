@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Power, network and disks of lab hosts. Sourced by hosts.sh; $dir is the lab's folder and $lab its network namespace.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 # A host must not set the machine's clock or touch the modules, devices and log of its kernel.
 readonly dropped_capabilities=-sys_time,-sys_module,-sys_rawio,-syslog,-wake_alarm,-mknod
 
 all_hosts() { seq "$hosts"; }
 host_address() { echo "10.78.0.$((10 + $1))"; }
-require_host() { [[ $1 =~ ^[0-9]+$ ]] && (($1 >= 1 && $1 <= hosts)) || die "there is no host '$1'"; }
+require_host() { [[ $1 =~ ^[0-9]+$ && $1 -ge 1 && $1 -le $hosts ]] || die "there is no host '$1'"; }
 own_cgroup() { echo "$(findmnt -nf -t cgroup2 -o TARGET)$(sed -n 's/^0:://p' /proc/self/cgroup)"; }
 
 await() { # seconds what command…
@@ -80,7 +81,7 @@ verb_machine() { # host
 verb_boot() { # host
   local place=$dir/host-$1 device
   mount -t overlay overlay -o "lowerdir=$root,upperdir=$place/upper,workdir=$place/work" "$place/merged"
-  cd "$place/merged"
+  cd "$place/merged" || exit
   mount -t proc proc proc
   mount --bind proc/sys proc/sys
   mount --bind proc/sys/net proc/sys/net
@@ -165,14 +166,14 @@ verb_unplug() { ip -n "$lab" link set "v$1" down; }
 verb_mend() { ip -n "$lab" link set "v$1" master br0 up; }
 
 verb_up() {
-  local count=3 owner= i
+  local count=3 owner='' i
   while (($# > 0)); do
     case $1 in
       --owner) owner=$2; shift 2 ;;
       *) count=$1; shift ;;
     esac
   done
-  [[ $count =~ ^[1-9][0-9]?$ ]] && ((count <= 80)) || die "the number of hosts must be between 1 and 80, not '$count'"
+  [[ $count =~ ^[1-9][0-9]?$ && $count -le 80 ]] || die "the number of hosts must be between 1 and 80, not '$count'"
   [[ ! -e /run/netns/$lab ]] || die "the lab in $dir is already up"
   verb_build
   umask 022

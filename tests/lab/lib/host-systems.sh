@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Sets up etcd, keepalived and Patroni on lab hosts, and puts them under load. Sourced by hosts.sh.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 readonly virtual_address=10.78.0.100
 
@@ -7,7 +8,7 @@ write_file() { verb_run "$1" tee "$2" >/dev/null; } # host path; the text is on 
 lab_get() { nsenter --net="/run/netns/$lab" curl --noproxy '*' -fsS -m 2 "$1"; }
 
 start_etcd_member() { # host
-  local address members= i
+  local address members='' i
   address=$(host_address "$1")
   for i in $(all_hosts); do members+=,host-$i=http://$(host_address "$i"):2380; done
   write_file "$1" /etc/default/etcd <<CONFIG
@@ -91,7 +92,7 @@ setup_keepalived() {
 }
 
 start_patroni_member() { # host
-  local address members= i
+  local address members='' i
   address=$(host_address "$1")
   for i in $(all_hosts); do members+=,$(host_address "$i"):2379; done
   write_file "$1" /etc/patroni/config.yml <<CONFIG

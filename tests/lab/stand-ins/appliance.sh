@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Starts a stand-in that is built on appliance.py as a systemd service behind nginx. Sourced by its setup.sh.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 start_appliance() { # host unit program; the initial state is on standard input
   verb_run "$1" mkdir -p /var/lib/stand-in </dev/null

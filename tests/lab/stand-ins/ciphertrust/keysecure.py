@@ -6,8 +6,22 @@ import time
 import uuid
 from pathlib import Path
 
-from appliance import (HOST, Json, Refusal, Reply, Request, call_peer, has_fault, later, notice, route, serve, state,
-                       trace, update)
+from appliance import (
+    HOST,
+    Json,
+    Refusal,
+    Reply,
+    Request,
+    call_peer,
+    has_fault,
+    later,
+    notice,
+    route,
+    serve,
+    state,
+    trace,
+    update,
+)
 
 TOKEN_SECONDS = 20  # although the answer promises 300, so that clients meet a 401
 PAGE_MAX = 10
@@ -71,9 +85,9 @@ def admit(request: Request) -> None:
         raise Refusal(502, "<html><body>Bad gateway</body></html>\n")
     if time.time() < state.get("locked_until", 0):
         raise refuse(500, "InternalServerError", "the database is locked")
-    if request.path.rstrip("/") != "/api/v1/auth/tokens":
-        if tokens.get(request.authorization.removeprefix("Bearer "), 0) < time.monotonic():
-            raise refuse(401, "UnauthorizedAccess", "the token has expired")
+    signs_in = request.path.rstrip("/") == "/api/v1/auth/tokens"
+    if not signs_in and tokens.get(request.authorization.removeprefix("Bearer "), 0) < time.monotonic():
+        raise refuse(401, "UnauthorizedAccess", "the token has expired")
 
 
 @route("POST", "/api/v1/auth/tokens/?")

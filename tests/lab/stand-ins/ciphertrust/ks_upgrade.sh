@@ -7,7 +7,7 @@ die() { echo "$*" >&2; exit 1; }
 tell() { curl -sS --fail-with-body -d "$2" "127.0.0.1:5432/stand-in/$1"; }
 log() { echo "$(date '+%F %H:%m:%S%z'): $*"; } # the month in place of the minutes, as in the real log
 
-file= override=
+file='' override=''
 while getopts f:o option; do
   case $option in
     f) file=$OPTARG ;;

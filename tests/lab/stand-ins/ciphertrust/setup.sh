@@ -2,12 +2,12 @@
 # hosts.sh setup DIR ciphertrust VERSION [ARCHIVE-VERSION…]
 # Makes the hosts one cluster of stand-ins for CipherTrust Manager, or a single host an unclustered one. The API account is
 # admin, with the password in DIR/password. Signed archives are written to DIR/archives.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 source "$stand_in/../appliance.sh"
 
 readonly api_password='lab "pass\word'
 
 make_archives() { # versions…
-  local version
   mkdir -p "$dir/archives"
   # shellcheck disable=SC2016
   verb_run 1 sh -ec '

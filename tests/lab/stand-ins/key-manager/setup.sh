@@ -3,6 +3,7 @@
 # host-1 is a front end and holds the database, host-2 is a back end, and host-3 is both. On the back ends, an sshd named
 # ssh-server-g3 plays the Tectia SSH Server. With the argument `second-sshd`, they also run OpenSSH on port 2222.
 # The upgrade package is left in DIR/sshmgr-7.0.0-118.x86_64.tar.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 is_front_end() { (($1 != 2)); }
 is_back_end() { (($1 != 1)); }

@@ -2,6 +2,7 @@
 # A stand-in for Management and Security Server 12.4: nginx serves /mss/ over HTTPS, and the command `webstation` plays the
 # pages on which an administrator clicks. There is no SSH. host-1 is the master and the others are its slaves; with the
 # argument `standalone`, replication is not set up and no server trusts another.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 start_server() { # host
   issue_certificate "$1" /etc/nginx

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Shared by the commands of the stand-in for MSS. A step out of the vendor's order is recorded as a violation.
+# shellcheck shell=bash
 self=$(uname -n)
 state=/var/opt/opentext/csp/state
 

@@ -3,11 +3,12 @@
 # A stand-in for the Linux installer of MSS; the package is appended in base64. The real one's exit status after a failed
 # verification is not documented, so this one makes the least helpful choice and exits with 0.
 set -eu
+# shellcheck source=functions.sh
 . /opt/stand-in/functions.sh
 ((EUID == 0)) || refuse "Run the installer as root."
 if [[ ! -e /etc/csp/vendor-key ]]; then
   printf 'The package is signed by an unknown key. Import it? [y/N] '
-  read -r answer && [[ $answer == y ]] || refuse "The key was not imported."
+  { read -r answer && [[ $answer == y ]]; } || refuse "The key was not imported."
   touch /etc/csp/vendor-key
 fi
 begin_change install

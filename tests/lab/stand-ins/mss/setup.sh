@@ -3,6 +3,7 @@
 # kubelet and no controller: node-status.py reports the nodes' state in their place, and no pod runs.
 # Arguments: `linux` or `vm` (an appliance: SSH is off, root may log in), then how many hosts are members (default all).
 # The other hosts are clusters of one. DIR gets a kubeconfig and the installer install-mss-14.1.0.sh.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 kubeconfig() { # address
   cat <<CONFIG
@@ -46,7 +47,7 @@ SCRIPT
 }
 
 write_units() { # host
-  local address members= i
+  local address members='' i
   address=$(host_address "$1")
   for i in $(if (($1 <= size)); then seq "$size"; else echo "$1"; fi); do members+=,host-$i=http://$(host_address "$i"):2380; done
   echo "ETCD_INITIAL_CLUSTER=${members#,}" | write_file "$1" /etc/csp/cluster

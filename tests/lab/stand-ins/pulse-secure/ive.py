@@ -12,8 +12,22 @@ import time
 import uuid
 import zipfile
 
-from appliance import (HOST, Json, Refusal, Reply, Request, call_peer, has_fault, later, notice, route, serve, state,
-                       trace, update)
+from appliance import (
+    HOST,
+    Json,
+    Refusal,
+    Reply,
+    Request,
+    call_peer,
+    has_fault,
+    later,
+    notice,
+    route,
+    serve,
+    state,
+    trace,
+    update,
+)
 
 KEY_SECONDS = 20
 PAGE_MAX = 200
@@ -55,9 +69,10 @@ def admit(request: Request) -> None:
         return
     if numbers(state["version"]) < [9]:
         raise Refusal(404, "<html><body>The page could not be found.</body></html>\n")
-    if request.path not in ("/api/v1/auth", "/api/v1/realm_auth"):
-        if keys.get(credentials(request)[0], 0) < time.monotonic() or credentials(request)[1:] != [""]:
-            raise Refusal(403, b"")
+    if request.path in ("/api/v1/auth", "/api/v1/realm_auth"):
+        return
+    if keys.get(credentials(request)[0], 0) < time.monotonic() or credentials(request)[1:] != [""]:
+        raise Refusal(403, b"")
 
 
 def issue_key(request: Request) -> Reply:

@@ -2,6 +2,7 @@
 # hosts.sh setup DIR pulse-secure active-passive|active-active VERSION
 # Makes the hosts one cluster of stand-ins for Pulse Secure, without SSH. Host 1 owns the VIP of an active/passive pair, and the
 # last host is the cluster's leader. The administrator is admin, with the password in DIR/password.
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 source "$stand_in/../appliance.sh"
 
 readonly api_password='lab:pass word'
