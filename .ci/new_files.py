@@ -1,26 +1,36 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the C++ files that were created after the commit BASE. A moved file is not new.
+"""Checks the files that were created after the commit BASE. A moved file is not new.
 
-new_files.py tidy BUILD [FILE…]   run clang-tidy on them, or on the given files
-new_files.py warnings LOG         fail if the build log has a compiler warning about one of them
+new_files.py scripts                     run ShellCheck, ruff and mypy on them
+new_files.py tidy BUILD [--deep|FILE…]   run clang-tidy on those that the change can affect, on all, or on the given files
+new_files.py compile BUILD               check with g++ the product sources that the change can affect
+new_files.py warnings LOG                fail if the build log has a compiler warning about one of them
+new_files.py changed                     list the files of the change
+new_files.py passed                      record that CI has passed on this commit
+
+The change is what differs from the last commit that passed CI on this machine, or else from the latest release.
 """
+import functools
 import hashlib
 import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
 from pathlib import Path
 
 BASE = "63e04a1"
+RELEASE = "04b68de4"
 ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
-BATCH_SIZE = 12
+PASSED = CACHE / "passed"
+BATCH_SIZE = 24
 OTHER_SYSTEMS = {f"core/os/{name}.cpp" for name in ("NativeRoots", "Windows", "WindowsConsole", "WindowsFiles")}
 OTHER_SYSTEMS.add("tests/installer/StandInSsh.cpp")
 
@@ -29,12 +39,28 @@ def output(*command: str) -> str:
     return subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def new_files() -> list[str]:
+def differing(*options: str) -> list[str]:
     if output("git", "rev-parse", "--is-shallow-repository").strip() == "true":
         output("git", "fetch", "--unshallow")
-    added = output("git", "diff", "--name-only", "--diff-filter=A", "-M30%", "-l0", BASE)
-    untracked = output("git", "ls-files", "--others", "--exclude-standard")
-    return sorted(name for name in (added + untracked).splitlines() if name.endswith((".cpp", ".h")))
+    tracked = output("git", "diff", "--name-only", *options)
+    return sorted((tracked + output("git", "ls-files", "--others", "--exclude-standard")).splitlines())
+
+
+@functools.cache
+def new_files(*endings: str) -> list[str]:
+    return [name for name in differing("--diff-filter=A", "-M30%", "-l0", BASE) if name.endswith(endings)]
+
+
+def changed() -> list[str]:
+    last = PASSED.read_text().strip() if PASSED.exists() else RELEASE
+    known = subprocess.run(["git", "merge-base", "--is-ancestor", last, "HEAD"], cwd=ROOT, check=False, capture_output=True)
+    return differing("--no-renames", last if known.returncode == 0 else RELEASE)
+
+
+def record_pass() -> None:
+    if not differing("HEAD"):
+        CACHE.mkdir(parents=True, exist_ok=True)
+        PASSED.write_text(output("git", "rev-parse", "HEAD"))
 
 
 def compile_flags(build: Path) -> dict[str, list[str]]:
@@ -46,97 +72,158 @@ def compile_flags(build: Path) -> dict[str, list[str]]:
     return flags
 
 
-def inputs_of(name: str, flags: list[str]) -> list[str]:
-    """The file and the headers of this project that it includes."""
-    rule = output("clang++", "-MM", *flags, name)
-    return sorted({os.path.relpath(ROOT / word, ROOT) for word in shlex.split(rule.replace("\\\n", ""))[1:]})
+@functools.cache
+def includes_of(name: str) -> list[str]:
+    return [each for each in re.findall(r'#include "([^"]+)"', (ROOT / name).read_text()) if (ROOT / each).exists()]
 
 
-@dataclass
-class Linter:
-    build: Path
-    checked: list[str]  # findings in these headers count
-    flags: dict[str, list[str]]
-    inputs: dict[str, list[str]]
-    version: str
+@functools.cache
+def inputs_of(name: str) -> list[str]:
+    """The file and the headers of this project that it includes. They are always named from the root."""
+    found = [name]
+    for each in found:
+        found += [header for header in includes_of(each) if header not in found]
+    return sorted(found)
 
-    def command(self, names: list[str], source: str) -> list[str]:
-        headers = sorted({each for name in names for each in self.inputs[name] if each in self.checked})
-        options = ["--quiet", f"--header-filter=({'|'.join(map(re.escape, headers))})$"]
-        if source.endswith(".h"):  # it is compiled as if it were a source
-            options.insert(0, "--checks=-clang-diagnostic-pragma-once-outside-header,-clang-diagnostic-unused-const-variable")
-        return ["clang-tidy", *options, source, "--", *self.flags[names[0]]]
 
-    def record_of(self, name: str) -> Path:
-        """A pass is remembered by the content of all inputs."""
-        key = hashlib.sha256((self.version + shlex.join(self.command([name], name)).replace(str(ROOT), "")).encode())
-        for each in [".clang-tidy", *self.inputs[name]]:
+def affected(names: list[str]) -> list[str]:
+    change = set(changed())
+    if any(each in (".clang-tidy", ".ci/new_files.py", "CMakePresets.json") or each.startswith("cmake/") for each in change):
+        return names
+    return [name for name in names if change.intersection(inputs_of(name))]
+
+
+def run(command: list[str]) -> tuple[bool, str]:
+    result = subprocess.run(command, cwd=ROOT, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    return result.returncode == 0, result.stdout
+
+
+def check_in_batches(tool: str, flags: dict[str, list[str]], check: Callable[[list[str]], str]) -> bool:
+    """`check` returns its findings. The sources of a target are checked together, because two thirds of the time go into Qt's
+    headers. A pass is remembered by the content of all inputs."""
+
+    def record_of(name: str) -> Path:
+        key = hashlib.sha256((tool + shlex.join([name, *flags[name]]).replace(str(ROOT), "")).encode())
+        for each in inputs_of(name):
             key.update((ROOT / each).read_bytes())
         return CACHE / key.hexdigest()
 
-    def check(self, names: list[str]) -> list[str]:
-        """Returns the files that fail. Sources are joined, because two thirds of the time go into Qt's headers."""
-        records = [self.record_of(name) for name in names]
-        with tempfile.NamedTemporaryFile(dir=self.build.resolve(), suffix=".cpp") as joined:
-            joined.write(b"".join((ROOT / name).read_bytes() for name in names))
-            joined.flush()
-            command = self.command(names, joined.name if len(names) > 1 else names[0])
-            result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        if result.returncode == 0:
+    def failures(names: list[str]) -> list[str]:
+        records = [record_of(name) for name in names]
+        findings = check(names)
+        if not findings:
             for record in records:
                 record.touch()
             return []
-        if len(names) > 1:  # the joining may be the cause, so only a file that fails alone counts
-            return [failed for name in names for failed in self.check([name])]
-        print(f"clang-tidy failed on {names[0]}:\n{result.stdout}", flush=True)
-        return names
-
-
-def tidy(build: Path, given: list[str]) -> bool:
-    checked = sorted(set(new_files() + given))
-    names = [name for name in given or checked if name not in OTHER_SYSTEMS]
-    known = compile_flags(build)
-
-    def flags_of(name: str) -> list[str]:
-        if name.endswith(".cpp"):
-            return known[name]
-        neighbour = max(known, key=lambda source: len(os.path.commonprefix([source, name])))
-        return [*known[neighbour], "-xc++"]
+        if len(names) == 1:
+            print(f"{names[0]}:\n{findings}", flush=True)
+            return names
+        # The joining may be the cause, so only a file that fails alone counts.
+        return failures(names[: len(names) // 2]) + failures(names[len(names) // 2 :])
 
     CACHE.mkdir(parents=True, exist_ok=True)
-    version = output("clang-tidy", "--version")
+    targets: dict[str, list[str]] = {}
+    for name, options in flags.items():
+        if not record_of(name).exists():
+            targets.setdefault(name if name.endswith(".h") else shlex.join(options), []).append(name)
+    batches = [each[at : at + BATCH_SIZE] for each in targets.values() for at in range(0, len(each), BATCH_SIZE)]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        inputs = dict(zip(names, pool.map(lambda name: inputs_of(name, flags_of(name)), names)))
-        included = {each for name in names if name.endswith(".cpp") for each in inputs[name]}
-        units = [name for name in names if name.endswith(".cpp") or name not in included]
-        linter = Linter(build, checked, {name: flags_of(name) for name in units}, inputs, version)
-        targets: dict[str, list[str]] = {}
-        for name in units:
-            if not linter.record_of(name).exists():
-                targets.setdefault(name if name.endswith(".h") else shlex.join(known[name]), []).append(name)
-        batches = [each[at : at + BATCH_SIZE] for each in targets.values() for at in range(0, len(each), BATCH_SIZE)]
-        failed = [name for result in pool.map(linter.check, sorted(batches, key=len, reverse=True)) for name in result]
-    print(f"clang-tidy: {len(names)} files, {len(batches)} batches checked, {len(failed)} files failed")
+        failed = [name for result in pool.map(failures, sorted(batches, key=len, reverse=True)) for name in result]
+    print(f"{tool.split()[0]}: {len(flags)} files, {len(batches)} batches checked, {len(failed)} files failed", flush=True)
     return not failed
 
 
+def tidy(build: Path, given: list[str], deep: bool) -> bool:
+    checked = sorted(set(new_files(".cpp", ".h") + given))
+    names = [name for name in given or checked if name not in OTHER_SYSTEMS]
+    known = compile_flags(build)
+    included = {each for name in names if name.endswith(".cpp") for each in inputs_of(name)}
+    units = [name for name in names if name.endswith(".cpp") or name not in included]
+    depth = [] if deep else ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
+
+    def flags_of(name: str) -> list[str]:
+        if name.endswith(".cpp"):
+            return [*known[name], *depth]
+        neighbour = max(known, key=lambda source: len(os.path.commonprefix([source, name])))
+        return [*known[neighbour], *depth, "-xc++"]
+
+    def check(batch: list[str]) -> str:
+        headers = sorted({each for name in batch for each in inputs_of(name) if each in checked})
+        options = ["--quiet", f"--header-filter=({'|'.join(map(re.escape, headers))})$"]
+        if batch[0].endswith(".h"):  # it is compiled as if it were a source
+            options.insert(0, "--checks=-clang-diagnostic-pragma-once-outside-header,-clang-diagnostic-unused-const-variable")
+        with tempfile.NamedTemporaryFile(dir=build.resolve(), suffix=".cpp") as joined:
+            joined.write(b"".join((ROOT / name).read_bytes() for name in batch))
+            joined.flush()
+            passed, said = run(["clang-tidy", *options, joined.name if len(batch) > 1 else batch[0], "--", *flags_of(batch[0])])
+        return "" if passed else said or "clang-tidy failed"
+
+    tool = "clang-tidy " + output("clang-tidy", "--version") + (ROOT / ".clang-tidy").read_text()
+    return check_in_batches(tool, {name: flags_of(name) for name in (units if given or deep else affected(units))}, check)
+
+
+def new_warnings(log: str) -> list[tuple[str, str]]:
+    lines = [line for line in log.splitlines() if ": warning: " in line]
+    return [(name, line) for name in new_files(".cpp", ".h") for line in lines if f"{name}:" in line]
+
+
+def compile_with_gcc(build: Path) -> bool:
+    """Releases are built with g++. Every source must compile with it, and a new one without a warning."""
+    known = compile_flags(build)
+    names = affected([name for name in known if name.startswith(("app/", "core/", "ui/", "tests/bench/", "tests/fixtures/"))])
+
+    def check(batch: list[str]) -> str:
+        with tempfile.NamedTemporaryFile("w", dir=build.resolve(), suffix=".cpp") as joined:
+            joined.writelines(f'#include "{name}"\n' for name in batch)
+            joined.flush()
+            passed, said = run(["g++", "-fsyntax-only", "-Wno-subobject-linkage", *known[batch[0]], joined.name])
+        return "\n".join(line for _, line in new_warnings(said)) if passed else said or "g++ failed"
+
+    return check_in_batches(output("g++", "--version"), {name: known[name] for name in names}, check)
+
+
+def scripts() -> bool:
+    def is_shell(name: str) -> bool:
+        with open(ROOT / name, "rb") as file:
+            return name.endswith(".sh") or re.match(rb"#!.*\b(ba)?sh\b", file.readline(80)) is not None
+
+    python = new_files(".py")
+    if not shutil.which("ruff"):
+        print("ruff is not installed, so Pyflakes checks the Python files instead")
+    commands = [
+        ["shellcheck", "-x", *filter(is_shell, new_files(""))],
+        ["ruff", "check", "--no-cache", *python] if shutil.which("ruff") else ["pyflakes3", *python],
+        ["mypy", "--strict", "--cache-dir=build/mypy", *(name for name in python if not name.startswith("tests/"))],
+    ]
+    results = [run(command) for command in commands]
+    for command, (passed, said) in zip(commands, results):
+        print(f"{command[0]}: passed" if passed else f"{command[0]} failed:\n{said}", flush=True)
+    return all(passed for passed, _ in results)
+
+
 def warnings(log: Path) -> bool:
-    lines = [line for line in log.read_text(errors="replace").splitlines() if ": warning: " in line]
-    clean = True
-    for name in new_files():
-        for line in lines:
-            if f"{name}:" in line:
-                print(f"A new file must compile without a warning: {line}")
-                (ROOT / name).touch()  # so that the next build reports it again
-                clean = False
-    return clean
+    found = new_warnings(log.read_text(errors="replace"))
+    for name, line in found:
+        print(f"A new file must compile without a warning: {line}")
+        (ROOT / name).touch()  # so that the next build reports it again
+    return not found
 
 
 if __name__ == "__main__":
     match sys.argv[1:]:
+        case ["scripts"]:
+            sys.exit(not scripts())
+        case ["tidy", folder, "--deep"]:
+            sys.exit(not tidy(Path(folder), [], deep=True))
         case ["tidy", folder, *files]:
-            sys.exit(not tidy(Path(folder), files))
+            sys.exit(not tidy(Path(folder), files, deep=False))
+        case ["compile", folder]:
+            sys.exit(not compile_with_gcc(Path(folder)))
         case ["warnings", file]:
             sys.exit(not warnings(Path(file)))
+        case ["changed"]:
+            print("\n".join(changed()))
+        case ["passed"]:
+            record_pass()
         case _:
             sys.exit(__doc__)

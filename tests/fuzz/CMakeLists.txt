@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# libFuzzer targets (clang): everything that reads bytes which are not ours. The ordinary build of the tests replays their
+# libFuzzer targets (clang): everything that reads bytes which are not ours. The build with sanitizers replays their
 # seeds; the preset `fuzz`, which counts what is reached, looks for new inputs: `./dev test --full` gives each ten seconds,
 # `./dev fuzz` as long as you like.
 set(QUORATE_FUZZ_SECONDS 10 CACHE STRING "How long ctest runs each fuzz target")
@@ -15,13 +15,15 @@ function(quorate_fuzz)
   if(NOT IS_DIRECTORY ${seeds})
     message(FATAL_ERROR "${target} has no seeds in ${seeds}")
   endif()
-  add_executable(${target} ${arg_SOURCES})
+  add_executable(${target} EXCLUDE_FROM_ALL ${arg_SOURCES})
   target_link_libraries(${target} PRIVATE quorate_flags ${arg_LINKS})
   target_link_options(${target} PRIVATE -fsanitize=fuzzer)
   set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/fuzz)
   _quorate_precompile(${target} "${arg_LINKS}")
   add_dependencies(fuzz_targets ${target})
-  if(NOT QUORATE_FUZZ)
+  if(NOT QUORATE_SANITIZE)
+    return()
+  elseif(NOT QUORATE_FUZZ)
     add_test(NAME ${target} COMMAND ${target} -runs=0 -timeout=10 -rss_limit_mb=2048 ${seeds})
     set_tests_properties(${target} PROPERTIES LABELS fuzz ENVIRONMENT "${quorate_test_environment}")
     return()
