@@ -95,6 +95,7 @@ void Checkouts::finish(Collector& into, const std::function<qint64(qint64)>& toU
         into.addMark(mark);
     }
     for (auto& [pool, caveat] : caveats) {
+        caveat.kind = Caveat::Kind::BegunEarlier;
         caveat.pool = pool;
         into.reading().caveats.push_back(caveat);
     }

@@ -276,9 +276,8 @@ private:
         }
         if (block.queued > 0
             || (block.reserved > 0 && block.listed + block.reserved >= block.issued)) {
-            Caveat& caveat =
-                m_crowded.try_emplace(block.name, Caveat{.from = *m_now, .pool = block.name})
-                    .first->second;
+            const Caveat first{.kind = Caveat::Kind::Crowded, .from = *m_now, .pool = block.name};
+            Caveat& caveat = m_crowded.try_emplace(block.name, first).first->second;
             caveat.from = std::min(caveat.from, *m_now);
             caveat.until = std::max(caveat.until, *m_now);
         }

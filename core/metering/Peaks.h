@@ -17,6 +17,10 @@ struct Selection {
     {
         return only.contains(field::Pool) ? only.at(field::Pool) : QStringList();
     }
+    [[nodiscard]] bool allowsPool(const QString& pool) const
+    {
+        return !only.contains(field::Pool) || only.at(field::Pool).contains(pool);
+    }
 };
 
 /// Assigns sessions to groups by their values in the fields `by`. Group 0 means not selected.

@@ -37,15 +37,28 @@ struct PoolTerms {
     [[nodiscard]] bool isEmpty() const { return *this == PoolTerms{.pool = pool}; }
 };
 
-/// A reason why the figures for a period may be too low.
+/// A time range, from its first to its last moment; milliseconds since 1970, UTC.
+struct Span {
+    qint64 from = 0;
+    qint64 until = 0;
+    bool operator==(const Span&) const = default;
+};
+
+/// A reason why the figures for a period may be wrong.
 struct Caveat {
+    enum class Kind {
+        Silence,      ///< the file says nothing on the period (Silence.h); never stored
+        Rejected,     ///< `lines` could not be read; they may belong to any pool
+        Crowded,      ///< reservations filled `pool`, or users queued for it
+        BegunEarlier, ///< `lines` licences of `pool` were returned but never taken
+        Outdated,     ///< `pool` still has rows of an earlier version of the file
+    };
+    Kind kind = Kind::Silence;
     QString source{}; ///< the path of the file
     qint64 from = 0;
     qint64 until = 0;
-    /// Lines that could not be read. If negative, the figures may be too high instead, because
-    /// `pool` still has rows of an earlier version of the file.
     qint64 lines = 0;
-    QString pool{}; ///< if set: reservations filled this pool, or users queued for it
+    QString pool{};
     bool operator==(const Caveat&) const = default;
 };
 
@@ -79,7 +92,8 @@ struct Reading {
     Columns columns{};               ///< the column mapping given for this file
     QString source{};                ///< the path of the file
     QString zone{}; ///< in which times without a zone were read; empty: there were none
-    std::vector<Caveat> caveats{}; ///< about pools; the store adds one for unreadable rows
+    std::vector<Caveat> caveats{}; ///< the store adds Rejected and Outdated
+    Span mainPeriod{0, kNever};    ///< narrower if a table has stray times (Strays.h)
 };
 
 struct ReadOptions {

@@ -6,14 +6,8 @@
 #include <algorithm>
 
 // A silence is a period inside a file on which it says nothing. For tables, see Strays.h.
-// A reading carries it as a caveat that has neither a pool nor lines.
 
 namespace quorate::metering {
-
-[[nodiscard]] inline bool isSilence(const Caveat& caveat)
-{
-    return caveat.pool.isEmpty() && caveat.lines == 0;
-}
 
 /// Adds one wherever more than kQuietMs lie between two of the moments that the file reports on.
 inline void addSilences(Reading& reading, std::vector<qint64> moments)
@@ -21,7 +15,8 @@ inline void addSilences(Reading& reading, std::vector<qint64> moments)
     std::ranges::sort(moments);
     for (std::size_t at = 1; at < moments.size(); ++at) {
         if (moments[at] - moments[at - 1] > kQuietMs) {
-            reading.caveats.push_back({.from = moments[at - 1], .until = moments[at]});
+            reading.caveats.push_back(
+                {.kind = Caveat::Kind::Silence, .from = moments[at - 1], .until = moments[at]});
         }
     }
 }
@@ -31,7 +26,8 @@ inline void addSilences(Reading& reading, std::vector<qint64> moments)
 {
     std::vector<Span> parts{whole};
     for (const Caveat& caveat : reading.caveats) {
-        if (isSilence(caveat) && caveat.from >= parts.back().from && caveat.until <= whole.until) {
+        if (caveat.kind == Caveat::Kind::Silence && caveat.from >= parts.back().from
+            && caveat.until <= whole.until) {
             parts.back().until = caveat.from;
             parts.push_back({caveat.until, whole.until});
         }

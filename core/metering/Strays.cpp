@@ -3,7 +3,6 @@
 
 #include "core/metering/Reading.h"
 #include "core/metering/Sessions.h"
-#include "core/metering/Usage.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -83,11 +82,11 @@ void addStrayGaps(Reading& table)
     for (std::size_t at = 1; at < groups.size(); ++at) {
         const Span gap{groups[at - 1].span.until, groups[at].span.from};
         if (gap.until <= main.from || gap.from >= main.until) {
-            table.caveats.push_back({.from = gap.from, .until = gap.until});
+            table.caveats.push_back(
+                {.kind = Caveat::Kind::Silence, .from = gap.from, .until = gap.until});
+            table.mainPeriod = main;
         }
     }
 }
-
-Span mainPeriodOf(const Reading& table) { return mainPeriodAmong(timeGroupsOf(table)); }
 
 } // namespace quorate::metering

@@ -6,12 +6,6 @@
 
 namespace quorate::metering {
 
-/// A time range, from its first to its last moment; milliseconds since 1970, UTC.
-struct Span {
-    qint64 from = 0;
-    qint64 until = 0;
-    bool operator==(const Span&) const = default;
-};
 /// The longest normal idle period: a weekend with a holiday on each side.
 constexpr qint64 kQuietMs = 5 * kDayMs;
 /// Adds `more` to `spans` and merges spans less than kQuietMs apart. The result is sorted.

@@ -83,6 +83,12 @@ Result<Zone> Zone::called(const QString& name)
 
 Zone Zone::system() { return Zone(QTimeZone::systemTimeZone()); }
 
+QString Zone::localText(qint64 utc) const
+{
+    return QDateTime::fromMSecsSinceEpoch(toLocal(utc), Qt::UTC)
+        .toString(QStringLiteral("yyyy-MM-dd HH:mm"));
+}
+
 std::size_t Zone::spanAt(qint64 utc) const
 {
     const auto next = std::ranges::upper_bound(m_spans, utc, {}, &Span::since);

@@ -25,6 +25,7 @@ public:
 
     [[nodiscard]] const QString& name() const { return m_name; }
     [[nodiscard]] qint64 toLocal(qint64 utc) const { return utc + m_spans[spanAt(utc)].offset; }
+    [[nodiscard]] QString localText(qint64 utc) const; ///< "2026-03-02 22:34"
 
     enum class Seen { Once, Twice, Never }; ///< how often a local time occurs, given clock changes
     struct Utc {

@@ -39,8 +39,7 @@ QString isoIn(qint64 utc, const metering::Zone& zone)
 QString cellText(const QVariant& cell, const metering::Zone& zone)
 {
     if (cell.typeId() == QMetaType::QDateTime) {
-        return atUtc(zone.toLocal(cell.toDateTime().toMSecsSinceEpoch()))
-            .toString(QStringLiteral("yyyy-MM-dd HH:mm"));
+        return zone.localText(cell.toDateTime().toMSecsSinceEpoch());
     }
     return cell.toString();
 }
@@ -66,6 +65,7 @@ TextList shownRow(const Sheet& sheet, std::size_t row, const metering::Zone& zon
     }
     return texts;
 }
+
 QJsonObject rowJson(const Sheet& sheet, std::size_t row)
 {
     QJsonObject object;

@@ -210,22 +210,23 @@ CaveatsByKind selectedCaveats(const UsageReport& report)
     const Usage& usage = report.usage;
     const qint64 from = report.selection.from.value_or(0);
     const qint64 until = report.selection.until.value_or(kNever);
-    const auto pools = report.selection.only.find(field::Pool);
     CaveatsByKind found;
     for (const Caveat& caveat : usage.caveats()) {
-        if (caveat.from >= until || caveat.until < from) {
+        if (caveat.from >= until || caveat.until < from
+            || (caveat.kind != Caveat::Kind::Rejected
+                && !report.selection.allowsPool(caveat.pool))) {
             continue;
         }
-        if (caveat.pool.isEmpty()) {
-            found.rejected.push_back(caveat);
-        } else if (pools == report.selection.only.end() || pools->second.contains(caveat.pool)) {
-            if (caveat.lines < 0) {
-                found.outdated.append(caveat.pool);
-            } else if (caveat.lines == 0) {
-                found.crowded.append(caveat.pool);
-            } else if (lacksEarlierLog(usage, caveat)) {
+        switch (caveat.kind) {
+        case Caveat::Kind::Silence: break;
+        case Caveat::Kind::Rejected: found.rejected.push_back(caveat); break;
+        case Caveat::Kind::Crowded: found.crowded.append(caveat.pool); break;
+        case Caveat::Kind::Outdated: found.outdated.append(caveat.pool); break;
+        case Caveat::Kind::BegunEarlier:
+            if (lacksEarlierLog(usage, caveat)) {
                 found.begunEarlier.append(caveat.pool);
             }
+            break;
         }
     }
     return found;

@@ -42,8 +42,7 @@ QString exportFact(const ExportRows& table, const QString& pool)
 
 Result<void> deleteExportFact(UsageDatabase& database, const ExportRows& table, const QString& pool)
 {
-    return database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
-                        {exportFact(table, pool)});
+    return database.deleteFact(exportFact(table, pool));
 }
 
 Result<void> deleteExport(UsageDatabase& database, const ExportRows& table)
@@ -254,11 +253,6 @@ Result<OldRows> handleOldRows(UsageDatabase& database, const TableImport& table,
     return done.map([&old] { return old; });
 }
 
-bool isRenamedFrom(const ExportRows& other, const TableImport& table)
-{
-    return other.path == table.earlierPath && other.settings == table.settings;
-}
-
 /// The record of the table's own path, or, with `withRenamed`, that and the record of its earlier
 /// name as one.
 ExportRows earlierVersion(const std::vector<ExportRows>& all, const TableImport& table,
@@ -266,8 +260,9 @@ ExportRows earlierVersion(const std::vector<ExportRows>& all, const TableImport&
 {
     const auto found = std::ranges::find(all, table.path, &ExportRows::path);
     const ExportRows own = found == all.end() ? ExportRows() : *found;
-    const auto other = std::ranges::find_if(
-        all, [&table](const ExportRows& each) { return isRenamedFrom(each, table); });
+    const auto other = std::ranges::find_if(all, [&table](const ExportRows& each) {
+        return each.path == table.earlierPath && each.settings == table.settings;
+    });
     ExportRows both = withRenamed && other != all.end() ? *other : own;
     if (both.path != own.path && both.settings == own.settings) {
         both.starts = {std::min(both.starts.from, own.starts.from),
@@ -287,6 +282,34 @@ Result<OldRows> rowsLeftUnderOtherName(UsageDatabase& database, const TableImpor
     return handleOldRows(database, table, both).map([&both](const OldRows& old) {
         return old.left * 2 <= both.rowCount() ? old : OldRows();
     });
+}
+
+/// Whether `table`, whose rows begin within `starts`, takes the place of `earlier`.
+bool isNewVersionOf(const ExportRows& earlier, const TableImport& table, metering::Span starts)
+{
+    // A rolling export begins and ends later than the one before it.
+    const bool isSamePeriod =
+        starts.until == earlier.starts.until
+        || (starts.from / metering::kDayMs <= earlier.starts.from / metering::kDayMs
+            && starts.until >= earlier.starts.from);
+    return earlier.settings == table.settings
+           && (table.removesOldRows || (isSamePeriod && sharesAPool(earlier, *table.reading)));
+}
+
+/// Calls `merge`, and adds to `counts` the rows that it stored for each of the table's pools.
+Result<void> mergeAndCount(UsageDatabase& database, const TableImport& table, metering::Span starts,
+                           const std::function<Result<void>()>& merge, RowCounts& counts)
+{
+    auto before = storedRows(database, starts, *table.names);
+    const auto merged = before ? merge() : fail(before.error());
+    auto after = merged ? storedRows(database, starts, *table.names) : fail(merged.error());
+    if (!after) {
+        return fail(after.error());
+    }
+    for (const QString& pool : tablePools(*table.reading)) {
+        counts[pool] += (*after)[pool] - (*before)[pool];
+    }
+    return {};
 }
 
 } // namespace
@@ -349,28 +372,17 @@ Result<OldRows> trackRows(UsageDatabase& database, const TableImport& table,
     const ExportRows earlier = earlierVersion(*all, table, table.removesOldRows);
     const ExportRows period = periodOf(*table.reading);
     const metering::Span starts = period.starts;
-    // A rolling export begins and ends later than the one before it.
-    const bool isSamePeriod =
-        starts.until == earlier.starts.until
-        || (starts.from / metering::kDayMs <= earlier.starts.from / metering::kDayMs
-            && starts.until >= earlier.starts.from);
-    const bool isNewVersion =
-        earlier.settings == table.settings
-        && (table.removesOldRows || (isSamePeriod && sharesAPool(earlier, *table.reading)));
+    const bool isNewVersion = isNewVersionOf(earlier, table, starts);
     ExportRows next = isNewVersion ? earlier : ExportRows{table.path, table.settings, starts};
     auto old = isNewVersion ? handleOldRows(database, table, next) : OldRows();
     const bool keepsPeriod = old && !old->pools.isEmpty();
     if (old && !table.removesOldRows && !table.earlierPath.isEmpty()) {
         old = rowsLeftUnderOtherName(database, table, earlierVersion(*all, table, true));
     }
-    auto before = old ? storedRows(database, starts, *table.names) : fail(old.error());
-    const auto merged = before ? merge() : fail(before.error());
-    auto after = merged ? storedRows(database, starts, *table.names) : fail(merged.error());
-    if (!after) {
-        return fail(after.error());
-    }
-    for (const QString& pool : tablePools(*table.reading)) {
-        next.rows[pool] += (*after)[pool] - (*before)[pool];
+    const auto merged =
+        old ? mergeAndCount(database, table, starts, merge, next.rows) : fail(old.error());
+    if (!merged) {
+        return fail(merged.error());
     }
     next.path = table.path;
     next.starts = keepsPeriod ? metering::Span{std::min(starts.from, next.starts.from),

@@ -16,8 +16,6 @@ const QString kEveryPool = QStringLiteral("all");
 const QString kPoolOwner = QStringLiteral("pool:");
 const QString kLogOwner = QStringLiteral("log:");
 const QString kClusterOwner = QStringLiteral("cluster:");
-const QString kPutCover = QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?) ON "
-                                         "CONFLICT (name) DO UPDATE SET value = excluded.value");
 
 QString coverFact(const QString& first, const QJsonValue& second)
 {
@@ -92,13 +90,12 @@ Result<void> PoolSpans::replace(const QString& owner, const std::vector<metering
     Result<void> done;
     for (const metering::Span& span : old) {
         if (done && std::ranges::count(spans, span.from, &metering::Span::from) == 0) {
-            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
-                                  {coverFact(owner, span.from)});
+            done = m_database.deleteFact(coverFact(owner, span.from));
         }
     }
     for (const metering::Span& span : spans) {
         if (done && std::ranges::count(old, span) == 0) {
-            done = m_database.run(kPutCover, {coverFact(owner, span.from), span.until});
+            done = m_database.setFact(coverFact(owner, span.from), span.until);
         }
     }
     return done;
@@ -129,7 +126,7 @@ Result<void> PoolSpans::add(const metering::Reading& reading, metering::Span spa
     }
     cover(kLogOwner + *pools.begin());
     for (const QString& pool : pools) {
-        done = done ? m_database.run(kPutCover, {coverFact(*pools.begin(), pool), 0}) : done;
+        done = done ? m_database.setFact(coverFact(*pools.begin(), pool), 0) : done;
     }
     return done;
 }
@@ -153,7 +150,7 @@ Result<void> PoolSpans::remove(const QString& pool, const QStringList& others,
     for (const auto& [member, family] : families) {
         if (member != pool) {
             const QString heir = heirs.try_emplace(family, member).first->second;
-            done = done ? m_database.run(kPutCover, {coverFact(heir, member), 0}) : done;
+            done = done ? m_database.setFact(coverFact(heir, member), 0) : done;
         }
     }
     if (families.contains(pool) && heirs.contains(families.at(pool))) {

@@ -149,6 +149,18 @@ Result<qint64> UsageDatabase::number(const QString& statement, const QVariantLis
     return query->next() ? query->value(0).toLongLong() : 0;
 }
 
+Result<void> UsageDatabase::setFact(const QString& name, qint64 value)
+{
+    return run(QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?) ON CONFLICT "
+                              "(name) DO UPDATE SET value = excluded.value"),
+               {name, value});
+}
+
+Result<void> UsageDatabase::deleteFact(const QString& name)
+{
+    return run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"), {name});
+}
+
 Result<void> UsageDatabase::prepare()
 {
     const auto quiet =

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] QSqlDatabase database() const;
     [[nodiscard]] Result<void> run(const QString& statement, const QVariantList& values = {});
     [[nodiscard]] Result<qint64> number(const QString& statement, const QVariantList& values = {});
+    [[nodiscard]] Result<void> setFact(const QString& name, qint64 value); ///< in `meter_facts`
+    [[nodiscard]] Result<void> deleteFact(const QString& name);
     [[nodiscard]] Result<void> inTransaction(const std::function<Result<void>()>& work);
 
 private:

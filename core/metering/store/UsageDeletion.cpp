@@ -119,15 +119,12 @@ Result<void> deletePoolSums(UsageDatabase& database, quint32 pool, std::set<quin
 
 Result<void> recordDeletion(UsageDatabase& database, const QString& pool)
 {
-    const QString set = QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?) ON "
-                                       "CONFLICT (name) DO UPDATE SET value = excluded.value");
     const auto until = UsageSums(database).sumsUntil();
     const auto count = until ? usageDeletions(database) : until;
     const auto done =
-        count ? database.run(set, {QStringLiteral("deletions"), *count + 1}) : fail(count.error());
-    return done && *until > 0
-               ? database.run(set, {QString(kEmptiedPrefix.toString() + pool), *until})
-               : done;
+        count ? database.setFact(QStringLiteral("deletions"), *count + 1) : fail(count.error());
+    return done && *until > 0 ? database.setFact(QString(kEmptiedPrefix.toString() + pool), *until)
+                              : done;
 }
 
 struct PoolRecords {

@@ -2,10 +2,7 @@
 #include "core/metering/store/UsageFile.h"
 
 #include "core/base/PlainFile.h"
-#include "core/metering/Silence.h"
-#include "core/metering/Strays.h"
 
-#include <QDateTime>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -125,8 +122,7 @@ struct DoubtfulRows {
     void add(qint64 time, const metering::Zone& zone)
     {
         if (count++ < kTimesNamedMax) {
-            times.append(QDateTime::fromMSecsSinceEpoch(zone.toLocal(time), Qt::UTC)
-                             .toString(QStringLiteral("yyyy-MM-dd HH:mm")));
+            times.append(zone.localText(time));
         }
     }
     [[nodiscard]] QString examples() const
@@ -170,10 +166,7 @@ TextList oldRowsNotes(const OldRows& old)
 TextList endTimeNotes(const metering::Reading& reading, qint64 now)
 {
     constexpr qint64 kZoneMarginMs = 2 * metering::kDayMs; // allows for a wrong time zone
-    const bool hasStrays =
-        !reading.head.isEmpty() && std::ranges::any_of(reading.caveats, metering::isSilence);
-    const metering::Span main =
-        hasStrays ? metering::mainPeriodOf(reading) : metering::Span{0, metering::kNever};
+    const metering::Span main = reading.mainPeriod;
     const metering::Zone zone =
         reading.zone.isEmpty() ? metering::Zone()
                                : metering::Zone::called(reading.zone).value_or(metering::Zone());

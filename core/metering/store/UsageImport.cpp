@@ -249,10 +249,12 @@ Result<void> UsageImport::merge(const metering::Reading& reading, const FileImpo
     }
     written = written ? m_sources.addSpan(reading) : written;
     for (const QString& pool : added.old.left > 0 ? added.old.pools : QStringList()) {
-        const metering::Span period = added.old.period;
-        written = written && !pool.isEmpty()
-                      ? m_sources.addCaveat({reading.source, period.from, period.until, -1, pool})
-                      : written;
+        const metering::Caveat outdated{.kind = metering::Caveat::Kind::Outdated,
+                                        .source = reading.source,
+                                        .from = added.old.period.from,
+                                        .until = added.old.period.until,
+                                        .pool = pool};
+        written = written && !pool.isEmpty() ? m_sources.addCaveat(outdated) : written;
     }
     written = written ? m_sources.keepColumns(reading) : written;
     return written && added.late > 0 ? m_names.forgetNames() : written;

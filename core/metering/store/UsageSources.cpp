@@ -36,6 +36,26 @@ QString caveatFact(const metering::Caveat& caveat)
     return kCaveatPrefix + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
 }
 
+/// The fact's value is the number of lines, or this. The kind is not stored.
+constexpr qint64 kOutdatedValue = -1;
+
+metering::Caveat caveatFrom(const QString& fact, qint64 value)
+{
+    using Kind = metering::Caveat::Kind;
+    const QJsonArray parts =
+        QJsonDocument::fromJson(fact.mid(kCaveatPrefix.size()).toUtf8()).array();
+    const QString pool = parts.at(3).toString();
+    return {.kind = pool.isEmpty()            ? Kind::Rejected
+                    : value == kOutdatedValue ? Kind::Outdated
+                    : value == 0              ? Kind::Crowded
+                                              : Kind::BegunEarlier,
+            .source = parts.at(0).toString(),
+            .from = parts.at(1).toInteger(),
+            .until = parts.at(2).toInteger(),
+            .lines = std::max<qint64>(value, 0),
+            .pool = pool};
+}
+
 } // namespace
 
 Result<bool> UsageSources::isMixed(const QString& cluster)
@@ -151,10 +171,7 @@ Result<std::vector<metering::Caveat>> UsageSources::caveats()
     }
     std::vector<metering::Caveat> all;
     while (query->next()) {
-        const QString fact = query->value(0).toString().mid(kCaveatPrefix.size());
-        const QJsonArray parts = QJsonDocument::fromJson(fact.toUtf8()).array();
-        all.push_back({parts.at(0).toString(), parts.at(1).toInteger(), parts.at(2).toInteger(),
-                       query->value(1).toLongLong(), parts.at(3).toString()});
+        all.push_back(caveatFrom(query->value(0).toString(), query->value(1).toLongLong()));
     }
     return all;
 }
@@ -171,8 +188,7 @@ Result<void> UsageSources::forgetCaveats(const metering::Reading& reading)
         if (done && old.source == reading.source
             && (reading.sessions.contains(day) || reading.denials.contains(day)
                 || reading.marks.contains(day))) {
-            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
-                                  {caveatFact(old)});
+            done = m_database.deleteFact(caveatFact(old));
         }
     }
     return done;
@@ -193,15 +209,14 @@ Result<void> UsageSources::forgetPool(const QString& pool, const QStringList& ot
     for (const metering::Caveat& old : *known) {
         // Rejected rows may belong to any pool that has data for their time.
         const bool isKept =
-            old.pool.isEmpty()
+            old.kind == metering::Caveat::Kind::Rejected
                 ? std::ranges::any_of(*left,
                                       [&old](const Span& span) {
                                           return span.from <= old.until && span.until >= old.from;
                                       })
                 : old.pool != pool;
         if (done && !isKept) {
-            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
-                                  {caveatFact(old)});
+            done = m_database.deleteFact(caveatFact(old));
         }
     }
     return done;
@@ -216,8 +231,7 @@ Result<void> UsageSources::forgetCaveats(const QString& source, Span span)
     Result<void> done;
     for (const metering::Caveat& old : *known) {
         if (done && old.source == source && old.from >= span.from && old.until <= span.until) {
-            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
-                                  {caveatFact(old)});
+            done = m_database.deleteFact(caveatFact(old));
         }
     }
     return done;
@@ -225,17 +239,23 @@ Result<void> UsageSources::forgetCaveats(const QString& source, Span span)
 
 Result<void> UsageSources::addCaveat(const metering::Caveat& caveat)
 {
-    return m_database.run(kRaiseFact, {caveatFact(caveat), caveat.lines});
+    const bool isOutdated = caveat.kind == metering::Caveat::Kind::Outdated;
+    return m_database.run(kRaiseFact,
+                          {caveatFact(caveat), isOutdated ? kOutdatedValue : caveat.lines});
 }
 
 /// A corrected or longer version of a file replaces what its earlier version left out.
 Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
 {
+    using Kind = metering::Caveat::Kind;
     Result<void> done = forgetCaveats(reading.source, span);
     std::vector<metering::Caveat> news = reading.caveats;
-    std::erase_if(news, metering::isSilence);
+    std::erase_if(news, [](const metering::Caveat& each) { return each.kind == Kind::Silence; });
     if (reading.unreadable > 0) {
-        news.push_back({.from = span.from, .until = span.until, .lines = reading.unreadable});
+        news.push_back({.kind = Kind::Rejected,
+                        .from = span.from,
+                        .until = span.until,
+                        .lines = reading.unreadable});
     }
     for (metering::Caveat& caveat : news) {
         caveat.source = reading.source;

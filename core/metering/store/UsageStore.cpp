@@ -13,14 +13,6 @@ using metering::PoolSize;
 using metering::Sessions;
 using metering::Span;
 
-namespace {
-
-const QString kSetFact =
-    QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?) ON CONFLICT (name) DO "
-                   "UPDATE SET value = excluded.value");
-
-} // namespace
-
 Result<std::unique_ptr<UsageStore>> UsageStore::open(const QString& place)
 {
     std::unique_ptr<UsageStore> store(new UsageStore);
@@ -88,7 +80,7 @@ Result<qint64> UsageStore::keptDays()
 
 Result<void> UsageStore::setKeptDays(int days)
 {
-    return m_database.run(kSetFact, {QStringLiteral("kept-days"), days});
+    return m_database.setFact(QStringLiteral("kept-days"), days);
 }
 
 /// Deletes the days before `until`, except for sessions still in use after it.
@@ -160,7 +152,7 @@ Result<void> UsageStore::reduceUntil(qint64 until)
     auto done = sums ? m_sums.writeSums(*sums) : Result<void>(fail(sums.error()));
     done = done ? deleteUntil(until) : done;
     done = done ? m_names.forgetNames() : done;
-    return done ? m_database.run(kSetFact, {QStringLiteral("sums-until"), until}) : done;
+    return done ? m_database.setFact(QStringLiteral("sums-until"), until) : done;
 }
 
 } // namespace quorate::store
