@@ -2,194 +2,17 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
+#include "app/quoratectl/commands/MeterImport.h"
+#include "app/quoratectl/commands/MeterOptions.h"
 #include "app/quoratectl/commands/MeterReport.h"
 #include "core/base/Clock.h"
 #include "core/metering/report/UsageSummary.h"
 #include "core/metering/store/UsageDeletion.h"
-#include "core/metering/store/UsageFile.h"
-#include "core/service/Services.h"
-
-#include <QDir>
-#include <QJsonArray>
 
 namespace quorate::ctl {
 namespace {
 
-using metering::Reading;
 using store::UsageStore;
-
-constexpr auto kUsageFile = "usage.db";
-
-[[nodiscard]] Result<std::unique_ptr<UsageStore>> openUsage(const Arguments& arguments)
-{
-    if (arguments.has("--database")) {
-        return UsageStore::open(arguments.value("--database"));
-    }
-    const QString folder = QDir::cleanPath(QDir().absoluteFilePath(arguments.home()));
-    if (auto made = service::makeHome(folder); !made) {
-        return fail(std::move(made).error());
-    }
-    return UsageStore::open(folder + QLatin1Char('/') + QLatin1String(kUsageFile));
-}
-
-[[nodiscard]] Result<metering::ReadOptions> readOptions(const Arguments& arguments,
-                                                        const metering::Zone& zone)
-{
-    metering::ReadOptions options{.zone = zone,
-                                  .encoding = arguments.value("--encoding"),
-                                  .isReplacement = arguments.has("--replace"),
-                                  .removesOldRows = arguments.has("--remove-old-rows")};
-    const QHash<QString, quint8> orders{{QString(), metering::AnyOrder},
-                                        {QStringLiteral("ymd"), metering::YearFirst},
-                                        {QStringLiteral("dmy"), metering::DayFirst},
-                                        {QStringLiteral("mdy"), metering::MonthFirst}};
-    const auto order = orders.constFind(arguments.value("--dates"));
-    if (order == orders.constEnd()) {
-        return fail(usage(Text::tr("--dates must be ymd, dmy or mdy")));
-    }
-    options.dates = *order;
-    for (const QString& column : arguments.values("--column")) {
-        const qsizetype equals = column.indexOf(QLatin1Char('='));
-        if (equals < 1) {
-            return fail(usage(
-                Text::tr("--column must have the form FIELD=COLUMN, for example start=Begin")));
-        }
-        options.columns.emplace_back(column.left(equals), column.mid(equals + 1));
-    }
-    if (arguments.has("--date")) {
-        const QDate date = QDate::fromString(arguments.value("--date"), Qt::ISODate);
-        if (!date.isValid()) {
-            return fail(usage(Text::tr("--date must be a date such as 2024-03-15")));
-        }
-        options.firstDay = QDate(1970, 1, 1).daysTo(date);
-    }
-    return options;
-}
-
-/// What the import means for earlier imports of the same file; empty if there were none.
-Text repeatNote(const store::ImportedFile& file)
-{
-    if (file.hasReplaced) {
-        return Text::tr("The earlier import of this file was replaced");
-    }
-    return file.mayCountTwice ? Text::sentences(
-               {file.repeat, Text::tr("Its usage may now be counted twice. To keep only this "
-                                      "import, repeat the command with --replace")})
-                              : file.repeat;
-}
-
-void sayImport(const Arguments& arguments, const store::ImportedFile& file)
-{
-    const Reading& reading = file.reading;
-    const UsageStore::Added& added = file.added;
-    metering::MergeCounts all = added.sessions;
-    all += added.denials;
-    const Text repeat = repeatNote(file);
-    if (file.mayCountTwice) {
-        printError(repeat);
-    }
-    sayOldRows(added.old);
-    if (arguments.json()) {
-        QJsonArray problems;
-        for (const metering::Trouble& trouble : reading.troubles) {
-            problems.append(QJsonObject{{QStringLiteral("line"), trouble.line},
-                                        {QStringLiteral("text"), trouble.text.english()}});
-        }
-        printJson(
-            {{QStringLiteral("file"), arguments.positional(0)},
-             {QStringLiteral("kind"), reading.kind},
-             {QStringLiteral("complete"), file.outcome == store::ImportedFile::Outcome::Complete},
-             {QStringLiteral("rows"), reading.rows},
-             {QStringLiteral("added"), all.added},
-             {QStringLiteral("known"), all.known},
-             {QStringLiteral("ended"), all.ended},
-             {QStringLiteral("denials"), added.denials.added},
-             {QStringLiteral("late"), added.late},
-             {QStringLiteral("unreadable"), reading.unreadable},
-             {QStringLiteral("mayCountTwice"), file.mayCountTwice},
-             {QStringLiteral("leftOver"), added.old.left},
-             {QStringLiteral("removed"), added.old.removed},
-             {QStringLiteral("problems"), problems},
-             {QStringLiteral("notes"), QJsonArray::fromStringList(english(reading.notes))}});
-        return;
-    }
-    printHead(Text::tr("%n records added", "%n record added", all.added),
-              Text::layout(" (%1)").arg(
-                  Text::tr("rows read: %1, already stored: %2, sessions ended: %3, rejected: %4")
-                      .arg(reading.rows, all.known - all.repeated, all.ended, reading.unreadable)));
-    TextList notes = reading.notes;
-    if (!repeat.isEmpty() && !file.mayCountTwice) {
-        notes.prepend(repeat);
-    }
-    if (added.late > 0) {
-        notes.prepend(Text::tr("%n records are older than the retention period and were skipped",
-                               "%n record is older than the retention period and was skipped",
-                               added.late));
-    }
-    if (!reading.notes.isEmpty() && file.outcome != store::ImportedFile::Outcome::Nothing) {
-        notes.append(
-            Text::tr("To change how a file is read, use --zone, --dates, --column or --encoding"));
-    }
-    const Text indented = Text::layout("  %1");
-    for (const Text& note : notes) {
-        print(indented.arg(note));
-    }
-    for (const metering::Trouble& trouble : reading.troubles) {
-        printError(indented.arg(Text::tr("Line %1: %2").arg(trouble.line, trouble.text)));
-    }
-    if (const qint64 more = reading.unreadable - qint64(reading.troubles.size()); more > 0) {
-        printError(
-            indented.arg(Text::tr("%n more rows were rejected", "%n more row was rejected", more)));
-    }
-}
-
-[[nodiscard]] qint64 nowUtc() { return SystemClock().now().time_since_epoch().count(); }
-
-void warnOfImportZone(const Arguments& arguments, UsageStore& store, const Reading& reading,
-                      const metering::Zone& zone)
-{
-    std::vector<qint64> days;
-    for (const metering::Days* part : {&reading.sessions, &reading.denials, &reading.marks}) {
-        for (const auto& day : *part) {
-            days.push_back(day.first * metering::kDayMs);
-        }
-    }
-    const QStringList zones = overlookedZones(arguments, store, zone, days);
-    if (reading.zone == zone.name() && !zones.isEmpty()) {
-        printError(
-            Text::tr(
-                "Warning: The file was read in this computer's time zone (%1), but earlier usage "
-                "was imported in %2. To correct the time zone of this file, repeat the command "
-                "with --zone %3 --replace")
-                .arg(zone.name(), Text::list(zones), zones.front()));
-    }
-}
-
-[[nodiscard]] Result<int> import(const Arguments& arguments, const metering::Zone& zone)
-{
-    auto options = readOptions(arguments, zone);
-    if (!options) {
-        return fail(options.error());
-    }
-    const auto store = openUsage(arguments);
-    const auto file =
-        store ? store::importFile(**store, arguments.positional(0), *options, nullptr, nowUtc())
-              : fail(store.error());
-    if (!file) {
-        return fail(file.error());
-    }
-    if (const auto reduced = (*store)->reduce(nowUtc()); !reduced) {
-        return fail(reduced.error());
-    }
-    sayImport(arguments, *file);
-    warnOfImportZone(arguments, **store, file->reading, zone);
-    switch (file->outcome) {
-    case store::ImportedFile::Outcome::Complete: return kDone;
-    case store::ImportedFile::Outcome::Partial: return kCouldNotTell;
-    case store::ImportedFile::Outcome::Nothing: break;
-    }
-    return kRefused;
-}
 
 /// Warns if `pool` is new, because its name may be mistyped.
 void warnOfNewPool(const QString& pool, const metering::Names& names,
@@ -285,6 +108,7 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
     return store.deleteUsage(*pool).map(
         [&name] { printError(Text::tr("The usage of \"%1\" was deleted").arg(name)); });
 }
+
 [[nodiscard]] Result<int> pools(const Arguments& arguments, UsageStore& store,
                                 const metering::Zone& zone)
 {
@@ -339,7 +163,7 @@ void warnOfNewPool(const QString& pool, const metering::Names& names,
             return fail(std::move(set).error());
         }
     }
-    const auto deleted = store.reduce(nowUtc());
+    const auto deleted = store.reduce(SystemClock().now().time_since_epoch().count());
     const auto days = deleted ? store.keptDays() : Result<qint64>(fail(deleted.error()));
     if (!days) {
         return fail(days.error());
@@ -418,6 +242,7 @@ std::vector<OptionSpec> meterPoolOptions(const OptionSpec& licences, std::vector
          kYesOption});
     return common;
 }
+
 } // namespace
 
 Commands meterCommands()
@@ -427,9 +252,9 @@ Commands meterCommands()
                                          "Europe/Berlin (default: this computer's)")};
     const OptionSpec databaseOption{
         "--database", "URL", Text::tr("use a shared database: postgresql://user@host/database")};
-    const OptionSpec withinOption{"--within", "MINUTES",
-                                  Text::tr("a denial is not a true denial if a licence was granted "
-                                           "within this time (default: 10)")};
+    const OptionSpec within{"--within", "MINUTES",
+                            Text::tr("a denial is not a true denial if a licence was granted "
+                                     "within this time (default: 10)")};
     const OptionSpec licencesOption{
         "--licences", "N",
         Text::tr("number of licences to set (meter pools) or to simulate (meter report)")};
@@ -459,7 +284,7 @@ Commands meterCommands()
     return {
         {"meter import", "FILE",
          Text::tr("Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output"),
-         meterImportOptions(zoneOption, databaseOption), inZone(import)},
+         meterImportOptions(zoneOption, databaseOption), inZone(importUsage)},
         {"meter sessions", "", Text::tr("List sessions, or show totals with --by"),
          reporting(Text::tr("field to group sessions by, such as user or product"),
                    {{"--open", "", Text::tr("show only sessions that have not ended")}}),
@@ -469,10 +294,10 @@ Commands meterCommands()
         {"meter hosts", "", Text::tr("Show users, sessions and hours for each host"),
          reporting(byNothing, {}), onUsage(reportUsage)},
         {"meter denials", "", Text::tr("Show denied licence requests and their outcome"),
-         reporting(byNothing, {withinOption}), onUsage(reportUsage)},
+         reporting(byNothing, {within}), onUsage(reportUsage)},
         {"meter report", "",
          Text::tr("Create a report with the result, peaks, usage, denials and a forecast"),
-         reporting(byPeriod, {withinOption, licencesOption}), onUsage(reportUsage)},
+         reporting(byPeriod, {within, licencesOption}), onUsage(reportUsage)},
         {"meter keep",
          "[DAYS]",
          Text::tr("Show or set how many days detailed records are kept"),
