@@ -2,6 +2,7 @@
 #include "ui/metering/MeteringController.h"
 
 #include "core/base/PlainFile.h"
+#include "ui/metering/UsageCsv.h"
 #include "ui/metering/UsageWords.h"
 
 #include <QPointer>
@@ -14,9 +15,6 @@ using report::UsageBoard;
 using report::UsageData;
 using report::UsageDataPtr;
 using store::UsageStore;
-
-/// Our own limit: the file is built in memory, and spreadsheets cannot load many more rows.
-constexpr std::size_t kCsvRowsMax = 1'000'000;
 
 /// Loads only the recent days that the curve needs, typically a twelfth of a year.
 [[nodiscard]] Result<UsageBoard>
@@ -56,35 +54,6 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     const report::Pseudonyms pseudonyms(*key, denials->names());
     return std::make_shared<const UsageData>(UsageData{*std::move(sessions), *std::move(denials),
                                                        *days, pseudonyms, memory->importZones()});
-}
-
-[[nodiscard]] Result<QByteArray> csvOf(const Result<report::Sheet>& sheet,
-                                       const metering::Zone& zone)
-{
-    if (!sheet) {
-        return fail(sheet.error());
-    }
-    if (sheet->count > kCsvRowsMax) {
-        return fail(ErrorKind::Validation, QStringLiteral("too-many-rows"),
-                    Text::tr("The table has more than a million rows, which is too many to export"),
-                    Text::tr("Select a shorter period or add a filter"));
-    }
-    QByteArray csv = report::csvHead(*sheet).toUtf8() + "\r\n";
-    for (std::size_t at = 0; at < sheet->count; ++at) {
-        csv += report::csvRow(*sheet, at, zone).toUtf8() + "\r\n";
-    }
-    return csv;
-}
-
-[[nodiscard]] Result<QString> writeReport(const QString& path, const Result<QByteArray>& bytes)
-{
-    if (!bytes) {
-        return fail(bytes.error());
-    }
-    if (auto saved = savePlainFile(path, *bytes); !saved) {
-        return fail(std::move(saved).error());
-    }
-    return MeteringController::tr("Saved to %1.").arg(path);
 }
 
 /// The last days of the data are of no interest if they come from a mistyped year.
@@ -378,6 +347,7 @@ void MeteringController::deleteUsage(const report::PoolUse& pool)
                Q_EMIT usageDeleted(pool.title());
            });
 }
+
 void MeteringController::exportTo(const QString& path, std::optional<report::UsageTable> table)
 {
     if (!m_data) {
@@ -386,15 +356,10 @@ void MeteringController::exportTo(const QString& path, std::optional<report::Usa
     deliver(m_pool.run<QString>(
                 [path, table, data = m_data, question = fullQuestion(), zone = m_zone,
                  now = m_clock.now().time_since_epoch().count()](const std::stop_token&) {
-                    if (!table) {
-                        return writeReport(path, report::pdfOf(*data, question, zone, now));
-                    }
-                    const report::Coverage coverage = report::coverageOf(*data, question, zone);
-                    const auto sheet = report::sheetOf(*data, question, zone, *table)
-                                           .map([&coverage](const report::Sheet& plain) {
-                                               return report::withWarnings(plain, coverage);
-                                           });
-                    return writeReport(path, csvOf(sheet, zone));
+                    const auto bytes = table ? usageCsv(*data, question, zone, *table)
+                                             : report::pdfOf(*data, question, zone, now);
+                    const auto saved = bytes ? savePlainFile(path, *bytes) : fail(bytes.error());
+                    return saved.map([&path] { return tr("Saved to %1.").arg(path); });
                 },
                 {}),
             this, [this](const Result<QString>& outcome) {

@@ -5,11 +5,9 @@
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/FlowLayout.h"
+#include "ui/metering/SavedReport.h"
 #include "ui/metering/UsageWords.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
@@ -58,40 +56,6 @@ void addChoice(QMenu* menu, const QString& text, bool isChosen, const std::funct
 QString wholeNumberProblem(const QString& text)
 {
     return text.toInt() > 0 ? QString() : UsageBar::tr("Enter a whole number of 1 or more.");
-}
-
-QJsonObject toJson(const report::UsageQuestion& question)
-{
-    QJsonObject only;
-    for (const auto& [field, values] : question.only) {
-        only.insert(QString::number(field), QJsonArray::fromStringList(values));
-    }
-    return {{QStringLiteral("days"), question.days},
-            {QStringLiteral("only"), only},
-            {QStringLiteral("first"), question.first.toString(Qt::ISODate)},
-            {QStringLiteral("last"), question.last.toString(Qt::ISODate)},
-            {QStringLiteral("period"), int(question.period)},
-            {QStringLiteral("field"), question.field}};
-}
-
-report::UsageQuestion questionFrom(const QJsonObject& saved, int fields)
-{
-    report::UsageQuestion question;
-    question.days = saved[QStringLiteral("days")].toInt(question.days);
-    question.first = QDate::fromString(saved[QStringLiteral("first")].toString(), Qt::ISODate);
-    question.last = QDate::fromString(saved[QStringLiteral("last")].toString(), Qt::ISODate);
-    question.period =
-        metering::Period(std::clamp(saved[QStringLiteral("period")].toInt(int(question.period)), 0,
-                                    int(metering::Period::Month)));
-    question.field = std::clamp(saved[QStringLiteral("field")].toInt(), 0, fields - 1);
-    const QJsonObject only = saved[QStringLiteral("only")].toObject();
-    for (auto it = only.begin(); it != only.end(); ++it) {
-        const int field = it.key().toInt();
-        if (field >= 0 && field < fields) {
-            question.only[field] = it.value().toVariant().toStringList();
-        }
-    }
-    return question;
 }
 
 } // namespace
@@ -345,8 +309,7 @@ void UsageBar::fillReportMenu(QMenu* menu)
         });
         connect(menu->addAction(labelOf(name)), &QAction::triggered, this, [this, saved] {
             report::UsageQuestion question =
-                questionFrom(QJsonDocument::fromJson(saved).object(),
-                             m_controller->data()->sessions.names().fieldCount());
+                savedQuestion(saved, m_controller->data()->sessions.names().fieldCount());
             question.isNameless = m_controller->question().isNameless;
             m_controller->ask(question);
         });
@@ -416,9 +379,8 @@ void UsageBar::askSaveReport()
         [this](QString name) {
             name.replace(QLatin1Char('/'), QLatin1Char('-')); // QSettings group separator
             if (!name.isEmpty() && m_context.settings != nullptr) {
-                m_context.settings->setValue(
-                    kReports + QLatin1Char('/') + name,
-                    QJsonDocument(toJson(m_controller->question())).toJson());
+                m_context.settings->setValue(kReports + QLatin1Char('/') + name,
+                                             savedReport(m_controller->question()));
             }
         });
 }
