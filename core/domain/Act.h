@@ -184,9 +184,10 @@ struct OperationStatus {
     enum class State { Running, Succeeded, Failed } state = State::Running;
     double progress = 0; ///< 0 … 1
     Text message{};
-    Text heldUpBy{};              ///< what blocks progress, if known: "budget shop/web …"
-    std::optional<Error> error{}; ///< set when Failed
-    QString output{};             ///< the end of what a job has printed so far
+    Text heldUpBy{};                 ///< what blocks progress, if known: "budget shop/web …"
+    std::optional<Error> error{};    ///< set when Failed
+    QString output{};                ///< the end of what a job has printed so far
+    bool isOutputIncomplete = false; ///< the node's disk is full
     bool operator==(const OperationStatus&) const = default;
 };
 

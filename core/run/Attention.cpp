@@ -72,6 +72,10 @@ constexpr Wording kWordings[] = {
     {"wrong-version", QT_TRANSLATE_NOOP("Text", "The upgrade failed on %1"),
      QT_TRANSLATE_NOOP("Text", "Check the upgrade log on the node. To repeat the installation, end "
                                "this run and plan again.")},
+    {"target-not-reached",
+     QT_TRANSLATE_NOOP("Text", "All steps have finished, but the upgrade is not complete"),
+     QT_TRANSLATE_NOOP(
+         "Text", "Inspect these nodes and resume to check again, or end this run and plan again.")},
     {"verification-failed",
      QT_TRANSLATE_NOOP("Text", "%1 is responding again but failed its own verification"),
      QT_TRANSLATE_NOOP("Text", "Repair the node with the vendor's tools, then resume.")},

@@ -31,6 +31,7 @@ QString toString(Stage stage)
     case Stage::Ask: return QStringLiteral("ask");
     case Stage::Value: return QStringLiteral("value");
     case Stage::Window: return QStringLiteral("window");
+    case Stage::Target: return QStringLiteral("target");
     }
     return {};
 }

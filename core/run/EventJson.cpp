@@ -55,6 +55,9 @@ void putTime(QJsonObject& object, const char* key, const std::optional<TimePoint
     }
 }
 
+/// That release's journals have no flag for incomplete output, only this sentence.
+constexpr QStringView kIncompleteIn04b68de4 = u"so this output may be incomplete.";
+
 QJsonObject statusJson(const OperationStatus& status)
 {
     QJsonObject object{{QStringLiteral("operation"), status.id.value},
@@ -66,6 +69,7 @@ QJsonObject statusJson(const OperationStatus& status)
     }
     if (!status.output.isEmpty()) {
         object[QStringLiteral("output")] = status.output;
+        object[QStringLiteral("outputIncomplete")] = status.isOutputIncomplete;
     }
     if (status.error) {
         object[QStringLiteral("failure")] = toJson(*status.error);
@@ -103,6 +107,7 @@ QJsonObject memoryJson(const Memory& memory)
     putTime(object, "lastGreen", memory.back.lastGreen);
     object[QStringLiteral("greenCount")] = memory.back.greenCount;
     putText(object, "missing", memory.missing);
+    object[QStringLiteral("reason")] = memory.reason;
     putTime(object, "leaseExpiresAt", memory.leaseExpiresAt);
     putTime(object, "leaseRenewAt", memory.leaseRenewAt);
     return object;
@@ -115,6 +120,7 @@ Memory memoryFrom(JsonReader& in)
     memory.back.lastGreen = in.optionalTime("lastGreen");
     memory.back.greenCount = static_cast<int>(in.integer("greenCount"));
     memory.missing = textIn(in, "missing");
+    memory.reason = in.stringOr("reason", {});
     memory.leaseExpiresAt = in.optionalTime("leaseExpiresAt");
     memory.leaseRenewAt = in.optionalTime("leaseRenewAt");
     return memory;
@@ -132,9 +138,7 @@ QJsonObject bodyJson(const EventBody& body)
                 QJsonObject object{{QStringLiteral("run"), e.run.value},
                                    {QStringLiteral("by"), e.startedBy},
                                    {QStringLiteral("accepted"), accepted},
-                                   {QStringLiteral("checksDrain"), e.checksDrain},
-                                   {QStringLiteral("needsFacts"), e.needsFacts},
-                                   {QStringLiteral("cancelsOnce"), e.cancelsOnce}};
+                                   {QStringLiteral("engine"), static_cast<int>(e.engine)}};
                 if (!e.planHash.isEmpty()) {
                     object[QStringLiteral("planHash")] = e.planHash;
                 }
@@ -182,13 +186,29 @@ QJsonObject bodyJson(const EventBody& body)
         body);
 }
 
+EngineVersion engineFrom(JsonReader& in)
+{
+    if (!in.has("engine")) { // the releases up to 04b68de4 are known by the flags that they wrote
+        return in.has("needsFacts")    ? EngineVersion::NeedsFacts
+               : in.has("checksDrain") ? EngineVersion::ChecksDrain
+                                       : EngineVersion::First;
+    }
+    const qint64 number = in.integer("engine");
+    if (number < static_cast<int>(EngineVersion::First)
+        || number > static_cast<int>(EngineVersion::Current)) {
+        in.reject(
+            "engine",
+            Text::tr("an engine version that this Quorate knows; update Quorate to open this run"));
+        return EngineVersion::Current;
+    }
+    return static_cast<EngineVersion>(number);
+}
+
 event::Started startedFrom(JsonReader& in)
 {
     event::Started started{RunId{in.string("run")}, in.string("by"), {}, {}};
     started.planHash = in.stringOr("planHash", {});
-    started.checksDrain = in.booleanOr("checksDrain", false);
-    started.needsFacts = in.booleanOr("needsFacts", false);
-    started.cancelsOnce = in.booleanOr("cancelsOnce", false);
+    started.engine = engineFrom(in);
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());
     return started;
@@ -205,6 +225,8 @@ event::Followed followedFrom(JsonReader& in)
             status.message = textIn(in, "message");
             status.heldUpBy = textIn(in, "heldUpBy");
             status.output = in.stringOr("output", {});
+            status.isOutputIncomplete =
+                in.booleanOr("outputIncomplete", status.output.contains(kIncompleteIn04b68de4));
             if (const auto failure = in.optionalObject("failure")) {
                 status.error = errorFromJson(*failure);
             }

@@ -10,6 +10,19 @@
 
 namespace quorate::run {
 
+/// A journal replays with the behaviour of the engine that began it. The first change of behaviour
+/// after a release adds a version.
+enum class EngineVersion {
+    First = 1,       ///< 4bd2cbe
+    ChecksDrain = 2, ///< 63e04a1: stops if a drained node was returned to service
+    /// 04b68de4: a missing fact pauses the run, a cancel keeps manual cleanup steps, and one cancel
+    /// ends a run that stopped for a wrong version.
+    NeedsFacts = 3,
+    /// Succeeds only if the nodes run the target version, and never repeats an `on-one` block.
+    VerifiesTarget = 4,
+    Current = VerifiesTarget
+};
+
 /// What can happen to a run. Responses carry the `serial` of the requesting effect, so that late
 /// ones can be recognised.
 namespace event {
@@ -18,12 +31,7 @@ struct Started {
     QString startedBy;
     std::vector<QString> acceptedWarnings;
     QString planHash{}; ///< hash of the plan being run; empty in older journals
-    /// False in older journals, which must replay as they ran: without StepStart::isDrainUndone.
-    bool checksDrain = true;
-    /// Likewise. In those, a missing fact counts as "no", and a cancel drops every manual step.
-    bool needsFacts = true;
-    /// Likewise. In those, a run that stopped for a wrong version stops again when it is cancelled.
-    bool cancelsOnce = true;
+    EngineVersion engine = EngineVersion::Current;
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.
@@ -94,7 +102,8 @@ using EventBody =
 /// journalled event, so that a replay makes the same decisions.
 struct Memory {
     quorum::BackProgress back;
-    Text missing; ///< what was still unmet at the last reading
+    Text missing;     ///< what was still unmet at the last reading
+    QString reason{}; ///< a code for `missing`; unlike the text, it has no times or progress counts
     std::optional<TimePoint> leaseExpiresAt;
     std::optional<TimePoint> leaseRenewAt;
     bool operator==(const Memory&) const = default;

@@ -93,6 +93,7 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.tries == right.tries && left.generation == right.generation
            && left.newKey == right.newKey && left.operation == right.operation
            && left.before == right.before && left.nodeOut == right.nodeOut
+           && left.isNodeOverdue == right.isNodeOverdue
            && left.installedInHold == right.installedInHold
            && left.bootIdBeforeReboot == right.bootIdBeforeReboot
            && left.bootIdAtGate == right.bootIdAtGate && left.obligations == right.obligations
@@ -101,11 +102,9 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.votersSeen == right.votersSeen && left.acceptedWarnings == right.acceptedWarnings
            && left.lookAllAfterLease == right.lookAllAfterLease && left.startedBy == right.startedBy
            && left.pausedBefore == right.pausedBefore && left.postponed == right.postponed
-           && left.checksDrain == right.checksDrain && left.needsFacts == right.needsFacts
-           && left.nodesDown == right.nodesDown && left.values == right.values
-           && left.windowWaivedUntil == right.windowWaivedUntil
-           && left.conditionWaived == right.conditionWaived
-           && left.cancelsOnce == right.cancelsOnce;
+           && left.engine == right.engine && left.nodesDown == right.nodesDown
+           && left.values == right.values && left.windowWaivedUntil == right.windowWaivedUntil
+           && left.conditionWaived == right.conditionWaived;
 }
 
 } // namespace quorate::run

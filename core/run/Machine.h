@@ -76,8 +76,9 @@ enum class Stage {
     WaitReady,
     Verify,
     Ask,
-    Value, ///< the step is done, but the value that it captures is missing
-    Window ///< until the maintenance window opens
+    Value,  ///< the step is done, but the value that it captures is missing
+    Window, ///< until the maintenance window opens
+    Target  ///< after the last step, until every node has reported the target version
 };
 QString toString(Stage stage);
 
@@ -101,9 +102,7 @@ struct RunState {
     RunId id;
     QString startedBy;
     std::vector<QString> acceptedWarnings;
-    bool checksDrain = true; ///< as in event::Started
-    bool needsFacts = true;
-    bool cancelsOnce = true;
+    EngineVersion engine = EngineVersion::Current;
     RunPhase phase = RunPhase::Ready;
     RunPhase returnTo = RunPhase::Running; ///< the phase before a pause or an interruption
     std::optional<TimePoint> startedAt;
@@ -127,6 +126,7 @@ struct RunState {
     std::optional<OperationId> operation;
     std::optional<Observation> before; ///< the node's state before the most recent act
     std::optional<NodeId> nodeOut;
+    bool isNodeOverdue = false; ///< the run stopped while `nodeOut` was down, and it still is
     bool installedInHold = false;
     QString bootIdBeforeReboot;
     std::map<NodeId, QString> bootIdAtGate;
@@ -168,6 +168,10 @@ struct Transition {
 
 /// The plan in effect: the original, or its reordered copy.
 const procedure::Plan& planOf(const procedure::Plan& made, const RunState& state);
+/// The nodes that must run the plan's target version in the end: those that it installs on or takes
+/// offline, or all if it has no install step. Empty if the plan has no target version.
+std::vector<NodeId> targetNodes(const procedure::Plan& plan);
+std::vector<NodeId> nodesWithInstall(const procedure::Plan& plan);
 RunState initialState(const procedure::Plan& plan, const RunId& id);
 /// Pure and clock-free: time comes with the event.
 [[nodiscard]] Transition step(const procedure::Plan& plan, RunState state,

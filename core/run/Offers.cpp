@@ -67,15 +67,22 @@ CommandOffer skipOffer(const Plan& plan, const PlanStep& step)
 
 Text rechecks() { return Text::tr("Quorate checks the cluster again before it continues"); }
 
+bool isWrongVersion(const RunState& state)
+{
+    return state.attention
+           && (state.attention->code == QLatin1String("wrong-version")
+               || state.attention->code == QLatin1String("target-not-reached"));
+}
+
 /// Counts the upgraded nodes. Excludes a node that came back on its old version after the install,
 /// which pauses the run.
 int countUpgraded(const Plan& plan, const RunState& state)
 {
-    const bool isWrong = state.attention && state.attention->code == QLatin1String("wrong-version");
     const std::vector<NodeId> done = detail::doneNodes(plan, state);
     return static_cast<int>(std::ranges::count_if(done, [&](const NodeId& node) {
-        const NodeRecord* record =
-            isWrong && state.live.snapshot ? state.live.snapshot->node(node) : nullptr;
+        const NodeRecord* record = isWrongVersion(state) && state.live.snapshot
+                                       ? state.live.snapshot->node(node)
+                                       : nullptr;
         return record == nullptr || !record->last
                || record->last->self.version == plan.targetVersion;
     }));
@@ -84,8 +91,8 @@ int countUpgraded(const Plan& plan, const RunState& state)
 /// Whether the node that is out has had its installation, but was not seen on the target version.
 bool isAwaitingProof(const Plan& plan, const RunState& state)
 {
-    const bool isWrong = state.attention && state.attention->code == QLatin1String("wrong-version");
-    if (isWrong || !state.nodeOut || !detail::expectedVersion(plan, state, *state.nodeOut)) {
+    if (isWrongVersion(state) || !state.nodeOut
+        || !detail::expectedVersion(plan, state, *state.nodeOut)) {
         return false;
     }
     const NodeRecord* record =
@@ -123,7 +130,7 @@ bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId
             return false; // once the node is back, a cancel leaves out its later restarts
         }
         if (index > state.current && step.node == node && detail::restarts(step)
-            && !detail::isInstall(step)) {
+            && detail::isWantedWhenCancelling(plan, state, index)) {
             return true;
         }
     }
@@ -293,7 +300,7 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
             Text::tr("Quorate checks again whether the step was completed"));
         add(RunCommand::RetryStep, Text::tr("Retry step"), retriesAfterCheck());
         add(RunCommand::ConfirmDone, Text::tr("Mark as done"), overrules);
-    } else if (code == QLatin1String("wrong-version")) {
+    } else if (isWrongVersion(state)) {
         add(RunCommand::Resume, Text::tr("Check again"),
             Text::tr("Quorate checks the version again. The installation is not repeated"));
     } else {

@@ -106,8 +106,21 @@ bool Attention::isFailure() const
         QStringLiteral("operation-failed"),    QStringLiteral("wrong-version"),
         QStringLiteral("verification-failed"), QStringLiteral("outcome-unknown"),
         QStringLiteral("limit-passed"),        QStringLiteral("obligation-unverified"),
-        QStringLiteral("connection-lost"),     QStringLiteral("job-lost")};
+        QStringLiteral("connection-lost"),     QStringLiteral("job-lost"),
+        QStringLiteral("target-not-reached")};
     return problems.contains(code);
+}
+
+bool RunSummary::isDoubtful() const
+{
+    return phase == RunPhase::Succeeded && (isUnverified || !quorumNotice.isEmpty());
+}
+
+Text RunSummary::result() const
+{
+    return isDamaged                                      ? Text::tr("Damaged")
+           : phase == RunPhase::Succeeded && isUnverified ? Text::tr("Finished, not verified")
+                                                          : displayName(phase);
 }
 
 Text ObligationView::text() const

@@ -122,9 +122,13 @@ struct RunSummary {
     std::optional<NodeId> nodeOut; ///< the node that the run has taken out of service
     std::vector<ObligationView> obligations;
     std::optional<Attention> attention;
-    Text sentence;          ///< what is going on, one sentence
-    bool isDamaged = false; ///< ended, with an unreadable journal; `sentence` says why
-    Text quorumNotice{};    ///< see quorumNoticeOf
+    Text sentence;             ///< what is going on, one sentence
+    bool isDamaged = false;    ///< ended, with an unreadable journal; `sentence` says why
+    Text quorumNotice{};       ///< see quorumNoticeOf
+    bool isUnverified = false; ///< the nodes report no version
+    /// Succeeded, but its version was not verified, or quorum may have been lost on the way.
+    [[nodiscard]] bool isDoubtful() const;
+    [[nodiscard]] Text result() const; ///< the phase in words, with what qualifies it
     bool operator==(const RunSummary&) const = default;
 };
 
@@ -145,9 +149,10 @@ struct RunView : RunSummary {
     procedure::Window window{};
     std::optional<TimePoint> waitsUntil{}; ///< set while the run waits for its window to open
     Text advice{}; ///< what to do now, because a connection that cannot be reopened is silent
-    bool isEnding = false;     ///< paused while it was being cancelled
-    bool isUnverified = false; ///< the nodes report no version
-    Text cause{};              ///< the failure after which a person ended the run
+    bool isEnding = false; ///< paused while it was being cancelled
+    bool isNodeOverdue =
+        false;    ///< `nodeOut` has been down since a stop, so its outage is not planned
+    Text cause{}; ///< the failure after which a person ended the run
     // With `window` and `packagePath`, the choices from which the plan was made.
     ProcedureId method{};
     std::map<QString, QString> parameters{};

@@ -395,6 +395,7 @@ QJsonObject summaryToJson(const RunSummary& summary)
     out.put("nodeOut", summary.nodeOut);
     out.put("sentence", summary.sentence);
     out.put("quorumNotice", summary.quorumNotice);
+    out.put("unverified", summary.isUnverified);
     out.put("phase", toString(summary.phase));
     out.put("stepNumber", qint64(summary.stepNumber));
     out.put("stepCount", qint64(summary.stepCount));
@@ -423,6 +424,8 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     summary.startedBy = in.string("startedBy");
     summary.sentence = textIn(in, "sentence");
     summary.quorumNotice = textIn(in, "quorumNotice");
+    // Required, so that a summary without it is computed again from its journal.
+    summary.isUnverified = in.boolean("unverified");
     summary.startedAt = in.optionalTime("startedAt");
     summary.endedAt = in.optionalTime("endedAt");
     summary.nodeOut = optionalId<NodeId>(in, "nodeOut");

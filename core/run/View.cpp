@@ -40,8 +40,7 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
     case Stage::LookAll: return Text::tr("Checking every node after the interruption");
     case Stage::Look:
         if (isUndecided(state, step)
-            && (missing.isEmpty()
-                || missing == Text::tr("Refreshing the status of %1").arg(step.node->value))) {
+            && (missing.isEmpty() || state.live.memory.reason == detail::kRefreshing)) {
             return Text::tr("Checking whether this step is needed");
         }
         return missing.isEmpty() ? Text::tr("Refreshing the cluster status") : missing;
@@ -64,6 +63,7 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
     case Stage::Ask: return Text::tr("Waiting for an operator to mark the step as done");
     case Stage::Value: return Text::tr("Waiting for an operator to enter the value");
     case Stage::Window: return Text::tr("Waiting for the maintenance window to open");
+    case Stage::Target:
     case Stage::Idle:
     case Stage::Between: return {};
     }
@@ -105,7 +105,8 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         && !isEnded(state.phase)) {
         view.state = StepState::Next;
     }
-    if (index == state.current && !isEnded(state.phase) && state.stage != Stage::Between) {
+    if (index == state.current && !isEnded(state.phase) && state.stage != Stage::Between
+        && state.stage != Stage::Target) {
         if (view.state == StepState::Failed && state.phase == RunPhase::Running) {
             view.state = StepState::Waiting; // for the checks before its retry
             view.result = {};
@@ -270,7 +271,14 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
     case RunPhase::Ready: return phase;
     case RunPhase::Resuming:
         return Text::tr("Resuming: Quorate is checking every node before it continues");
-    case RunPhase::Running: return at.isEmpty() ? Text::tr("The run is starting") : at;
+    case RunPhase::Running:
+        if (state.stage == Stage::Target) {
+            return Text::join(
+                {Text::tr("Verifying that the nodes run %1").arg(plan.targetVersion.toString()),
+                 state.live.memory.missing},
+                ": ");
+        }
+        return at.isEmpty() ? Text::tr("The run is starting") : at;
     case RunPhase::Pausing:
         if (const std::optional<NodeId> atWork = detail::nodeAtWork(plan, state)) {
             return Text::join(
@@ -286,8 +294,8 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
     case RunPhase::Cancelling: return Text::join({phase, at}, ". ");
     case RunPhase::Succeeded:
         if (detail::isVersionUnverified(plan)) {
-            return Text::tr("Finished. The nodes do not report a version, so Quorate has not "
-                            "verified that they are running %1")
+            return Text::tr("Finished, but the upgrade to %1 is not verified: the nodes do not "
+                            "report a version")
                 .arg(plan.targetVersion.toString());
         }
         if (!isUpgraded(plan, state)) {
@@ -390,6 +398,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.cause = state.cause;
     view.isUnverified = detail::isVersionUnverified(plan);
     view.nodeOut = stillOut(state);
+    view.isNodeOverdue = state.isNodeOverdue;
     view.obligations = state.obligations;
     view.votersSeen = state.votersSeen;
     view.majority = nodesNeeded(plan.cluster.rules, plan.voters);

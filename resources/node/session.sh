@@ -136,7 +136,7 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK
   done
 }
 
-# ID BYTES. Prints "none", or "same-boot|rebooted alive|gone RESULT" and the end of the output.
+# ID BYTES. Prints "none", or "same-boot|rebooted alive|gone RESULT [full]" and the end of the output.
 q_status() {
   q_job=$QUORATE_DIR/jobs/$1
   if [ ! -L "$q_job/claim" ]; then echo none; return; fi
@@ -147,8 +147,12 @@ q_status() {
   for _ in 1 2 3 4 5; do # for the last of the output; a daemon that the job started may hold the pipe for good
     if [ "$q_result" != - ] && q_is_alive "$q_job"; then q_nap; fi
   done
-  echo "$q_since $q_state $q_result"
-  if [ "$q_result" != - ] && q_is_full; then echo "The disk of $QUORATE_DIR is full, so this output may be incomplete."; fi
+  if [ "$q_result" != - ] && q_is_full; then
+    echo "$q_since $q_state $q_result full"
+    echo "The disk of $QUORATE_DIR is full, so this output may be incomplete."
+  else
+    echo "$q_since $q_state $q_result"
+  fi
   { tail -c "$2" "$q_job/output.previous"; tail -c "$2" "$q_job/output"; } 2>/dev/null | tail -c "$2"
 }
 

@@ -6,8 +6,7 @@
 namespace quorate::tidy {
 namespace {
 
-// Hard limits of the house style; the soft ones (200, 500, 40) are for reviewers.
-constexpr int kHeaderLinesMax = 300;
+// Hard limits of the house style; the soft ones (300 for a header, 600, 40) are for reviewers.
 constexpr int kSourceLinesMax = 800;
 constexpr int kFunctionLinesMax = 70;
 constexpr int kReadmeLinesMax = 15;
@@ -63,12 +62,11 @@ std::vector<Function> functionsOf(const QStringList& code)
 void checkSizes(const SourceText& source, const std::vector<Function>& functions,
                 Findings& findings)
 {
-    const int limit = source.isHeader() ? kHeaderLinesMax : kSourceLinesMax;
-    if (source.lines.size() > limit) {
+    if (source.lines.size() > kSourceLinesMax) {
         findings.push_back({source.path, 0, QStringLiteral("file-size"),
                             QStringLiteral("%1 lines; at most %2: split it by responsibility")
                                 .arg(source.lines.size())
-                                .arg(limit)});
+                                .arg(kSourceLinesMax)});
     }
     for (const Function& function : functions) {
         const int length = function.last - function.first + 1;

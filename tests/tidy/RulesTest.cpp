@@ -41,8 +41,8 @@ TEST(FormRules, LicenceAndPragma)
 TEST(FormRules, FileSizes)
 {
     const auto lines = [](int count) { return QStringLiteral("int a;\n").repeated(count); };
-    EXPECT_THAT(broken("core/run/A.h", lines(298)), IsEmpty());
-    EXPECT_THAT(broken("core/run/A.h", lines(299)), ElementsAre("file-size:0"));
+    EXPECT_THAT(broken("core/run/A.h", lines(798)), IsEmpty());
+    EXPECT_THAT(broken("core/run/A.h", lines(799)), ElementsAre("file-size:0"));
     EXPECT_THAT(broken("core/run/A.cpp", lines(799)), IsEmpty());
     EXPECT_THAT(broken("core/run/A.cpp", lines(800)), ElementsAre("file-size:0"));
 }

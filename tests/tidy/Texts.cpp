@@ -60,8 +60,7 @@ constexpr NoText kNoTexts[] = {
     {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
     {"^core/(certificate/X509|procedure/(Paths|load/LoaderSteps))",
      R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},
-    {"^core/(net/CurlError|run/detail/Captured)",
-     "^(unknown ca|so this output may be incomplete.)$"},
+    {"^core/(net/CurlError|run/EventJson)", "^(unknown ca|so this output may be incomplete.)$"},
     {"^core/platform/kubernetes/(act/DrainPlan|observe/(Merge|NodeRoles))",
      "^(because it is|disruption budget$|connection |transport is|no leader$|deadline |timed "
      "out$|etcd member $)"},

@@ -25,9 +25,8 @@ service::RunViewPtr runOfCluster(const service::RunService& runs,
     return active ? runs.view(*active) : nullptr;
 }
 
-/// `overdue`: the runs whose node has not been ready since they stopped. Its outage is not planned.
 QuorumBannerText bannerWithRun(const service::RunService& runs, service::ClusterStatus status,
-                               std::set<RunId>& overdue, TimePoint now)
+                               TimePoint now)
 {
     const service::RunViewPtr view = runOfCluster(runs, status);
     if (view == nullptr) {
@@ -39,14 +38,7 @@ QuorumBannerText bannerWithRun(const service::RunService& runs, service::Cluster
         planned.push_back(*view->nodeOut);
     }
     quorum::Assessment& state = status.assessment;
-    const quorum::VoterVerdict* out = state.verdictOf(view->nodeOut.value_or(NodeId{}));
-    if (out == nullptr || out->state == quorum::VoterState::Ready) {
-        overdue.erase(view->id);
-    } else if (hasStopped) {
-        overdue.insert(view->id);
-    }
-    if (!hasStopped && !overdue.contains(view->id) && !planned.empty()
-        && state.ready < state.voters) {
+    if (!hasStopped && !view->isNodeOverdue && !planned.empty() && state.ready < state.voters) {
         state.sentence = quorum::assess(*status.snapshot, status.assessedAt, {}, planned).sentence;
     }
     if (const auto taken = voterTakenByRun(runs, status);
@@ -166,7 +158,7 @@ void ClusterHeader::refresh()
     if (m_context.runs.activeRun(status->identity.id)) { // the room is kept when the run ends
         m_banner->reserveSecondLine(true);
     }
-    m_banner->setText(bannerWithRun(m_context.runs, *status, m_overdue, m_context.clock.now()));
+    m_banner->setText(bannerWithRun(m_context.runs, *status, m_context.clock.now()));
     refreshNotice(*status);
 }
 

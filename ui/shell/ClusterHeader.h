@@ -7,8 +7,6 @@
 
 #include <QWidget>
 
-#include <set>
-
 class QTabBar;
 
 namespace quorate::ui {
@@ -48,7 +46,6 @@ private:
     QuorumBanner* m_banner = nullptr;
     NoticeBar* m_notice = nullptr;
     QTabBar* m_tabs = nullptr;
-    std::set<RunId> m_overdue;
 };
 
 } // namespace quorate::ui

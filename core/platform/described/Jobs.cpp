@@ -105,8 +105,8 @@ ProbeOutcome outcomeOf(const OperationStatus& status)
 Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Command& command)
 {
     constexpr int kKilledBySignal = 128;
-    static const QRegularExpression form(
-        QStringLiteral(R"(^(same-boot|rebooted)\s(alive|gone)\s(-|check|package|\d{1,3})\n)"));
+    static const QRegularExpression form(QStringLiteral(
+        R"(^(same-boot|rebooted)\s(alive|gone)\s(-|check|package|\d{1,3})(\sfull)?\n)"));
     const QString text = QString::fromUtf8(report);
     const QRegularExpressionMatch head = form.match(text);
     if (!head.hasMatch()) {
@@ -131,7 +131,10 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
                                              .output = output};
     }
     if (result == QLatin1String("0")) {
-        return OperationStatus{.state = State::Succeeded, .progress = 1, .output = output};
+        return OperationStatus{.state = State::Succeeded,
+                               .progress = 1,
+                               .output = output,
+                               .isOutputIncomplete = head.hasCaptured(4)};
     }
     if (hasNoResult && head.captured(2) == QLatin1String("alive")) {
         return OperationStatus{.output = output};

@@ -16,9 +16,6 @@ using procedure::ValueSpec;
 
 namespace {
 
-/// What resources/node/session.sh adds to the output when the node's disk is full.
-constexpr QStringView kIncomplete = u"so this output may be incomplete.";
-
 ValueSpec specOf(const Plan& plan, const QString& id)
 {
     const auto found = std::ranges::find(plan.values, id, &ValueSpec::id);
@@ -89,7 +86,7 @@ std::optional<QString> valueIn(const Plan& plan, const PlanStep& step, QString o
         }
     }
     const bool isValid =
-        value && !output.trimmed().isEmpty() && !output.contains(kIncomplete)
+        value && !output.trimmed().isEmpty()
         && procedure::valueProblem(specOf(plan, step.data.capture), *value).isEmpty();
     return isValid ? value : std::nullopt;
 }

@@ -181,6 +181,7 @@ void Commands::cancelAtWork()
     };
     switch (m_state.stage) {
     case Stage::Idle:
+    case Stage::Target:
     case Stage::Between: m_flow.nextStep(); return;
     case Stage::Lease:
     case Stage::LookAll:
@@ -205,7 +206,8 @@ void Commands::cancelAtWork()
         }
         return;
     case Stage::Ask:
-        if (!m_state.needsFacts || !m_flow.isWantedWhenCancelling(m_state.current)) {
+        if (m_state.engine < EngineVersion::NeedsFacts
+            || !m_flow.isWantedWhenCancelling(m_state.current)) {
             drop();
         }
         return;

@@ -20,7 +20,7 @@ bool Conditions::skip(const Text& why)
 /// `whyItWasSkipped` is for older journals, in which a missing fact skipped the step.
 bool Conditions::lacks(const Text& what, const Text& whyItWasSkipped)
 {
-    if (!m_state.needsFacts) {
+    if (m_state.engine < EngineVersion::NeedsFacts) {
         return skip(whyItWasSkipped);
     }
     const Text missing = what.arg(m_own->node.value);
@@ -29,7 +29,7 @@ bool Conditions::lacks(const Text& what, const Text& whyItWasSkipped)
         || m_flow.now() - m_state.stageSince >= lookLimit(m_plan) / 2) {
         m_flow.pause(QStringLiteral("fact-missing"), missing);
     } else {
-        m_state.live.memory.missing = missing;
+        m_flow.waitFor({QStringLiteral("fact"), missing});
     }
     return false;
 }
@@ -37,7 +37,8 @@ bool Conditions::lacks(const Text& what, const Text& whyItWasSkipped)
 bool Conditions::isNotOnTarget()
 {
     Version version = m_own->self.version;
-    if (version.isNull() && m_state.needsFacts && m_flow.progress().attempts == 0) {
+    if (version.isNull() && m_state.engine >= EngineVersion::NeedsFacts
+        && m_flow.progress().attempts == 0) {
         // A service that this run has stopped reports no version, and some systems never do.
         const bool isExpected = isHeld(m_state, m_own->node) || isVersionUnverified(m_plan);
         if (!isExpected || !m_plan.sourceVersions.contains(m_own->node)) {
@@ -143,7 +144,7 @@ bool Conditions::areMet()
         return hasValues();
     }
     if (m_own == nullptr) {
-        m_state.live.memory.missing = whyNoStatus(m_state, *m_step.node);
+        m_flow.waitFor(whyNoStatus(m_state, *m_step.node));
         return false;
     }
     return meetsFact(m_step.data.ifFact, true) && meetsFact(m_step.data.unlessFact, false)

@@ -52,9 +52,7 @@ Reaction Engine::run(const RunEvent& occurred)
     const bool accepted =
         std::visit([this](const auto& body) { return handle(body); }, occurred.body);
     // Journal a new wait reason, because other processes see this run only through its journal.
-    const Text& missing = m_state.live.memory.missing;
-    if (accepted && missing != decidedOn.missing
-        && withoutNumbers(missing.english()) != withoutNumbers(decidedOn.missing.english())) {
+    if (accepted && m_state.live.memory.reason != decidedOn.reason) {
         m_flow.touch();
     }
     Reaction reaction{m_flow.takeEffects(), {}, accepted};
@@ -71,9 +69,7 @@ bool Engine::handle(const event::Started& started)
     }
     m_state.id = started.run;
     m_state.startedBy = started.startedBy;
-    m_state.checksDrain = started.checksDrain;
-    m_state.needsFacts = started.needsFacts;
-    m_state.cancelsOnce = started.cancelsOnce;
+    m_state.engine = started.engine;
     m_state.acceptedWarnings = started.acceptedWarnings;
     m_state.startedAt = m_flow.now();
     m_state.phase = RunPhase::Running;
@@ -95,6 +91,7 @@ bool Engine::handle(const event::Observed& observed)
     if (everyNodeWasAsked(*observed.snapshot)) {
         countVoters();
     }
+    m_flow.noteObserved();
     if (m_state.phase == RunPhase::Paused || pausesForHostKey() || pausesForConnection()) {
         return true;
     }
@@ -108,6 +105,7 @@ bool Engine::handle(const event::Observed& observed)
     case Stage::WaitBack: Waits(m_flow).judgeWaitBack(); break;
     case Stage::WaitReady: Waits(m_flow).judgeWaitReady(); break;
     case Stage::Verify: Waits(m_flow).judgeVerify(); break;
+    case Stage::Target: m_flow.judgeTarget(); break;
     case Stage::Idle:
     case Stage::Between:
     case Stage::Lease:
@@ -180,11 +178,14 @@ bool Engine::handle(const event::Followed& followed)
     if (status.state != OperationStatus::State::Running) {
         m_flow.progress().output = status.output;
     }
-    m_state.live.memory.missing = status.heldUpBy;
+    // The platform gives no code for this, so the report without its counts stands in for one.
+    m_flow.waitFor({withoutNumbers(status.heldUpBy.english()), status.heldUpBy});
     switch (status.state) {
     case OperationStatus::State::Running: again(); break;
     case OperationStatus::State::Succeeded:
-        m_flow.capture(status.output);
+        if (!status.isOutputIncomplete) {
+            m_flow.capture(status.output);
+        }
         m_flow.operationSucceeded(status.message);
         break;
     case OperationStatus::State::Failed:
@@ -208,7 +209,7 @@ bool Engine::handle(const event::Probed& probed)
                                      pollPause(m_plan)});
     };
     if (!probed.answer) {
-        m_state.live.memory.missing = describe(probed.answer.error());
+        m_flow.waitFor({probed.answer.error().code, describe(probed.answer.error())});
         again();
         m_flow.checkDeadline();
         return true;
@@ -226,7 +227,7 @@ bool Engine::handle(const event::Probed& probed)
             m_flow.request(effect::Follow{m_flow.target(), *m_state.operation, m_state.serial,
                                           pollPause(m_plan)});
         } else {
-            m_state.live.memory.missing = Text::tr("The action is still running");
+            m_flow.waitFor({QStringLiteral("running"), Text::tr("The action is still running")});
             again();
         }
         break;
@@ -246,8 +247,9 @@ bool Engine::handle(const event::Probed& probed)
         break;
     case ProbeOutcome::NotDone: m_flow.foundNotDone(); break;
     case ProbeOutcome::Unknown:
-        m_state.live.memory.missing =
-            Text::tr("The cluster cannot yet confirm whether the action was completed");
+        m_flow.waitFor(
+            {QStringLiteral("unconfirmed"),
+             Text::tr("The cluster cannot yet confirm whether the action was completed")});
         again();
         break;
     }
@@ -291,7 +293,7 @@ bool Engine::handle(const event::LeaseAnswered& answered)
     if (m_state.stage != Stage::Lease || m_state.phase == RunPhase::Paused) {
         return false;
     }
-    memory.missing = describe(error);
+    m_flow.waitFor({error.code, describe(error)});
     if (error.kind == ErrorKind::Conflict) {
         m_flow.pause(QStringLiteral("lease-held"), error.message, error);
     } else {

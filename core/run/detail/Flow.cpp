@@ -33,7 +33,7 @@ void Flow::enterStage(Stage stage)
     m_state.stageSince = m_at;
     ++m_state.serial;
     m_state.retryAt.reset();
-    m_state.live.memory.missing = {};
+    waitFor({});
     touch();
 }
 
@@ -77,7 +77,7 @@ void Flow::reenter(Stage stage)
     const bool sent = stage == Stage::Sent || stage == Stage::Follow || stage == Stage::Probe
                       || stage == Stage::RetryPause || stage == Stage::Value;
     if (m_state.phase == RunPhase::Cancelling && m_state.current >= 0 && stage != Stage::Between
-        && !sent && !isWantedWhenCancelling(m_state.current)) {
+        && stage != Stage::Target && !sent && !isWantedWhenCancelling(m_state.current)) {
         finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
         nextStep();
         return;
@@ -86,6 +86,7 @@ void Flow::reenter(Stage stage)
     case Stage::Idle:
     case Stage::Lease:
     case Stage::LookAll:
+    case Stage::Target:
     case Stage::Between: nextStep(); return;
     case Stage::Look:
     case Stage::Verify:
@@ -140,44 +141,9 @@ void Flow::finishStep(StepState outcome, const Text& result)
     touch();
 }
 
-/// A cancelled outage restarts the nodes that it has installed, and waits for all of them.
-bool Flow::isWantedInSpan(int index) const
-{
-    const procedure::PlanStep& candidate = stepAt(m_plan, index);
-    if (candidate.span == procedure::Span::Spread) {
-        return candidate.endsSpan() && m_state.nodeOut;
-    }
-    const bool completesInstall =
-        candidate.node && (restarts(candidate) || candidate.kind == StepKind::WaitBack)
-        && !isInstall(candidate)
-        && std::ranges::count(doneNodes(m_plan, m_state), *candidate.node) > 0;
-    return (candidate.endsSpan() || completesInstall) && hasStopped(m_plan, m_state, index);
-}
-
 bool Flow::isWantedWhenCancelling(int index) const
 {
-    const procedure::PlanStep& candidate = stepAt(m_plan, index);
-    if (candidate.closesObligation && m_guards.restores) {
-        for (const ObligationView& obligation : m_state.obligations) {
-            if (obligation.id == *candidate.closesObligation && obligation.isOpen()) {
-                return true;
-            }
-        }
-    }
-    if (candidate.span == procedure::Span::Outage || candidate.span == procedure::Span::Spread) {
-        return isWantedInSpan(index);
-    }
-    if (!m_state.nodeOut || candidate.node != m_state.nodeOut) {
-        return false;
-    }
-    if (candidate.kind == StepKind::WaitBack) {
-        return true;
-    }
-    if ((candidate.kind != StepKind::Act && !candidate.guide.restarts) || !candidate.act) {
-        return false;
-    }
-    return std::holds_alternative<act::Resume>(*candidate.act)
-           || (restarts(candidate) && !isInstall(candidate) && m_state.installedInHold);
+    return detail::isWantedWhenCancelling(m_plan, m_state, index, m_guards.restores);
 }
 
 void Flow::nextStep()
@@ -208,7 +174,44 @@ void Flow::nextStep()
             return;
         }
     }
-    finish(leftOut(m_plan, m_state).isEmpty() ? RunPhase::Succeeded : RunPhase::Failed);
+    leftOut(m_plan, m_state).isEmpty() ? succeed() : finish(RunPhase::Failed);
+}
+
+void Flow::succeed()
+{
+    if (m_state.engine < EngineVersion::VerifiesTarget || !m_guards.versionCheck
+        || targetNodes(m_plan).empty()
+        || (m_isObserved && offTarget(m_plan, m_state).code.isEmpty())) {
+        finish(RunPhase::Succeeded);
+    } else {
+        lookIn(Stage::Target);
+    }
+}
+
+void Flow::judgeTarget()
+{
+    const Wait off = offTarget(m_plan, m_state);
+    if (off.code.isEmpty()) {
+        finish(RunPhase::Succeeded);
+    } else {
+        waitFor(off);
+    }
+}
+
+void Flow::waitFor(const Wait& wait)
+{
+    m_state.live.memory.reason = wait.code;
+    m_state.live.memory.missing = wait.text;
+}
+
+void Flow::noteObserved()
+{
+    m_isObserved = true;
+    const bool isOverdue = m_state.nodeOut && !isInService(m_state, *m_state.nodeOut)
+                           && (m_state.isNodeOverdue || m_state.phase == RunPhase::Paused);
+    if (std::exchange(m_state.isNodeOverdue, isOverdue) != isOverdue) {
+        touch();
+    }
 }
 
 void Flow::finish(RunPhase phase)
@@ -269,6 +272,7 @@ void Flow::limitPassed()
         }
         return;
     case Stage::Verify: stop("obligation-unverified"); return;
+    case Stage::Target: stop("target-not-reached"); return;
     case Stage::Sent:
     case Stage::Follow:
     case Stage::WaitBack:
@@ -408,7 +412,7 @@ void Flow::openObligation()
     if (found != m_state.obligations.end() && !found->openedAt) {
         found->openedAt = m_at;
         found->title = withValues(m_plan, m_state, m_state.current, found->title);
-    } else if (found != m_state.obligations.end() && m_state.needsFacts) {
+    } else if (found != m_state.obligations.end() && m_state.engine >= EngineVersion::NeedsFacts) {
         found->closedAt.reset(); // it is opened again, in a later round
     }
 }

@@ -24,6 +24,10 @@ public:
     /// Waits for a person. The codes are those of attentionFor.
     void pause(const QString& code, const Text& what, std::optional<Error> error = {});
     void checkDeadline();
+    void waitFor(const Wait& wait);
+    /// The event is a new snapshot. Only then does a replay see the same snapshot as the live run.
+    void noteObserved();
+    void judgeTarget();
 
     void takeLease(Stage after, bool lookAll);
     void leaseTaken();
@@ -60,7 +64,7 @@ public:
 
 private:
     void limitPassed();
-    bool isWantedInSpan(int index) const;
+    void succeed();
 
     const Guards& m_guards;
     const procedure::Plan& m_made;
@@ -71,6 +75,7 @@ private:
     std::shared_ptr<const quorum::Reading> m_reading;
     std::vector<Effect> m_effects;
     bool m_durable = false;
+    bool m_isObserved = false;
 };
 
 } // namespace quorate::run::detail

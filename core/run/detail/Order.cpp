@@ -41,10 +41,12 @@ int nextNodesStep(const Plan& plan, int from, const NodeId& node)
 
 /// Skips the steps of an `on-one` block that directly precede a turn, such as a backup. Every turn
 /// has as many steps as the one that begins at `next`.
-int afterOnOne(const Plan& plan, int first, int next)
+int afterOnOne(const Plan& plan, EngineVersion engine, int first, int next)
 {
-    if (plan.cluster.rules.empty() || next >= std::ssize(plan.steps)) {
-        return first; // older journals must replay as they ran
+    // Earlier engines did this only for a system definition.
+    if ((engine < EngineVersion::VerifiesTarget && plan.cluster.rules.empty())
+        || next >= std::ssize(plan.steps)) {
+        return first;
     }
     const auto countOwn = [&plan](int from) {
         const NodeId& node = *stepAt(plan, from).node;
@@ -81,8 +83,8 @@ void letOthersGoFirst(Flow& flow)
     state.postponed.push_back(node);
     const int middle = nextNodesStep(flow.plan(), state.current, node);
     const int first =
-        std::min(state.current,
-                 afterOnOne(flow.plan(), firstOfTurn(flow.plan(), state.current, node), middle));
+        std::min(state.current, afterOnOne(flow.plan(), state.engine,
+                                           firstOfTurn(flow.plan(), state.current, node), middle));
     const int last = endOfTurns(flow.planAsMade(), state.current);
     if (middle < last) {
         const auto rotate = [&](auto& steps) {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Progress.h"
 
+#include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
 #include <algorithm>
+#include <set>
 
 namespace quorate::run::detail {
 
@@ -159,6 +161,7 @@ std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state)
         return state.stageSince
                + (state.nodeOut || !state.nodesDown.empty() ? probeLimit(plan, state)
                                                             : lookLimit(plan));
+    case Stage::Target:
     case Stage::LookAll: return state.stageSince + lookLimit(plan);
     case Stage::Look: {
         const PlanStep& step = stepAt(plan, state.current);
@@ -314,12 +317,75 @@ bool isInService(const RunState& state, const NodeId& node)
            && record->last->self.state == NodeState::Ready && !record->last->self.cordoned;
 }
 
-Text whyNoStatus(const RunState& state, const NodeId& node)
+Wait whyNoStatus(const RunState& state, const NodeId& node)
 {
     const NodeRecord* record = state.live.snapshot->node(node);
-    return (record != nullptr && record->isReachable() ? Text::tr("Refreshing the status of %1")
-                                                       : Text::tr("%1 has not responded"))
-        .arg(node.value);
+    return record != nullptr && record->isReachable()
+               ? Wait{kRefreshing, Text::tr("Refreshing the status of %1").arg(node.value)}
+               : Wait{QLatin1String("silent:") + node.value,
+                      Text::tr("%1 has not responded").arg(node.value)};
+}
+
+Wait offTarget(const Plan& plan, const RunState& state)
+{
+    Wait off;
+    for (const NodeId& node : targetNodes(plan)) {
+        const NodeRecord* record = state.live.snapshot->node(node);
+        const Version found =
+            record != nullptr && record->last ? record->last->self.version : Version{};
+        if (found.isNull() && !isVersionUnverified(plan)) {
+            off.add({QLatin1String("no-version:") + node.value,
+                     Text::tr("%1 has not reported its version").arg(node.value)});
+        } else if (!found.isNull() && found != plan.targetVersion) {
+            off.add({QLatin1String("wrong-version:") + node.value,
+                     Text::tr("%1 is running %2 instead of %3")
+                         .arg(node.value, found.toString(), plan.targetVersion.toString())});
+        }
+    }
+    return off;
+}
+
+namespace {
+
+/// A cancelled outage restarts the nodes that it has installed, and waits for all of them.
+bool isWantedInSpan(const Plan& plan, const RunState& state, int index)
+{
+    const procedure::PlanStep& candidate = stepAt(plan, index);
+    if (candidate.span == procedure::Span::Spread) {
+        return candidate.endsSpan() && state.nodeOut;
+    }
+    const bool completesInstall =
+        candidate.node && (restarts(candidate) || candidate.kind == StepKind::WaitBack)
+        && !isInstall(candidate) && std::ranges::count(doneNodes(plan, state), *candidate.node) > 0;
+    return (candidate.endsSpan() || completesInstall) && hasStopped(plan, state, index);
+}
+
+} // namespace
+
+bool isWantedWhenCancelling(const Plan& plan, const RunState& state, int index, bool restores)
+{
+    const procedure::PlanStep& candidate = stepAt(plan, index);
+    if (candidate.closesObligation && restores) {
+        for (const ObligationView& obligation : state.obligations) {
+            if (obligation.id == *candidate.closesObligation && obligation.isOpen()) {
+                return true;
+            }
+        }
+    }
+    if (candidate.span == procedure::Span::Outage || candidate.span == procedure::Span::Spread) {
+        return isWantedInSpan(plan, state, index);
+    }
+    if (!state.nodeOut || candidate.node != state.nodeOut) {
+        return false;
+    }
+    if (candidate.kind == StepKind::WaitBack) {
+        return true;
+    }
+    if ((candidate.kind != StepKind::Act && !candidate.guide.restarts) || !candidate.act) {
+        return false;
+    }
+    return std::holds_alternative<act::Resume>(*candidate.act)
+           || (restarts(candidate) && !isInstall(candidate) && state.installedInHold);
 }
 
 std::optional<NodeId> nextToLeave(const Plan& plan, const RunState& state)
@@ -355,3 +421,36 @@ QString placeOf(const Plan& plan, const PlanStep& step)
 }
 
 } // namespace quorate::run::detail
+
+namespace quorate::run {
+
+std::vector<NodeId> nodesWithInstall(const procedure::Plan& plan)
+{
+    std::set<NodeId> nodes;
+    for (const procedure::PlanStep& step : plan.steps) {
+        if (detail::isInstall(step)) {
+            const std::vector<NodeId> own = detail::installedBy(plan, step);
+            nodes.insert(own.begin(), own.end());
+        }
+    }
+    return {nodes.begin(), nodes.end()};
+}
+
+std::vector<NodeId> targetNodes(const procedure::Plan& plan)
+{
+    if (!plan.installs() || plan.targetVersion.isNull()) {
+        return {};
+    }
+    const std::vector<NodeId> installed = nodesWithInstall(plan);
+    std::vector<NodeId> nodes = plan.order;
+    std::erase_if(nodes, [&](const NodeId& node) {
+        const auto stops = [&node](const procedure::PlanStep& step) {
+            return step.node == node && (step.takesVoterAway || detail::takesAway(step));
+        };
+        return !installed.empty() && std::ranges::count(installed, node) == 0
+               && std::ranges::none_of(plan.steps, stops);
+    });
+    return nodes;
+}
+
+} // namespace quorate::run

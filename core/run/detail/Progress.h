@@ -5,6 +5,19 @@
 
 namespace quorate::run::detail {
 
+/// What a run waits for. A new code is journalled, so that other processes see it.
+struct Wait {
+    QString code{};
+    Text text{};
+    void add(const Wait& more)
+    {
+        code += (code.isEmpty() ? QString() : QStringLiteral(",")) + more.code;
+        text = Text::join({text, more.text}, "; ");
+    }
+};
+/// The code of a wait for a responsive node's next poll.
+inline constexpr QLatin1String kRefreshing("refreshing");
+
 /// Read-only queries about a plan and a run's position in it.
 const procedure::PlanStep& stepAt(const procedure::Plan& plan, int index);
 /// Whether the step takes its node away after a gate. False in an outage.
@@ -20,6 +33,11 @@ std::vector<NodeId> installedBy(const procedure::Plan& plan, const procedure::Pl
 bool isHeld(const RunState& state, const NodeId& node);
 /// Whether the plan was made for nodes that report no version.
 bool isVersionUnverified(const procedure::Plan& plan);
+/// Which of the run's nodes were not last seen on its target version; empty if all were.
+Wait offTarget(const procedure::Plan& plan, const RunState& state);
+/// Whether a cancelled run still carries out this step.
+bool isWantedWhenCancelling(const procedure::Plan& plan, const RunState& state, int index,
+                            bool restores = true);
 bool takesBackup(const procedure::PlanStep& step);
 /// Whether the node is back only once its boot id has changed.
 bool restarts(const procedure::PlanStep& step);
@@ -45,7 +63,7 @@ std::optional<NodeId> nodeAtWork(const procedure::Plan& plan, const RunState& st
 /// Whether the node was ready and took work when it was last observed.
 bool isInService(const RunState& state, const NodeId& node);
 /// Why there is no current status of the node: it is silent, or has not been polled again yet.
-Text whyNoStatus(const RunState& state, const NodeId& node);
+Wait whyNoStatus(const RunState& state, const NodeId& node);
 /// The node before which a requested pause takes effect; nullopt: before the next step.
 std::optional<NodeId> nextToLeave(const procedure::Plan& plan, const RunState& state);
 QString keyOf(const RunState& state, const procedure::PlanStep& step);

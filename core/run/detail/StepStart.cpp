@@ -40,6 +40,22 @@ quorum::Verdict withDefects(const quorum::GateVerdict& verdict, const Guards& gu
     return judged;
 }
 
+Wait undecided(const quorum::GateVerdict& gate)
+{
+    Wait wait{QStringLiteral("gate"), gate.refusal};
+    for (const quorum::GateReason& reason : gate.reasons) {
+        if (reason.verdict != quorum::Verdict::Yes) {
+            wait.code += u':' + QString::number(static_cast<int>(reason.rule));
+        }
+    }
+    return wait;
+}
+
+Wait polling()
+{
+    return {QStringLiteral("polling"), Text::tr("Not all nodes have been polled yet")};
+}
+
 bool isOnlyForLeading(const quorum::GateVerdict& gate)
 {
     return std::ranges::all_of(gate.reasons, [](const quorum::GateReason& reason) {
@@ -118,21 +134,21 @@ bool StepStart::mayBeginOutage()
     if (m_state.phase == RunPhase::Cancelling || !beginsOutage(m_plan, m_state, m_state.current)) {
         return true;
     }
-    TextList silent;
+    Wait silent;
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         if (!record.address.isEmpty()
             && (!record.isReachable() || record.attemptedAt < m_state.stageSince)) {
-            silent.append(whyNoStatus(m_state, record.id));
+            silent.add(whyNoStatus(m_state, record.id));
         }
     }
-    m_state.live.memory.missing = Text::join(silent, "; ");
-    return silent.isEmpty() && fitsWindow();
+    m_flow.waitFor(silent);
+    return silent.code.isEmpty() && fitsWindow();
 }
 
 void StepStart::judgeChecks()
 {
     if (!m_flow.isRoundComplete()) {
-        m_state.live.memory.missing = Text::tr("Not all nodes have been polled yet");
+        m_flow.waitFor(polling());
         return;
     }
     procedure::CheckContext context;
@@ -153,7 +169,7 @@ void StepStart::judgeChecks()
         context.packageBytes = m_plan.package->sizeBytes;
     }
     TextList blocking;
-    TextList unknown;
+    Wait unknown;
     TextList warnings;
     QStringList accepted;
     for (const procedure::CheckResult& result :
@@ -163,7 +179,8 @@ void StepStart::judgeChecks()
         }
         const Text line = Text::join({result.text, result.cure}, ". ");
         if (result.blocks()) {
-            (result.outcome == procedure::CheckOutcome::Unknown ? unknown : blocking).append(line);
+            result.outcome == procedure::CheckOutcome::Unknown ? unknown.add({result.id, line})
+                                                               : blocking.append(line);
         } else if (result.severity == Severity::Warning) {
             const bool known = std::ranges::find(m_state.acceptedWarnings, result.id)
                                != m_state.acceptedWarnings.end();
@@ -172,8 +189,8 @@ void StepStart::judgeChecks()
     }
     if (!blocking.isEmpty()) {
         m_flow.pause(QStringLiteral("checks-failed"), Text::join(blocking, "; "));
-    } else if (!unknown.isEmpty()) {
-        m_state.live.memory.missing = Text::join(unknown, "; ");
+    } else if (!unknown.code.isEmpty()) {
+        m_flow.waitFor(unknown);
     } else if (!warnings.isEmpty()) {
         m_flow.pause(QStringLiteral("warnings-not-accepted"), Text::join(warnings, "; "));
     } else {
@@ -244,7 +261,7 @@ bool StepStart::mayLeave(Text* sentence)
         return false;
     }
     if (m_flow.guards().gateFresh && !m_flow.isRoundComplete()) {
-        m_state.live.memory.missing = Text::tr("Not all nodes have been polled yet");
+        m_flow.waitFor(polling());
         return false;
     }
     quorum::GateRequest request;
@@ -281,7 +298,7 @@ bool StepStart::mayLeave(Text* sentence)
         }
         m_flow.pause(QStringLiteral("gate-refused"), verdict.refusal);
         return false;
-    case quorum::Verdict::Unknown: m_state.live.memory.missing = verdict.refusal; return false;
+    case quorum::Verdict::Unknown: m_flow.waitFor(undecided(verdict)); return false;
     }
     return false;
 }
@@ -311,8 +328,8 @@ bool StepStart::isStagedAsPlanned(const Observation& own)
 /// to the node, so only steps since the last one count.
 bool StepStart::isDrainUndone(const Observation& own) const
 {
-    if (!m_state.checksDrain || own.self.state != NodeState::Ready || own.self.cordoned
-        || drainsOnly(m_plan, m_state.current)) {
+    if (m_state.engine < EngineVersion::ChecksDrain || own.self.state != NodeState::Ready
+        || own.self.cordoned || drainsOnly(m_plan, m_state.current)) {
         return false;
     }
     for (int index = m_state.current - 1; index >= 0; --index) {
@@ -343,7 +360,7 @@ void StepStart::prepareAct()
     }
     const Observation* own = freshOwn();
     if (m_flow.step().node && own == nullptr && m_flow.step().kind == StepKind::Act) {
-        m_state.live.memory.missing = whyNoStatus(m_state, *m_flow.step().node);
+        m_flow.waitFor(whyNoStatus(m_state, *m_flow.step().node));
         return;
     }
     if (takesAway(m_flow.step())

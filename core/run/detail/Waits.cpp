@@ -50,6 +50,20 @@ quorum::BackReading readAlone(const NodeRecord* record, const quorum::BackCriter
     return reading;
 }
 
+/// The code changes with the number of unmet criteria, and with the state of any node.
+Wait notBack(const RunState& state, const quorum::BackReading& reading)
+{
+    if (reading.missing.isEmpty()) {
+        return {};
+    }
+    Wait wait{QString::number(reading.missing.size()), Text::join(reading.missing, "; ")};
+    for (const NodeRecord& record : state.live.snapshot->nodes) {
+        wait.code += u':';
+        wait.code += record.isReachable() ? toString(record.last->self.state) : QString();
+    }
+    return wait;
+}
+
 Text readyText(const NodeRecord* record)
 {
     if (record == nullptr || !record->last) {
@@ -63,7 +77,7 @@ Text readyText(const NodeRecord* record)
 /// restore. Waiting cannot change the node's version, so there is nothing to decide again.
 bool isAnswered(const RunState& state, const NodeId& node)
 {
-    return state.cancelsOnce && state.returnTo == RunPhase::Cancelling
+    return state.engine >= EngineVersion::NeedsFacts && state.returnTo == RunPhase::Cancelling
            && state.cause == state.attention->title && isInService(state, node)
            && std::ranges::none_of(state.obligations, &ObligationView::isOpen);
 }
@@ -74,6 +88,7 @@ void Waits::releaseNode()
 {
     m_state.bootIdAtGate.erase(m_state.nodeOut.value_or(NodeId{}));
     m_state.nodeOut.reset();
+    m_state.isNodeOverdue = false;
     m_state.installedInHold = false;
     m_state.bootIdBeforeReboot.clear();
 }
@@ -124,8 +139,7 @@ void Waits::judgeWaitBack()
     const quorum::BackReading back = m_flow.step().span == procedure::Span::Outage
                                          ? readAlone(record, criteria)
                                          : quorum::readBack(m_flow.reading(), criteria);
-    m_state.live.memory.missing =
-        fresh ? Text::join(back.missing, "; ") : whyNoStatus(m_state, node);
+    m_flow.waitFor(fresh ? notBack(m_state, back) : whyNoStatus(m_state, node));
     if (!m_flow.guards().waitBack) {
         m_state.live.memory.back.greenCount = 1;
     } else {
@@ -150,9 +164,9 @@ void Waits::judgeWaitBack()
             quorum::advance(m_state.live.memory.back, back, observedAt, criteria);
         if (!quorum::isBack(m_state.live.memory.back, criteria)) {
             if (back.green) {
-                m_state.live.memory.missing =
-                    Text::tr("%1 must remain stable for %2")
-                        .arg(node.value, toDurationText(criteria.stabilisation));
+                m_flow.waitFor({QStringLiteral("stabilising"),
+                                Text::tr("%1 must remain stable for %2")
+                                    .arg(node.value, toDurationText(criteria.stabilisation))});
             }
             return;
         }
@@ -230,7 +244,7 @@ void Waits::judgeWaitReady()
         readSpanEnd(now, reading);
     }
     reading.green = reading.missing.isEmpty();
-    m_state.live.memory.missing = Text::join(reading.missing, "; ");
+    m_flow.waitFor(notBack(m_state, reading));
     if (reading.wrongVersion && m_flow.isRoundComplete()) {
         m_flow.pause(QStringLiteral("wrong-version"), m_state.live.memory.missing);
         return;
@@ -263,7 +277,7 @@ void Waits::judgeVerify()
         m_flow.closeObligation();
         return;
     }
-    TextList running;
+    Wait running;
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         if (m_flow.step().node && record.id != *m_flow.step().node) {
             continue;
@@ -271,18 +285,19 @@ void Waits::judgeVerify()
         const bool fresh =
             record.isReachable() && record.attemptedAt && *record.attemptedAt >= m_state.stageSince;
         if (!fresh) {
-            running.append(whyNoStatus(m_state, record.id));
+            running.add(whyNoStatus(m_state, record.id));
             continue;
         }
         const auto& services = record.last->self.services;
         const auto found = std::ranges::find(services, stopped->service, &ServiceState::id);
         if (found != services.end() && found->running) {
-            running.append(
-                Text::tr("%1 is still running on %2").arg(stopped->service, record.id.value));
+            running.add(
+                {record.id.value,
+                 Text::tr("%1 is still running on %2").arg(stopped->service, record.id.value)});
         }
     }
-    m_state.live.memory.missing = Text::join(running, "; ");
-    if (running.isEmpty()) {
+    m_flow.waitFor(running);
+    if (running.code.isEmpty()) {
         m_flow.closeObligation();
     }
 }

@@ -268,6 +268,7 @@ TEST_F(RunRecovery, TheHeaderCallsAnOutagePlannedUntilTheRunStops)
     runs.update(view);
     EXPECT_FALSE(banner->sentence().contains(u"(planned)"));
     view.phase = run::RunPhase::Running;
+    view.isNodeOverdue = true;
     runs.update(view);
     EXPECT_FALSE(banner->sentence().contains(u"(planned)")) << "the node has not returned";
 }

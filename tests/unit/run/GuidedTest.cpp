@@ -26,13 +26,14 @@ public:
             .accepted;
     }
     /// The current action succeeds with this output.
-    void print(const char* output)
+    void print(const char* output, bool isIncomplete = false)
     {
         lookOn();
         feed(event::Performed{state.serial, OperationId{QStringLiteral("op")}});
         feed(event::Followed{state.serial,
                              OperationStatus{.state = OperationStatus::State::Succeeded,
-                                             .output = QString::fromUtf8(output)}});
+                                             .output = QString::fromUtf8(output),
+                                             .isOutputIncomplete = isIncomplete}});
     }
     void reachOutage()
     {
@@ -126,11 +127,9 @@ TEST(Outage, ALostConnectionShowsTheAdviceAndDoesNotKeepTheOthersDown)
 
 TEST(CapturedValues, AMissingOrMalformedOneIsAskedFor)
 {
-    for (const char* output :
-         {"", "error", "limit=", "limit=many",
-          "The disk of /var is full, so this output may be incomplete.\nlimit=4"}) {
+    for (const char* output : {"", "error", "limit=", "limit=many", "limit=4"}) {
         GuidedRun bench;
-        bench.print(output);
+        bench.print(output, QLatin1String(output) == u"limit=4"); // cut off by a full disk
         bench.crash();
         EXPECT_EQ(bench.attention(), QStringLiteral("value-missing")) << output;
         EXPECT_FALSE(bench.give(RunCommand::ConfirmDone)
@@ -212,7 +211,7 @@ TEST(Spread, PeersThatLeaveAreFollowedUntilAllRunTheTarget)
     bench.lookOn();
     EXPECT_EQ(bench.view().sentence, QStringLiteral("Finished: 3 nodes upgraded to 14.2.0"));
     bench.plan.warnings.push_back({QStringLiteral("version-unverified"), Severity::Warning, {}});
-    EXPECT_TRUE(bench.view().sentence.english().contains(QStringLiteral("has not verified")));
+    EXPECT_TRUE(bench.view().sentence.english().contains(QStringLiteral("is not verified")));
 }
 
 TEST(MissingFact, PausesInsteadOfSkippingTheReboot)

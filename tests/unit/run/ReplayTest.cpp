@@ -41,6 +41,7 @@ std::vector<RunEvent> oneOfEach()
     Memory memory;
     memory.back = {at, at + Seconds(1), 3};
     memory.missing = QStringLiteral("ready");
+    memory.reason = QStringLiteral("polling");
     memory.leaseExpiresAt = at + Seconds(9);
     return {
         {at,
@@ -67,6 +68,23 @@ std::vector<RunEvent> oneOfEach()
          event::Started{
              RunId{QStringLiteral("r")}, QStringLiteral("ops"), {}, QStringLiteral("0123")},
          {}}};
+}
+
+TEST(EngineVersion, IsReadFromTheFlagsOfTheReleasesAndANewerOneIsRefused)
+{
+    QJsonObject started = toJson(oneOfEach().front());
+    const auto engine = [&started] {
+        return std::get<event::Started>(eventFromJson(started).value().body).engine;
+    };
+    EXPECT_EQ(engine(), EngineVersion::Current);
+    started[u"engine"] = static_cast<int>(EngineVersion::Current) + 1;
+    EXPECT_FALSE(eventFromJson(started));
+    started.remove(u"engine");
+    EXPECT_EQ(engine(), EngineVersion::First);
+    started[u"checksDrain"] = true;
+    EXPECT_EQ(engine(), EngineVersion::ChecksDrain);
+    started[u"needsFacts"] = true;
+    EXPECT_EQ(engine(), EngineVersion::NeedsFacts);
 }
 
 std::vector<JournalRecord> journalOf(const RunBench& bench)

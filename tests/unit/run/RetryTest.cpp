@@ -94,10 +94,9 @@ TEST(Retry, NothingIsInstalledOnANodeThatWasPutBackIntoService)
         bench.start();
         QJsonObject started = toJson(bench.journal.front());
         if (isOldJournal) {
-            started.remove(QLatin1String("checksDrain"));
+            started.remove(QLatin1String("engine"));
         }
-        bench.state.checksDrain =
-            std::get<event::Started>(eventFromJson(started)->body).checksDrain;
+        bench.state.engine = std::get<event::Started>(eventFromJson(started)->body).engine;
         bench.stepTo(QStringLiteral("Drain"));
         bench.lookOn();
         bench.succeed();

@@ -107,9 +107,10 @@ test::RunBench cancelledOnOldVersion(bool isOldJournal, NodeState state)
     test::RunBench bench = benchBefore("Wait");
     QJsonObject started = toJson(bench.journal.front());
     if (isOldJournal) {
-        started.remove(QLatin1String("cancelsOnce"));
+        started.remove(QLatin1String("engine"));
+        started.insert(QLatin1String("checksDrain"), true);
     }
-    bench.state.cancelsOnce = std::get<event::Started>(eventFromJson(started)->body).cancelsOnce;
+    bench.state.engine = std::get<event::Started>(eventFromJson(started)->body).engine;
     bench.node(3).version = Version{14, 1, 0, 0};
     bench.node(3).state = state;
     bench.lookOn();
