@@ -21,6 +21,8 @@ constexpr Millis kRightsAfter{100}; ///< after the first poll; lets one-shot cal
 constexpr Millis kSearchPause{60'000};
 /// Such a poll starts programs on a host that may be busy, and they have timeouts of their own.
 constexpr Millis kAnswerOverSsh = Seconds(8);
+/// Longer than the timeouts of a login and a poll together, so that their error is the one shown.
+constexpr Millis kFirstAnswerOverSsh = Seconds(60);
 constexpr qsizetype kChosenNameMax = 80; ///< our own bound
 } // namespace
 
@@ -324,11 +326,17 @@ void ClusterLink::makePolls()
     NodePolls::Limits limits{.foreground = m_context.pollForeground};
     if (factsOf(m_profile.file.platform).usesSsh) {
         limits.answer = kAnswerOverSsh;
+        limits.first = kFirstAnswerOverSsh;
     }
     m_polls =
         std::make_unique<NodePolls>(m_platform, *m_context.clock, m_profile.file.nodes, limits);
     m_polls->setForeground(m_foreground);
     connect(m_polls.get(), &NodePolls::changed, this, &ClusterLink::changed);
+    connect(m_polls.get(), &NodePolls::waiting, this, [&context = m_context](const Text& what) {
+        if (context.sayWaiting) {
+            context.sayWaiting(what);
+        }
+    });
 }
 
 /// Never while work is in progress: it relies on the nodes it started with.

@@ -59,12 +59,18 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
         poll.limit->setSingleShot(true);
         connect(poll.limit, &QTimer::timeout, this, [this, index] { onPartOver(index); });
     }
+    if (m_limits.first > m_limits.answer) {
+        QTimer::singleShot(m_limits.namedAfter, this, &NodePolls::sayWaiting);
+    }
 }
 
 NodePolls::~NodePolls()
 {
     for (Poll& poll : m_polls) {
         poll.stop.request_stop();
+    }
+    if (m_isWaitNamed) {
+        Q_EMIT waiting({});
     }
     for (const Waiter& waiter : m_waiters) {
         waiter.resolver.resolve(fail(cancelledError()));
@@ -182,6 +188,27 @@ void NodePolls::onAnswer(std::size_t index, int generation, Result<Observation> 
     apply(index, std::move(answer));
 }
 
+Millis NodePolls::limitOf(const Poll& poll) const
+{
+    return poll.answered == 0 ? std::max(m_limits.first, m_limits.answer) : m_limits.answer;
+}
+
+void NodePolls::sayWaiting()
+{
+    QStringList names;
+    for (std::size_t index = 0; index < m_polls.size(); ++index) {
+        if (m_polls[index].answered == 0 && m_polls[index].isUnderWay()) {
+            names.append(m_records[index].name);
+        }
+    }
+    if (std::exchange(m_isWaitNamed, !names.isEmpty()) != !names.isEmpty()) {
+        Q_EMIT waiting(
+            names.isEmpty()
+                ? Text()
+                : Text::tr("Waiting for the first response from %1…").arg(Text::list(names)));
+    }
+}
+
 void NodePolls::startLimit(Poll& poll)
 {
     poll.partsLeft = kLimitParts;
@@ -191,7 +218,7 @@ void NodePolls::startLimit(Poll& poll)
 void NodePolls::startPart(Poll& poll)
 {
     poll.partSince = m_clock.now();
-    poll.limit->start(m_limits.answer / kLimitParts);
+    poll.limit->start(limitOf(poll) / kLimitParts);
 }
 
 /// Our own delays do not count against the node. Its timeout starts once we can send the request,
@@ -202,7 +229,7 @@ void NodePolls::onPartOver(std::size_t index)
     if (noticeGap() || !poll.isUnderWay()) {
         return;
     }
-    const Millis part = m_limits.answer / kLimitParts;
+    const Millis part = limitOf(poll) / kLimitParts;
     const bool stoodStill = m_clock.now() - poll.partSince > part + part / 2;
     if (stoodStill || --poll.partsLeft > 0) {
         startPart(poll);
@@ -214,7 +241,7 @@ void NodePolls::onPartOver(std::size_t index)
         return;
     }
     std::stop_source stop = poll.stop;
-    apply(index, fail(noAnswerError(m_records[index], m_limits.answer)));
+    apply(index, fail(noAnswerError(m_records[index], limitOf(poll))));
     stop.request_stop();
 }
 
@@ -239,6 +266,9 @@ void NodePolls::apply(std::size_t index, Result<Observation> answer)
         }
     }
     scheduleNext(index);
+    if (m_isWaitNamed) {
+        sayWaiting();
+    }
     Q_EMIT changed();
     answerWaiters();
 }

@@ -29,6 +29,9 @@ public:
         /// Response timeout. A node that hangs is noticed after this plus the poll interval. Our
         /// own choice.
         Millis answer{2500};
+        /// If longer, the timeout until a node's first result, which includes logging in.
+        Millis first{0};
+        Millis namedAfter = Seconds(2); ///< delay before `waiting`
     };
 
     NodePolls(platform::Platform& platform, const Clock& clock,
@@ -48,6 +51,8 @@ public:
 
 Q_SIGNALS:
     void changed(); ///< a record has changed
+    /// Names the nodes whose first result is late; empty once none is left.
+    void waiting(const quorate::Text& what);
 
 private:
     struct Poll {
@@ -71,6 +76,8 @@ private:
     void ask(std::size_t index);
     bool noticeGap();
     void onAnswer(std::size_t index, int generation, Result<Observation> answer);
+    [[nodiscard]] Millis limitOf(const Poll& poll) const;
+    void sayWaiting();
     void startLimit(Poll& poll);
     void startPart(Poll& poll);
     void onPartOver(std::size_t index);
@@ -85,6 +92,7 @@ private:
     Limits m_limits;
     bool m_foreground = true;
     bool m_started = false;
+    bool m_isWaitNamed = false;
     TimePoint m_awakeSince;
     std::vector<NodeRecord> m_records;
     std::vector<Poll> m_polls; ///< parallel to m_records

@@ -98,6 +98,30 @@ TEST_F(Polls, OfANodeThatDoesNotAnswerWaitForNobody)
     EXPECT_GE(platform.asked[text("node-1")].size(), 4U);
 }
 
+TEST_F(Polls, WaitForASlowFirstResultAndSaySo)
+{
+    NodePolls patient(
+        platform, clock,
+        {{.id = NodeId{text("node-1")}}, {.id = NodeId{text("node-2")}, .name = text("node-2")}},
+        {.foreground = kInterval,
+         .answer = kAnswer,
+         .first = Seconds(600),
+         .namedAfter = kInterval});
+    QStringList said;
+    QObject::connect(&patient, &NodePolls::waiting,
+                     [&](const Text& what) { said.append(what.english()); });
+    platform.silences[text("node-2")] = 1000;
+    patient.start();
+    ASSERT_TRUE(test::waitUntil([&] { return platform.asked[text("node-1")].size() >= 8; }));
+    EXPECT_FALSE(patient.records()[1].error) << "four ordinary timeouts have passed";
+    EXPECT_EQ(said, QStringList(QStringLiteral("Waiting for the first response from node-2…")));
+    platform.answerAll();
+    ASSERT_TRUE(test::waitUntil([&] { return patient.records()[1].last.has_value(); }));
+    EXPECT_EQ(said.mid(1), QStringList(QString()));
+    EXPECT_TRUE(test::waitUntil([&] { return patient.records()[1].error.has_value(); }))
+        << "later polls have the ordinary timeout";
+}
+
 /// The clock stands still, so a busy machine is not taken for a stall that extends the timeout.
 TEST_F(Polls, ReportASilentNodeAfterOneTimeout)
 {
