@@ -204,6 +204,7 @@ QJsonObject summaryOf(const run::RunSummary& view)
             {QStringLiteral("startedAt"), timeOrNull(view.startedAt)},
             {QStringLiteral("endedAt"), timeOrNull(view.endedAt)},
             {QStringLiteral("planHash"), view.planHash},
+            {QStringLiteral("versionUnverified"), view.isUnverified},
             {QStringLiteral("sentence"), view.sentence.english()},
             {QStringLiteral("attention"), attentionJson(view.attention)}};
 }

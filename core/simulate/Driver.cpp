@@ -86,7 +86,8 @@ bool Driver::isDoneByHand() const
 
 bool Driver::isOver() const
 {
-    if (m_neverEnds || m_differs || run::isEnded(m_state.phase)) {
+    if (m_neverEnds || m_differs || run::isEnded(m_state.phase)
+        || m_events >= m_scenario.eventsMax) {
         return true;
     }
     return waits() && !m_away && m_commands >= m_scenario.commandsMax;
@@ -101,8 +102,8 @@ Outcome Driver::run()
         accepted.push_back(check.id);
     }
     feed(run::event::Started{m_state.id, QStringLiteral("simulator"), accepted});
-    for (int events = 0; !isOver() && carryOn(); ++events) {
-        m_neverEnds = events > kEventsMax;
+    for (; !isOver() && carryOn(); ++m_events) {
+        m_neverEnds = m_events > kEventsMax;
     }
     return outcome();
 }
@@ -449,6 +450,12 @@ Outcome Driver::outcome()
     out.duration = m_now - m_start;
     out.marginLowest = m_cluster.marginLowest();
     out.records = m_recorded;
+    out.events = m_events;
+    out.step = m_state.current;
+    out.isCutShort = !run::isEnded(m_state.phase) && m_state.phase != run::RunPhase::Paused;
+    if (m_scenario.faults.empty() && !out.isCutShort && m_state.phase != run::RunPhase::Succeeded) {
+        out.stop = run::viewOf(m_plan, m_state, m_now).sentence;
+    }
     out.votersSeen = m_state.votersSeen;
     out.resumeDiffers = m_differs;
     out.violations = m_cluster.violations();

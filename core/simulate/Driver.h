@@ -5,6 +5,7 @@
 #include "core/run/detail/Guards.h"
 #include "core/simulate/Looks.h"
 
+#include <limits>
 #include <memory>
 
 namespace quorate::simulate {
@@ -29,6 +30,7 @@ struct Scenario {
     bool asksAlways = false;
     int cancelAt = -1; ///< the operator cancels the run `cancelAfter` this step is reached
     Millis cancelAfter{0};
+    qint64 eventsMax = std::numeric_limits<qint64>::max(); ///< then the run is cut short
 };
 
 struct Outcome {
@@ -37,6 +39,11 @@ struct Outcome {
     Millis duration{0};
     int marginLowest = 0;
     int records = 0;
+    qint64 events = 0;
+    int step = -1; ///< the last one reached
+    bool isCutShort =
+        false; ///< by Scenario::eventsMax, or at a manual step that the model cannot do
+    Text stop; ///< why the run waits for a person, or has failed
     std::vector<run::VotersPoint> votersSeen;
     bool resumeDiffers = false;      ///< a replayed state differed from the live state
     std::vector<QString> violations; ///< names, in order of occurrence
@@ -123,6 +130,7 @@ private:
     TimePoint m_pollNext;      ///< the earliest regular time for the next poll
     int m_answered = 0;        ///< serial of the last request answered
     int m_order = 0;
+    qint64 m_events = 0;
     int m_life = 0;
     int m_lastStep = -1;
     int m_workedOn = -1; ///< the last manual step that the simulated person started

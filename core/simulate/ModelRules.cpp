@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelRules.h"
 
+#include "core/run/Machine.h"
+
 #include <algorithm>
 #include <span>
 
@@ -116,8 +118,9 @@ void ModelRules::checkHandover(const ModelOperation& job, std::vector<QString>& 
 std::vector<QString> ModelRules::checkSuccess() const
 {
     std::vector<QString> found;
+    const std::vector<NodeId> upgraded = run::targetNodes(m_plan);
     for (const ModelNode& node : m_nodes) {
-        if ((m_plan.installs() && node.version != m_plan.targetVersion)
+        if ((std::ranges::count(upgraded, node.id) > 0 && node.version != m_plan.targetVersion)
             || node.verificationFailed) {
             found.push_back(QStringLiteral("false-success"));
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Scenarios.h"
 
+#include "core/run/detail/Progress.h"
+
 namespace quorate::simulate {
 namespace {
 
@@ -101,6 +103,14 @@ std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan)
                - (plan.cluster.rules.empty() ? 2
                   : plan.values.empty()      ? 1
                                              : 0));
+}
+
+bool isObservable(const procedure::Plan& plan, FaultKind kind)
+{
+    // A system definition has no way to say that a node has failed its own verification.
+    return kind == FaultKind::VerifyFails
+               ? plan.cluster.rules.empty()
+               : kind != FaultKind::ReturnsOld || !run::detail::isVersionUnverified(plan);
 }
 
 void addKills(std::vector<Scenario>& scenarios, quint64 seed, int records)

@@ -16,6 +16,8 @@ inline constexpr std::array kFaultKinds{
 /// The faults that can occur in a run of this plan. Only a system definition has jobs, and only
 /// some of its procedures capture values.
 [[nodiscard]] std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan);
+/// Whether the cluster could report the fault. No plan can guard against one that it could not.
+[[nodiscard]] bool isObservable(const procedure::Plan& plan, FaultKind kind);
 inline constexpr Millis kLastingShort = Seconds(90);
 inline constexpr Millis kLastingLong = std::chrono::minutes(20);
 

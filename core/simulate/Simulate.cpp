@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Simulate.h"
 
+#include "core/simulate/Explain.h"
 #include "core/simulate/Scenarios.h"
 
 #include <algorithm>
@@ -56,18 +57,30 @@ public:
             m_durations.push_back(outcome.duration);
         }
         for (const QString& invariant : outcome.violations) {
-            keep(invariant, scenario);
+            keep(invariant, scenario, outcome.events);
         }
     }
 
-    void start(const Outcome& plain)
+    void start(const Scenario& scenario, const Outcome& plain)
     {
+        for (const QString& invariant : plain.violations) {
+            keep(invariant, scenario, plain.events);
+        }
+        m_summary.cannotSucceed = !plain.stop.isEmpty();
+        if (m_summary.cannotSucceed) {
+            m_summary.stop =
+                Text::tr("Even without a fault, the simulated run does not succeed: %1")
+                    .arg(plain.stop);
+        } else if (plain.isCutShort) {
+            m_summary.stop = Text::tr("The simulation covers only the first %1 of %2 steps")
+                                 .arg(std::max(plain.step, 0), m_plan.steps.size());
+        }
         m_summary.durationExpected = plain.duration;
         m_summary.marginLowest = plain.marginLowest;
         m_summary.marginLowestWithFaults = plain.marginLowest;
     }
 
-    void differs(const Scenario& scenario) { keep(QStringLiteral("resume-differs"), scenario); }
+    void differs(const Scenario& scenario) { keep(QStringLiteral("resume-differs"), scenario, 0); }
 
     Summary finish()
     {
@@ -98,25 +111,29 @@ public:
     }
 
 private:
-    /// Keeps the shortest violation of each kind.
-    void keep(const QString& invariant, Scenario scenario)
+    /// Keeps the violation of each kind that has the fewest faults, and then the shortest run.
+    void keep(const QString& invariant, Scenario scenario, qint64 events)
     {
         static const run::detail::Guards all;
-        scenario.traced = true;
-        Violation violation{invariant, scenario.seed,
-                            Driver(m_plan, all, scenario).run().trace.join(QLatin1Char('\n'))};
-        const auto known =
-            std::ranges::find(m_summary.violations, invariant, &Violation::invariant);
-        if (known == m_summary.violations.end()) {
-            m_summary.violations.push_back(std::move(violation));
-        } else if (violation.trace.size() < known->trace.size()) {
-            *known = std::move(violation);
+        const std::pair size(scenario.faults.size(), events);
+        const auto [simplest, isNew] = m_simplest.try_emplace(invariant, size);
+        if (!isNew && simplest->second <= size) {
+            return;
         }
+        simplest->second = size;
+        scenario.traced = true;
+        std::erase_if(m_summary.violations,
+                      [&](const Violation& each) { return each.invariant == invariant; });
+        m_summary.violations.push_back(
+            {invariant, scenario.seed,
+             Driver(m_plan, all, scenario).run().trace.join(QLatin1Char('\n')),
+             explain(m_plan, invariant, scenario)});
     }
 
     const procedure::Plan& m_plan;
     Summary m_summary;
     std::vector<Millis> m_durations;
+    std::map<QString, std::pair<std::size_t, qint64>> m_simplest;
 };
 
 Summary atPlanSpeed(Summary summary, double speed)
@@ -129,18 +146,78 @@ Summary atPlanSpeed(Summary summary, double speed)
     return summary;
 }
 
+/// The work of one admission, in the units of costOfEvent. See docs/limits.md.
+constexpr qint64 kAdmissionWork = 20'000'000;
+
+/// Each node reports on every other, and several decisions walk through all steps.
+qint64 costOfEvent(const procedure::Plan& plan)
+{
+    const qint64 nodes = std::ssize(plan.sourceVersions);
+    return 60 + 10 * nodes + 2 * nodes * nodes + std::ssize(plan.steps) / 2;
+}
+
+/// The run without a fault. The real cluster answers the checks; if the model cannot, they are
+/// removed from `plan`.
+Outcome runPlain(procedure::Plan& plan, const Scenario& scenario)
+{
+    static const run::detail::Guards all;
+    Outcome plain = Driver(plan, all, scenario).run();
+    if (plain.attention == QLatin1String("checks-failed")) {
+        plan.checks.clear();
+        plain = Driver(plan, all, scenario).run();
+    }
+    return plain;
+}
+
+std::vector<Scenario> observableSingleFaults(const procedure::Plan& plan, quint64 seed, int records)
+{
+    std::vector<Scenario> scenarios = singleFaults(plan, seed, records);
+    std::erase_if(scenarios, [&plan](const Scenario& each) {
+        return !isObservable(plan, each.faults.front().kind);
+    });
+    return scenarios;
+}
+
 } // namespace
+
+Summary simulateForAdmission(const procedure::Plan& asked, const std::stop_token& stop)
+{
+    static const run::detail::Guards all;
+    procedure::Plan plan = forModel(asked);
+    const Scenario faultless{.eventsMax = kAdmissionWork / costOfEvent(plan)};
+    const Outcome plain = runPlain(plan, faultless);
+    Tally tally(plan);
+    tally.start(faultless, plain);
+    // Interruptions test the engine and not the plan, so none is simulated.
+    std::vector<Scenario> scenarios = observableSingleFaults(plan, faultless.seed, 0);
+    std::erase_if(scenarios,
+                  [&plain](const Scenario& each) { return each.faults.front().step > plain.step; });
+    qint64 eventsLeft = faultless.eventsMax - plain.events;
+    thinOut(scenarios, static_cast<int>(std::min<qint64>(
+                           std::ssize(scenarios), eventsLeft / std::max<qint64>(plain.events, 1))));
+    for (Scenario& scenario : scenarios) {
+        if (stop.stop_requested() || eventsLeft <= 0) {
+            break;
+        }
+        scenario.eventsMax = eventsLeft;
+        const Outcome outcome = Driver(plan, all, scenario).run();
+        eventsLeft -= outcome.events;
+        tally.add(scenario, outcome);
+    }
+    return atPlanSpeed(tally.finish(), asked.speed);
+}
 
 Summary simulate(const procedure::Plan& asked, const Options& options, std::stop_token stop)
 {
     static const run::detail::Guards all;
-    const procedure::Plan plan = forModel(asked);
+    procedure::Plan plan = forModel(asked);
+    const Scenario faultless{.seed = options.seed};
+    const Outcome plain = runPlain(plan, faultless);
     Tally tally(plan);
-    const Outcome plain = Driver(plan, all, Scenario{.seed = options.seed}).run();
-    tally.start(plain);
+    tally.start(faultless, plain);
     std::vector<Scenario> scenarios;
     if (options.enumerate && plan.order.size() <= kEnumeratedNodesMax) {
-        scenarios = singleFaults(plan, options.seed, plain.records);
+        scenarios = observableSingleFaults(plan, options.seed, plain.records);
     }
     if (static_cast<int>(scenarios.size()) > options.runs) {
         thinOut(scenarios, options.runs);
@@ -148,6 +225,8 @@ Summary simulate(const procedure::Plan& asked, const Options& options, std::stop
     std::mt19937_64 seeds(options.seed);
     while (static_cast<int>(scenarios.size()) < options.runs) {
         scenarios.push_back(sampled(plan, seeds(), options.faultsMax, plain.records));
+        std::erase_if(scenarios.back().faults,
+                      [&plan](const Fault& fault) { return !isObservable(plan, fault.kind); });
     }
     for (const Scenario& scenario : scenarios) {
         if (stop.stop_requested()) {

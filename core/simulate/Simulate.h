@@ -36,7 +36,8 @@ struct Violation {
     /// "below-majority", "two-out", "acted-twice" and the others in README.md
     QString invariant;
     quint64 seed = 0;
-    QString trace; ///< the shortest run found that shows it, as text
+    QString trace;   ///< the shortest run found that shows it, as text
+    Text sentence{}; ///< what would go wrong, and when
     bool operator==(const Violation&) const = default;
 };
 
@@ -51,6 +52,9 @@ struct Summary {
     Millis durationP90{0};
     std::vector<Violation> violations; ///< empty = safe
     Text sentence;                     ///< the result, for people
+    Text stop{}; ///< why the run without a fault was not simulated to a success; else empty
+    bool cannotSucceed =
+        false; ///< that run stops or fails; false if the simulation itself ends early
     bool operator==(const Summary&) const = default;
 };
 
@@ -58,5 +62,11 @@ struct Summary {
 /// for a pool thread.
 [[nodiscard]] Summary simulate(const procedure::Plan& plan, const Options& options,
                                std::stop_token stop = {});
+
+/// Simulates the run without a fault, then with an even sample of the single faults that the
+/// cluster could report. The amount of work is fixed, so the verdict is the same on every computer,
+/// and takes about a second at any cluster size. Blocking.
+[[nodiscard]] Summary simulateForAdmission(const procedure::Plan& plan,
+                                           const std::stop_token& stop = {});
 
 } // namespace quorate::simulate

@@ -138,12 +138,13 @@ void satisfy(const std::vector<procedure::Block>& blocks, NodeSelf& self, Variab
     }
 }
 
-procedure::Plan planOfSystem(const systems::Definition& system, const procedure::Procedure& each)
+Result<procedure::Plan> planOfSystem(const systems::Definition& system,
+                                     const procedure::Procedure& each, std::optional<int> nodes)
 {
     const procedure::Requirements& needs = each.requirements;
     const int usual = system.rules.size() == 1 && ownerRule(system.rules) != nullptr ? 2 : 3;
-    procedure::Plan like =
-        cmPlan(std::min(std::max(usual, needs.nodesMin), needs.nodesMax.value_or(kNodesMax)));
+    procedure::Plan like = cmPlan(std::min(std::max(nodes.value_or(usual), needs.nodesMin),
+                                           needs.nodesMax.value_or(kNodesMax)));
     like.cluster.system = each.system;
     like.cluster.platform = each.platform;
     like.cluster.rules = system.rules;
@@ -184,24 +185,29 @@ procedure::Plan planOfSystem(const systems::Definition& system, const procedure:
     const Package package{.manifest = {system.id, each.system, versions.second},
                           .sha256 = QByteArray(32, 'p'),
                           .files = {{.name = QStringLiteral("package.deb")}}};
-    return forModel(required(procedure::makePlan(
-        each, snapshot, each.needsPackage ? std::optional(package) : std::nullopt, options)));
+    return procedure::makePlan(each, snapshot,
+                               each.needsPackage ? std::optional(package) : std::nullopt, options);
 }
 
 } // namespace
 
-const std::vector<procedure::Plan>& systemPlans()
+std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes)
 {
-    static const std::vector<procedure::Plan> plans = [] {
-        std::vector<procedure::Plan> all;
-        for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/no-home"))) {
-            const systems::DefinitionPtr system = required(systems::readDefinition(folder));
-            for (const Result<procedure::Procedure>& each : systems::readProcedures(*system)) {
-                all.push_back(planOfSystem(*system, required(each)));
+    std::vector<procedure::Plan> all;
+    for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/no-home"))) {
+        const systems::DefinitionPtr system = required(systems::readDefinition(folder));
+        for (const Result<procedure::Procedure>& each : systems::readProcedures(*system)) {
+            if (const auto plan = planOfSystem(*system, required(each), nodes); plan || !nodes) {
+                all.push_back(forModel(required(plan)));
             }
         }
-        return all;
-    }();
+    }
+    return all;
+}
+
+const std::vector<procedure::Plan>& systemPlans()
+{
+    static const std::vector<procedure::Plan> plans = systemPlansFor(std::nullopt);
     return plans;
 }
 

@@ -17,6 +17,8 @@ const std::vector<procedure::Plan>& simulatedPlans();
 /// owner is the only rule, unless it requires another number. Ends the program if one cannot be
 /// made.
 const std::vector<procedure::Plan>& systemPlans();
+/// Those that can be planned for about this many nodes; nullopt: all, each for its usual number.
+std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes);
 
 /// What came of many simulated runs.
 struct SimTally {

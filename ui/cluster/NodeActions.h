@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/cluster/ClusterService.h"
+#include "ui/common/theme/Theme.h"
 #include "ui/context/UiContext.h"
 
 #include <QObject>

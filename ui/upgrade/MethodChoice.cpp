@@ -112,26 +112,6 @@ bool holdsPackage(UpgradeController& wizard, const NodeId& node)
     return found != nullptr && found->verified && found->sha256 == package->sha256;
 }
 
-void addCheckWarnings(const std::vector<procedure::CheckResult>& checks,
-                      std::vector<procedure::PlanWarning>& list)
-{
-    const auto planned = std::ssize(list);
-    for (const procedure::CheckResult& result : checks) {
-        if (result.severity != Severity::Warning
-            || result.outcome == procedure::CheckOutcome::Passed) {
-            continue;
-        }
-        const Text text = procedure::consentText(result);
-        const auto known = std::ranges::find(list, result.id, &procedure::PlanWarning::id);
-        if (known == list.end()) {
-            list.push_back({result.id, Severity::Warning, text});
-        } else if (known - list.begin() >= planned
-                   && !known->text.english().contains(text.english())) {
-            known->text = Text::join({known->text, text}, "\n"); // the same check on another node
-        }
-    }
-}
-
 QString whatMethodLacks(const UpgradeController& wizard, TimePoint now)
 {
     const procedure::Procedure* chosen = wizard.method();

@@ -24,8 +24,5 @@ onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);
 void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimePoint now);
 /// Whether the node has reported a verified copy of the wizard's package.
 [[nodiscard]] bool holdsPackage(UpgradeController& wizard, const NodeId& node);
-/// Adds one warning for each check that has not passed, unless the list has it already.
-void addCheckWarnings(const std::vector<procedure::CheckResult>& checks,
-                      std::vector<procedure::PlanWarning>& list);
 
 } // namespace quorate::ui

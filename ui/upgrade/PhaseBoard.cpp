@@ -3,13 +3,13 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
+#include "ui/common/theme/Restyle.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 
 #include <QButtonGroup>
 #include <QGridLayout>
 #include <QPushButton>
-#include <QStyle>
 
 #include <algorithm>
 #include <span>
@@ -149,9 +149,7 @@ void PhaseBoard::showRun(const run::RunView& view, const std::vector<PhaseGroup>
             button->setAccessibleName(name);
             button->setToolTip(name.toHtmlEscaped());
             button->setIcon(theme().icon(mark.glyph, mark.tone));
-            button->setProperty("tone", QLatin1String(styleOf(mark.tone)));
-            button->style()->unpolish(button);
-            button->style()->polish(button);
+            setStyleProperty(*button, "tone", QLatin1String(styleOf(mark.tone)));
         }
     }
 }

@@ -228,6 +228,9 @@ void PlanPage::refresh()
             facts.push_back({tr("Note"), note.text.translated()});
         }
     }
+    for (const Text& notice : m_controller.admission().notices) {
+        facts.push_back({tr("Note"), notice.translated(), TextStyle::Body, Tone::Warn});
+    }
     m_facts->setItems(facts);
     const auto& summary = m_controller.simulation();
     m_simulation->setText(summary ? summary->sentence.translated()

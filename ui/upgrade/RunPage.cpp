@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
+#include "ui/common/theme/Restyle.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
@@ -18,7 +19,6 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QStyle>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -175,10 +175,9 @@ void RunPage::refresh()
     if (view == nullptr) {
         return;
     }
-    const StateMark mark = markOf(view->phase);
     m_title->setText(view->title.translated());
     const TimePoint now = m_context.clock.now();
-    QStringList meta{mark.word};
+    QStringList meta{view->isDoubtful() ? view->result().translated() : markOf(view->phase).word};
     if (view->startedAt) {
         meta.append(
             tr("Started %1 by %2").arg(sensibleTimeText(*view->startedAt, now), view->startedBy));
@@ -199,11 +198,7 @@ void RunPage::refresh()
     const QString kind = hasStopped && stoppedBecause(*view, "wrong-version")
                              ? QStringLiteral("primary")
                              : QString();
-    if (m_planAgain->property("kind").toString() != kind) {
-        m_planAgain->setProperty("kind", kind);
-        m_planAgain->style()->unpolish(m_planAgain);
-        m_planAgain->style()->polish(m_planAgain);
-    }
+    setStyleProperty(*m_planAgain, "kind", kind);
     m_planAgain->setVisible(hasStopped
                             || (run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded
                                 && !isAnotherRunActive(m_context, *view)));
@@ -294,11 +289,9 @@ void RunPage::refreshAttention(const run::RunView& view)
 {
     if (run::isEnded(view.phase)) {
         const Text& quorum = view.quorumNotice;
-        const bool isDoubtful =
-            view.phase == run::RunPhase::Cancelled
-            || (view.phase == run::RunPhase::Succeeded && (view.isUnverified || !quorum.isEmpty()));
-        const StateMark mark =
-            isDoubtful ? StateMark{Glyph::Triangle, Tone::Warn, {}} : markOf(view.phase);
+        const StateMark mark = view.phase == run::RunPhase::Cancelled || view.isDoubtful()
+                                   ? StateMark{Glyph::Triangle, Tone::Warn, {}}
+                                   : markOf(view.phase);
         m_attention->setNotice(
             mark.glyph, mark.tone,
             localTimes(Text::sentences({view.cause, view.sentence, quorum}).translated(),

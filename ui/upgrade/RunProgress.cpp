@@ -108,12 +108,12 @@ void RunProgress::showRun(service::RunViewPtr view)
 {
     const service::RunViewPtr before = std::exchange(m_view, std::move(view));
     m_groups = phaseGroups(m_view->steps);
+    const bool hasJustStopped = before != nullptr && m_view->attention && !before->attention;
     if (before == nullptr || before->id != m_view->id
-        || m_chosen == run::currentStepId(*before).value
-        || (m_view->attention && !before->attention)) {
+        || m_chosen == run::currentStepId(*before).value || hasJustStopped) {
         m_chosen = run::currentStepId(*m_view).value;
     }
-    if (m_view->attention && before != nullptr && !before->attention) {
+    if (hasJustStopped) {
         m_tabs->setCurrentIndex(0); // the timeline would push the step out of view
         revealChosen();
     }

@@ -253,8 +253,8 @@ void StartPage::refresh()
         if (view->cluster.id == status->identity.id) {
             StateMark mark = view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("Damaged")}
                                              : markOf(view->phase);
-            if (mark.tone == Tone::Ok && !view->quorumNotice.isEmpty()) {
-                mark = {Glyph::Triangle, Tone::Warn, mark.word};
+            if (view->isDoubtful()) {
+                mark = {Glyph::Triangle, Tone::Warn, view->result().translated()};
             }
             // The run page shows the procedure's full title.
             rows.push_back(

@@ -13,13 +13,6 @@
 namespace quorate::ui {
 namespace {
 
-/// Takes a few seconds for seven nodes. A build with sanitizers is far slower.
-#ifdef NDEBUG
-constexpr int kSimulatedRuns = 2000;
-#else
-constexpr int kSimulatedRuns = 8;
-#endif
-
 constexpr QLatin1String kUsersCutOff("users-cut-off");
 
 } // namespace
@@ -72,7 +65,7 @@ void UpgradeController::dropFrom(Page page)
     }
     if (page <= Page::Plan) {
         m_plan.reset();
-        m_simulation.reset();
+        m_admission = {};
         m_accepted.clear();
         m_consent.clear();
     }
@@ -215,15 +208,11 @@ QString UpgradeController::whyNot() const
         if (!m_plan) {
             return tr("No plan has been created.");
         }
-        if (!m_simulation) {
+        if (!m_admission.simulation) {
             return tr("The simulation is still running.");
         }
-        if (!m_simulation->violations.empty()) {
-            return countsVoters(m_plan->cluster.rules)
-                       ? tr("The simulation found a case in which quorum is lost. Do not use this "
-                            "plan.")
-                       : tr("The simulation found a case that violates an availability rule. Do "
-                            "not use this plan.");
+        if (!m_admission.blockers.empty()) {
+            return tr("This plan cannot be run.");
         }
         for (const auto& warning : warnings()) {
             if (!isAccepted(warning.id)) {
@@ -369,39 +358,38 @@ void UpgradeController::makePlan()
                     return;
                 }
                 m_plan = *std::move(plan);
-                setBusy(false);
-                simulate();
+                admit();
             });
 }
 
-void UpgradeController::simulate()
+void UpgradeController::admit()
 {
     const int generation = m_generation;
-    simulate::Options options;
-    options.runs = kSimulatedRuns;
-    deliver(m_context.upgrades.simulate(*m_plan, options, m_work.get_token()), this,
-            [this, generation](Result<simulate::Summary> summary) {
+    std::vector<CheckResult> checks = m_checks;
+    std::erase_if(
+        checks, [](const CheckResult& each) { return each.blocks() && isSettledByStaging(each); });
+    m_admission = service::admissionOf(*m_plan, checks); // shown while the simulation runs
+    setBusy(false);
+    deliver(m_context.upgrades.admit(*m_plan, std::move(checks), m_work.get_token()), this,
+            [this, generation](Result<service::Admission> admission) {
                 if (generation != m_generation) {
                     return;
                 }
-                if (!summary) {
-                    setProblem(summary.error());
+                if (!admission) {
+                    setProblem(admission.error());
                     return;
                 }
-                m_simulation = *std::move(summary);
-                Q_EMIT changed();
+                m_admission = *std::move(admission);
+                m_admission.blockers.empty() ? setBusy(false)
+                                             : setProblem(m_admission.blockers.front());
             });
 }
 
-std::vector<procedure::PlanWarning> UpgradeController::warnings() const
+std::vector<service::Consent> UpgradeController::warnings() const
 {
-    std::vector<procedure::PlanWarning> list;
-    if (m_plan) {
-        list = m_plan->warnings;
-    }
-    addCheckWarnings(m_checks, list);
-    std::erase_if(list, [this](const auto& each) {
-        return each.severity == Severity::Info
+    std::vector<service::Consent> list = m_admission.consents;
+    std::erase_if(list, [this](const service::Consent& each) {
+        return each.kind == service::Consent::Kind::Outage
                || (each.id == kUsersCutOff && !consentWord().isEmpty());
     });
     return list;

@@ -75,8 +75,9 @@ public:
     [[nodiscard]] const std::optional<procedure::Plan>& plan() const { return m_plan; }
     [[nodiscard]] const std::optional<simulate::Summary>& simulation() const
     {
-        return m_simulation;
+        return m_admission.simulation;
     }
+    [[nodiscard]] const service::Admission& admission() const { return m_admission; }
     void accept(const QString& warningId, bool accepted);
     [[nodiscard]] bool isAccepted(const QString& warningId) const
     {
@@ -84,7 +85,7 @@ public:
     }
     /// Plan warnings and failed warning-level checks that the user must tick, by id. The typed
     /// consent covers the warning that users are disconnected.
-    [[nodiscard]] std::vector<procedure::PlanWarning> warnings() const;
+    [[nodiscard]] std::vector<service::Consent> warnings() const;
     void typeConsent(const QString& text);
     [[nodiscard]] QString consentWord() const; ///< the word to type; empty if no consent is needed
     [[nodiscard]] bool hasConsent() const;
@@ -108,7 +109,7 @@ private:
     void setBusy(bool busy);
     void dropFrom(Page page);
     void makePlan();
-    void simulate();
+    void admit();
     void enterStaging();
     void onStaged(Result<std::vector<StagedPackage>> outcome);
     void startRun();
@@ -132,7 +133,7 @@ private:
     std::vector<procedure::CheckResult> m_checks;
     bool m_checked = false;
     std::optional<procedure::Plan> m_plan;
-    std::optional<simulate::Summary> m_simulation;
+    service::Admission m_admission;
     std::set<QString> m_accepted;
     QString m_consent;
     bool m_staging = false;

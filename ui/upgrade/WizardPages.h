@@ -130,7 +130,7 @@ private:
     KeyValueList* m_facts = nullptr;
     TextLabel* m_simulation = nullptr;
     QVBoxLayout* m_warnings = nullptr;
-    std::vector<procedure::PlanWarning> m_shownWarnings;
+    std::vector<service::Consent> m_shownWarnings;
     TextLabel* m_consentLabel = nullptr;
     QLineEdit* m_consent = nullptr;
     Card* m_decisions = nullptr;

@@ -4,7 +4,7 @@
 #include "app/quoratectl/commands/PlanFile.h"
 #include "core/base/PlainFile.h"
 #include "core/procedure/Words.h"
-#include "core/procedure/check/Catalogue.h"
+#include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/Systems.h"
 
@@ -82,13 +82,8 @@ void writePlan(Session& session, const procedure::Plan& plan)
                       .arg(warning.id, warning.text));
         }
     }
-    if (const procedure::CheckSpec* check = snapshotCheckOf(plan)) {
-        const bool hasBegun = std::ranges::count(plan.warnings, QLatin1String("on-target-already"),
-                                                 &procedure::PlanWarning::id)
-                              > 0;
-        if (hasBegun || !check->cure.isEmpty()) {
-            printError(hasBegun ? procedure::detail::keepSnapshots() : check->cure);
-        }
+    if (const Text advice = procedure::snapshotAdvice(plan); !advice.isEmpty()) {
+        printError(advice);
     }
     session.end(kDone);
 }
@@ -222,14 +217,15 @@ QJsonArray parametersJson(const procedure::Procedure& procedure)
     return list;
 }
 
-void showSummary(Session& session, const simulate::Summary& summary)
+void showSummary(Session& session, const simulate::Summary& summary, bool isBlocked)
 {
     if (session.arguments().json()) {
         QJsonArray violations;
         for (const simulate::Violation& one : summary.violations) {
             violations.append(QJsonObject{{QStringLiteral("invariant"), one.invariant},
                                           {QStringLiteral("seed"), QString::number(one.seed)},
-                                          {QStringLiteral("trace"), one.trace}});
+                                          {QStringLiteral("trace"), one.trace},
+                                          {QStringLiteral("sentence"), one.sentence.english()}});
         }
         printJson({{QStringLiteral("runs"), summary.runs},
                    {QStringLiteral("succeeded"), summary.succeeded},
@@ -240,6 +236,7 @@ void showSummary(Session& session, const simulate::Summary& summary)
                    {QStringLiteral("durationExpectedMs"), double(summary.durationExpected.count())},
                    {QStringLiteral("durationP90Ms"), double(summary.durationP90.count())},
                    {QStringLiteral("violations"), violations},
+                   {QStringLiteral("stop"), summary.stop.english()},
                    {QStringLiteral("sentence"), summary.sentence.english()}});
     } else {
         print(summary.sentence);
@@ -250,14 +247,19 @@ void showSummary(Session& session, const simulate::Summary& summary)
                   .arg(summary.failed)
                   .arg(toDurationText(summary.durationExpected),
                        toDurationText(summary.durationP90)));
+        if (!summary.stop.isEmpty()) {
+            print(Text::sentences({summary.stop}));
+        }
         for (const simulate::Violation& one : summary.violations) {
+            print(Text::sentences({one.sentence}));
             printLines(Text::tr("VIOLATION %1 (seed %2)\n%3")
                            .arg(one.invariant)
                            .arg(one.seed)
                            .arg(one.trace));
         }
     }
-    session.end(summary.violations.empty() ? kDone : kRefused);
+    session.end(summary.violations.empty() && !summary.cannotSucceed && !isBlocked ? kDone
+                                                                                   : kRefused);
 }
 
 } // namespace
@@ -353,9 +355,15 @@ void simulatePlan(Session& session)
             Text::tr("--runs and --seed must be whole numbers, and --runs must be at least 1")));
         return;
     }
+    const std::vector<Error> blockers = service::admissionOf(*plan).blockers;
     session.whenReady<simulate::Summary>(
         session.services().upgrades().simulate(*std::move(plan), options, {}),
-        [&session](const simulate::Summary& summary) { showSummary(session, summary); });
+        [&session, blockers](const simulate::Summary& summary) {
+            for (const Error& blocker : blockers) {
+                reportError(blocker, QStringLiteral("quoratectl: "));
+            }
+            showSummary(session, summary, !blockers.empty());
+        });
 }
 
 } // namespace

@@ -28,6 +28,26 @@ void relocate(procedure::PlanPackage& package, const QStringList& paths)
     package.path = package.files.empty() ? first.absoluteFilePath() : package.files.front().path;
 }
 
+/// A failed warning check is only printed, because scripts must keep working.
+void sayAdmitted(const service::Admission& admission, const procedure::Plan& plan,
+                 const QStringList& accepted)
+{
+    const procedure::CheckSpec* snapshots = snapshotCheckOf(plan);
+    for (const service::Consent& consent : admission.consents) {
+        if (consent.kind != service::Consent::Kind::Check || accepted.contains(consent.id)) {
+            continue;
+        }
+        printError(snapshots != nullptr && snapshots->id == consent.id
+                       ? Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
+                                  "exist. Without them, this upgrade cannot be rolled back.")
+                             .arg(consent.id)
+                       : Text::tr("Warning %1: %2").arg(consent.id, consent.text));
+    }
+    for (const Text& notice : admission.notices) {
+        printError(Text::tr("Note: %1").arg(notice));
+    }
+}
+
 void startPlan(Session& session, const procedure::Plan& plan)
 {
     const QStringList accepted = session.arguments().values("--accept");
@@ -36,13 +56,9 @@ void startPlan(Session& session, const procedure::Plan& plan)
     request.consented = session.arguments().has("--yes");
     request.startedBy = session.services().userName();
     request.acceptedWarnings.assign(accepted.begin(), accepted.end());
-    // Only a warning, because scripts without this option must keep working.
-    if (const auto* check = snapshotCheckOf(plan);
-        check != nullptr && !accepted.contains(check->id)) {
-        printError(Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
-                            "exist. Without them, this upgrade cannot be rolled back.")
-                       .arg(check->id));
-    }
+    request.onAdmitted = [accepted, plan](const service::Admission& admission) {
+        sayAdmitted(admission, plan, accepted);
+    };
     session.whenReady<RunId>(session.services().runs().start(std::move(request)),
                              [&session](const RunId& id) { followRun(session, id, From::Start); });
 }

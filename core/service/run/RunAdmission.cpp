@@ -6,6 +6,7 @@
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/run/Admission.h"
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/UpgradeServiceImpl.h"
 
@@ -56,20 +57,9 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
     if (service->status()->readOnly) {
         return fail(readOnlyError());
     }
-    for (const procedure::PlanWarning& warning : plan.warnings) {
-        const auto& accepted = request.acceptedWarnings;
-        if (warning.severity != Severity::Info
-            && std::ranges::find(accepted, warning.id) == accepted.end()) {
-            return fail(
-                ErrorKind::Precondition, QStringLiteral("warnings-not-accepted"),
-                Text::tr("Warning %1 has not been accepted: %2").arg(warning.id, warning.text),
-                Text::tr("Accept the warning, or fix its cause"));
-        }
-    }
-    if (plan.cutsUsersOff && !request.consented) {
-        return fail(ErrorKind::Precondition, QStringLiteral("no-consent"),
-                    Text::tr("This plan disconnects users: %1").arg(plan.userImpact),
-                    Text::tr("Confirm that users may be disconnected"));
+    if (auto allowed = admissionOf(plan).allows(request.acceptedWarnings, request.consented);
+        !allowed) {
+        return allowed;
     }
     return makePrivateFolder(plan.backupFolder);
 }
@@ -139,18 +129,11 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     context.packageSha256 = package->sha256;
                     context.packageBytes = package->sizeBytes;
                 }
-                TextList blocking;
-                for (const auto& result :
-                     procedure::runChecks(request.plan.checks, *(*status)->snapshot, context)) {
-                    if (result.blocks()) {
-                        blocking.append(result.text);
-                    }
-                }
-                if (!blocking.isEmpty()) {
-                    out.resolve(fail(
-                        ErrorKind::Precondition, QStringLiteral("checks-failed"),
-                        Text::join(blocking, "; "),
-                        Text::tr("Fix these problems, then start again. No changes were made")));
+                auto checks =
+                    procedure::runChecks(request.plan.checks, *(*status)->snapshot, context);
+                if (const auto blockers = admissionOf(request.plan, checks).blockers;
+                    !blockers.empty()) {
+                    out.resolve(fail(blockers.front()));
                     return;
                 }
                 // After the checks, which explain a silent node better.
@@ -162,8 +145,34 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                 }
                 StartRequest admitted = request;
                 admitted.plan = *plan;
-                const auto none = checkNoneActive(request.plan.cluster.id); // the checks took time
-                out.resolve(none ? m_begin(admitted, package) : fail(none.error()));
+                simulateAndBegin(admitted, package, std::move(checks), out);
+            });
+}
+
+void RunAdmission::simulateAndBegin(const StartRequest& request,
+                                    const std::optional<Package>& package,
+                                    std::vector<procedure::CheckResult> checks,
+                                    const Resolver<RunId>& out)
+{
+    auto work = [plan = request.plan, checks = std::move(checks)](const std::stop_token& stop) {
+        return admit(plan, checks, stop);
+    };
+    deliver(m_pool.run<Admission>(std::move(work), {}), this,
+            [this, request, package, out](const Result<Admission>& admission) {
+                out.resolve(admission
+                                .and_then([&](const Admission& found) {
+                                    return found.allows(request.acceptedWarnings,
+                                                        request.consented);
+                                })
+                                .and_then([&] {
+                                    return checkNoneActive(request.plan.cluster.id);
+                                }) // all this took time
+                                .and_then([&] {
+                                    if (request.onAdmitted) {
+                                        request.onAdmitted(*admission);
+                                    }
+                                    return m_begin(request, package);
+                                }));
             });
 }
 

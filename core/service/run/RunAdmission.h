@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/check/Checks.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
 #include "core/service/run/RunBook.h"
 
 namespace quorate::service {
 
-/// Decides whether a run may begin: consents, the package, fresh checks, and that the plan still
-/// fits. Sends no act.
+/// Enforces the admission (Admission.h) when a run is started, with fresh checks. Also verifies the
+/// package, and that the plan still fits. Sends no act.
 class RunAdmission final : public QObject {
 public:
     /// Called right after the last check, without returning to the event loop.
@@ -28,6 +29,8 @@ private:
     void verifyPackage(const StartRequest& request, const Resolver<RunId>& out);
     void runChecks(const StartRequest& request, std::optional<Package> package,
                    const Resolver<RunId>& out);
+    void simulateAndBegin(const StartRequest& request, const std::optional<Package>& package,
+                          std::vector<procedure::CheckResult> checks, const Resolver<RunId>& out);
 
     Context& m_context;
     ClusterRegistryImpl& m_registry;

@@ -7,9 +7,12 @@
 
 #include <QObject>
 
+#include <functional>
 #include <memory>
 
 namespace quorate::service {
+
+struct Admission;
 
 using RunSummaryPtr = std::shared_ptr<const run::RunSummary>;
 using RunViewPtr = std::shared_ptr<const run::RunView>;
@@ -23,6 +26,7 @@ struct StartRequest {
     std::vector<QString> acceptedWarnings; ///< ids; every warning of the plan must be among them
     bool consented = false; ///< the operator typed the consent, where users are cut off
     QString startedBy;
+    std::function<void(const Admission&)> onAdmitted{}; ///< called just before the run begins
 };
 
 /// The runs of all clusters; they continue regardless of the windows. Lives on the GUI thread.
@@ -38,8 +42,8 @@ public:
     [[nodiscard]] virtual RunViewPtr view(const RunId& id) const = 0;
     /// The cluster's unfinished run, as last read. It is available through view().
     [[nodiscard]] virtual std::optional<RunId> activeRun(const ClusterId& cluster) const = 0;
-    /// Precondition errors: "run-active", "lease-held", "warnings-not-accepted", "no-consent",
-    /// "checks-failed", "package-changed" (the file on disk is no longer the planned one),
+    /// Precondition errors: those of Admission::allows, "run-active", "lease-held",
+    /// "package-changed" (the file on disk is no longer the planned one),
     /// "read-only".
     [[nodiscard]] virtual Async<RunId> start(StartRequest request) = 0;
     /// Accepts only commands in `RunView::offers`; otherwise Precondition "not-offered". If no

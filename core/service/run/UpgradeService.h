@@ -7,7 +7,7 @@
 #include "core/platform/Platform.h"
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/Methods.h"
-#include "core/simulate/Simulate.h"
+#include "core/service/run/Admission.h"
 
 #include <QObject>
 
@@ -69,6 +69,10 @@ public:
     }
     [[nodiscard]] virtual Async<simulate::Summary>
     simulate(procedure::Plan plan, simulate::Options options, std::stop_token stop) = 0;
+    /// Runs service::admit on the pool.
+    [[nodiscard]] virtual Async<Admission> admit(procedure::Plan plan,
+                                                 std::vector<procedure::CheckResult> checks,
+                                                 std::stop_token stop) = 0;
     /// Sends nothing if `procedure::judgePackage` refuses the package or the cluster is
     /// "read-only".
     [[nodiscard]] virtual Async<std::vector<StagedPackage>>

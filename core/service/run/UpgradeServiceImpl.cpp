@@ -307,6 +307,16 @@ Async<std::vector<procedure::Method>> UpgradeServiceImpl::compare(const PlanRequ
     return out.future();
 }
 
+Async<Admission> UpgradeServiceImpl::admit(procedure::Plan plan,
+                                           std::vector<procedure::CheckResult> checks,
+                                           std::stop_token stop)
+{
+    auto work = [plan = std::move(plan), checks = std::move(checks)](const std::stop_token& token) {
+        return service::admit(plan, checks, token);
+    };
+    return m_pool.run<Admission>(std::move(work), std::move(stop));
+}
+
 Async<simulate::Summary>
 UpgradeServiceImpl::simulate(procedure::Plan plan, simulate::Options options, std::stop_token stop)
 {

@@ -38,6 +38,9 @@ public:
     [[nodiscard]] Async<procedure::Plan> plan(PlanRequest request) override;
     [[nodiscard]] Async<std::vector<procedure::Method>>
     compare(const PlanRequest& request) override;
+    [[nodiscard]] Async<Admission> admit(procedure::Plan plan,
+                                         std::vector<procedure::CheckResult> checks,
+                                         std::stop_token stop) override;
     [[nodiscard]] Async<simulate::Summary> simulate(procedure::Plan plan, simulate::Options options,
                                                     std::stop_token stop) override;
     [[nodiscard]] Async<std::vector<StagedPackage>> stage(ClusterId cluster, Package package,

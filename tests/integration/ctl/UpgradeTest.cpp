@@ -5,6 +5,7 @@
 #include "core/report/Zip.h"
 #include "tests/integration/ctl/Ctl.h"
 
+#include <QDir>
 #include <QJsonArray>
 
 namespace quorate::ctltest {
@@ -164,6 +165,43 @@ TEST(CtlUpgrade, bringsEveryNodeToTheNewVersionAndKeepsSecrets)
     expectLogAndBundleKeepSecrets(ctl, canary, cluster.temporary().path(QStringLiteral("b.zip")));
     canary.expectNotIn(cluster.temporary().read(QStringLiteral("plan.yaml")), plan);
     canary.expectNotIn(ctl.heard(), QStringLiteral("what was said"));
+}
+
+TEST(CtlUpgrade, aProcedureWithoutAnInstallStepTouchesNoNode)
+{
+    PracticeCluster cluster(QStringLiteral("mss"), 3, kSpeed);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    ASSERT_TRUE(QDir().mkpath(ctl.home() + QStringLiteral("/procedures")));
+    cluster.temporary().write(QStringLiteral("h/procedures/forgetful.yaml"), R"(format: 1
+id: forgetful
+title: Reboot only
+system: mss
+source: {document: a, section: b}
+versions: [{from: ">=14.0.0 <15.0.0", to: ">=14.0.0 <15.0.0"}]
+users: {cut-off: false, impact: None.}
+needs-package: true
+undo: "-"
+checks: []
+steps:
+  - each:
+      steps:
+        - {do: gate, title: Gate, limit: 15 min}
+        - {do: reboot, title: Reboot, limit: 15 min}
+        - {do: wait-back, title: Wait, limit: 15 min}
+)");
+    const QString plan =
+        ctl.plan(cluster.package(QStringLiteral("14.2.0")), QStringLiteral("forgetful"));
+    EXPECT_EQ(
+        ctl.run({QStringLiteral("simulate"), plan, QStringLiteral("--runs"), QStringLiteral("5")})
+            .exitCode,
+        1);
+    const Said refused = ctl.upgrade(plan);
+    EXPECT_EQ(refused.exitCode, 1);
+    EXPECT_EQ(refused.error(), QStringLiteral("no-install-step"));
+    for (const int node : {1, 2, 3}) {
+        EXPECT_EQ(counters(cluster, node).value(QLatin1String("reboots")).toInt(-1), 0);
+    }
 }
 
 TEST(CtlUpgrade, aPasswordOnStandardInputIsNotKeptInFiles)

@@ -239,11 +239,12 @@ TEST_F(Wizard, AMethodForOlderVersionsIsNotListed)
 TEST_F(Wizard, ASimulationThatFindsAWayToLoseTheQuorumBlocks)
 {
     upgrades.nextSummary.violations = {
-        {QStringLiteral("below-majority"), 7, QStringLiteral("trace")}};
+        {QStringLiteral("below-majority"), 7, QStringLiteral("trace"), QStringLiteral("Why")}};
     toPlan();
     acceptAll();
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     EXPECT_FALSE(controller().canGoOn());
+    EXPECT_EQ(controller().problem().value_or(Error{}).message.english(), QStringLiteral("Why"));
 }
 
 TEST_F(Wizard, StagingStopsAndGoesOnAndThenTheRunStarts)

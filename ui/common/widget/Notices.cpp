@@ -5,6 +5,7 @@
 #include "core/base/VisibleText.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
+#include "ui/common/theme/Restyle.h"
 #include "ui/common/widget/Labels.h"
 
 #include <QHBoxLayout>
@@ -198,11 +199,7 @@ void ProgressRow::setProgress(const Progress& progress)
                       : progress.tone == Tone::Warn ? QStringLiteral("warn")
                       : progress.tone == Tone::Bad  ? QStringLiteral("bad")
                                                     : QString();
-    if (m_bar->property("tone").toString() != name) {
-        m_bar->setProperty("tone", name);
-        m_bar->style()->unpolish(m_bar);
-        m_bar->style()->polish(m_bar);
-    }
+    setStyleProperty(*m_bar, "tone", name);
     m_figures->setTone(progress.tone == Tone::Accent ? Tone::Muted : progress.tone);
 }
 

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/procedure/check/Checks.h"
+#include "core/simulate/Simulate.h"
+
+namespace quorate::service {
+
+/// Something that the operator should know and agree to before a run.
+struct Consent {
+    enum class Kind {
+        Warning, ///< of the plan; no run starts unless it is accepted
+        Check,   ///< a warning check has not passed; a script is only told
+        Outage   ///< users are disconnected; confirmed by the cluster's name or --yes
+    };
+    Kind kind = Kind::Warning;
+    QString id{};
+    Text text{};
+    bool operator==(const Consent&) const = default;
+};
+
+/// Whether a plan may run. The window and the command line show it, and RunService enforces it.
+struct Admission {
+    std::vector<Error> blockers{}; ///< nothing overrides them
+    std::vector<Consent> consents{};
+    TextList notices{}; ///< information only
+    std::optional<simulate::Summary> simulation{};
+
+    /// Precondition errors: "warnings-not-accepted", "no-consent", or the first blocker:
+    /// "checks-failed", "no-install-step", "plan-unsafe".
+    [[nodiscard]] Result<void> allows(const std::vector<QString>& accepted,
+                                      bool isOutageConfirmed) const;
+};
+
+/// What follows from the plan, and from the check results and the simulation that exist so far.
+[[nodiscard]] Admission admissionOf(const procedure::Plan& plan,
+                                    const std::vector<procedure::CheckResult>& checks = {},
+                                    std::optional<simulate::Summary> simulation = {});
+
+/// The whole admission, with a simulation of about a second. Blocking; for a pool thread.
+[[nodiscard]] Result<Admission> admit(const procedure::Plan& plan,
+                                      const std::vector<procedure::CheckResult>& checks,
+                                      const std::stop_token& stop);
+
+} // namespace quorate::service

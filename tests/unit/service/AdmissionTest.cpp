@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What blocks a run and what needs consent, for the window and the command line.
+#include "core/service/run/Admission.h"
+
+#include "tests/support/Test.h"
+#include "tests/unit/run/RunPlans.h"
+
+namespace quorate::service {
+namespace {
+
+QString refusalOf(const Admission& admission, const std::vector<QString>& accepted = {},
+                  bool isConfirmed = true)
+{
+    const Result<void> allowed = admission.allows(accepted, isConfirmed);
+    return allowed ? QString() : allowed.error().code;
+}
+
+TEST(Admission, APlanWarningAndAnOutageNeedConsent)
+{
+    procedure::Plan plan = test::cmPlan(3);
+    plan.cutsUsersOff = true;
+    plan.warnings = {{u"note"_qs, Severity::Info, {}}, {u"risk"_qs, Severity::Warning, {}}};
+    const Admission admission = admissionOf(plan);
+    EXPECT_EQ(refusalOf(admission), u"warnings-not-accepted"_qs);
+    EXPECT_EQ(refusalOf(admission, {u"risk"_qs}, false), u"no-consent"_qs);
+    EXPECT_EQ(refusalOf(admission, {u"risk"_qs}), QString());
+}
+
+TEST(Admission, AFailedWarningCheckIsListedOnceAndStopsNoScript)
+{
+    procedure::CheckResult first;
+    first.id = u"clock"_qs;
+    first.severity = Severity::Warning;
+    first.outcome = procedure::CheckOutcome::Failed;
+    first.text = u"node-1 is slow"_qs;
+    procedure::CheckResult second = first;
+    second.text = u"node-2 is fast"_qs;
+    procedure::Plan plan = test::cmPlan(3);
+    plan.cutsUsersOff = false;
+    const Admission admission = admissionOf(plan, {first, second});
+    ASSERT_EQ(admission.consents.size(), 1U);
+    EXPECT_TRUE(admission.consents.front().text.english().contains(u"node-1 is slow"_qs));
+    EXPECT_TRUE(admission.consents.front().text.english().contains(u"node-2 is fast"_qs));
+    EXPECT_EQ(refusalOf(admission), QString());
+    second.severity = Severity::Error;
+    EXPECT_EQ(refusalOf(admissionOf(plan, {first, second})), u"checks-failed"_qs);
+}
+
+TEST(Admission, APlanThatInstallsOnlyOnSomeOfItsNodesIsBlocked)
+{
+    procedure::Plan plan = test::cmPlan(3);
+    const auto dropInstall = [&plan](const NodeId& node) {
+        std::erase_if(plan.steps, [&node](const procedure::PlanStep& step) {
+            return step.node == node && step.act
+                   && std::holds_alternative<act::InstallPackage>(*step.act);
+        });
+    };
+    EXPECT_EQ(refusalOf(admit(plan, {}, {}).value()), QString());
+    dropInstall(plan.order.front());
+    const Admission partial = admit(plan, {}, {}).value();
+    ASSERT_EQ(refusalOf(partial), u"no-install-step"_qs);
+    EXPECT_TRUE(partial.blockers.front().message.english().contains(plan.order.front().value));
+    std::ranges::for_each(plan.order, dropInstall);
+    EXPECT_EQ(refusalOf(admissionOf(plan)), u"no-install-step"_qs);
+}
+
+TEST(Admission, AViolationInTheSimulationBlocks)
+{
+    procedure::Plan plan = test::cmPlan(3);
+    procedure::PlanStep cordon = plan.steps[1];
+    cordon.id = StepId{u"9999"_qs};
+    cordon.act = act::Cordon{};
+    cordon.when = procedure::When::Always;
+    cordon.takesVoterAway = false;
+    plan.steps.push_back(cordon);
+    EXPECT_EQ(refusalOf(admit(plan, {}, {}).value()), u"plan-unsafe"_qs);
+}
+
+} // namespace
+} // namespace quorate::service
