@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Plan.h"
 
+#include "core/procedure/Words.h"
+
+#include <QCryptographicHash>
+#include <QJsonObject>
+
 #include <algorithm>
 
 namespace quorate::procedure {
@@ -19,6 +24,31 @@ void add(std::vector<ForecastPoint>& points, ForecastPoint point)
     if (points.empty() || points.back().ready != point.ready || points.back().out != point.out) {
         points.push_back(std::move(point));
     }
+}
+
+/// Tells manual steps apart. Node names, addresses and versions differ from plan to plan.
+QString markOf(const act::Manual& manual, const std::optional<NodeId>& node)
+{
+    constexpr qsizetype kMarkBytes = 4;
+    QString text = manual.instructions.english().remove(node.value_or(NodeId{}).value);
+    text.removeIf([](QChar each) { return !each.isLetter(); });
+    return QString::fromLatin1(QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha256)
+                                   .first(kMarkBytes)
+                                   .toHex());
+}
+
+/// The step's keyword, and the action, instructions or service that it applies to.
+QString workOf(const PlanStep& step)
+{
+    QString subject;
+    if (const act::Command* command = commandIn(step.act)) {
+        subject = command->action;
+    } else if (step.act) {
+        const auto* manual = std::get_if<act::Manual>(&*step.act);
+        subject = manual != nullptr ? markOf(*manual, step.node)
+                                    : quorate::toJson(*step.act).value(word("service")).toString();
+    }
+    return stepWord(step.kind, step.act) + (subject.isEmpty() ? subject : u' ' + subject);
 }
 
 } // namespace
@@ -43,11 +73,11 @@ bool Plan::isDowngrade() const
            && installs();
 }
 
-QString estimateKey(const PlanStep& step)
+QString estimateKey(const PlanStep& step, const PlanStep* before)
 {
     constexpr qsizetype kKeyMax = 120; // a key of the plan's text
-    QString title = step.title.english();
-    return (step.node ? title.replace(step.node->value, QStringLiteral("{node}")) : title)
+    const bool waits = step.kind == StepKind::WaitBack || step.kind == StepKind::WaitAllReady;
+    return (waits && before != nullptr ? workOf(step) + u'/' + workOf(*before) : workOf(step))
         .left(kKeyMax);
 }
 

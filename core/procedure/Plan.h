@@ -58,8 +58,9 @@ struct PlanStep {
         return kind == StepKind::WaitAllReady && (span == Span::Outage || span == Span::Spread);
     }
 };
-/// The same for a step on any node, in any plan of its procedure.
-[[nodiscard]] QString estimateKey(const PlanStep& step);
+/// What a step does, the same on any node and in any plan of its procedure: "run install". A wait
+/// also names the step `before` it (null for the first step), which its duration depends on.
+[[nodiscard]] QString estimateKey(const PlanStep& step, const PlanStep* before);
 
 struct PlanPackage {
     PackageId id;
@@ -111,7 +112,8 @@ struct Plan {
     std::map<NodeId, QStringList> roles{};
     std::vector<ValueSpec> values{};
     Window window{};
-    Estimates estimates{}; ///< these have replaced the procedure's expected times
+    Estimates estimates{};         ///< these have replaced the procedure's expected times
+    QByteArray definitionDigest{}; ///< as in Procedure; empty in the plans of 0.3.3 and earlier
 
     bool operator==(const Plan&) const = default;
     /// Whether nodes end up on `targetVersion`, from a package or from their own repositories.

@@ -150,8 +150,10 @@ struct Procedure {
     bool isDowngrade = false;
     bool allowsOtherPaths = false; ///< a path that is not listed is a warning, not a refusal
     QString sourceFrom{}; ///< the parameter that gives the version of nodes that report none
-    QByteArrayList formerSha256{}; ///< of the file before it was reworded; its plans stay valid
-    QByteArrayList formerDefinitionSha256{}; ///< likewise
+    QByteArray definitionDigest{}; ///< of what that definition executes, whatever its wording
+    /// Earlier files whose plans stay valid although their manual steps are worded differently.
+    QByteArrayList formerSha256{};
+    QByteArrayList formerDefinitionSha256{}; ///< earlier files that count as the same definition
     bool operator==(const Procedure&) const = default;
 };
 

@@ -35,6 +35,30 @@ QByteArray withId(const QByteArray& text, const QString& oldId, const QString& i
         .toUtf8();
 }
 
+/// True unless the field `system` is `id`, or the text is not YAML.
+bool isForOtherSystem(const QByteArray& text, const QString& id)
+{
+    const auto root = procedure::yaml::parse(text, {}, {});
+    const procedure::yaml::Node* named = root ? root->find(QStringLiteral("system")) : nullptr;
+    return root && (named == nullptr || named->text != id);
+}
+
+Result<procedure::Procedure> parseOwnProcedure(const QByteArray& text, const QString& path,
+                                               const Definition& definition)
+{
+    const auto own = [&definition](const QString& id) {
+        return id == definition.id ? &definition : nullptr;
+    };
+    auto read = procedure::parseProcedure(text, path, own);
+    if (read ? read->system.id != definition.id : isForOtherSystem(text, definition.id)) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-procedure"),
+                    Text::tr("%1: system: must be \"%2\", the ID of its definition")
+                        .arg(path, definition.id),
+                    Text::tr("Correct the file and try again"));
+    }
+    return read;
+}
+
 } // namespace
 
 std::map<QString, QString> definitionFolders(const QString& home)
@@ -64,28 +88,16 @@ Result<DefinitionPtr> readDefinition(const QString& folder)
 
 std::vector<Result<procedure::Procedure>> readProcedures(const Definition& definition)
 {
-    const auto own = [&definition](const QString& id) {
-        return id == definition.id ? &definition : nullptr;
-    };
     std::vector<Result<procedure::Procedure>> procedures;
     for (const QString& name : yamlFilesIn(definition.folder)) {
         if (name == kDefinitionFile) {
             continue;
         }
         const QString path = QDir(definition.folder).filePath(name);
-        auto read = readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
-            return procedure::parseProcedure(text, path, own);
-        });
-        const bool isForeign =
-            read ? read->system.id != definition.id
-                 : read.error().message.english().contains(QLatin1String(": system: "));
-        if (isForeign) {
-            read = fail(ErrorKind::Validation, QStringLiteral("bad-procedure"),
-                        Text::tr("%1: system: must be \"%2\", the ID of its definition")
-                            .arg(path, definition.id),
-                        Text::tr("Correct the file and try again"));
-        }
-        procedures.push_back(std::move(read));
+        procedures.push_back(
+            readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
+                return parseOwnProcedure(text, path, definition);
+            }));
     }
     return procedures;
 }

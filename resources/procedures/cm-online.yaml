@@ -3,9 +3,6 @@
 format: 1
 id: cm-online
 title: CipherTrust Manager, online in place (practice)
-former-sha256:
-  - 18838abec3dcdcf5af60bf5c9f7369f29cddf7fed36edd54f062fc013e17867d
-  - f2097c90f8f15b952592b72719ccb08f3a5961d484f8881089c6c2dff32f917d
 system: cm
 source:
   document: CipherTrust Manager Administration, 2.11

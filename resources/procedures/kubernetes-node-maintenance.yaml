@@ -3,8 +3,6 @@
 format: 1
 id: kubernetes-node-maintenance
 title: Kubernetes node maintenance, one node at a time
-former-sha256:
-  - 788a0dfbc8ad03cccd8c611702347214607b2f7c3a77d25f674b8180e5038aa6
 system: generic
 platform: kubernetes
 source:

@@ -3,9 +3,6 @@
 format: 1
 id: mss-appliance
 title: MSS appliance, one node at a time (practice)
-former-sha256:
-  - 3dc3bf877dc2474acf5a8c21709e67b298fca5ed47320ea7da79400a6e4f26a2
-  - 8d7b9c989424324623f579c468a6a5f021d932ddd65af13610d294ae7f6adbfe
 system: mss
 source:
   document: Management and Security Server 14, Deployment Guide

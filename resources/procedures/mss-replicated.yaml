@@ -3,9 +3,6 @@
 format: 1
 id: mss-replicated
 title: MSS before 14, one server at a time (practice)
-former-sha256:
-  - 1b123f3c1739abe36481cd9184a847faf9a5fe2145e6f7b15474872d3b550479
-  - 34e01210208501f86e09fe0e0e094c5bd3871b1679a3404100cdf98d3890399a
 system: mss
 source:
   document: Enabling and Configuring Replication, technical note 7021590

@@ -26,6 +26,7 @@ struct Finding {
     std::optional<NodeId> node;
     Text text;
     Text cure{}; ///< if not empty, replaces the procedure's
+    QString code{};
 };
 
 /// Either all failed and unknown findings, or a single passed one.

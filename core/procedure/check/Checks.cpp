@@ -90,14 +90,27 @@ CheckResult resultOf(const CheckSpec& spec, const detail::Finding& finding)
                        finding.outcome,
                        finding.node,
                        finding.text,
-                       finding.cure.isEmpty() ? spec.cure : finding.cure};
+                       finding.cure.isEmpty() ? spec.cure : finding.cure,
+                       finding.code};
 }
 
 } // namespace
 
+Text snapshotAdvice(const Plan& plan)
+{
+    const auto check =
+        std::ranges::find(plan.checks, QLatin1String("snapshot-taken"), &CheckSpec::id);
+    if (check == plan.checks.end()) {
+        return {};
+    }
+    const bool hasBegun =
+        std::ranges::count(plan.warnings, QLatin1String("on-target-already"), &PlanWarning::id) > 0;
+    return hasBegun ? detail::keepSnapshots() : check->cure;
+}
+
 Text consentText(const CheckResult& result)
 {
-    if (result.cure == detail::keepSnapshots()) {
+    if (result.code == kUpgradeBegun) {
         return Text::tr("I have kept the snapshots from before the first node was upgraded, and "
                         "will not replace them. (Quorate cannot verify this.)");
     }

@@ -17,6 +17,7 @@ struct CheckResult {
     std::optional<NodeId> node; ///< the failing node, if the result is about one node
     Text text;                  ///< what was found: "node-3 has 11.2 GB free, 12.3 GB needed"
     Text cure;
+    QString code{}; ///< tells the findings of one check apart; usually empty
     /// A failed or unknown Error blocks; a failed Warning needs a named override (`id`), which is
     /// logged.
     [[nodiscard]] bool blocks() const
@@ -25,6 +26,12 @@ struct CheckResult {
     }
     bool operator==(const CheckResult&) const = default;
 };
+
+/// The code of "snapshot-taken" once a node runs the target version.
+inline constexpr QLatin1String kUpgradeBegun("upgrade-begun");
+
+/// What the operator should do about snapshots before the plan starts. Empty if it needs none.
+[[nodiscard]] Text snapshotAdvice(const Plan& plan);
 
 /// The statement that the operator confirms to accept a result that has not passed.
 [[nodiscard]] Text consentText(const CheckResult& result);

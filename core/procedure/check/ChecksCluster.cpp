@@ -225,6 +225,7 @@ Findings checkSnapshotTaken(const CheckInput& in)
                              changed.size())
                         .arg(Text::list(changed), target.toString()));
         finding.cure = keepSnapshots();
+        finding.code = kUpgradeBegun;
         return {finding};
     }
     return {unknown(Text::tr("Quorate cannot verify that snapshots exist"))};

@@ -9,6 +9,7 @@
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/load/LoaderGuided.h"
 #include "core/procedure/load/LoaderSteps.h"
+#include "core/procedure/load/Released.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -210,6 +211,7 @@ const SystemActions* readSystem(yaml::MapReader& in, const SystemLookup& systems
     out.system = SystemKind{named->text};
     out.runningVersion = system->runningVersion;
     out.definitionSha256 = system->sha256;
+    out.definitionDigest = system->digest;
     out.formerDefinitionSha256 = system->formerSha256;
     return system;
 }
@@ -249,7 +251,7 @@ void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
     if (in.has(word("from")) && out.sourceFrom.isEmpty()) {
         in.reject(word("from"), Text::tr("must name a parameter, such as $running-version"));
     }
-    out.formerSha256 = in.digests(word("former-sha256"));
+    out.formerSha256 = in.digests(word("former-sha256")) + releasedProcedures(out.id);
 }
 
 Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)

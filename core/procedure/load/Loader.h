@@ -9,9 +9,10 @@ namespace quorate::procedure {
 /// What a procedure takes from its system's definition.
 struct SystemActions {
     std::map<QString, act::Command> actions{};
-    QString runningVersion{}; ///< for runningVersionOf
-    QByteArray sha256{};
-    QByteArrayList formerSha256{}; ///< as in Procedure
+    QString runningVersion{};      ///< for runningVersionOf
+    QByteArray sha256{};           ///< of the file's bytes
+    QByteArray digest{};           ///< of what the definition executes
+    QByteArrayList formerSha256{}; ///< of earlier files that count as the same definition
     QStringList settingIds{};      ///< texts may refer to them
 };
 /// Returns null if there is no definition with this id.

@@ -2,6 +2,7 @@
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/PlanFields.h"
 #include "core/procedure/plan/PlannerJudge.h"
+#include "core/procedure/plan/Unroll.h"
 
 #include <QJsonArray>
 
@@ -23,7 +24,8 @@ Text cureFor(const Plan& plan)
         .arg(plan.procedure.value);
 }
 
-Result<void> judgeText(const Plan& plan, const Plan& now)
+/// Reports the first line that differs. It blames the procedure if `isProcedureSuspect`.
+Result<void> judgeText(const Plan& plan, const Plan& now, bool isProcedureSuspect)
 {
     const QString hash = planHash(plan);
     if (planHash(now) == hash) {
@@ -35,12 +37,40 @@ Result<void> judgeText(const Plan& plan, const Plan& now)
     const auto quoted = [](auto line, auto end) {
         return line == end ? Text::tr("nothing") : Text::layout("\"%1\"").arg(line->trimmed());
     };
-    return detail::refuse(
-        "plan-outdated",
-        Text::tr("The plan is out of date: line %1 has %2, but a new plan would have %3")
-            .arg(here - said.begin() + 1)
-            .arg(quoted(here, said.end()), quoted(there, wanted.end())),
-        cureFor(plan));
+    const Text message =
+        isProcedureSuspect
+            ? Text::tr("The procedure \"%1\" has changed since this plan was created: line %2 of "
+                       "the plan has %3, but a new plan would have %4")
+                  .arg(plan.procedure.value)
+            : Text::tr("The plan is out of date: line %1 has %2, but a new plan would have %3");
+    return detail::refuse(isProcedureSuspect ? "procedure-changed" : "plan-outdated",
+                          message.arg(here - said.begin() + 1)
+                              .arg(quoted(here, said.end()), quoted(there, wanted.end())),
+                          cureFor(plan));
+}
+
+/// The definition also executes what is not in the plan's steps, such as its polls.
+bool hasSameDefinition(const Plan& plan, const Procedure& procedure)
+{
+    return procedure.formerDefinitionSha256.contains(plan.cluster.definitionSha256)
+           || (plan.definitionDigest.isEmpty()
+                   ? plan.cluster.definitionSha256 == procedure.definitionSha256
+                   : plan.definitionDigest == procedure.definitionDigest);
+}
+
+/// The file that a plan claims to come from. It decides which wording may differ.
+enum class Origin {
+    SameFile,  ///< only Quorate's own texts
+    OtherFile, ///< also the procedure's descriptions
+    FormerFile ///< also its manual instructions
+};
+
+Origin originOf(const Plan& plan, const Procedure& procedure)
+{
+    if (procedure.formerSha256.contains(plan.procedureSha256)) {
+        return Origin::FormerFile;
+    }
+    return plan.procedureSha256 == procedure.sha256 ? Origin::SameFile : Origin::OtherFile;
 }
 
 /// Whether `saved` mentions every name, address and setting that `now` was filled in with.
@@ -63,18 +93,16 @@ void visitPairs(std::vector<T>& now, const std::vector<T>& saved, const Visit& v
     }
 }
 
-/// Gives a plan made now the wording of a saved one, where an earlier version may have worded it
-/// differently. Whatever still differs afterwards is a difference in what is done.
+/// Gives a plan made now the wording of a saved one, as far as its origin allows. Whatever still
+/// differs afterwards is a difference in what is done.
 class Wording {
 public:
-    /// `isFormer`: the procedure was reworded since. Otherwise only Quorate's own texts may differ.
-    Wording(const Plan& saved, bool isFormer)
+    Wording(const Plan& saved, Origin origin)
         : m_saved(saved)
-        , m_isFormer(isFormer)
+        , m_origin(origin)
     {}
 
-    /// `automated` is the same plan for a platform that can perform every act.
-    void applyTo(Plan& now, const Plan& automated) const
+    void applyTo(Plan& now) const
     {
         take(now.procedureTitle, m_saved.procedureTitle);
         take(now.userImpact, m_saved.userImpact);
@@ -95,45 +123,44 @@ public:
                        take(obligation.title, saved.title);
                        take(obligation.ifConnectionLost, saved.ifConnectionLost);
                    });
-        std::size_t at = 0;
-        visitPairs(now.steps, m_saved.steps, [&](PlanStep& step, const PlanStep& saved) {
-            takeInstructions(step, saved, automated.steps.at(at++).kind == StepKind::Act);
+        visitPairs(now.steps, m_saved.steps, [this](PlanStep& step, const PlanStep& saved) {
+            takeInstructions(step, saved);
             take(step.title, saved.title);
-            take(step.waitsFor, saved.waitsFor, true);
-            if (m_isFormer && m_saved.estimates.contains(estimateKey(saved))) {
-                step.expected = saved.expected;
-            }
+            take(step.waitsFor, saved.waitsFor, Origin::SameFile);
         });
     }
 
 private:
-    void take(Text& now, const Text& saved, bool isBuiltIn = false) const
+    /// `from` is the strictest origin with which the text may differ.
+    void take(Text& now, const Text& saved, Origin from = Origin::OtherFile) const
     {
         if (now.isEmpty() == saved.isEmpty()
-            && (m_isFormer || isBuiltIn || now.english() == saved.english().trimmed())) {
+            && (m_origin >= from || now.english() == saved.english().trimmed())) {
             now = saved;
         }
     }
 
-    void takeInstructions(PlanStep& step, const PlanStep& saved, bool isBuiltIn) const
+    void takeInstructions(PlanStep& step, const PlanStep& saved) const
     {
         auto* now = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr;
         const auto* then = saved.act ? std::get_if<act::Manual>(&*saved.act) : nullptr;
         if (now != nullptr && then != nullptr
             && hasSameValues({now->instructions, now->question, step.guide.lookFor},
                              {then->instructions, then->question, saved.guide.lookFor})) {
-            take(now->instructions, then->instructions, isBuiltIn);
-            take(now->question, then->question, isBuiltIn);
-            take(step.guide.lookFor, saved.guide.lookFor);
+            const Origin from =
+                detail::standsInForAct(step) ? Origin::SameFile : Origin::FormerFile;
+            take(now->instructions, then->instructions, from);
+            take(now->question, then->question, from);
+            take(step.guide.lookFor, saved.guide.lookFor, Origin::FormerFile);
         }
     }
 
     const Plan& m_saved;
-    bool m_isFormer;
+    Origin m_origin;
 };
 
-/// A plan file can claim any earlier wording, so the operator is never given its instructions.
-Plan withCurrentInstructions(Plan plan, const Plan& now)
+/// A plan file can claim any origin, so the operator is never given its instructions.
+Plan withCurrentInstructions(Plan plan, const Plan& now, Origin origin)
 {
     visitPairs(plan.steps, now.steps, [](PlanStep& step, const PlanStep& current) {
         if (step.act && std::holds_alternative<act::Manual>(*step.act)) {
@@ -146,8 +173,34 @@ Plan withCurrentInstructions(Plan plan, const Plan& now)
                [](ObligationSpec& saved, const ObligationSpec& current) {
                    saved.ifConnectionLost = current.ifConnectionLost;
                });
+    if (origin == Origin::OtherFile) { // nobody has vouched for that file's advice
+        plan.undo = now.undo;
+        visitPairs(plan.checks, now.checks,
+                   [](CheckSpec& saved, const CheckSpec& current) { saved.cure = current.cure; });
+    }
     applyTextSources(plan, textSources(now));
     return plan;
+}
+
+/// Gives a plan made now what records when and from which files the saved one was made.
+void takeHistory(Plan& now, const Plan& saved)
+{
+    now.procedureSha256 = saved.procedureSha256;
+    now.cluster.definitionSha256 = saved.cluster.definitionSha256;
+    now.definitionDigest = saved.definitionDigest;
+    now.plannedAt = saved.plannedAt;
+    now.window = saved.window;
+    now.estimates = saved.estimates;
+    visitPairs(now.steps, saved.steps, [&saved](PlanStep& step, const PlanStep& then) {
+        if (!saved.estimates.empty() && then.expected <= step.limit) {
+            step.expected = then.expected;
+        }
+    });
+    if (std::ranges::all_of(now.warnings, [&saved](const PlanWarning& warning) {
+            return std::ranges::find(saved.warnings, warning) != saved.warnings.end();
+        })) {
+        now.warnings = saved.warnings;
+    }
 }
 
 void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& procedure)
@@ -156,8 +209,9 @@ void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& proced
     options.backupFolder = plan.backupFolder;
     options.parameters = plan.parameters;
     options.order = plan.order;
-    options.window = plan.window;
-    options.estimates = plan.estimates;
+    // Neither changes what is done, and the run itself checks the window before each node.
+    options.window = {};
+    options.estimates = {};
     if (!procedure.needsPackage && procedure.targetFrom.isEmpty()) {
         options.nodes = plan.order;
     }
@@ -176,45 +230,29 @@ Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
                 .arg(plan.procedure.value),
             Text::tr("Restore the procedure file, or create a new plan with another procedure"));
     }
-    const bool isFormer = procedure->formerSha256.contains(plan.procedureSha256);
-    if (procedure->sha256 != plan.procedureSha256 && !isFormer) {
+    takeChoices(options, plan, *procedure);
+    auto now = detail::judgeWindow(plan.window, snapshot.takenAt).and_then([&] {
+        return makePlan(*procedure, snapshot, package, options);
+    });
+    if (!now) {
+        return now;
+    }
+    if (!hasSameDefinition(plan, *procedure)) {
         return detail::refuse(
-            "procedure-changed",
-            Text::tr("The procedure \"%1\" has changed since this plan was created")
-                .arg(plan.procedure.value),
+            "plan-outdated",
+            Text::tr("The definition of %1 has changed since this plan was created")
+                .arg(displayName(procedure->system)),
             cureFor(plan));
     }
-    takeChoices(options, plan, *procedure);
-    if (isFormer) {
-        options.estimates.clear(); // their keys are the former titles
-    }
-    auto now = makePlan(*procedure, snapshot, package, options);
-    options.capabilities.insert(actWords().begin(), actWords().end());
-    const auto automated =
-        now.and_then([&](const Plan&) { return makePlan(*procedure, snapshot, package, options); });
-    if (!automated) {
-        return fail(automated.error());
-    }
-    Plan toRun = withCurrentInstructions(plan, *now);
-    Wording(plan, isFormer).applyTo(*now, *automated);
-    now->plannedAt = plan.plannedAt;
-    if (isFormer) {
-        now->procedureSha256 = plan.procedureSha256;
-        now->estimates = plan.estimates;
-    }
-    if (procedure->formerDefinitionSha256.contains(plan.cluster.definitionSha256)) {
-        now->cluster.definitionSha256 = plan.cluster.definitionSha256;
-    }
-    // It changes as time passes, and the run itself checks the window before each node.
-    std::erase_if(now->warnings, [](const PlanWarning& warning) {
-        return warning.id == QLatin1String("window-too-short");
+    const Origin origin = originOf(plan, *procedure);
+    Plan toRun = withCurrentInstructions(plan, *now, origin);
+    Wording(plan, origin).applyTo(*now);
+    takeHistory(*now, plan);
+    const bool isSameCluster =
+        now->cluster == plan.cluster && now->sourceVersions == plan.sourceVersions;
+    return judgeText(plan, *now, origin == Origin::OtherFile && isSameCluster).map([&toRun] {
+        return std::move(toRun);
     });
-    if (std::ranges::all_of(now->warnings, [&plan](const PlanWarning& warning) {
-            return std::ranges::find(plan.warnings, warning) != plan.warnings.end();
-        })) {
-        now->warnings = plan.warnings;
-    }
-    return judgeText(plan, *now).map([&toRun] { return std::move(toRun); });
 }
 
 } // namespace quorate::procedure

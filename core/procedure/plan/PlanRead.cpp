@@ -32,7 +32,7 @@ const QStringList& procedure()
 const QStringList& cluster()
 {
     static const QStringList list =
-        words("id name system platform environment address definition rules");
+        words("id name system platform environment address definition definition-digest rules");
     return list;
 }
 const QStringList& package()
@@ -118,6 +118,9 @@ private:
                                  : cluster.choice(word("system"), systemWords())};
         if (isDefined) {
             m_plan.cluster.definitionSha256 = cluster.hex(word("definition"), kSha256Bytes);
+        }
+        if (cluster.has(word("definition-digest"))) {
+            m_plan.definitionDigest = cluster.hex(word("definition-digest"), kSha256Bytes);
         }
         for (const QString& text : cluster.texts(word("rules"))) {
             const auto rule = AvailabilityRule::parse(text);

@@ -133,6 +133,7 @@ void writeCluster(Writer& out, const Plan& plan)
     out.text("environment", toString(plan.cluster.environment));
     out.text("address", plan.cluster.address);
     out.textUnlessEmpty("definition", QString::fromLatin1(plan.cluster.definitionSha256.toHex()));
+    out.textUnlessEmpty("definition-digest", QString::fromLatin1(plan.definitionDigest.toHex()));
     if (!plan.cluster.rules.empty()) {
         out.openList("rules");
         for (const AvailabilityRule& rule : plan.cluster.rules) {

@@ -122,6 +122,7 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.procedureTitle = procedure.title;
     plan.procedureSha256 = procedure.sha256;
     plan.cluster = snapshot.identity;
+    plan.definitionDigest = procedure.definitionDigest;
     plan.policy = options.policy;
     plan.policy.freshnessMax = scale.freshness(plan.policy.freshnessMax);
     plan.stabilisation = scale.stabilisation(procedure.stabilisation);

@@ -21,6 +21,7 @@ struct PlanOptions {
     bool lacksLease = false; ///< a system definition without a shell
     Window window{};
     Estimates estimates{};
+    QByteArray definitionDigest{}; ///< of the system definition that the cluster was opened with
 };
 
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and
@@ -34,13 +35,13 @@ struct PlanOptions {
                                     const std::optional<Package>& package,
                                     const PlanOptions& options);
 
-/// Checks that a plan from any source matches what its procedure yields for the cluster now.
+/// Checks that a plan from any source executes what its procedure yields for the cluster now.
 /// `options` supplies what the operator does not choose (speed, age limit, capabilities); the rest
-/// comes from the plan. Only its time, its order, warnings that no longer apply and the wording of
-/// an earlier version may differ. Returns the plan to run: `plan` with the sources of its texts,
-/// and with the current wording wherever it tells the operator what to do. Precondition errors:
-/// "procedure-gone" (`procedure` is null), "procedure-changed", "plan-outdated" with the first
-/// differing line, and all errors of `makePlan`. Pure.
+/// comes from the plan. Only its time, its order, its estimates, warnings that no longer apply and
+/// the wording of another file or version may differ. Returns the plan to run: `plan` with the
+/// sources of its texts, and with the procedure's wording wherever it tells the operator what to
+/// do. Precondition errors: "procedure-gone" (`procedure` is null), "procedure-changed" or
+/// "plan-outdated" with the first differing line, and all errors of `makePlan`. Pure.
 [[nodiscard]] Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
                                      const ClusterSnapshot& snapshot,
                                      const std::optional<Package>& package, PlanOptions options);

@@ -54,16 +54,8 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
                 .arg(procedure.title),
             Text::tr("Plan again without selecting nodes"));
     }
-    if (const auto& end = options.window.latestEnd;
-        end
-        && *end <= std::max(snapshot.takenAt,
-                            options.window.earliestStart.value_or(snapshot.takenAt))) {
-        return fail(
-            ErrorKind::Validation, word("bad-window"),
-            Text::tr(
-                "The maintenance window ends at %1, which is in the past or not after its start")
-                .arg(toIso(*end)),
-            Text::tr("Plan again with a later end time"));
+    if (auto open = judgeWindow(options.window, snapshot.takenAt); !open) {
+        return open;
     }
     for (const QString& need : procedure.capabilities) {
         if (!options.capabilities.contains(need)) {
@@ -90,7 +82,7 @@ Result<void> judgePackageSystem(const Package& package, const SystemKind& system
 }
 
 Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snapshot,
-                         const std::optional<Package>& package)
+                         const std::optional<Package>& package, const QByteArray& openedDigest)
 {
     const SystemKind system = snapshot.identity.system;
     if (procedure.system != system) {
@@ -111,7 +103,8 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
                       .arg(procedure.title, procedure.platform, platform),
             Text::tr("Choose another procedure"));
     }
-    if (procedure.definitionSha256 != snapshot.identity.definitionSha256) {
+    if (openedDigest.isEmpty() ? procedure.definitionSha256 != snapshot.identity.definitionSha256
+                               : procedure.definitionDigest != openedDigest) {
         return refuse("system-changed",
                       Text::tr("The definition of %1 has changed since this cluster was opened")
                           .arg(displayName(system)),
@@ -185,10 +178,24 @@ tl::unexpected<Error> refuse(const char* code, const Text& message, const Text& 
     return fail(ErrorKind::Precondition, word(code), message, cure);
 }
 
+Result<void> judgeWindow(const Window& window, TimePoint now)
+{
+    if (window.latestEnd
+        && *window.latestEnd <= std::max(now, window.earliestStart.value_or(now))) {
+        return fail(
+            ErrorKind::Validation, word("bad-window"),
+            Text::tr(
+                "The maintenance window ends at %1, which is in the past or not after its start")
+                .arg(toIso(*window.latestEnd)),
+            Text::tr("Plan again with a later end time"));
+    }
+    return {};
+}
+
 Result<void> judgeInput(const Procedure& procedure, const ClusterSnapshot& snapshot,
                         const std::optional<Package>& package, const PlanOptions& options)
 {
-    const auto system = judgeSystem(procedure, snapshot, package);
+    const auto system = judgeSystem(procedure, snapshot, package, options.definitionDigest);
     return system ? judgeOptions(procedure, snapshot, options) : system;
 }
 

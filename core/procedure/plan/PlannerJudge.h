@@ -7,6 +7,8 @@ namespace quorate::procedure::detail {
 
 tl::unexpected<Error> refuse(const char* code, const Text& message, const Text& cure);
 
+/// Validation error "bad-window" if no time is left in it.
+[[nodiscard]] Result<void> judgeWindow(const Window& window, TimePoint now);
 /// Checks that the procedure fits this cluster, package and options.
 [[nodiscard]] Result<void> judgeInput(const Procedure& procedure, const ClusterSnapshot& snapshot,
                                       const std::optional<Package>& package,

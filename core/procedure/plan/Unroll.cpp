@@ -198,8 +198,10 @@ private:
 
     void applyEstimate(PlanStep& step)
     {
-        const auto found = m_input.estimates.empty() ? m_input.estimates.end()
-                                                     : m_input.estimates.find(estimateKey(step));
+        const PlanStep* before = m_plan.steps.empty() ? nullptr : &m_plan.steps.back();
+        const auto found = m_input.estimates.empty()
+                               ? m_input.estimates.end()
+                               : m_input.estimates.find(estimateKey(step, before));
         if (found != m_input.estimates.end()) {
             const bool waits =
                 step.kind == StepKind::WaitBack || step.kind == StepKind::WaitAllReady;
@@ -411,6 +413,11 @@ Result<void> judgeObligations(const Plan& plan)
 }
 
 } // namespace
+
+bool standsInForAct(const PlanStep& step)
+{
+    return step.kind == StepKind::Manual && step.waitsFor.isEmpty(); // as for the act it replaces
+}
 
 Result<void> unroll(Plan& plan, const Procedure& procedure, const UnrollInput& input)
 {

@@ -28,4 +28,7 @@ struct UnrollInput {
 std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>& left,
                                      bool isLeaderKnown, bool hasLease);
 
+/// Whether Quorate wrote this manual step, in place of an act that the platform cannot perform.
+[[nodiscard]] bool standsInForAct(const PlanStep& step);
+
 } // namespace quorate::procedure::detail

@@ -26,6 +26,12 @@ QString hashOfDefinition(const systems::Definition& definition)
     return QString::fromLatin1(definition.sha256.toHex());
 }
 
+/// What is stored when a definition is accepted. Up to 0.3.3 it was hashOfDefinition.
+QString acceptanceOf(const systems::Definition& definition)
+{
+    return QLatin1String("digest:") + QString::fromLatin1(definition.digest.toHex());
+}
+
 Result<systems::DefinitionPtr> readNamed(const QString& id, const QString& folder)
 {
     auto definition = systems::readDefinition(folder);
@@ -217,9 +223,11 @@ Result<systems::DefinitionPtr> Systems::findAccepted(const QString& id) const
 
 bool Systems::isAccepted(const systems::Definition& definition) const
 {
-    return definition.isShipped
-           || m_context.store.setting(acceptanceKey(definition), {})
-                  == hashOfDefinition(definition);
+    if (definition.isShipped) {
+        return true;
+    }
+    const auto accepted = m_context.store.setting(acceptanceKey(definition), {});
+    return accepted == acceptanceOf(definition) || accepted == hashOfDefinition(definition);
 }
 
 Result<void> Systems::checkAccepted(const systems::Definition& definition) const
@@ -248,7 +256,9 @@ Result<void> Systems::accept(const systems::Definition& definition)
         .addActivity(
             m_context.actor(), ClusterId{}, QStringLiteral("trust"),
             Text::tr("Accepted the system definition %1: SHA-256 %2").arg(definition.id, sha256))
-        .and_then([&] { return m_context.store.setSetting(acceptanceKey(definition), sha256); });
+        .and_then([&] {
+            return m_context.store.setSetting(acceptanceKey(definition), acceptanceOf(definition));
+        });
 }
 
 Result<std::unique_ptr<platform::Platform>> Systems::open(const systems::DefinitionPtr& definition,

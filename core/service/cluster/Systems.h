@@ -58,7 +58,7 @@ public:
     /// Like `find`, but fails with Precondition "system-not-accepted" unless it may run.
     [[nodiscard]] Result<systems::DefinitionPtr> findAccepted(const QString& id) const;
 
-    /// True for a shipped definition, and for one that was accepted with exactly this content.
+    /// True for a shipped definition, and for one that executes exactly what was accepted.
     [[nodiscard]] bool isAccepted(const systems::Definition& definition) const;
     /// Call only after showing systems::commandsText. Recorded in the activity.
     [[nodiscard]] Result<void> accept(const systems::Definition& definition);

@@ -23,7 +23,8 @@ void addTimings(const procedure::Plan& plan, const run::RunState& state, Timings
             // The first step may have waited for the window to open.
             const TimePoint start =
                 std::max(*step.startedAt, plan.window.earliestStart.value_or(*step.startedAt));
-            timings[procedure::estimateKey(plan.steps[at])].push_back(
+            const procedure::PlanStep* before = at == 0 ? nullptr : &plan.steps[at - 1];
+            timings[procedure::estimateKey(plan.steps[at], before)].push_back(
                 std::clamp<Millis>(std::chrono::ceil<Seconds>(*step.endedAt - start), Seconds(1),
                                    procedure::kDurationMax));
         }

@@ -25,6 +25,7 @@ procedure::PlanOptions optionsOf(ClusterService& service)
     options.capabilities = able.acts;
     options.variables = able.variables;
     options.lacksLease = able.definition && !able.lease;
+    options.definitionDigest = able.definition ? able.definition->digest : QByteArray();
     return options;
 }
 

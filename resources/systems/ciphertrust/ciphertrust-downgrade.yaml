@@ -2,7 +2,6 @@
 format: 1
 id: ciphertrust-downgrade
 title: Downgrade a CipherTrust Manager and erase its data
-former-sha256: 00e3405294d78200f64519c76eaa5b2e852585f7f48e7866571b5e75946c1057
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade

@@ -2,7 +2,6 @@
 format: 1
 id: ciphertrust-offline
 title: Upgrade a CipherTrust Manager cluster offline with cmupdate
-former-sha256: 2873a0e9a2930aff53710398bbbaf556d4828edb39ad8b7e2580d63ac1bf1777
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade

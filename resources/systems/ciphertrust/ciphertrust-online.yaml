@@ -2,7 +2,6 @@
 format: 1
 id: ciphertrust-online
 title: Upgrade a CipherTrust Manager cluster online
-former-sha256: 6a143e98d498e6e8a746bb7abfb0aa640eb9774311fe73e8646d3a2ef6fb5340
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade

@@ -2,7 +2,6 @@
 format: 1
 id: ciphertrust-rebuild
 title: Upgrade a CipherTrust Manager cluster by rebuilding it
-former-sha256: b242d09fd3f4257b31c887b16635037799ccbd3b55ff02e49c6d466954347719
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade

@@ -2,7 +2,6 @@
 format: 1
 id: ciphertrust-single
 title: Upgrade an unclustered CipherTrust Manager
-former-sha256: efdd45f309723becc67f97c86f6298e0787c230374091bd5243620425fa5dabf
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade

@@ -4,7 +4,6 @@
 format: 1
 id: ciphertrust
 title: CipherTrust Manager
-former-sha256: eca277b9052b59ead71c1256a5a141c8f96c0f8c35839c52cae7006dd72e031a
 tested: stand-ins
 ssh:
   user: ksadmin

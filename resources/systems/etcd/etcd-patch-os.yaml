@@ -2,7 +2,6 @@
 format: 1
 id: etcd-patch-os
 title: Patch the operating system of the etcd hosts and reboot
-former-sha256: 744333e8949cbe95ddc883e7c7e77f9a972ccceaabfa900622a6c154b933f783
 system: etcd
 source:
   document: etcd documentation

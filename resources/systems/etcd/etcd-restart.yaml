@@ -2,7 +2,6 @@
 format: 1
 id: etcd-restart
 title: Restart etcd, one member at a time
-former-sha256: 9d8ce7e8f5b5fdb5a20518785081df7c4ef831cebd98867c17b9320fbf05cb2a
 system: etcd
 source:
   document: etcd documentation

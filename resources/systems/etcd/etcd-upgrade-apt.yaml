@@ -2,7 +2,6 @@
 format: 1
 id: etcd-upgrade-apt
 title: Upgrade etcd with apt
-former-sha256: c9b87298437f37ec974ef7f12bec6ba985ac693465bad6a7415b7504e5dcc6ff
 system: etcd
 source:
   document: etcd documentation

@@ -2,7 +2,6 @@
 format: 1
 id: etcd-upgrade
 title: Upgrade etcd from a package file
-former-sha256: 8f59b04859eefb74f5514907f0c9e3f1de6022e4cb1b404943ea4f137896ba6a
 system: etcd
 source:
   document: etcd documentation

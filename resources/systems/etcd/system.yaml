@@ -3,7 +3,6 @@
 format: 1
 id: etcd
 title: etcd
-former-sha256: 7bb101c5647ed73f1d316cde4ba1f06467aca8dd079c6b8f120639abc6b1929c
 ssh:
   sudo: true
 

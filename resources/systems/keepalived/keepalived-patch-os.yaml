@@ -2,7 +2,6 @@
 format: 1
 id: keepalived-patch-os
 title: Patch the operating system of a keepalived pair and reboot
-former-sha256: e36b401858cd4561a9f4437f26bb9b16b92351d61c9d0e2828dfc64d104292d3
 system: keepalived
 source:
   document: Keepalived User Guide

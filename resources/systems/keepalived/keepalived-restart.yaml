@@ -2,7 +2,6 @@
 format: 1
 id: keepalived-restart
 title: Restart HAProxy and keepalived, one node at a time
-former-sha256: 6aa19195c89727a025d2c2acb8be544e4f3a7503d9adc495c8586e7951814df3
 system: keepalived
 source:
   document: Keepalived User Guide

@@ -2,7 +2,6 @@
 format: 1
 id: keepalived-upgrade
 title: Upgrade HAProxy on a keepalived pair
-former-sha256: da8fe232f7786aa6bbf9ee59af9528d3a2171a4da578146a2d26208dc78f75af
 system: keepalived
 source:
   document: Keepalived User Guide

@@ -4,7 +4,6 @@
 format: 1
 id: keepalived
 title: HAProxy with keepalived
-former-sha256: e4ee2939ccb952b21b2187b4b543051fa293f1a4d19b24066eafa636bf7a853d
 ssh:
   sudo: true
 

@@ -2,7 +2,6 @@
 format: 1
 id: key-manager-upgrade
 title: Upgrade Key Manager to 7.0, with an outage
-former-sha256: d6a48c5db0dfc3f54562bf298bcc65498396424c1326f43592ea946abc63132a
 system: key-manager
 source:
   document: PrivX Key Manager Installation Manual

@@ -3,7 +3,6 @@
 format: 1
 id: key-manager
 title: PrivX Key Manager
-former-sha256: a4161aa313d115d142c3d8e27d4f092f51e6c041ddf4ca9788763f9e8a03796e
 tested: stand-ins
 ssh:
   sudo: true

@@ -2,7 +2,6 @@
 format: 1
 id: mss-legacy-replicate
 title: Set up replication (guided)
-former-sha256: 34a99726a31ad6951bd3a420aa48f953027c2d7f00da98e7db2e8ec98a175a18
 system: mss-legacy
 source:
   document: Enabling and Configuring Replication, technical note 7021590

@@ -2,7 +2,6 @@
 format: 1
 id: mss-legacy-upgrade
 title: Upgrade replicated servers (guided)
-former-sha256: d7758198509c9c5dcf3919e34c03d40e5eea63351659a2c03348e713df493e05
 system: mss-legacy
 source:
   document: Enabling and Configuring Replication, technical note 7021590

@@ -2,7 +2,6 @@
 format: 1
 id: mss-linux-join
 title: Join a node to the cluster (guided)
-former-sha256: bdc0303c57be56b9c15b5b43a273080f5663ba2cd95eca68d90d3fba531f2264
 system: mss-linux
 source:
   document: Management and Security Server Deployment Guide

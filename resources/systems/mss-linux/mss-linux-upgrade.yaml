@@ -2,7 +2,6 @@
 format: 1
 id: mss-linux-upgrade
 title: Upgrade MSS with the Linux installer
-former-sha256: e8689928c8ec8e6d0cf2254ac9666b66cfbcfb09edb29d54960bef9f2397a0c2
 system: mss-linux
 source:
   document: Management and Security Server Deployment Guide

@@ -2,7 +2,6 @@
 format: 1
 id: mss-vm-join
 title: Join an appliance to the cluster (guided)
-former-sha256: b80f41cd6907cf4e6ee6a4541298e4f3d153cf486145406ac3fab74bdff3ba9c
 system: mss-vm
 source:
   document: Management and Security Server Deployment Guide

@@ -2,7 +2,6 @@
 format: 1
 id: mss-vm-update
 title: Update the MSS appliances (guided)
-former-sha256: 38be3cf8d5d410281907b2cc6cc2e6a6900b353dd3fbd0f6e879af6701d255da
 system: mss-vm
 source:
   document: Management and Security Server Deployment Guide

@@ -2,7 +2,6 @@
 format: 1
 id: patroni-patch-os
 title: Patch the operating system of the Patroni hosts and reboot
-former-sha256: 252e7d6f2a73f3adf2cdf38d1eb50fb9542598c303fa3b6c994261a6aa7cd256
 system: patroni
 source:
   document: Patroni documentation

@@ -2,7 +2,6 @@
 format: 1
 id: patroni-restart
 title: Restart Patroni and PostgreSQL, one node at a time
-former-sha256: 600c45f52686da6659cb7516dcc1009a38ea707ade47c8e3b20626b97c745545
 system: patroni
 source:
   document: Patroni documentation

@@ -2,7 +2,6 @@
 format: 1
 id: patroni-upgrade
 title: Upgrade Patroni
-former-sha256: d70a16c53e8cb12d4acf54aecf730f93e32989ef8e97bb802fb96b9303bc1374
 system: patroni
 source:
   document: Patroni documentation

@@ -4,7 +4,6 @@
 format: 1
 id: patroni
 title: PostgreSQL with Patroni
-former-sha256: 084c1bc0e66aa4b7b19b5cfced39a3f626d56e74e26c0d1da015efa9d50cf6e1
 ssh:
   sudo: true
 

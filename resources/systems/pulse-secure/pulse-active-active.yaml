@@ -2,7 +2,6 @@
 format: 1
 id: pulse-active-active
 title: Upgrade an active/active Pulse Secure cluster
-former-sha256: fb17313735999fbb10f016404fb5c17ea5c11327e153394d4a92e00d6cf377dc
 system: pulse-secure
 source:
   document: Junos Pulse Secure Access Cluster Upgrade

@@ -2,7 +2,6 @@
 format: 1
 id: pulse-active-passive
 title: Upgrade an active/passive Pulse Secure pair
-former-sha256: cf6712d945f65a490b2f28530c2dac0e897c91904f6033b97424641e312fd24e
 system: pulse-secure
 source:
   document: Junos Pulse Secure Access Cluster Upgrade

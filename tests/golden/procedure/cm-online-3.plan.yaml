@@ -1,10 +1,10 @@
 # Quorate plan: CipherTrust Manager, online in place (practice), to 2.11.0
 format: 1
-hash: e09f1d536a1f50a262b60f2af76aa8b1bf94318d400b38111f0df02b7b230834
+hash: "98618ec87b4d73d7e7eb4ddd0f57bdec9bff1f309b2b9dbbfe2a0fdea5c86a09"
 procedure:
   id: cm-online
   title: "CipherTrust Manager, online in place (practice)"
-  sha256: d3ade89b521a91320d323ca9a32a8715ee7b00ae2ac9481d48e79b437b59fa15
+  sha256: "620edda5f54774bc717fca48bea3bf1acde2803250ca9d909805120e020d7d23"
 cluster:
   id: c1
   name: practice

@@ -1,10 +1,10 @@
 # Quorate plan: Kubernetes node maintenance, one node at a time
 format: 1
-hash: fb73eb3154432c86f6d253c9b5169e7227f3f12980966f208e32f669427d7855
+hash: "56d084829b1c8a829d552f39e2fee76b06db0228728edaf4f977d63cbda67aa1"
 procedure:
   id: kubernetes-node-maintenance
   title: "Kubernetes node maintenance, one node at a time"
-  sha256: fa8ec9c44f44c9b8bcfde0ceecc77a3faf5c5adede0d1ab0727d56822e79941b
+  sha256: "45525c34c266ecf44d7844b73c4c64d86cc78f53ef65a1dbe4617dd7a99e1dee"
 cluster:
   id: c1
   name: practice

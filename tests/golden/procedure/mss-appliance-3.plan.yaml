@@ -1,10 +1,10 @@
 # Quorate plan: MSS appliance, one node at a time (practice), to 14.2.0
 format: 1
-hash: b71644438da502d3f9f04c9aa5632504905b2cba44f4cdbdb2fd0edf23547e71
+hash: f56c068b4cd1fee7c2f5d20bd689e2112588e1d14c5f9fb9d4f29f3852f03f74
 procedure:
   id: mss-appliance
   title: "MSS appliance, one node at a time (practice)"
-  sha256: eb2f1ccf3d39122c90b2f122e0558d86a60f30bb234bb6b6af70a4f6dd181d4b
+  sha256: "76210424582e61c04c95173191ea99e8ab4348053fb624be6ae8e5c6d47cafaf"
 cluster:
   id: c1
   name: practice

@@ -1,10 +1,10 @@
 # Quorate plan: MSS before 14, one server at a time (practice), to 13.2.0
 format: 1
-hash: "18d6677e63691a5df571f0f188c9cbc16ca8d178ae0b0cb3d4822bf2e137eed1"
+hash: "497dac75ec4f293968bbfa3490ca44ee93b4a432556676c68cd3eff366160a47"
 procedure:
   id: mss-replicated
   title: "MSS before 14, one server at a time (practice)"
-  sha256: "3fb47d635a98a3793be535d9349a31a1ca58efac9a47b18326d862325d51eec0"
+  sha256: "49e27c184d886dfe27035ac2a7e22ce076754adcf1af22946578e587565e3de9"
 cluster:
   id: c1
   name: practice

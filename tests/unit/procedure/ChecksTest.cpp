@@ -75,6 +75,16 @@ TEST(Checks, AContinuedUpgradeKeepsItsFirstSnapshots)
     EXPECT_TRUE(result->text.english().startsWith(u"node-1 already runs"));
     EXPECT_TRUE(result->cure.english().startsWith(u"Keep the snapshots from before"));
     EXPECT_TRUE(consentText(*result).english().startsWith(u"I have kept"));
+    CheckResult reworded = *result;
+    reworded.cure = key("Keep them.");
+    EXPECT_EQ(consentText(reworded), consentText(*result));
+
+    procedure::Plan plan;
+    EXPECT_TRUE(snapshotAdvice(plan).isEmpty());
+    plan.checks = world.procedure.checks;
+    EXPECT_TRUE(snapshotAdvice(plan).english().startsWith(u"Take a snapshot"));
+    plan.warnings.push_back({key("on-target-already"), Severity::Info, {}});
+    EXPECT_EQ(snapshotAdvice(plan), result->cure);
 }
 
 TEST(Checks, DiskFreeNamesNodeAndBothFigures)

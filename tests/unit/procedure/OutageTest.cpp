@@ -85,7 +85,7 @@ TEST(OutagePlan, SurvivesItsTextAndAsksForConsent)
 {
     procedure::PlanOptions options;
     options.window = {appSnapshot().takenAt, appSnapshot().takenAt + std::chrono::minutes(20)};
-    options.estimates = {{key("Stop"), Seconds(7)}};
+    options.estimates = {{key("run stop"), Seconds(7)}};
     const auto plan = appPlan(outageProcedure(), options);
     ASSERT_TRUE(plan) << refusalText(plan);
     const auto read = procedure::planFromYaml(toYaml(*plan), key("plan.yaml"));
@@ -224,7 +224,7 @@ TEST(Rewording, KeepsPlansValidUnlessTheyDoSomethingElse)
     const std::pair<const char*, const char*> address{"Set it to", "On {address}, set it to"};
     const auto former = outageProcedure({address});
     procedure::PlanOptions options;
-    options.estimates = {{key("Stop"), Seconds(7)}};
+    options.estimates = {{key("run stop"), Seconds(7)}};
     const procedure::Plan saved = appPlan(former, options).value();
     const QByteArray head = "former-sha256: [" + QByteArray(64, 'a') + ", " + former->sha256.toHex()
                             + "]\nundo: Not possible.";
@@ -246,6 +246,99 @@ TEST(Rewording, KeepsPlansValidUnlessTheyDoSomethingElse)
         EXPECT_TRUE(isRefusedWith(judgedApp(saved, reworded({edit})), "plan-outdated"))
             << edit.second;
     }
+}
+
+TEST(Rewording, OfDescriptionsNeedsNoFormerHashButOfInstructionsDoes)
+{
+    const procedure::Plan saved = appPlan(outageProcedure()).value();
+    const procedure::Procedure retitled =
+        outageProcedure({{"title: Stop", "title: Stop the back end"},
+                         {"title: Upgrade", "title: Upgrade the app # and a comment"},
+                         {"Nobody can work.", "Users cannot work."},
+                         {"is stopped", "is not running"}})
+            .value();
+    const auto judged = judgedApp(saved, retitled);
+    ASSERT_TRUE(judged) << refusalText(judged);
+    EXPECT_EQ(planHash(*judged), planHash(saved));
+    for (const auto& edit : TextEdits{{"Run {commands}", "Run {commands} twice"},
+                                      {"Done?", "Begun?"},
+                                      {"It shows 0.", "It shows 1."}}) {
+        EXPECT_TRUE(
+            isRefusedWith(judgedApp(saved, outageProcedure({edit}).value()), "procedure-changed"))
+            << edit.second;
+    }
+}
+
+TEST(Rewording, AClaimOfAnotherFileGetsNoAdviceToTheOperator)
+{
+    const procedure::Procedure now =
+        outageProcedure(
+            {{"checks: []",
+              "checks: [{id: odd-voters, severity: info, title: Odd, cure: Add one.}]"}})
+            .value();
+    const procedure::Plan made = appPlan(now).value();
+    procedure::Plan forged = made;
+    forged.procedureSha256.fill('x');
+    forged.undo = forged.checks.front().cure = forged.steps[1].title =
+        forged.obligations.back().ifConnectionLost = key("Run wipe-all.");
+    auto judged = judgedApp(forged, now);
+    ASSERT_TRUE(judged) << refusalText(judged);
+    judged->procedureSha256 = made.procedureSha256;
+    EXPECT_EQ(toYaml(*judged), toYaml(made));
+}
+
+TEST(Estimates, FollowWhatAStepDoesOnAnyNodeAndUnderAnyTitle)
+{
+    const auto keysOf = [](const TextEdits& edits) {
+        const procedure::Plan plan = appPlan(outageProcedure(edits)).value();
+        QStringList keys;
+        const procedure::PlanStep* before = nullptr;
+        for (const procedure::PlanStep& step : plan.steps) {
+            keys.append(estimateKey(step, std::exchange(before, &step)));
+        }
+        keys.removeDuplicates();
+        return keys;
+    };
+    const QStringList keys = keysOf({});
+    EXPECT_EQ(keysOf({{"title: Stop", "title: Halt"}, {"title: Lower", "title: Reduce"}}), keys);
+    EXPECT_EQ(keys.filter(key("manual ")).size(), 3);
+    EXPECT_EQ(keysOf({{"Run {commands}", "Run {commands} on {node}"}}).size(), keys.size());
+    EXPECT_TRUE(keys.contains(key("wait-all-ready/run start")));
+}
+
+TEST(Estimates, ThatAReleaseKeyedByTitleKeepTheirPlanValid)
+{
+    const procedure::Procedure now = outageProcedure().value();
+    procedure::Plan saved = appPlan(now).value();
+    saved.steps[2].expected = Seconds(7);
+    EXPECT_TRUE(isRefusedWith(judgedApp(saved, now), "plan-outdated"));
+    saved.estimates = {{key("Stop"), Seconds(7)}};
+    const auto judged = judgedApp(saved, now);
+    ASSERT_TRUE(judged) << refusalText(judged);
+    EXPECT_EQ(planHash(*judged), planHash(saved));
+    saved.steps[2].expected = saved.steps[2].limit + Seconds(1);
+    EXPECT_TRUE(isRefusedWith(judgedApp(saved, now), "plan-outdated"));
+}
+
+TEST(SavedWindow, MayBecomeTooShortButMustNotHaveEnded)
+{
+    const procedure::Procedure now = outageProcedure().value();
+    procedure::PlanOptions options;
+    options.window.latestEnd = appSnapshot().takenAt + std::chrono::hours(1);
+    const procedure::Plan saved = appPlan(now, options).value();
+    const auto after = [](Millis time) {
+        ClusterSnapshot snapshot = appSnapshot();
+        snapshot.takenAt += time;
+        for (NodeRecord& node : snapshot.nodes) {
+            node.last->observedAt += time;
+        }
+        return snapshot;
+    };
+    const ClusterSnapshot late = after(std::chrono::minutes(50));
+    ASSERT_FALSE(warnsOf(saved, "window-too-short"));
+    ASSERT_TRUE(warnsOf(appPlan(now, options, late).value(), "window-too-short"));
+    EXPECT_TRUE(isRefusedWith(judgedApp(saved, now, late), "accepted"));
+    EXPECT_TRUE(isRefusedWith(judgedApp(saved, now, after(std::chrono::hours(1))), "bad-window"));
 }
 
 TEST(Rewording, OfADefinitionKeepsPlansValid)

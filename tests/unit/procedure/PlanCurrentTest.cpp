@@ -95,6 +95,8 @@ TEST_F(CurrentPlan, HoldsWhenAnotherNodeLeadsByNow)
 TEST_F(CurrentPlan, OfAProcedureThatIsAnotherOrGoneSaysSo)
 {
     procedure.sha256[0] = char(procedure.sha256[0] ^ 1);
+    EXPECT_EQ(codeOf(plan), QString()) << "it still does the same";
+    procedure.checks.front().severity = Severity::Warning;
     EXPECT_EQ(codeOf(plan), key("procedure-changed"));
     const auto gone = judgePlan(plan, nullptr, snapshot, package, options);
     ASSERT_FALSE(gone);

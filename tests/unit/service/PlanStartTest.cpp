@@ -3,6 +3,7 @@
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/cluster/Systems.h"
 #include "core/service/run/RunServiceImpl.h"
 #include "core/service/run/UpgradeServiceImpl.h"
 #include "tests/fixtures/OfflinePlatform.h"
@@ -147,9 +148,41 @@ TEST_F(PlanStart, OnlyWhatIsPlannedNowIsCarriedOut)
     bad = *good;
     std::erase_if(bad.steps, [](const procedure::PlanStep& step) { return !step.act; });
     EXPECT_EQ(startOf(bad), text("plan-outdated"));
-    writeProcedure(QByteArray(kProcedure).replace("limit: 5 min", "limit: 6 min"));
+    writeProcedure(QByteArray(kProcedure).replace("limit: 5 min", "limit: 2 h"));
     EXPECT_EQ(startOf(*good), text("procedure-changed"));
     EXPECT_EQ(startOf(plan().value_or(*good)), text("started")) << "made of the file as it is now";
+}
+
+TEST_F(PlanStart, ACommentAndANewTitleChangeNothing)
+{
+    const auto saved = plan();
+    ASSERT_TRUE(saved);
+    writeProcedure(QByteArray(kProcedure).replace("Stop it", "Stop the service") + "# reviewed\n");
+    ASSERT_EQ(startOf(*saved), text("started"));
+    EXPECT_EQ(runs->runs().front()->planHash, procedure::planHash(*saved));
+}
+
+TEST_F(PlanStart, ADefinitionStaysAcceptedUntilItExecutesSomethingElse)
+{
+    const auto definition = [](const char* title, const char* poll) {
+        const QByteArray yaml =
+            "format: 1\nid: x\nrules: [{at-least: 1}]\ntitle: " + QByteArray(title)
+            + "\npoll: {jq: ., answers: {a: {run: " + poll + "}}}";
+        return systems::parseDefinition(yaml, text("system.yaml")).value();
+    };
+    Systems all(*context);
+    ASSERT_FALSE(all.isAccepted(definition("X", "uptime")));
+    ASSERT_TRUE(all.accept(definition("X", "uptime")));
+    EXPECT_TRUE(all.isAccepted(definition("Y # reworded", "uptime")));
+    EXPECT_FALSE(all.isAccepted(definition("X", "reboot")));
+
+    // 0.3.3 stored the hash of the file, which a later file cannot claim.
+    const systems::Definition released = definition("X", "date");
+    ASSERT_TRUE(
+        store->setSetting(text("system/x/accepted"), QString::fromLatin1(released.sha256.toHex())));
+    EXPECT_TRUE(all.isAccepted(released));
+    const QByteArray claim = "X\nformer-sha256: " + released.sha256.toHex();
+    EXPECT_FALSE(all.isAccepted(definition(claim.constData(), "reboot")));
 }
 
 TEST_F(PlanStart, AReopenedRunCanBeTranslated)

@@ -352,8 +352,8 @@ TEST_F(RunWishes, ASuccessfulRunGivesTheEstimatesOfTheNext)
     const procedure::Estimates estimates =
         estimatesFor(store->journal(), plan.cluster.id, procedure);
     ASSERT_EQ(estimates.size(), 4U);
-    EXPECT_EQ(estimates.at(text("Gate")), Seconds(1));
-    EXPECT_GE(estimates.at(text("Install")), Seconds(48)); // the model takes 48 to 72 s
+    EXPECT_EQ(estimates.at(text("gate")), Seconds(1));
+    EXPECT_GE(estimates.at(text("install-package")), Seconds(48)); // the model takes 48 to 72 s
     EXPECT_TRUE(estimatesFor(store->journal(), ClusterId{text("other")}, procedure).empty());
 }
 

@@ -121,6 +121,23 @@ TEST(Definition, ShippedOnesTheTemplateAndACopyLoadWithTheirProcedures)
     }
 }
 
+TEST(Definition, AProcedureBesideItMustNameIt)
+{
+    const QTemporaryDir home;
+    const QString folder = systems::createDefinition(home.path(), u"own"_qs, {}).value();
+    const auto errorWith = [&folder](const QByteArray& yaml) {
+        QFile file(folder + u"/a.yaml"_qs);
+        EXPECT_TRUE(file.open(QIODevice::WriteOnly) && file.write(yaml) > 0 && file.flush());
+        const auto read = systems::readProcedures(*systems::readDefinition(folder).value()).front();
+        return read ? std::string() : read.error().message.english().toStdString();
+    };
+    const QByteArray head = "format: 1\nid: a\ntitle: A\n";
+    EXPECT_THAT(errorWith(head + "system: other"), testing::HasSubstr("must be \"own\""));
+    EXPECT_THAT(errorWith(head), testing::HasSubstr("must be \"own\""));
+    EXPECT_THAT(errorWith(head + "system: own\nplatform: 'a: system: b'"),
+                testing::HasSubstr("platform: "));
+}
+
 TEST(Definition, TheSchemaHasTheFieldsOfTheLoader)
 {
     QFile file(test::sourcePath(u"resources/systems/system.schema.json"_qs));

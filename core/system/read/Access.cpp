@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/Request.h"
+#include "core/system/read/Sections.h"
+
+#include <algorithm>
+
+namespace quorate::systems::detail {
+namespace {
+
+QString port(yaml::MapReader& in, const char* key, const QString& fallback)
+{
+    if (in.has(word(key)) && !matches(R"(\d{1,5}|\$\w+)", in.text(word(key)))) {
+        in.reject(word(key), Text::tr("must be a port number or a variable"));
+    }
+    return in.textOr(word(key), fallback);
+}
+
+} // namespace
+
+void readSsh(const Reading& file, yaml::MapReader& parent)
+{
+    yaml::MapReader in =
+        section(file, parent, "ssh", fields({"shell", "sudo", "user", "on-demand", "hold"}));
+    const QStringList shells = fields({"sh", "bare", "none"});
+    file.out.shell = Shell(
+        std::max<qsizetype>(shells.indexOf(in.choiceOr(word("shell"), shells, shells.first())), 0));
+    file.out.sudo = in.flagOr(word("sudo"), false);
+    file.out.isSshOnDemand = in.flagOr(word("on-demand"), false);
+    file.out.sshUser = in.textOr(word("user"), {});
+    if (!matches(R"((\w[\w.@-]*)?)", file.out.sshUser)) {
+        in.reject(word("user"), Text::tr("must be a user name"));
+    }
+    if (in.has(word("hold"))) {
+        yaml::MapReader hold = section(file, in, "hold", fields({"fallback-port", "advice"}));
+        file.out.hold = Hold{port(hold, "fallback-port", {}),
+                             Text::fromData(hold.textOr(word("advice"), {}).trimmed())};
+    }
+    if ((file.out.sudo || file.out.hold) && file.out.shell != Shell::Posix) {
+        in.reject(word(file.out.sudo ? "sudo" : "hold"), Text::tr("requires ssh.shell to be sh"));
+    }
+}
+
+void readSettings(const Reading& file, yaml::MapReader& in)
+{
+    QStringList taken = fields(
+        {"node", "nodes", "package", "package-dir", "service", "seconds", "backup", "address"});
+    if (in.has(word("https"))) {
+        taken += fields({"user", "password", "token", "certificate", "key"});
+    }
+    for (const yaml::Node& item : in.sequenceOrEmpty(word("settings")).items) {
+        yaml::MapReader one(file.report, item,
+                            QStringLiteral("settings[%1]").arg(file.out.settings.size()),
+                            fields({"id", "title", "default", "secret"}));
+        const QString id = one.idText(word("id"));
+        const bool isSecret = one.flagOr(word("secret"), false);
+        if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
+            one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(id));
+        } else if (isSecret && (one.has(word("default")) || !in.has(word("https")))) {
+            one.reject(word("secret"),
+                       Text::tr("requires the field \"https\", and cannot have a default"));
+        } else if (!isSecret
+                   && matches(".*(password|passwd|passphrase|secret|token|private-?key|"
+                              "api-?key).*|key",
+                              id)) {
+            one.reject(word("id"), Text::tr("looks like a secret, but settings are stored in plain "
+                                            "text; read secrets from a file on the node"));
+        }
+        taken.append(id);
+        file.out.settings.push_back(
+            {id, one.prose(word("title")), one.textOr(word("default"), {}), isSecret});
+        if (!isSecret) {
+            file.out.settingIds.append(id);
+        }
+    }
+}
+
+void readHttps(const Reading& file, yaml::MapReader& parent)
+{
+    if (!parent.has(word("https"))) {
+        return;
+    }
+    yaml::MapReader outer = section(file, parent, "https", fields({"port", "sign-in"}));
+    Https& https = file.out.https.emplace(Https{.port = port(outer, "port", word("443"))});
+    if (!outer.has(word("sign-in"))) {
+        return;
+    }
+    yaml::MapReader in = section(file, outer, "sign-in",
+                                 fields({"request", "requests", "token", "lifetime", "basic",
+                                         "headers", "renew-on", "optional"}));
+    https.signIn = requests(file, in);
+    for (const Request& request : requestsOf(https.signIn).value_or(Requests{})) {
+        if (!request.isRelative() || !request.node.isEmpty() || !request.expressions().isEmpty()) {
+            in.reject(word("requests"),
+                      Text::tr("each request must have a URL that starts with /, and cannot "
+                               "use \"node\" or jq expressions"));
+        }
+    }
+    https.token = in.text(word("token"));
+    https.lifetime = in.textOr(word("lifetime"), {});
+    https.basic = in.textOr(word("basic"), {});
+    https.headers = readHeaders(in);
+    if (https.basic.isEmpty() && https.headers.empty()) {
+        https.headers[word("Authorization")] = word("Bearer $token");
+    }
+    for (const QString& status : in.texts(word("renew-on")) + fields({"401"})) {
+        if (!matches(R"([34]\d\d)", status)) {
+            in.reject(word("renew-on"), Text::tr("must list HTTP status codes from 300 to 499"));
+        }
+        https.renewOn.append(status.toInt());
+    }
+    https.isAccountOptional = in.flagOr(word("optional"), false);
+}
+
+} // namespace quorate::systems::detail

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/procedure/Words.h"
+#include "core/procedure/yaml/YamlReader.h"
+#include "core/system/Definition.h"
+
+namespace quorate::systems::detail {
+
+namespace yaml = procedure::yaml;
+using procedure::word;
+
+inline constexpr qsizetype kRoleMax = 60; ///< also how much of a wrong name an error shows
+
+/// A system.yaml that is being read: its first error, and the sections that were read so far.
+struct Reading {
+    yaml::Report& report;
+    Definition& out;
+};
+
+[[nodiscard]] QStringList fields(std::initializer_list<const char*> names);
+/// Whether the regular expression matches all of `text`.
+[[nodiscard]] bool matches(const char* pattern, const QString& text);
+/// A map that may be absent.
+[[nodiscard]] yaml::MapReader section(const Reading& file, yaml::MapReader& in, const char* key,
+                                      const QStringList& known);
+/// The entries of a map whose keys are names that match `pattern`.
+[[nodiscard]] const std::vector<yaml::Entry>& named(const Reading& file, yaml::MapReader& in,
+                                                    const char* key, const char* pattern);
+
+/// A shell command; empty if the field is absent.
+[[nodiscard]] QString script(const Reading& file, yaml::MapReader& in, const char* key);
+[[nodiscard]] bool hasRequests(const yaml::MapReader& in);
+/// Checks what depends on the rest of the definition. Only an action may save files.
+[[nodiscard]] Instruction requests(const Reading& file, yaml::MapReader& in, bool maySave = false);
+/// The field `run`, `request` or `requests`.
+[[nodiscard]] Instruction instruction(const Reading& file, yaml::MapReader& in,
+                                      bool maySave = false);
+
+} // namespace quorate::systems::detail

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/PlatformFacts.h"
+#include "core/system/read/Sections.h"
+
+namespace quorate::systems::detail {
+namespace {
+
+constexpr std::size_t kAnswersMax = 20; ///< they all run at once, in every poll
+constexpr int kCountMax = 1000;
+
+void readObserve(const Reading& file, yaml::MapReader& in)
+{
+    QStringList platforms = platformNames();
+    platforms.removeIf([](const QString& name) { return !factsOf(name).tellsItsId; });
+    file.out.observe = in.choice(word("observe"), platforms);
+}
+
+void readPoll(const Reading& file, yaml::MapReader& parent)
+{
+    yaml::MapReader in(file.report, parent.map(word("poll")), word("poll"),
+                       fields({"answers", "jq", "needs-version"}));
+    file.out.needsVersion = in.flagOr(word("needs-version"), true);
+    for (const yaml::Entry& entry : named(file, in, "answers", "[a-zA-Z][a-zA-Z0-9_]{0,63}")) {
+        yaml::MapReader one(file.report, entry.value, in.path(word("answers.") + entry.key),
+                            fields({"run", "request", "requests"}));
+        file.out.answers[entry.key] = instruction(file, one);
+        if (file.out.answers[entry.key].isEmpty()) {
+            one.reject(word("run"), Text::tr("missing; specify \"run\" or \"request\""));
+        } else if (file.out.isSshOnDemand && one.has(word("run"))) {
+            one.reject(word("run"), Text::tr("requires SSH, but ssh.on-demand is true"));
+        }
+    }
+    if (file.out.answers.empty() || file.out.answers.size() > kAnswersMax) {
+        in.reject(word("answers"), Text::tr("must have 1 to %1 entries").arg(kAnswersMax));
+    }
+    // Read directly, because a program may be longer than other texts.
+    const yaml::Node* program = in.node().find(word("jq"));
+    const bool isText = program != nullptr && !program->text.trimmed().isEmpty();
+    file.out.jq = isText ? program->text : in.text(word("jq"));
+    file.out.jqLine = isText ? program->line + (program->text.contains(u'\n') ? 1 : 0) : 1;
+}
+
+QString role(yaml::MapReader& in, const char* key)
+{
+    QString text = in.text(word(key));
+    if (text.size() > kRoleMax || text != text.simplified() || text.contains(u',')) {
+        in.reject(
+            word(key),
+            Text::tr("must be a name of at most %1 characters, without commas").arg(kRoleMax));
+    }
+    return text;
+}
+
+AvailabilityRule rule(yaml::MapReader& in)
+{
+    using Kind = AvailabilityRule::Kind;
+    const bool hasRole = in.has(word("role"));
+    if (in.node().entries.size() != (hasRole && in.has(word("at-least")) ? 2U : 1U)) {
+        in.reject(
+            {},
+            Text::tr("must be one of majority, exactly-one, or at-least with an optional role"));
+    }
+    if (in.has(word("majority"))) {
+        const QString of = role(in, "majority");
+        return {Kind::Majority, of == word("voters") ? QString() : of};
+    }
+    if (in.has(word("exactly-one"))) {
+        return {Kind::ExactlyOne, role(in, "exactly-one")};
+    }
+    return {Kind::AtLeast, hasRole ? role(in, "role") : QString(),
+            int(in.integer(word("at-least"), 1, kCountMax))};
+}
+
+void readRules(const Reading& file, yaml::MapReader& in)
+{
+    for (const yaml::Node& item : in.sequence(word("rules")).items) {
+        yaml::MapReader one(file.report, item,
+                            QStringLiteral("rules[%1]").arg(file.out.rules.size()),
+                            fields({"majority", "at-least", "role", "exactly-one"}));
+        if (one.has(word("exactly-one")) && ownerRule(file.out.rules) != nullptr) {
+            one.reject(word("exactly-one"), Text::tr("can appear only once"));
+        }
+        file.out.rules.push_back(rule(one));
+    }
+    if (file.out.rules.empty()) {
+        in.reject(word("rules"), Text::tr("must have at least one rule"));
+    }
+}
+
+} // namespace
+
+void readHealth(const Reading& file, yaml::MapReader& in)
+{
+    if (in.has(word("observe"))) {
+        readObserve(file, in);
+    }
+    if (!in.has(word("observe")) || in.has(word("poll"))) {
+        readPoll(file, in);
+    }
+    readRules(file, in);
+}
+
+} // namespace quorate::systems::detail
