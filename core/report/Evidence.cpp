@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
+#include "core/report/released/ArchivePage.h"
 
 #include <QCryptographicHash>
 
@@ -36,7 +37,8 @@ std::vector<ZipEntry> contentOf(const EvidenceInput& input, const Replayed& run)
 {
     const auto name = [](const char* text) { return QString::fromLatin1(text); };
     const QJsonObject report = runJson(run.view, input.plan, input.madeAt, run.history);
-    const QString page = runHtml(run.view, input.plan, input.madeAt, run.history);
+    const QString page =
+        released::archivePage(released::Layout::Second, run, input.plan, input.madeAt, report);
     return {{name(kPlanName), procedure::toYaml(input.plan)},
             {name(kJournalName), journalLines(input.journal)},
             {name(kPageName), page.toUtf8()},

@@ -3,6 +3,8 @@
 #include "core/report/Report.h"
 #include "core/run/Replay.h"
 
+#include <algorithm>
+
 namespace quorate::report {
 namespace {
 
@@ -11,6 +13,14 @@ class Observer {
 public:
     void after(const run::RunEvent& happened, const run::RunState& state)
     {
+        if (state.cause != m_cause) { // the run is being ended during the latest stop
+            const auto stop = std::ranges::find(m_moments.rbegin(), m_moments.rend(),
+                                                QLatin1String("attention"), &Moment::kind);
+            if (stop != m_moments.rend()) {
+                stop->isCause = true;
+            }
+            m_cause = state.cause;
+        }
         if (const auto* command = std::get_if<run::event::Commanded>(&happened.body)) {
             add(happened.at, QStringLiteral("command"), run::toString(command->command),
                 command->by);
@@ -32,6 +42,7 @@ private:
     }
 
     std::optional<run::Attention> m_attention;
+    Text m_cause;
     std::vector<Moment> m_moments;
 };
 

@@ -1,41 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/ReportText.h"
+#include "core/report/released/ArchivePage.h"
 
 namespace quorate::report {
 
 using namespace detail;
 
 namespace {
-
-// Dark on light, for printing. The policy blocks all fetches, even if a name is malicious.
-constexpr auto kHead = R"(<!DOCTYPE html>
-<html lang="en"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="viewport" content="width=device-width">
-<style>
-:root{color-scheme:light}
-body{font:14px/1.45 sans-serif;color:#1c2128;background:#fff;max-width:960px;margin:32px auto;padding:0 24px}
-h1{font-size:22px;margin:0 0 4px}h2{font-size:15px;margin:28px 0 8px}
-p{margin:4px 0}.result{font-size:16px;margin:12px 0;padding:10px 14px;border-left:4px solid #9a6700;background:#fff8e1}
-.result.succeeded{border-color:#0b6e4f;background:#e9f6f0}.result.failed{border-color:#b3261e;background:#fdeceb}
-dl{display:grid;grid-template-columns:max-content 1fr;gap:2px 16px;margin:0}dt{color:#59636e}dd{margin:0;overflow-wrap:anywhere}
-table{border-collapse:collapse;width:100%;font-size:13px}
-th{text-align:left;color:#59636e;font-weight:600}
-th,td{padding:4px 10px 4px 0;border-bottom:1px solid #d8dee4;vertical-align:top;overflow-wrap:break-word}
-tr{break-inside:avoid}tr.failed td{font-weight:600}tr.skipped td{color:#59636e}
-svg{width:100%;max-width:720px;font:11px sans-serif}svg text{fill:#59636e}
-.grid{stroke:#e6eaef}.majority{stroke:#b3261e;stroke-dasharray:5 4}
-.ready{fill:none;stroke:#0b6e4f;stroke-width:2}
-@media print{body{margin:0;max-width:none;padding:0}h2{break-after:avoid}}
-</style>
-)";
-
-QString fact(const QString& name, const QString& value)
-{
-    return value.isEmpty()
-               ? QString()
-               : QStringLiteral("<dt>%1</dt><dd>%2</dd>\n").arg(escaped(name), escaped(value));
-}
 
 QString hashText(const QByteArray& sha256)
 {
@@ -69,34 +40,32 @@ QString definitionFacts(const ClusterIdentity& cluster)
     return out;
 }
 
-QString preformatted(const QString& name, const QString& text)
-{
-    return text.isEmpty()
-               ? QString()
-               : QStringLiteral(
-                     "<dt>%1</dt><dd><pre style=\"margin:0;white-space:pre-wrap\">%2</pre></dd>\n")
-                     .arg(name, escaped(text));
-}
-
 /// A success with a reservation is not shown in green.
 QString resultClass(const run::RunView& view)
 {
-    const bool isDoubtful = view.isUnverified || !view.quorumNotice.isEmpty();
-    return isDoubtful && view.phase == run::RunPhase::Succeeded ? QStringLiteral("doubtful")
-                                                                : run::toString(view.phase);
+    return view.isDoubtful() ? QStringLiteral("doubtful") : run::toString(view.phase);
+}
+
+QString remark(const QString& label, const QString& text)
+{
+    return text.isEmpty() ? text
+                          : QStringLiteral("<p><b>%1:</b> %2</p>\n").arg(label, escaped(text));
 }
 
 /// The problem after which a run was ended may be a consequence of another.
-QString otherStops(const QString& cause, const History& history)
+QString otherStops(const History& history)
 {
-    QStringList named;
-    QString out;
+    QStringList stops;
+    QStringList causes;
     for (const Moment& moment : history.moments) {
-        if (moment.kind == QLatin1String("attention") && !cause.contains(moment.text)
-            && !named.contains(moment.text)) {
-            named.append(moment.text);
-            out += QStringLiteral("<p><b>Another stop:</b> %1</p>\n").arg(escaped(moment.text));
+        if (moment.kind == QLatin1String("attention")) {
+            (moment.isCause ? causes : stops).append(moment.text);
         }
+    }
+    stops.removeDuplicates();
+    QString out;
+    for (const QString& stop : std::as_const(stops)) {
+        out += causes.contains(stop) ? QString() : remark(QStringLiteral("Another stop"), stop);
     }
     return out;
 }
@@ -128,49 +97,7 @@ QString warningsList(const run::RunView& view, const procedure::Plan& plan)
     return out + QStringLiteral("</ul>\n");
 }
 
-} // namespace
-
-QString detail::pageHead() { return QString::fromLatin1(kHead); }
-
-QString detail::quorumParagraph(const run::RunView& view)
-{
-    const Text& notice = view.quorumNotice;
-    return notice.isEmpty()
-               ? QString()
-               : QStringLiteral("<p><b>Warning:</b> %1</p>\n").arg(escaped(notice.english()));
-}
-
-QString detail::heading(const QString& text)
-{
-    return QStringLiteral("<h2>%1</h2>\n").arg(escaped(text));
-}
-
-QString detail::actionsList(const run::RunView& view, const procedure::Plan& plan)
-{
-    QString out;
-    for (const run::StepView& step : view.steps) {
-        const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
-        const act::Command* command =
-            planned == plan.steps.end() ? nullptr : commandIn(planned->act);
-        if (command == nullptr || step.attempts == 0) {
-            continue;
-        }
-        QStringList variables;
-        for (const auto& [name, value] : command->variables) {
-            variables.append(name + u'=' + value);
-        }
-        out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
-                   .arg(escaped(step.id.value), escaped(step.title.english()))
-               + fact(QStringLiteral("Node"), step.node.value_or(NodeId{}).value)
-               + preformatted(QStringLiteral("Variables"), variables.join(u'\n'))
-               + preformatted(QStringLiteral("Command"), command->run.text)
-               + preformatted(QStringLiteral("Check"), command->check.text)
-               + preformatted(QStringLiteral("Output"), step.output) + QStringLiteral("</dl>\n");
-    }
-    return out.isEmpty() ? out : heading(QStringLiteral("Commands and their output")) + out;
-}
-
-QString detail::factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now)
+QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now)
 {
     QString out = QStringLiteral("<dl>\n");
     out += fact(QStringLiteral("Cluster"),
@@ -194,20 +121,22 @@ QString detail::factsList(const run::RunView& view, const procedure::Plan& plan,
     return out + QStringLiteral("</dl>\n");
 }
 
+} // namespace
+
 QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
                 const History& history)
 {
-    QString out = pageHead();
+    QString out = released::pageHead(released::Layout::Second);
     out += QStringLiteral("<title>%1</title></head><body>\n<h1>%1</h1>\n")
                .arg(escaped(view.title.english()));
     out += QStringLiteral("<div class=\"result %1\"><p><b>%2</b></p><p>%3</p>\n")
-               .arg(resultClass(view), escaped(run::displayName(view.phase).english()),
+               .arg(resultClass(view), escaped(view.result().english()),
                     escaped(view.sentence.english()));
     if (!view.cause.isEmpty()) {
-        out += QStringLiteral("<p><b>Cause:</b> %1</p>\n").arg(escaped(view.cause.english()));
-        out += otherStops(view.cause.english(), history);
+        out += remark(QStringLiteral("Cause"), view.cause.english()) + otherStops(history);
     }
-    out += quorumParagraph(view) + QStringLiteral("</div>\n") + attentionText(view);
+    out += remark(QStringLiteral("Warning"), view.quorumNotice.english())
+           + QStringLiteral("</div>\n") + attentionText(view);
     out += factsList(view, plan, now);
     out += heading(QStringLiteral("Versions")) + nodesTable(nodeLines(plan, history));
     out += heading(countsVoters(plan.cluster.rules) ? QStringLiteral("Voters ready")
@@ -217,7 +146,12 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
     out += heading(QStringLiteral("Accepted warnings")) + warningsList(view, plan);
     out += heading(QStringLiteral("Operator interventions")) + momentsTable(history);
     out += heading(QStringLiteral("Steps")) + stepsTable(view, now);
-    out += actionsList(view, plan);
+    const QString actions =
+        actionsList(view, plan,
+                    {QStringLiteral("Node"), QStringLiteral("Variables"), QStringLiteral("Command"),
+                     QStringLiteral("Check"), QStringLiteral("Output")});
+    out += actions.isEmpty() ? actions
+                             : heading(QStringLiteral("Commands and their output")) + actions;
     return out + QStringLiteral("</body></html>\n");
 }
 

@@ -7,6 +7,15 @@
 
 namespace quorate::report::detail {
 
+QString heading(const QString& text) { return QStringLiteral("<h2>%1</h2>\n").arg(escaped(text)); }
+
+QString fact(const QString& name, const QString& value)
+{
+    return value.isEmpty()
+               ? QString()
+               : QStringLiteral("<dt>%1</dt><dd>%2</dd>\n").arg(escaped(name), escaped(value));
+}
+
 QString row(const QStringList& cells)
 {
     QString out = QStringLiteral("<tr>");
@@ -30,11 +39,46 @@ namespace {
 
 const QString kNone = QStringLiteral("\u2013");
 
-} // namespace
-
 QString took(const run::StepView& step, TimePoint now)
 {
     return step.startedAt ? toDurationText(step.endedAt.value_or(now) - *step.startedAt) : kNone;
+}
+
+QString preformatted(const QString& name, const QString& text)
+{
+    return text.isEmpty()
+               ? QString()
+               : QStringLiteral(
+                     "<dt>%1</dt><dd><pre style=\"margin:0;white-space:pre-wrap\">%2</pre></dd>\n")
+                     .arg(name, escaped(text));
+}
+
+} // namespace
+
+QString actionsList(const run::RunView& view, const procedure::Plan& plan,
+                    const ActionLabels& labels)
+{
+    QString out;
+    for (const run::StepView& step : view.steps) {
+        const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
+        const act::Command* command =
+            planned == plan.steps.end() ? nullptr : commandIn(planned->act);
+        if (command == nullptr || step.attempts == 0) {
+            continue;
+        }
+        QStringList variables;
+        for (const auto& [name, value] : command->variables) {
+            variables.append(name + u'=' + value);
+        }
+        out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
+                   .arg(escaped(step.id.value), escaped(step.title.english()))
+               + fact(labels.node, step.node.value_or(NodeId{}).value)
+               + preformatted(labels.variables, variables.join(u'\n'))
+               + preformatted(labels.command, command->run.text)
+               + preformatted(labels.check, command->check.text)
+               + preformatted(labels.output, step.output) + QStringLiteral("</dl>\n");
+    }
+    return out;
 }
 
 QString escaped(const QString& text) { return visibleLines(text).toHtmlEscaped(); }

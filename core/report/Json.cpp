@@ -82,6 +82,9 @@ QJsonObject stepJson(const run::StepView& step, const QString& word)
          isOver ? QJsonValue(qint64((*step.endedAt - *step.startedAt).count())) : QJsonValue()},
         {QStringLiteral("attempts"), step.attempts},
         {QStringLiteral("result"), step.result.english()}};
+    if (!step.waitingFor.isEmpty()) {
+        out[QLatin1String("waitingFor")] = step.waitingFor.english();
+    }
     if (!step.command.isEmpty()) {
         out[QLatin1String("command")] = step.command;
         out[QLatin1String("output")] = step.output;
@@ -155,6 +158,7 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         {QStringLiteral("title"), view.title.english()},
         {QStringLiteral("result"), run::toString(view.phase)},
         {QStringLiteral("ended"), run::isEnded(view.phase)},
+        {QStringLiteral("unverified"), view.isUnverified},
         {QStringLiteral("sentence"), view.sentence.english()},
         {QStringLiteral("startedBy"), view.startedBy},
         {QStringLiteral("startedAt"), timeJson(view.startedAt)},

@@ -15,6 +15,7 @@ struct Moment {
     QString kind; ///< "attention": a person was needed; "command": a person decided; "resumed"
     QString text; ///< the attention's title, or the command's name
     QString by;   ///< the person who acted, if any
+    bool isCause = false; ///< an attention that RunView::cause names
     bool operator==(const Moment&) const = default;
 };
 

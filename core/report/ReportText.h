@@ -39,22 +39,23 @@ QString nodesTable(const std::vector<NodeLine>& nodes);
 QString obligationsTable(const run::RunView& view);
 QString momentsTable(const History& history);
 
-/// The view's `quorumNotice` as a paragraph.
-QString quorumParagraph(const run::RunView& view);
-QString pageHead();
+// Markup without words of its own. Archives use it too, so what it writes must not change.
 QString heading(const QString& text);
+QString fact(const QString& name, const QString& value); ///< empty if `value` is
 QString row(const QStringList& cells);
 QString table(const QStringList& heads, const QString& rows);
-QString took(const run::StepView& step, TimePoint now);
-QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now);
+/// The drawing of `votersChart`, for a run with at least one observation.
+QString votersFigure(const run::RunView& view, TimePoint now, const QString& caption,
+                     const QString& majorityLabel);
+struct ActionLabels {
+    QString node;
+    QString variables;
+    QString command;
+    QString check;
+    QString output;
+};
 /// The command and the output of every action that was started; empty if there is none.
-QString actionsList(const run::RunView& view, const procedure::Plan& plan);
-
-/// Turns the current `page` into what a version from 0.3.0 onwards wrote for the same run.
-QString asRenderedBy(const QString& version, QString page, const run::RunView& view);
-/// Whether `page` is the report.html that versions 0.1 and 0.2 wrote for this run. Its facts come
-/// from the replayed run, and the sentences that were reworded since from the archive's `report`.
-bool isFormerPage(const QString& page, const QJsonObject& report, const Replayed& run,
-                  const procedure::Plan& plan, TimePoint madeAt);
+QString actionsList(const run::RunView& view, const procedure::Plan& plan,
+                    const ActionLabels& labels);
 
 } // namespace quorate::report::detail

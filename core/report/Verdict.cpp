@@ -5,10 +5,11 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
-#include "core/report/ReportText.h"
+#include "core/report/released/ArchivePage.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
+#include <QVersionNumber>
 
 #include <algorithm>
 #include <array>
@@ -19,15 +20,17 @@ using namespace detail;
 
 namespace {
 
-/// The report's factual fields. A later version may reword titles and sentences.
+/// The report's factual fields. The engine's sentences are not among them, because they may be
+/// reworded. The titles of obligations come from the archive's own plan.
 const QStringList& factFields()
 {
-    static const QStringList list = {
-        QStringLiteral("run"),       QStringLiteral("result"),      QStringLiteral("ended"),
-        QStringLiteral("startedBy"), QStringLiteral("startedAt"),   QStringLiteral("endedAt"),
-        QStringLiteral("planHash"),  QStringLiteral("nodes"),       QStringLiteral("voters"),
-        QStringLiteral("package"),   QStringLiteral("obligations"), QStringLiteral("targetVersion"),
-        QStringLiteral("definition")};
+    static const QStringList list = {QStringLiteral("run"),         QStringLiteral("result"),
+                                     QStringLiteral("ended"),       QStringLiteral("startedBy"),
+                                     QStringLiteral("startedAt"),   QStringLiteral("endedAt"),
+                                     QStringLiteral("planHash"),    QStringLiteral("nodes"),
+                                     QStringLiteral("voters"),      QStringLiteral("package"),
+                                     QStringLiteral("obligations"), QStringLiteral("targetVersion"),
+                                     QStringLiteral("definition"),  QStringLiteral("unverified")};
     return list;
 }
 const QStringList& stepFacts()
@@ -59,6 +62,14 @@ Text firstDifference(const QJsonObject& said, const QJsonObject& replayed)
     return {};
 }
 
+/// The version that introduced released::Layout::Second. Later ones add `unverified` to the report.
+const QVersionNumber kSecondLayout(0, 3, 3);
+
+QVersionNumber versionOf(const QString& program)
+{
+    return QVersionNumber::fromString(program.section(u' ', -1));
+}
+
 class Verifier {
 public:
     Verifier(std::vector<ZipEntry> entries, const EvidenceReader& reader)
@@ -88,7 +99,7 @@ private:
     void judgeJournal();
     void judgePlan();
     void judgeRun();
-    void judgePage(const Replayed& run, const QJsonObject& report);
+    void judgePage(const Replayed& run, const QJsonObject& replayed, const QJsonObject& said);
 
     std::vector<ZipEntry> m_entries;
     const EvidenceReader& m_reader;
@@ -269,31 +280,38 @@ void Verifier::judgeRun()
     // With the output of many actions, a report is larger than other JSON may be.
     const Result<QJsonObject> said =
         parseJsonObject(contentOr(kReportName), {.bytesMax = EvidenceLimits{}.fileBytesMax});
-    const Text wrong =
-        said ? firstDifference(*said, runJson(run->view, *m_plan, m_manifest.madeAt, run->history))
-             : said.error().message;
+    QJsonObject replayed = runJson(run->view, *m_plan, m_manifest.madeAt, run->history);
+    if (said && !said->contains(u"unverified") && versionOf(m_manifest.program) <= kSecondLayout) {
+        replayed.remove(u"unverified");
+    }
+    const Text wrong = said ? firstDifference(*said, replayed) : said.error().message;
     if (wrong.isEmpty()) {
         pass(QStringLiteral("report"), Text::tr("report.json matches the journal"));
     } else {
         reject(QStringLiteral("report"),
                Text::tr("report.json differs from the journal in: %1").arg(wrong));
     }
-    judgePage(*run, said.value_or(QJsonObject()));
+    judgePage(*run, replayed, said.value_or(QJsonObject()));
 }
 
-void Verifier::judgePage(const Replayed& run, const QJsonObject& report)
+void Verifier::judgePage(const Replayed& run, const QJsonObject& replayed, const QJsonObject& said)
 {
+    using released::Layout;
     const QString id = QStringLiteral("page");
-    const QString page =
-        asRenderedBy(m_manifest.program.section(u' ', -1),
-                     runHtml(run.view, *m_plan, m_manifest.madeAt, run.history), run.view);
-    if (page.toUtf8() == contentOr(kPageName)) {
+    const auto matches = [&](Layout layout, const QJsonObject& sentences) {
+        return released::isSamePage(
+            contentOr(kPageName),
+            released::archivePage(layout, run, *m_plan, m_manifest.madeAt, sentences));
+    };
+    const QVersionNumber version = versionOf(m_manifest.program);
+    const bool isFirst = version < kSecondLayout;
+    if (matches(Layout::Second, replayed)) {
         pass(id, Text::tr("report.html matches the journal"));
-    } else if (m_manifest.program == m_reader.program) {
+    } else if (matches(isFirst ? Layout::First : Layout::Second, said)) {
+        pass(id, Text::tr("The facts in report.html match the journal. Its sentences differ from "
+                          "this version's, and are not verified"));
+    } else if (!isFirst && version <= versionOf(m_reader.program)) {
         reject(id, Text::tr("report.html does not match the journal; it was modified"));
-    } else if (isFormerPage(QString::fromUtf8(contentOr(kPageName)), report, run, *m_plan,
-                            m_manifest.madeAt)) {
-        pass(id, Text::tr("report.html matches the journal and report.json"));
     } else if (m_verdict.isSigned && isSignerKnown()) {
         pass(id, Text::tr("report.html is unchanged since a known signer signed it"));
     } else {

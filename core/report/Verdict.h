@@ -45,7 +45,7 @@ QJsonObject toJson(const EvidenceVerdict& verdict); ///< "format":"quorate-evide
 
 /// What the verifying side knows independently of the archive.
 struct EvidenceReader {
-    QString program{}; ///< "quorate 0.1.0"; the same version renders a journal identically
+    QString program{}; ///< "quorate 0.1.0"; it knows the page layouts up to this version
     std::vector<SignerIdentity> signers{}; ///< known signers; without a key, only the name is known
 };
 

@@ -110,10 +110,17 @@ QString votersChart(const run::RunView& view, TimePoint now)
                    ? QStringLiteral("<p>The voters were not observed.</p>")
                    : QStringLiteral("<p>The nodes were not observed.</p>");
     }
+    return votersFigure(view, now, wordsOf(view),
+                        countsVoters(view.cluster.rules) ? QStringLiteral("quorum")
+                                                         : QStringLiteral("minimum"));
+}
+
+QString votersFigure(const run::RunView& view, TimePoint now, const QString& caption,
+                     const QString& majorityLabel)
+{
     const Scale scale = scaleOf(view, now);
-    const QString words = wordsOf(view);
     QString svg = QStringLiteral("<svg viewBox=\"0 0 %1 %2\" role=\"img\" aria-label=\"%3\">")
-                      .arg(number(kWidth), number(kHeight), escaped(words));
+                      .arg(number(kWidth), number(kHeight), escaped(caption));
     for (int voters = 0; voters <= scale.votersMax; ++voters) {
         svg += QStringLiteral("<line class=\"grid\" x1=\"%1\" x2=\"%2\" y1=\"%3\" y2=\"%3\"/>")
                    .arg(number(kLeft), number(kWidth - kRight), number(scale.y(voters)));
@@ -122,14 +129,12 @@ QString votersChart(const run::RunView& view, TimePoint now)
     }
     svg += QStringLiteral("<line class=\"majority\" x1=\"%1\" x2=\"%2\" y1=\"%3\" y2=\"%3\"/>")
                .arg(number(kLeft), number(kWidth - kRight), number(scale.y(view.majority)));
-    svg += label(kWidth - kRight, scale.y(view.majority) - 4, QStringLiteral("end"),
-                 countsVoters(view.cluster.rules) ? QStringLiteral("quorum")
-                                                  : QStringLiteral("minimum"));
+    svg += label(kWidth - kRight, scale.y(view.majority) - 4, QStringLiteral("end"), majorityLabel);
     svg += QStringLiteral("<path class=\"ready\" d=\"%1\"/>").arg(stepPath(view, scale));
     svg += label(kLeft, kHeight - 10, QStringLiteral("start"), timeText(scale.from));
     svg += label(kWidth - kRight, kHeight - 10, QStringLiteral("end"),
                  timeText(scale.from + scale.span));
-    return svg + QStringLiteral("</svg><p>%1.</p>").arg(escaped(words));
+    return svg + QStringLiteral("</svg><p>%1.</p>").arg(escaped(caption));
 }
 
 } // namespace quorate::report::detail

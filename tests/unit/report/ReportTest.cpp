@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/Planner.h"
 #include "core/report/ReportText.h"
+#include "core/report/released/ArchivePage.h"
 #include "tests/support/Test.h"
 #include "tests/unit/report/Runs.h"
 
@@ -147,6 +148,9 @@ TEST(RunHtml, HostileNamesStayText)
     run.plan.procedureTitle = hostile;
     const QString page = runHtml(made.view, run.plan, run.endedAt, made.history);
     EXPECT_FALSE(page.contains(QStringLiteral("<script")));
+    EXPECT_FALSE(released::archivePage(released::Layout::Second, made, run.plan, run.endedAt,
+                                       runJson(made.view, run.plan, run.endedAt, made.history))
+                     .contains(u"<script"));
     const QString kept =
         QStringLiteral("&lt;/td&gt;&lt;script&gt;alert('1')&lt;/script&gt;&quot;&amp;%1%2");
     EXPECT_EQ(page.count(kept), page.count(QStringLiteral("alert(")));
@@ -170,14 +174,11 @@ TEST(RunPage, BeginsWithTheCauseAndListsNothingThatDidNotHappen)
     for (const char* stop : {"Old version", "node-3 <broke>", "Old version"}) {
         made.history.moments.push_back({.kind = u"attention"_qs, .text = QLatin1String(stop)});
     }
+    made.history.moments.at(made.history.moments.size() - 2).isCause = true;
     const QString page = runHtml(made.view, run.plan, run.endedAt, made.history);
     const QString top = page.section(QStringLiteral("<h2"), 0, 0);
     EXPECT_EQ(top.count(u"node-3 &lt;broke&gt;"_qs), 1);
     EXPECT_EQ(top.count(u"Old version"_qs), 1);
-    EXPECT_FALSE(detail::asRenderedBy(u"0.3.2"_qs, top, made.view).contains(u"Old version"));
-    EXPECT_EQ(
-        detail::asRenderedBy(u"0.3.2"_qs, u"<p><b>Cause:</b> B. Before that: A</p>"_qs, made.view),
-        u"<p><b>Cause:</b> A</p>");
     EXPECT_FALSE(page.contains(u"Never opened"));
 }
 
@@ -205,6 +206,9 @@ TEST(RunPage, BeginsWithALossOfQuorumUnlessItWasPlanned)
 {
     const auto topOf = [](run::RunView view) {
         view.quorumNotice = run::quorumNoticeOf(view);
+        const QString archived = released::archivePage(released::Layout::Second, {view, {}},
+                                                       upgradedRun().plan, *view.startedAt, {});
+        EXPECT_EQ(archived.contains(u"Warning:"), !view.quorumNotice.isEmpty());
         return runHtml(view, upgradedRun().plan, *view.startedAt).section(u"</div>"_qs, 0, 0);
     };
     EXPECT_FALSE(topOf(viewWithVoters({kUnknown, 3, 2, 3})).contains(u"Warning"));
@@ -234,15 +238,22 @@ TEST(RunPage, ASuccessWithALossOfQuorumIsNotGreenAndSaysHowLongItLasted)
     EXPECT_FALSE(page.contains(u"result succeeded"));
 }
 
-TEST(RunPage, Version031DidNotReportALossOfQuorumBeforeAnOutage)
+TEST(RunPage, AVersionThatWasNotVerifiedIsInTheResultOfBothPagesAndInTheJson)
 {
-    run::RunView view = viewWithVoters({3, 1, 3});
-    view.steps.emplace_back().span = procedure::Span::Outage;
-    view.steps.back().startedAt = view.votersSeen.back().at;
-    view.quorumNotice = run::quorumNoticeOf(view);
-    const QString page = runHtml(view, upgradedRun().plan, *view.startedAt);
-    EXPECT_FALSE(detail::asRenderedBy(u"0.3.1"_qs, page, view).contains(u"Quorum was lost"));
-    EXPECT_TRUE(detail::asRenderedBy(u"0.3.2"_qs, page, view).contains(u"Quorum was lost"));
+    const SampleRun& run = upgradedRun();
+    Replayed made = replayed(run);
+    for (const bool isUnverified : {false, true}) {
+        made.view.isUnverified = isUnverified;
+        const QJsonObject json = runJson(made.view, run.plan, run.endedAt, made.history);
+        EXPECT_EQ(json[u"unverified"], QJsonValue(isUnverified));
+        for (const QString& page :
+             {runHtml(made.view, run.plan, run.endedAt, made.history),
+              released::archivePage(released::Layout::Second, made, run.plan, run.endedAt, json)}) {
+            const QString result = page.section(u"<div"_qs, 1).section(u"</b>"_qs, 0, 0);
+            EXPECT_EQ(result.contains(u"not verified"), isUnverified);
+            EXPECT_EQ(result.contains(u"result succeeded"), !isUnverified);
+        }
+    }
 }
 
 TEST(VotersChart, HasOneRiseOrFallForEachChange)

@@ -108,7 +108,7 @@ report::EvidenceInput sampleEvidence()
             .activity = sampleActivity(run),
             .madeAt = run.endedAt + Seconds(60),
             .madeBy = QStringLiteral("ops1@desk"),
-            .program = QStringLiteral("quorate 0.1.0"),
+            .program = QStringLiteral("quorate 0.3.4"),
             .signer = signer ? *signer : nullptr,
             .unsignedBecause = {}};
 }

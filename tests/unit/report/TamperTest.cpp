@@ -2,6 +2,7 @@
 #include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
 #include "core/report/Verdict.h"
+#include "core/report/released/ArchivePage.h"
 #include "tests/support/Environment.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
@@ -12,6 +13,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 
+#include <array>
 #include <functional>
 
 namespace quorate::report {
@@ -332,62 +334,186 @@ TEST(Tamper, ChangedPageIsRefusedThoughSignedAgain)
 /// What the archive says of the program that made it is the forger's to choose.
 TEST(Tamper, PageOfAnotherVersionIsProvedByAKnownSignerOnly)
 {
-    EvidenceReader later = reader();
-    later.program = QStringLiteral("quorate 9.0.0");
+    EvidenceReader earlier = reader();
+    earlier.program = QStringLiteral("quorate 0.3.3");
     const auto reword = [](Entries& entries) {
         contentOf(entries, detail::kPageName).replace("succeeded", "excellent");
         signAgain(entries);
     };
-    const EvidenceVerdict strangers = judgedAfter(reword, later);
+    const EvidenceVerdict strangers = judgedAfter(reword, earlier);
     EXPECT_EQ(strangers.standing(), Standing::Unproven);
     EXPECT_TRUE(
         strangers.sentence().english().contains(QStringLiteral("report.html cannot be verified")))
         << strangers.sentence().english().toStdString();
     Entries entries = goodEntries();
     reword(entries);
-    later.signers.push_back(*identityOf(contentOf(entries, detail::kSignerName)));
-    EXPECT_EQ(judged(entries, later).standing(), Standing::Intact);
+    earlier.signers.push_back(*identityOf(contentOf(entries, detail::kSignerName)));
+    EXPECT_EQ(judged(entries, earlier).standing(), Standing::Intact);
 }
 
-/// An archive that an earlier release wrote, in which `change` is made before a stranger signs it.
-EvidenceVerdict judgedFormer(const char* run, const std::function<void(Entries&)>& change)
+/// An archive in tests/golden/evidence, which the release in its name wrote. Never regenerate one.
+Entries releasedEntries(const char* name)
 {
     QFile file(
-        test::sourcePath(QStringLiteral("tests/golden/evidence/%1.zip").arg(QLatin1String(run))));
+        test::sourcePath(QStringLiteral("tests/golden/evidence/%1.zip").arg(QLatin1String(name))));
     EXPECT_TRUE(file.open(QIODevice::ReadOnly));
     Entries entries = detail::unpackZip(file.readAll()).value();
     entries.push_back({QString::fromLatin1(detail::kSignatureName), {}});
     entries.push_back({QString::fromLatin1(detail::kSignerName), {}});
-    change(entries);
+    return entries;
+}
+
+constexpr std::array kReleased{"63e04a1-succeeded", "04b68de4-failed", "04b68de4-waiting",
+                               "04b68de4-interrupted", "04b68de4-quorum-lost"};
+
+/// The verdict after `from` has become `to` in `files`, and a stranger has signed the result.
+EvidenceVerdict judgedWith(Entries entries, const std::vector<const char*>& files, const char* from,
+                           const char* to)
+{
+    for (const char* file : files) {
+        EXPECT_TRUE(contentOf(entries, file).contains(from)) << file << ": " << from;
+        contentOf(entries, file).replace(from, to);
+    }
     signAgain(entries);
-    return judged(entries, {.program = QStringLiteral("quorate 0.3.3")});
+    return judged(entries);
 }
 
 TEST(Tamper, EvidenceOfAnEarlierReleaseStaysIntact)
 {
-    for (const char* run : {"0.2.0-succeeded", "0.2.0-failed", "0.2.0-waiting", "0.2.0-interrupted",
-                            "0.3.0-succeeded", "0.3.0-failed", "0.3.0-waiting", "0.3.0-quorum-lost",
-                            "0.3.1-quorum-lost", "0.3.2-quorum-lost"}) {
-        const EvidenceVerdict verdict = judgedFormer(run, [](Entries&) {});
+    for (const char* name : kReleased) {
+        Entries entries = releasedEntries(name);
+        signAgain(entries);
+        const EvidenceVerdict verdict = judged(entries);
         EXPECT_EQ(verdict.standing(), Standing::Intact)
-            << run << ": " << verdict.sentence().english().toStdString();
+            << name << ": " << verdict.sentence().english().toStdString();
+        EXPECT_EQ(verdict.checks.size(), 12U) << name;
     }
 }
 
-TEST(Tamper, ChangedPageOfAnEarlierReleaseIsNotIntact)
+/// Replaces every sentence that the engine has composed.
+void reword(Replayed& run)
 {
-    const std::vector<std::pair<const char*, const char*>> changes = {
-        {">failed: ", ">succeeded: "},
-        {"<td>failed<", "<td>done<"},
-        {"Ended after a problem", "All is well"},
-        {"<td>14.1.0</td><td>14.1.0<", "<td>14.1.0</td><td>14.2.0<"},
-        {"<b>Cause:</b> ", "<b>Cause:</b> <h1>None</h1>"},
-        {"</body>", "<p>Approved</p></body>"}};
-    for (const auto& change : changes) {
-        const EvidenceVerdict verdict = judgedFormer("0.2.0-failed", [&change](Entries& entries) {
-            contentOf(entries, detail::kPageName).replace(change.first, change.second);
-        });
-        EXPECT_EQ(verdict.standing(), Standing::Unproven) << change.second;
+    const QString other = QStringLiteral("Reworded");
+    std::vector<Text*> texts{&run.view.title, &run.view.sentence, &run.view.cause,
+                             &run.view.quorumNotice};
+    for (run::StepView& step : run.view.steps) {
+        texts.insert(texts.end(), {&step.result, &step.waitingFor});
+    }
+    if (auto& attention = run.view.attention) {
+        texts.insert(texts.end(), {&attention->title, &attention->unharmed, &attention->next});
+    }
+    for (Text* text : texts) {
+        *text = text->isEmpty() ? Text() : other;
+    }
+    for (Moment& moment : run.history.moments) {
+        moment.text = moment.kind == u"command" ? moment.text : other;
+    }
+}
+
+TEST(Rewording, PagesOfReleasesNeedNoSentenceOfTheEngine)
+{
+    for (const char* name : kReleased) {
+        Entries entries = releasedEntries(name);
+        const auto manifest =
+            detail::manifestFrom(contentOf(entries, detail::kManifestName)).value();
+        const auto plan =
+            procedure::planFromYaml(contentOf(entries, detail::kPlanName), {}).value();
+        const auto journal =
+            detail::journalFromLines(contentOf(entries, detail::kJournalName)).value();
+        Replayed run = replayRun(plan, manifest.run, journal, manifest.madeAt).value();
+        reword(run);
+        const QString page = released::archivePage(
+            manifest.program == u"quorate 0.1.0" ? released::Layout::First
+                                                 : released::Layout::Second,
+            run, plan, manifest.madeAt,
+            QJsonDocument::fromJson(contentOf(entries, detail::kReportName)).object());
+        EXPECT_TRUE(released::isSamePage(contentOf(entries, detail::kPageName), page)) << name;
+    }
+}
+
+TEST(Rewording, EvidenceOfTheSameVersionInOtherWordsIsIntactButItsWordsAreNotVouchedFor)
+{
+    const test::SampleRun sample = test::faultyRun(simulate::FaultKind::ReturnsOld);
+    EvidenceInput input = test::sampleEvidence();
+    input.journal = sample.journal;
+    const test::TempDir dir;
+    ASSERT_TRUE(writeEvidence(dir.path(QStringLiteral("x.zip")), input));
+    Entries entries = detail::unpackZip(dir.read(QStringLiteral("x.zip"))).value();
+    const Text matches = judged(entries).checks.back().text;
+
+    Replayed run = replayRun(input.plan, input.run, input.journal, input.madeAt).value();
+    reword(run);
+    const QJsonObject report = runJson(run.view, input.plan, input.madeAt, run.history);
+    contentOf(entries, detail::kReportName) = detail::reportText(report);
+    contentOf(entries, detail::kPageName) =
+        released::archivePage(released::Layout::Second, run, input.plan, input.madeAt, report)
+            .toUtf8();
+    signAgain(entries);
+    const EvidenceVerdict verdict = judged(entries);
+    EXPECT_EQ(verdict.standing(), Standing::Intact) << verdict.sentence().english().toStdString();
+    EXPECT_NE(verdict.checks.back().text, matches);
+    // Unlike those of the releases, this report.json says what the current step waits for.
+    EXPECT_EQ(judgedWith(entries, {detail::kPageName}, "<td>Reworded</td></tr>\n<tr class=\"next",
+                         "<td>All is well</td></tr>\n<tr class=\"next")
+                  .standing(),
+              Standing::Broken);
+}
+
+TEST(Tamper, ChangedPageOfTheFirstLayoutIsNotIntact)
+{
+    for (const auto& [from, to] : {std::pair{">succeeded: ", ">failed: "},
+                                   {"<td>done<", "<td>failed<"},
+                                   {"3 nodes", "4 nodes"},
+                                   {"<td>14.1.0</td><td>14.2.0<", "<td>14.1.0</td><td>14.3.0<"},
+                                   {"</body>", "<p>Approved</p></body>"}}) {
+        EXPECT_EQ(judgedWith(releasedEntries("63e04a1-succeeded"), {detail::kPageName}, from, to)
+                      .standing(),
+                  Standing::Unproven)
+            << to;
+    }
+}
+
+TEST(Tamper, ChangedPageOfTheSecondLayoutIsRefused)
+{
+    struct Forgery {
+        const char* archive;
+        const char* from;
+        const char* to;
+        bool isInReportToo = false;
+    };
+    for (const Forgery& forgery : std::initializer_list<Forgery>{
+             {"04b68de4-failed", "<b>Failed<", "<b>Succeeded<"},
+             {"04b68de4-failed", "result failed", "result succeeded"},
+             {"04b68de4-failed", "ended after a failure", "a success"},
+             {"04b68de4-failed", "<b>Cause:</b> ", "<b>Cause:</b> None. "},
+             {"04b68de4-failed", "<td>14.1.0</td><td>14.1.0<", "<td>14.1.0</td><td>14.2.0<"},
+             {"04b68de4-failed", "asked to end the run", "asked the run to pause"},
+             {"04b68de4-failed", "</body>", "<p>Approved</p></body>"},
+             {"04b68de4-failed", "Wait for the node to be ready", "Celebrate", true},
+             {"04b68de4-waiting", "<h2>Action required", "<h2>No action required"},
+             {"04b68de4-interrupted", "stable for 60 s<", "stable for 60 s<b>Done</b><"},
+             {"04b68de4-interrupted", "snapshot save", "snapshot status", true},
+             {"04b68de4-quorum-lost", "Quorum was lost", "Quorum was kept"},
+             {"04b68de4-quorum-lost", "SSH is running", "Nothing is running", true}}) {
+        std::vector<const char*> files{detail::kPageName};
+        if (forgery.isInReportToo) {
+            files.push_back(detail::kReportName);
+        }
+        const EvidenceVerdict verdict =
+            judgedWith(releasedEntries(forgery.archive), files, forgery.from, forgery.to);
+        EXPECT_EQ(verdict.checks.back().id, u"page");
+        EXPECT_EQ(verdict.checks.back().state, CheckState::Failed) << forgery.to;
+    }
+}
+
+TEST(Tamper, ReportMustSayWhetherTheVersionWasVerified)
+{
+    for (const char* to : {"\"unverified\": true", "\"other\": false"}) {
+        EXPECT_THAT(failuresOf(judgedWith(goodEntries(), {detail::kReportName},
+                                          "\"unverified\": false", to)),
+                    testing::ElementsAre(testing::Truly([](const QString& failure) {
+                        return failure.startsWith(u"report:") && failure.endsWith(u"unverified");
+                    })));
     }
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// tests/golden/store/release-63e04a1.tar.xz holds what quoratectl of that commit wrote:
-//   home/                store (schema 8) and usage store, after one complete upgrade and a second
-//                        in which the program was killed, so the write-ahead log is still there
+// tests/golden/store/release-COMMIT.tar.xz holds what quoratectl of that commit wrote:
+//   home/                store and usage store, after one complete upgrade and others in which the
+//                        program was killed, so the write-ahead log is still there
 //   plan.yaml            the plan of the second upgrade
 //   report/evidence.zip  the evidence of the first
 //   answers.json         for each command, the values of its JSON output by path, except prose
-// Never regenerate it. If a test fails here, users of that release would be affected too.
+// 04b68de4 has noted.json instead, with those `answers` and the `flags` of each command. Its home
+// also has two definitions of the user's, and an interrupted upgrade of etcd with its plan.
+// Never regenerate them. If a test fails here, users of that release would be affected too.
 #include "core/procedure/load/Loader.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/Services.h"
@@ -17,14 +19,12 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace quorate::service {
 namespace {
 
 using test::text;
-
-constexpr const char* kPlanHash =
-    "90dcd00c8136955fa96894577b0eebd54f0f4bfa4a05e5375069c04028c3b817";
 
 /// Adds every scalar in `value` to `scalars`, under a path such as ".runs[0].id".
 void flatten(const QJsonValue& value, const QString& path, QJsonObject& scalars)
@@ -69,11 +69,11 @@ QStringList incompatibilities(const QJsonObject& recorded, const QJsonObject& cu
 
 class OldRelease : public testing::Test {
 protected:
-    void SetUp() override
+    void unpack(const char* commit) const
     {
+        const QString archive = text("tests/golden/store/release-%1.tar.xz").arg(text(commit));
         ASSERT_EQ(run(text(QUORATE_CMAKE),
-                      {text("-E"), text("tar"), text("xf"),
-                       test::sourcePath(text("tests/golden/store/release-63e04a1.tar.xz"))})
+                      {text("-E"), text("tar"), text("xf"), test::sourcePath(archive)})
                       .exitCode,
                   0);
     }
@@ -85,53 +85,147 @@ protected:
         process.start(program, words);
         return {process.waitForEnd(), process.output(), process.errors()};
     }
+    [[nodiscard]] test::ProgramOutcome ctl(const QString& command) const
+    {
+        return run(test::buildPath(text("bin/quoratectl")),
+                   command.split(u' ') << text("--home") << folder.path(text("home")));
+    }
+    [[nodiscard]] QJsonObject json(const char* file) const
+    {
+        return QJsonDocument::fromJson(folder.read(text(file))).object();
+    }
+    [[nodiscard]] auto openHome() const
+    {
+        Services::Options options;
+        options.home = folder.path(text("home"));
+        options.useKeychain = false;
+        return Services::open(options).value();
+    }
+
+    void expectAnswers(const QJsonObject& answers) const
+    {
+        constexpr int kUnsignedEvidence = 3;
+        for (const QString& command : answers.keys()) {
+            SCOPED_TRACE(command.toStdString());
+            const test::ProgramOutcome outcome = ctl(command + text(" --json"));
+            EXPECT_EQ(outcome.exitCode, command.startsWith(text("verify")) ? kUnsignedEvidence : 0)
+                << outcome.errors.toStdString();
+            QJsonObject current;
+            flatten(QJsonDocument::fromJson(outcome.output).object(), {}, current);
+            EXPECT_EQ(incompatibilities(answers[command].toObject(), current).join(u'\n'),
+                      QString());
+        }
+    }
+    procedure::Plan expectPlan(const char* file, const char* hash) const
+    {
+        const QByteArray yaml = folder.read(text(file));
+        procedure::Plan plan = procedure::planFromYaml(yaml, text(file)).value();
+        EXPECT_EQ(procedure::planHash(plan), text(hash));
+        EXPECT_EQ(procedure::toYaml(plan).toStdString(), yaml.toStdString());
+        return plan;
+    }
 
     test::TempDir folder;
 };
 
-TEST_F(OldRelease, CommandsGiveTheRecordedAnswers)
+void expectResumableAt(Services& all, const ClusterId& cluster, int step)
 {
-    constexpr int kUnsignedEvidence = 3;
-    const QJsonObject answers = QJsonDocument::fromJson(folder.read(text("answers.json"))).object();
-    ASSERT_EQ(answers.size(), 8);
-    for (const QString& command : answers.keys()) {
-        SCOPED_TRACE(command.toStdString());
-        const test::ProgramOutcome outcome = run(
-            test::buildPath(text("bin/quoratectl")),
-            command.split(u' ') << text("--json") << text("--home") << folder.path(text("home")));
-        EXPECT_EQ(outcome.exitCode, command.startsWith(text("verify")) ? kUnsignedEvidence : 0)
-            << outcome.errors.toStdString();
-        QJsonObject current;
-        flatten(QJsonDocument::fromJson(outcome.output).object(), {}, current);
-        EXPECT_EQ(incompatibilities(answers[command].toObject(), current).join(u'\n'), QString());
-    }
-}
-
-TEST_F(OldRelease, HomeKeepsItsActivityLogAndItsInterruptedRun)
-{
-    Services::Options options;
-    options.home = folder.path(text("home"));
-    options.useKeychain = false;
-    const auto all = Services::open(options).value();
-
-    const ClusterId cluster = all->clusters().clusters().at(0);
-    const RunViewPtr view = all->runs().view(all->runs().activeRun(cluster).value());
+    const RunViewPtr view = all.runs().view(all.runs().activeRun(cluster).value());
     ASSERT_TRUE(view);
-    EXPECT_EQ(view->stepNumber, 11);
+    EXPECT_EQ(view->stepNumber, step);
     EXPECT_EQ(view->attention.value().code, text("interrupted"));
-    EXPECT_EQ(all->store().log().activity(100).value().size(), 8U);
-    EXPECT_TRUE(all->store().log().verifyActivity());
+    EXPECT_THAT(view->offers, testing::Contains(testing::Field(&run::CommandOffer::command,
+                                                               run::RunCommand::Resume)));
 }
 
-TEST_F(OldRelease, PlanKeepsItsHashItsTextAndItsProcedure)
+void expectActivity(Services& all, std::size_t entries)
 {
-    const QByteArray yaml = folder.read(text("plan.yaml"));
-    const procedure::Plan plan = procedure::planFromYaml(yaml, text("plan.yaml")).value();
-    EXPECT_EQ(procedure::planHash(plan), text(kPlanHash));
-    EXPECT_EQ(procedure::toYaml(plan).toStdString(), yaml.toStdString());
+    EXPECT_EQ(all.store().log().activity(100).value().size(), entries);
+    EXPECT_TRUE(all.store().log().verifyActivity());
+}
+
+class Release63e04a1 : public OldRelease {
+    void SetUp() override { unpack("63e04a1"); }
+};
+
+TEST_F(Release63e04a1, CommandsGiveTheRecordedAnswers)
+{
+    const QJsonObject answers = json("answers.json");
+    ASSERT_EQ(answers.size(), 8);
+    expectAnswers(answers);
+}
+
+TEST_F(Release63e04a1, HomeKeepsItsActivityLogAndItsInterruptedRun)
+{
+    const auto all = openHome();
+    expectResumableAt(*all, all->clusters().clusters().at(0), 11);
+    expectActivity(*all, 8);
+}
+
+TEST_F(Release63e04a1, PlanKeepsItsHashItsTextAndItsProcedure)
+{
+    const procedure::Plan plan =
+        expectPlan("plan.yaml", "90dcd00c8136955fa96894577b0eebd54f0f4bfa4a05e5375069c04028c3b817");
     EXPECT_THAT(procedure::loadProcedures().value(),
                 testing::Contains(testing::Field(&procedure::Procedure::formerSha256,
                                                  testing::Contains(plan.procedureSha256))));
+}
+
+class Release04b68de4 : public OldRelease {
+    void SetUp() override { unpack("04b68de4"); }
+};
+
+TEST_F(Release04b68de4, CommandsGiveTheRecordedAnswers)
+{
+    const QJsonObject answers = json("noted.json").value(u"answers").toObject();
+    ASSERT_EQ(answers.size(), 9);
+    expectAnswers(answers);
+}
+
+TEST_F(Release04b68de4, CommandsKeepTheirFlags)
+{
+    const QJsonObject flags = json("noted.json").value(u"flags").toObject();
+    ASSERT_EQ(flags.size(), 83);
+    const QByteArray global = ctl(text("--help")).output;
+    for (const QString& command : flags.keys()) {
+        const test::ProgramOutcome help = ctl(command + text(" --help"));
+        EXPECT_TRUE(help.output.startsWith("quoratectl " + command.toUtf8()))
+            << command.toStdString();
+        const QStringList words =
+            QString::fromUtf8(global + help.output).split(QRegularExpression(text("[^\\w-]+")));
+        for (const QString& flag : flags[command].toVariant().toStringList()) {
+            // The notes cut each flag off at its first digit.
+            EXPECT_TRUE(words.contains(flag == u"--sha" ? text("--sha256") : flag))
+                << (command + u' ' + flag).toStdString();
+        }
+    }
+}
+
+TEST_F(Release04b68de4, HomeKeepsItsActivityLogAndItsInterruptedRuns)
+{
+    const auto all = openHome();
+    expectResumableAt(*all, ClusterId{text("24e196fb7bf6")}, 10);
+    expectResumableAt(*all, ClusterId{text("377d661de076")}, 6);
+    expectActivity(*all, 13);
+}
+
+TEST_F(Release04b68de4, PlansKeepTheirHashesAndTheirTexts)
+{
+    expectPlan("plan.yaml", "0f399851ce582ade6acbb2cad6a8a6cfa2f2145a05e8af1e9b56261835879436");
+    expectPlan("home/etcd-plan.yaml",
+               "1126c0ae2c24facf059e6512e0ff221fe7f1f6385efcff204476bedf672f51bb");
+}
+
+TEST_F(Release04b68de4, DefinitionsOfTheUserLoadWithTheirProcedures)
+{
+    const QByteArray listed = ctl(text("system list --json")).output;
+    for (const auto& [system, procedures] :
+         {std::pair{"galera", "galera-cold-start, galera-upgrade"}, {"redis", "redis-upgrade"}}) {
+        EXPECT_TRUE(listed.contains(QByteArray(R"("id":")") + system + '"')) << system;
+        const test::ProgramOutcome checked = ctl(text("system check home/systems/") + text(system));
+        EXPECT_EQ(checked.exitCode, 0) << checked.errors.toStdString();
+        EXPECT_TRUE(checked.output.contains(procedures)) << checked.output.toStdString();
+    }
 }
 
 } // namespace
