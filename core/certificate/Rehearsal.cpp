@@ -55,7 +55,7 @@ bool addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehea
         out.places.push_back({place, outlook, text});
     };
     if (!place.place.host.isEmpty() && !covers(out.chain.front(), place.place.host)) {
-        say(Outlook::Bad, Text::tr("Name not covered"));
+        out.places.push_back({place, Outlook::Bad, Text::tr("Name not covered"), true});
         return false;
     }
     if (place.chain.empty()) {
@@ -246,7 +246,8 @@ void checkSharing(const RehearsalInput& input, Rehearsal& out)
                 other.place.host.isEmpty() || covers(out.chain.front(), other.place.host);
             out.places.push_back(
                 {other, isCovered ? Outlook::Doubtful : Outlook::Bad,
-                 isCovered ? Text::tr("Install there manually") : Text::tr("Name not covered")});
+                 isCovered ? Text::tr("Install there manually") : Text::tr("Name not covered"),
+                 !isCovered});
             out.warnings.append(
                 Text::tr(
                     "%1 also serves the current certificate. Install the new one there manually")

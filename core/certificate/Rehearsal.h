@@ -32,6 +32,8 @@ struct Forecast {
     BoardRow now{}; ///< what it serves at present
     Outlook outlook = Outlook::Good;
     Text text{}; ///< "Trusted by system CAs"
+    bool lacksName =
+        false; ///< the candidate does not cover the host; otherwise Bad means untrusted
     bool operator==(const Forecast&) const = default;
 };
 

@@ -46,12 +46,12 @@ bool isGivenUp(const PeerWords& words)
 }
 
 /// The first problem that the node itself reports.
-Text troubleOf(const NodeSelf& self)
+std::optional<Condition> troubleOf(const NodeSelf& self)
 {
     const auto found = std::ranges::find_if(self.conditions, [](const Condition& condition) {
         return condition.severity != Severity::Info && !condition.text.isEmpty();
     });
-    return found == self.conditions.end() ? Text() : found->text;
+    return found == self.conditions.end() ? std::nullopt : std::optional(*found);
 }
 
 /// The details appear only in the node's own verdict, not when it is listed with others.
@@ -59,6 +59,7 @@ struct Said {
     Predicate predicate{};
     Text detail{};
     Text peers{}; ///< a clause on what its peers see
+    std::optional<Condition> cited{};
 };
 
 Said tellOwnWord(const Evidence& evidence, const Observation& answer, VoterReason reason)
@@ -73,10 +74,13 @@ Said tellOwnWord(const Evidence& evidence, const Observation& answer, VoterReaso
                  QT_TRANSLATE_NOOP("Text", "%1 respond but have no contact with a majority")}};
     }
     if (reason != VoterReason::IsolatedFromPeers) {
+        const auto trouble = self.state == NodeState::NotReady ? troubleOf(self) : std::nullopt;
         return {predicateOf(self.state, self.state == NodeState::Unrecognised
                                             ? self.stateText.english()
                                             : QString()),
-                self.state == NodeState::NotReady ? troubleOf(self) : Text()};
+                trouble ? trouble->text : Text(),
+                {},
+                trouble};
     }
     if (wordsAbout(evidence, answer.node).mostSayDown()) {
         return {
@@ -187,6 +191,7 @@ Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judge
     const Text detailed =
         said.detail.isEmpty() ? state : Text::layout("%1 (%2)").arg(state, said.detail);
     verdict.text = Text::join({detailed, said.peers}, "; ");
+    verdict.cited = said.cited;
     out.predicate = said.predicate;
     out.mayServeElsewhere = judgement.mayServeElsewhere;
     return out;

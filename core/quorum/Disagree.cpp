@@ -14,7 +14,8 @@ void unlisted(const Evidence& evidence, const NodeId& member, List& list)
 {
     list.push_back({DisagreementKind::Membership, Severity::Warning,
                     Text::tr("%1 is a cluster member but is not in the cluster file")
-                        .arg(evidence.nameOf(member))});
+                        .arg(evidence.nameOf(member)),
+                    member, DisagreementCase::NotInClusterFile});
 }
 
 void membership(const Evidence& evidence, List& list)
@@ -29,7 +30,8 @@ void membership(const Evidence& evidence, List& list)
             list.push_back(
                 {DisagreementKind::StaleMember, Severity::Warning,
                  Text::tr("%1 reports itself as a member, but the other nodes do not list it")
-                     .arg(evidence.nameOf(answer->node))});
+                     .arg(evidence.nameOf(answer->node)),
+                 answer->node});
         }
     }
     if (!evidence.membersKnown) {
@@ -150,7 +152,7 @@ void learners(const Evidence& evidence, List& list)
         if (role == Role::Learner) {
             list.push_back(
                 {DisagreementKind::Learner, Severity::Info,
-                 Text::tr("%1 is a learner and does not vote yet").arg(evidence.nameOf(id))});
+                 Text::tr("%1 is a learner and does not vote yet").arg(evidence.nameOf(id)), id});
         }
     }
 }

@@ -4,6 +4,7 @@
 #include "core/base/Text.h"
 #include "core/domain/ClusterSnapshot.h"
 
+#include <cstdint>
 #include <vector>
 
 namespace quorate::quorum {
@@ -38,6 +39,7 @@ struct VoterVerdict {
     VoterReason reason = VoterReason::NeverSeen;
     Text text{}; ///< one sentence without a full stop: "node-2 is restarting"
     std::optional<TimePoint> graceEndsAt{};
+    std::optional<Condition> cited{}; ///< the node's condition that `text` gives as the reason
     bool operator==(const VoterVerdict&) const = default;
 };
 
@@ -59,10 +61,15 @@ enum class DisagreementKind {
 };
 QString toString(DisagreementKind kind); ///< "membership", "mixed-versions"
 
+/// The cases of a kind that are told apart for display.
+enum class DisagreementCase : std::uint8_t { General, NotInClusterFile };
+
 struct Disagreement {
     DisagreementKind kind = DisagreementKind::Membership;
     Severity severity = Severity::Warning;
     Text text{};
+    NodeId node{}; ///< set for StaleMember, Learner and NotInClusterFile
+    DisagreementCase which = DisagreementCase::General;
     bool operator==(const Disagreement&) const = default;
 };
 

@@ -66,34 +66,26 @@ std::vector<Disagreement> shownDisagreements(const ClusterSnapshot& snapshot,
             each.text =
                 Text::tr("The cluster has %1 voters, and an even number adds no fault tolerance")
                     .arg(assessment.voters);
-        }
-    }
-    for (const NodeRecord& node : snapshot.nodes) {
-        if (!node.last || node.last->self.voter || node.last->self.learner) {
-            continue;
-        }
-        const Text claim =
-            Text::tr("%1 reports itself as a member, but the other nodes do not list it")
-                .arg(node.name);
-        for (Disagreement& each : shown) {
-            if (each.kind == DisagreementKind::StaleMember && each.text == claim) {
+        } else if (each.kind == DisagreementKind::StaleMember) {
+            const NodeRecord* node = snapshot.node(each.node);
+            if (node != nullptr && node->last && !node->last->self.voter
+                && !node->last->self.learner) {
                 each.text = Text::tr("%1 is not a cluster member and does not count towards quorum")
-                                .arg(node.name);
+                                .arg(node->name.isEmpty() ? node->id.value : node->name);
             }
         }
     }
     for (const Learner& learner : learnersOf(snapshot, assessment)) {
         // A node is added to the cluster file once it votes.
-        const Text unlisted =
-            Text::tr("%1 is a cluster member but is not in the cluster file").arg(learner.name);
-        std::erase_if(shown,
-                      [&unlisted](const Disagreement& each) { return each.text == unlisted; });
-        const auto joining = std::ranges::find(
-            shown, Text::tr("%1 is a learner and does not vote yet").arg(learner.name),
-            &Disagreement::text);
-        if (learner.isDown && joining != shown.end()) {
-            joining->severity = Severity::Error;
-            joining->text = Text::sentences({failedJoinText(learner), failedJoinRemedy()});
+        std::erase_if(shown, [&learner](const Disagreement& each) {
+            return each.node == learner.id && each.which == DisagreementCase::NotInClusterFile;
+        });
+        for (Disagreement& each : shown) {
+            if (learner.isDown && each.node == learner.id
+                && each.kind == DisagreementKind::Learner) {
+                each.severity = Severity::Error;
+                each.text = Text::sentences({failedJoinText(learner), failedJoinRemedy()});
+            }
         }
     }
     return shown;

@@ -5,6 +5,11 @@
 #include "core/store/Sql.h"
 
 #include <QCryptographicHash>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+#include <array>
 
 namespace quorate::store {
 namespace {
@@ -30,15 +35,39 @@ QByteArray hashOf(const ActivityEntry& entry, const QByteArray& previous)
     return hash.result();
 }
 
+/// In the order of StepOutcome.
+constexpr std::array kOutcomeCodes{"other", "sent", "done", "refused", "stopped", "failed"};
+
+QString markedSource(const Text& text, const StepMark& step)
+{
+    QJsonObject source = text.toJson().toObject();
+    source[u"step"] = step.key;
+    source[u"outcome"] = QLatin1String(kOutcomeCodes.at(std::size_t(step.outcome)));
+    return QString::fromUtf8(QJsonDocument(source).toJson(QJsonDocument::Compact));
+}
+
+std::optional<StepMark> markIn(const QJsonObject& source)
+{
+    const QString code = source[u"outcome"].toString();
+    const auto found = std::ranges::find_if(
+        kOutcomeCodes, [&code](const char* each) { return code == QLatin1String(each); });
+    if (found == kOutcomeCodes.end()) {
+        return std::nullopt;
+    }
+    return StepMark{source[u"step"].toString(), StepOutcome(found - kOutcomeCodes.begin())};
+}
+
 ActivityEntry entryOf(const QSqlQuery& query)
 {
+    const QJsonObject source = QJsonDocument::fromJson(query.value(7).toByteArray()).object();
     ActivityEntry entry{.sequence = query.value(0).toLongLong(),
                         .at = detail::toTime(query.value(1)),
                         .actor = query.value(2).toString(),
                         .cluster = std::nullopt,
                         .kind = query.value(4).toString(),
-                        .text = detail::toText(query.value(7), query.value(5)),
-                        .hash = query.value(6).toByteArray()};
+                        .text = Text::fromJson(source, query.value(5).toString()),
+                        .hash = query.value(6).toByteArray(),
+                        .step = markIn(source)};
     if (!query.value(3).isNull()) {
         entry.cluster = ClusterId{query.value(3).toString()};
     }
@@ -48,7 +77,8 @@ ActivityEntry entryOf(const QSqlQuery& query)
 } // namespace
 
 Result<void> Activity::addActivity(const QString& actor, const std::optional<ClusterId>& cluster,
-                                   const QString& kind, const Text& text)
+                                   const QString& kind, const Text& text,
+                                   const std::optional<StepMark>& step)
 {
     qCInfo(log::change).noquote() << QStringLiteral("[%1 by %2%3] %4")
                                          .arg(kind, actor,
@@ -82,7 +112,7 @@ Result<void> Activity::addActivity(const QString& actor, const std::optional<Clu
             QStringLiteral("INSERT INTO activity (sequence, at, actor, cluster, kind, text, hash, "
                            "text_source) VALUES (?, ?, ?, ?, ?, ?, ?, ?)"),
             {entry.sequence, detail::toNumber(entry.at), actor, clusterValue, kind, text.english(),
-             hashOf(entry, previous), detail::sourceOf(text)});
+             hashOf(entry, previous), step ? markedSource(text, *step) : detail::sourceOf(text)});
     });
 }
 

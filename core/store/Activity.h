@@ -4,16 +4,29 @@
 #include "core/base/Ids.h"
 #include "core/store/Database.h"
 
+#include <cstdint>
+
 namespace quorate::store {
+
+enum class StepOutcome : std::uint8_t { Other, Sent, Done, Refused, Stopped, Failed };
+
+/// Which step of a change an entry is about, and what it says. For display only: the hash chain
+/// does not cover it.
+struct StepMark {
+    QString key{}; ///< the step's idempotency key
+    StepOutcome outcome = StepOutcome::Other;
+    bool operator==(const StepMark&) const = default;
+};
 
 struct ActivityEntry {
     qint64 sequence = 0;
     TimePoint at{};
     QString actor{};
     std::optional<ClusterId> cluster{};
-    QString kind{};    ///< "act", "run", "trust", "connect", "setting"
-    Text text{};       ///< one sentence, no secrets
-    QByteArray hash{}; ///< links the hash chain
+    QString kind{};                 ///< "act", "run", "trust", "connect", "setting"
+    Text text{};                    ///< one sentence, no secrets
+    QByteArray hash{};              ///< links the hash chain
+    std::optional<StepMark> step{}; ///< stored with the source of `text`
     bool operator==(const ActivityEntry&) const = default;
 };
 
@@ -35,7 +48,8 @@ public:
 
     [[nodiscard]] Result<void> addActivity(const QString& actor,
                                            const std::optional<ClusterId>& cluster,
-                                           const QString& kind, const Text& text);
+                                           const QString& kind, const Text& text,
+                                           const std::optional<StepMark>& step = {});
     [[nodiscard]] Result<std::vector<ActivityEntry>> activity(int countMax); ///< newest first
     [[nodiscard]] Result<void> verifyActivity();
 

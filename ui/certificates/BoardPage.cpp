@@ -5,6 +5,7 @@
 #include "core/service/certificate/ExchangeService.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "ui/certificates/Intake.h"
+#include "ui/cluster/ActiveExchange.h"
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
@@ -66,7 +67,7 @@ QString workText(const UiContext& context, const QString& only)
     QString text;
     for (const ClusterId& id : context.clusters.clusters()) {
         const auto* cluster = context.clusters.service(id);
-        const auto* work = context.exchanges != nullptr ? context.exchanges->active(id) : nullptr;
+        const auto* work = activeExchange(context, id);
         if (cluster != nullptr && work != nullptr && (only.isEmpty() || only == id.value)) {
             text +=
                 (work->isRestore ? BoardPage::tr("A certificate rollback is in progress on %1.")

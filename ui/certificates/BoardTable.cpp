@@ -33,8 +33,8 @@ QString remark(const BoardLine& line)
     if (row.error) {
         return row.error->message.translated();
     }
-    if (!line.lastSeen.isEmpty()) {
-        return line.lastSeen;
+    if (const certificate::Problem* mark = lastKnownOf(row)) {
+        return Text::sentences({mark->text, mark->cure}).translated();
     }
     if (!row.endsFirst.isEmpty() && row.urgency != Urgency::Fine) {
         return QObject::tr("The CA %1 expires first").arg(row.endsFirst);
@@ -47,7 +47,7 @@ QString remark(const BoardLine& line)
 
 Tone remarkTone(const BoardLine& line)
 {
-    return line.row.error || !line.lastSeen.isEmpty() ? Tone::Unknown : Tone::Plain;
+    return line.row.error || lastKnownOf(line.row) != nullptr ? Tone::Unknown : Tone::Plain;
 }
 
 QString untrustedText(const BoardRow& row)
@@ -76,14 +76,14 @@ QString statusText(const BoardLine& line)
 
 QString markedStatusText(const BoardLine& line)
 {
-    return line.lastSeen.isEmpty() || line.status == RowStatus::Unchecked
+    return lastKnownOf(line.row) == nullptr || line.status == RowStatus::Unchecked
                ? statusText(line)
                : QObject::tr("%1 (last known)").arg(statusText(line));
 }
 
 Tone daysTone(const BoardLine& line)
 {
-    return !line.lastSeen.isEmpty() && line.row.urgency == Urgency::Fine
+    return lastKnownOf(line.row) != nullptr && line.row.urgency == Urgency::Fine
                ? Tone::Unknown
                : endTone(line.row.urgency, line.isClose);
 }
@@ -168,9 +168,6 @@ std::vector<BoardLine> boardLines(const service::Board& board, TimePoint now)
         lines.push_back({row, row.chain.empty() ? 0 : certificate::daysUntil(row.endsAt, now),
                          statusOf(row, now), isCloseToExpiry(row, now)});
         lines.back().row.urgency = urgencyOf(row, now);
-        if (const certificate::Problem* mark = lastKnownOf(row)) {
-            lines.back().lastSeen = Text::sentences({mark->text, mark->cure}).translated();
-        }
     }
     return lines;
 }

@@ -13,7 +13,6 @@ struct BoardLine {
     int days = 0; ///< until the earliest expiry in its chain
     certificate::RowStatus status = certificate::RowStatus::Unchecked;
     bool isClose = false; ///< too little time is left for a slow CA
-    QString lastSeen{};   ///< when it was seen and why not since; empty if the row is current
     bool operator==(const BoardLine&) const = default;
 };
 using BoardTableModel = SnapshotTableModel<BoardLine>;

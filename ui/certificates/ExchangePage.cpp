@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/ExchangePage.h"
 
-#include "core/net/TrustStore.h"
 #include "core/service/certificate/ByHand.h"
-#include "core/service/cluster/Environments.h"
 #include "ui/certificates/BoardTable.h"
+#include "ui/certificates/ExchangeFacts.h"
 #include "ui/certificates/Intake.h"
 #include "ui/certificates/RequestList.h"
 #include "ui/common/Format.h"
@@ -31,90 +30,8 @@
 namespace quorate::ui {
 namespace {
 
-KeyValueItem chainItem(const certificate::Rehearsal& rehearsal)
-{
-    const QString key = ExchangePage::tr("Chain");
-    if (std::ranges::count(rehearsal.problems, QStringLiteral("missing-intermediate"),
-                           &certificate::Problem::code)
-        > 0) {
-        return {
-            key,
-            ExchangePage::tr("The intermediate or root certificate %1 is missing. Add its file.")
-                .arg(rehearsal.chain.back().issuerName),
-            TextStyle::Body, Tone::Bad, Glyph::Cross};
-    }
-    return {key, rehearsal.chain.size() == 1
-                     ? ExchangePage::tr("No intermediates")
-                     : Text::tr("%n intermediates", "%n intermediate", rehearsal.chain.size() - 1)
-                           .translated()};
-}
-
 using Phase = ExchangeController::Phase;
-using certificate::NameCheck;
 using certificate::Rehearsal;
-
-std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
-{
-    if (rehearsal.chain.empty()) {
-        return {};
-    }
-    const certificate::Certificate& own = rehearsal.chain.front();
-    const auto day = [](TimePoint time) { return toIso(time).left(10); };
-    const int days = certificate::daysUntil(own.notAfter, own.notBefore);
-    const bool hasKey = !rehearsal.key.isEmpty();
-    const bool isWrongKey = std::ranges::count(rehearsal.problems, QStringLiteral("key-mismatch"),
-                                               &certificate::Problem::code)
-                            > 0;
-    std::vector<KeyValueItem> facts{
-        {ExchangePage::tr("Name"), own.name, TextStyle::Strong},
-        {ExchangePage::tr("Issued by"), own.issuerName},
-        {ExchangePage::tr("Valid"), Text::tr("%1 to %2 (%n days)", "%1 to %2 (%n day)", days)
-                                        .arg(day(own.notBefore), day(own.notAfter))
-                                        .translated()},
-        {ExchangePage::tr("Key"),
-         hasKey       ? ExchangePage::tr("%1, matches").arg(rehearsal.key)
-         : isWrongKey ? ExchangePage::tr("Does not match")
-                      : ExchangePage::tr("Missing"),
-         TextStyle::Body, hasKey ? Tone::Plain : Tone::Bad, hasKey ? Glyph::Check : Glyph::Cross},
-        chainItem(rehearsal),
-        {ExchangePage::tr("SHA-256"),
-         net::fingerprintText(own.sha256).left(11) + QStringLiteral("…")
-             + net::fingerprintText(own.sha256).right(5),
-         TextStyle::Fixed}};
-    if (!own.names.isEmpty() && !std::ranges::all_of(rehearsal.names, &NameCheck::isCovered)) {
-        facts.insert(facts.begin() + 1,
-                     {ExchangePage::tr("Covers"), own.names.join(QStringLiteral(", "))});
-    }
-    return facts;
-}
-
-std::vector<KeyValueItem> namesOf(const Rehearsal& rehearsal)
-{
-    std::vector<KeyValueItem> items;
-    for (const NameCheck& check : rehearsal.names) {
-        const bool isBad = !check.isCovered && check.needed.isRequired;
-        items.push_back({check.needed.name,
-                         check.isCovered ? check.isCommonName ? ExchangePage::tr("CN, SAN")
-                                                              : ExchangePage::tr("SAN")
-                                         : ExchangePage::tr("Missing"),
-                         TextStyle::Body,
-                         check.isGood() ? Tone::Ok
-                         : isBad        ? Tone::Bad
-                                        : Tone::Warn,
-                         check.isGood() ? Glyph::Check
-                         : isBad        ? Glyph::Cross
-                                        : Glyph::Triangle});
-    }
-    return items;
-}
-QStringList risksOf(const TextList& warnings)
-{
-    QStringList risks;
-    for (const Text& warning : warnings) {
-        risks.append(wrappable(Text::sentences({warning}).translated()));
-    }
-    return risks;
-}
 
 /// Starts a new line before each fingerprint, so that it fits on one.
 QString withWholeFingerprints(QString text)
@@ -122,36 +39,6 @@ QString withWholeFingerprints(QString text)
     static const QRegularExpression print(
         QStringLiteral(" ((?:SHA-256 )?(?:[0-9A-F]{2}:){31}[0-9A-F]{2})"));
     return text.replace(print, QStringLiteral("\n\\1"));
-}
-
-/// The certificate that is about to be installed. Null if only its fingerprint is known.
-DialogTable tableOf(const certificate::Certificate* one, const QByteArray& sha256)
-{
-    DialogTable table;
-    if (one != nullptr) {
-        table.rows = {{ExchangePage::tr("Name"), one->name},
-                      {ExchangePage::tr("Issued by"),
-                       one->isSelfIssued ? ExchangePage::tr("Self-signed") : one->issuerName},
-                      {ExchangePage::tr("Expires"), toIso(one->notAfter).left(10)}};
-    }
-    table.rows.push_back({ExchangePage::tr("SHA-256"), wrappable(net::fingerprintText(sha256))});
-    return table;
-}
-
-Text restoreQuestion(const service::RestorePreview& target)
-{
-    const auto& one = target.certificate;
-    const Text facts = !one ? Text::tr("details unknown")
-                       : one->isSelfIssued
-                           ? Text::tr("self-signed, expires %1").arg(toIso(one->notAfter).left(10))
-                           : Text::tr("issued by %1, expires %2")
-                                 .arg(one->issuerName, toIso(one->notAfter).left(10));
-    return (target.endpoints == 0
-                ? Text::tr("Restore the previous certificate (%1)?")
-                : Text::tr("Restore the previous certificate (%1) on all %n endpoints?",
-                           "Restore the previous certificate (%1) on %n endpoint?",
-                           target.endpoints))
-        .arg(facts);
 }
 
 } // namespace
@@ -423,57 +310,21 @@ void ExchangePage::confirmApply()
         m_controller.apply();
         return;
     }
-    const certificate::Certificate& next = preview.rehearsal.chain.front();
-    const certificate::Summary summary = summarize(preview.rehearsal);
-    const bool isNameMissing =
-        std::ranges::count(forecastLines(preview.rehearsal, m_context.clock.now()), Tone::Bad,
-                           &ExchangeLine::tone)
-        > 0;
-    BoardSummary verdict =
-        isNameMissing || !summary.isComplete() ? summaryOf(summary) : BoardSummary{};
-    if (!isNameMissing && verdict.tone == Tone::Bad) { // an untrusted root is only a warning
-        verdict.tone = Tone::Warn;
-    }
-    const auto places = preview.pair.sites.size();
-    Confirmation question{
-        .title = tr("Replace the certificate of %1").arg(m_clusterName),
-        .action = tr("Install certificate"),
-        .quorumSentence = verdict.text,
-        .quorumTone = verdict.tone,
-        .consequence =
-            (places == 0
-                 ? Text::tr("The following certificate will be installed.")
-                 : Text::tr("The following certificate will be installed on %n endpoints.",
-                            "The following certificate will be installed on %n endpoint.", places))
-                .translated(),
-        .whatIsSent = translated(preview.differences).join(QLatin1Char('\n')),
-        .typedName = service::countsAsProduction(m_environment) ? m_clusterName : QString(),
-        .risks = risksOf(preview.rehearsal.warnings),
-        .table = tableOf(&next, next.sha256)};
-    if (!preview.pair.usedBy.isEmpty()) {
-        question.table.rows.push_back(
-            {tr("Used by"), preview.pair.usedBy.join(QStringLiteral(", "))});
-    }
-    m_context.dialogs.confirm(question, [this](bool yes) {
-        if (yes) {
-            m_controller.apply();
-        }
-    });
+    m_context.dialogs.confirm(applyConfirmation(preview, m_clusterName, m_environment),
+                              [this](bool yes) {
+                                  if (yes) {
+                                      m_controller.apply();
+                                  }
+                              });
 }
 
 void ExchangePage::confirmRestore(const service::RestorePreview& target)
 {
-    m_context.dialogs.confirm(
-        {.title = tr("Roll back the certificate of %1").arg(m_clusterName),
-         .action = tr("Restore previous certificate"),
-         .consequence = restoreQuestion(target).translated(),
-         .risks = risksOf(target.warnings),
-         .table = tableOf(target.certificate ? &*target.certificate : nullptr, target.sha256)},
-        [this, target](bool yes) {
-            if (yes) {
-                m_controller.goBack(target);
-            }
-        });
+    m_context.dialogs.confirm(restoreConfirmation(target, m_clusterName), [this, target](bool yes) {
+        if (yes) {
+            m_controller.goBack(target);
+        }
+    });
 }
 
 void ExchangePage::saveReport()

@@ -33,10 +33,7 @@ std::vector<ExchangeLine> forecastLines(const certificate::Rehearsal& rehearsal,
         ExchangeLine line = lineOf(forecast.now, now);
         line.text = forecast.text.translated();
         // An untrusted root does not block the replacement.
-        const QString& host = forecast.now.place.host;
-        const bool isOnlyRoot =
-            forecast.outlook == Outlook::Bad && !rehearsal.chain.empty()
-            && (host.isEmpty() || certificate::covers(rehearsal.chain.front(), host));
+        const bool isOnlyRoot = forecast.outlook == Outlook::Bad && !forecast.lacksName;
         switch (isOnlyRoot ? Outlook::Doubtful : forecast.outlook) {
         case Outlook::Good:
             line.glyph = Glyph::Check;

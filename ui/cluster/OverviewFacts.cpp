@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewFacts.h"
 
-#include "core/service/change/ChangeErrors.h"
+#include "core/service/change/StepEntries.h"
 #include "core/service/cluster/ConfirmedVoters.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/common/Format.h"
@@ -95,8 +95,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
         }
         const quorum::VoterVerdict* verdict = status.assessment.verdictOf(record.id);
         for (const Condition& condition : record.last->self.conditions) {
-            if (verdict != nullptr && verdict->state != quorum::VoterState::Ready
-                && verdict->text.english().contains(condition.text.english())) {
+            if (verdict != nullptr && verdict->cited == condition) {
                 continue; // listed above, as the reason
             }
             const StateMark mark = condition.severity == Severity::Error
@@ -374,17 +373,17 @@ std::vector<EventItem> eventsOf(const std::vector<store::ActivityEntry>& entries
                                 const ClusterId& cluster, TimePoint now)
 {
     std::vector<std::pair<TimePoint, EventItem>> events;
-    const Text* later = nullptr;
+    const store::ActivityEntry* later = nullptr;
     for (const auto& entry : entries) {
         if (entry.cluster != cluster || events.size() == kEventsMax) {
             continue;
         }
-        if (later == nullptr || !service::isSupersededBy(entry.text, *later)) {
+        if (later == nullptr || !service::isSupersededBy(entry, *later)) {
             events.push_back(
                 {entry.at,
                  {sensibleTimeText(entry.at, now), entry.text.translated(), Tone::Plain}});
         }
-        later = &entry.text;
+        later = &entry;
     }
     for (const auto& outage : outages) {
         if (outage.cluster == cluster) {

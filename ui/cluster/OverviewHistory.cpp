@@ -35,10 +35,19 @@ Millis spanOf(const service::ClusterStatus& status, size_t index, TimePoint now)
     return std::max(Millis(0), until - status.history[index].at);
 }
 
+int mostVoters(const service::ClusterStatus& status)
+{
+    int most = std::max(1, status.assessment.voters);
+    for (const auto& point : status.history) {
+        most = std::max(most, point.voters);
+    }
+    return most;
+}
+
 /// Explains the dips of the chart in which the cluster was smaller, but not degraded.
 Text smallerText(const service::ClusterStatus& status, TimePoint now)
 {
-    const int most = historyOf(status, now).voters;
+    const int most = mostVoters(status);
     Millis smaller{0};
     for (size_t index = 0; index < status.history.size(); ++index) {
         const auto& point = status.history[index];
@@ -136,11 +145,10 @@ StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
     data.start = std::clamp<TimePoint>(first, data.end - kHistorySpan, data.end - kHistorySpanMin);
     data.majority = status.assessment.majority;
     data.countsVoters = countsVoters(status.identity.rules);
-    data.voters = std::max(1, status.assessment.voters);
+    data.voters = mostVoters(status);
     for (const auto& point : status.history) {
         data.observed.push_back(
             {std::max(point.at, data.start), isKnown(point) ? point.ready : kNotKnown});
-        data.voters = std::max(data.voters, point.voters);
     }
     return data;
 }

@@ -6,6 +6,7 @@
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/certificate/ExchangeService.h"
 #include "core/service/change/ProductChanges.h"
+#include "ui/cluster/ActiveExchange.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
 #include "ui/common/Format.h"
@@ -286,9 +287,7 @@ void OverviewPane::refreshWork()
     if (const auto& change = cluster()->activeChange()) {
         addChange(items, *change);
     }
-    if (const auto* exchange = m_context.exchanges != nullptr
-                                   ? m_context.exchanges->active(status->identity.id)
-                                   : nullptr) {
+    if (const auto* exchange = activeExchange(m_context, status->identity.id)) {
         addExchange(items, *exchange);
     }
     if (items.empty() && status->lease) { // for example, quoratectl is making a change

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomePage.h"
 
-#include "core/service/certificate/ExchangeService.h"
+#include "ui/cluster/ActiveExchange.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
@@ -134,8 +134,7 @@ void HomePage::refresh()
         if (const auto* service = m_context.clusters.service(id)) {
             ClusterRow& row =
                 rows.emplace_back(clusterRow(m_context.clusters, *service, m_context.runs, now));
-            if (const auto* exchange =
-                    m_context.exchanges != nullptr ? m_context.exchanges->active(id) : nullptr) {
+            if (const auto* exchange = activeExchange(m_context, id)) {
                 row.work = dotted({row.work, exchange->title().translated()});
             }
             row.certificates = certificatesEnd(*board, id, now);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/PropertyDialog.h"
 
-#include "core/service/change/ProductChanges.h"
+#include "core/service/change/ServiceChanges.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/dialog/Dialogs.h"

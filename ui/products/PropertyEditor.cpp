@@ -2,7 +2,7 @@
 #include "ui/products/PropertyEditor.h"
 
 #include "core/platform/feature/Properties.h"
-#include "core/service/change/ProductChanges.h"
+#include "core/service/change/ServiceChanges.h"
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/ServiceTables.h"
 
+#include "core/service/change/StepEntries.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -88,28 +89,27 @@ std::vector<WorkloadRow> workloadRows(const Inventory& inventory, bool isStale)
     return rows;
 }
 
-ClusterEvent operatorEvent(TimePoint at, const QString& actor, const Text& text)
+ClusterEvent operatorEvent(const store::ActivityEntry& entry)
 {
-    const QString note = text.english();
-    const auto says = [&note](const Text& outcome) {
-        return note.contains(outcome.arg(QString(), QString()).english());
+    const auto event = [&entry](const QString& reason, bool isWarning) {
+        ClusterEvent made{.lastAt = entry.at,
+                          .warning = isWarning,
+                          .object = entry.actor,
+                          .message = entry.text.translated()};
+        made.reason = reason;
+        return made;
     };
-    ClusterEvent event{
-        .lastAt = at, .warning = true, .object = actor, .message = text.translated()};
-    if (says(Text::tr("%1: failed: %2"))) {
-        event.reason = QObject::tr("Action failed");
-    } else if (says(Text::tr("%1: refused, nothing was sent: %2"))) {
-        event.reason = QObject::tr("Action refused");
-    } else if (says(Text::tr("%1: stopped: %2"))) {
-        event.reason = QObject::tr("Action stopped");
-    } else {
-        event.warning = false;
-        event.reason = note.endsWith(Text::tr("%1: done").arg(QString()).english())
-                           ? QObject::tr("Action completed")
-                           : QObject::tr("Operator action");
+    switch (service::outcomeOf(entry)) {
+    case store::StepOutcome::Failed: return event(QObject::tr("Action failed"), true);
+    case store::StepOutcome::Refused: return event(QObject::tr("Action refused"), true);
+    case store::StepOutcome::Stopped: return event(QObject::tr("Action stopped"), true);
+    case store::StepOutcome::Done: return event(QObject::tr("Action completed"), false);
+    case store::StepOutcome::Sent:
+    case store::StepOutcome::Other: break;
     }
-    return event;
+    return event(QObject::tr("Operator action"), false);
 }
+
 std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly)
 {
     std::vector<EventRow> rows;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/domain/Inventory.h"
+#include "core/store/Activity.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
 namespace quorate::ui {
@@ -25,7 +26,7 @@ struct EventRow {
 [[nodiscard]] std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly);
 /// An entry of the activity log as an event. The outcome is its reason, since a long message is
 /// cut.
-[[nodiscard]] ClusterEvent operatorEvent(TimePoint at, const QString& actor, const Text& text);
+[[nodiscard]] ClusterEvent operatorEvent(const store::ActivityEntry& entry);
 
 using WorkloadTableModel = SnapshotTableModel<WorkloadRow>;
 using EventTableModel = SnapshotTableModel<EventRow>;

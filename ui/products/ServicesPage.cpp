@@ -8,7 +8,8 @@
 #include "core/platform/feature/Workloads.h"
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/change/ChangeErrors.h"
-#include "core/service/change/ProductChanges.h"
+#include "core/service/change/ServiceChanges.h"
+#include "core/service/change/StepEntries.h"
 #include "core/service/cluster/StatusWords.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/cluster/StateWords.h"
@@ -233,12 +234,14 @@ void ServicesPage::onRead()
 void ServicesPage::showInventory()
 {
     Inventory shown = m_inventory.value().value_or(Inventory{});
-    Text later; // entries come newest first
+    const store::ActivityEntry* later = nullptr; // entries come newest first
     for (const store::ActivityEntry& entry : m_context.activity.entries()) {
         if (cluster() != nullptr && entry.cluster == cluster()->status()->identity.id
-            && m_context.clock.now() - entry.at < kOwnEventsAge
-            && !service::isSupersededBy(entry.text, std::exchange(later, entry.text))) {
-            shown.events.push_back(operatorEvent(entry.at, entry.actor, entry.text));
+            && m_context.clock.now() - entry.at < kOwnEventsAge) {
+            if (later == nullptr || !service::isSupersededBy(entry, *later)) {
+                shown.events.push_back(operatorEvent(entry));
+            }
+            later = &entry;
         }
     }
     m_workloadModel->setRows(workloadRows(shown, m_inventory.error().has_value()));

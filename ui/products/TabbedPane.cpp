@@ -86,11 +86,10 @@ void TabbedPane::tick()
 
 void TabbedPane::onOtherCluster()
 {
-    disconnect(m_followed);
     m_progress->hide();
     if (cluster() != nullptr) {
-        m_followed = connect(cluster(), &service::ClusterService::changeProgressed, this,
-                             &TabbedPane::showProgress);
+        connect(cluster(), &service::ClusterService::changeProgressed, this,
+                &TabbedPane::showProgress);
         if (const auto& change = cluster()->activeChange()) {
             showProgress(*change);
         }

@@ -54,7 +54,6 @@ private:
     QTabBar* m_tabs;
     ProgressRow* m_progress;
     PageStack* m_stack;
-    QMetaObject::Connection m_followed;
 };
 
 } // namespace quorate::ui

@@ -3,7 +3,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/platform/feature/Properties.h"
-#include "core/service/change/ProductChanges.h"
+#include "core/service/change/ServiceChanges.h"
 
 #include <QJsonArray>
 

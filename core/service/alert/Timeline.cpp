@@ -2,46 +2,23 @@
 #include "core/service/alert/Timeline.h"
 
 #include "core/quorum/Standing.h"
+#include "core/service/alert/IncidentStates.h"
 
 #include <algorithm>
 
 namespace quorate::service {
 namespace {
 
-// States that we assign, rather than ones a node reports.
-constexpr QLatin1String kReady("ready");
-constexpr QLatin1String kServing("serving");
-constexpr QLatin1String kDown("down");
-constexpr QLatin1String kCutOff("cut off");
-constexpr QLatin1String kLost("lost");
-constexpr QLatin1String kRuleBroken("rule broken"); ///< like kLost, where voters do not count
-constexpr QLatin1String kSilent("out of reach");
-constexpr QLatin1String kNoVoter("non-voter"); ///< ends the outage of a learner or removed node
-
 /// A brief connection drop is not an incident. Source: docs/limits.md, "late" after 10 s.
 constexpr Millis kDoubtMax = Seconds(10);
 /// A node may go down this long after the act that caused it has ended. Our own choice.
 constexpr Millis kAfterOrder = Seconds(60);
-/// How precisely the last good time is known after a crash. Same interval as the margin history.
-constexpr Millis kKeepInterval = std::chrono::minutes(5);
-
-bool isGood(const QString& state)
-{
-    return state == kReady || state == kServing || state == kNoVoter;
-}
 
 /// True if the state came from the node itself, not from what others say about a silent node.
 bool isAnswer(const QString& state)
 {
-    return state != kDown && state != kCutOff && state != kSilent && state != kNoVoter;
-}
-
-int badness(const QString& state)
-{
-    return state == kLost || state == kRuleBroken || state == kDown ? 3
-           : state == kCutOff                                       ? 2
-           : state == kSilent                                       ? 0
-                                                                    : 1;
+    return state != states::kDown && state != states::kCutOff && state != states::kSilent
+           && state != states::kNoVoter;
 }
 
 /// The responding peers that see the node in this state.
@@ -60,125 +37,7 @@ Text witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState st
 
 Text console() { return Text::tr("this computer"); }
 
-/// `lasts`: the outage is ongoing.
-Text nodeOutageText(const Outage& outage, bool lasts, const QString& duration)
-{
-    const auto say = [&](const Text& ongoing, const Text& over) {
-        return (lasts ? ongoing : over).arg(outage.name, duration);
-    };
-    if (outage.state == kDown) {
-        return say(Text::tr("%1 has been down for %2"), Text::tr("%1 was down for %2"));
-    }
-    if (outage.state == kCutOff) {
-        return say(Text::tr("%1 has been isolated for %2"), Text::tr("%1 was isolated for %2"));
-    }
-    if (outage.state == kSilent) {
-        return say(Text::tr("%1 has been unreachable for %2"),
-                   Text::tr("%1 was unreachable for %2"));
-    }
-    if (outage.state == toString(NodeState::Restarting)) {
-        return say(Text::tr("%1 has been restarting for %2"), Text::tr("%1 was restarting for %2"));
-    }
-    return say(Text::tr("%1 has been in the state \"%3\" for %2"),
-               Text::tr("%1 was in the state \"%3\" for %2"))
-        .arg(storedStateName(outage.state));
-}
-
-/// The node's state is unchanged, but the outage is no longer planned.
-bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
-
-/// Starts, updates or ends the outage.
-void follow(std::optional<Outage>& outage, const store::Incident& incident)
-{
-    if (isGood(incident.to)) {
-        outage.reset();
-        return;
-    }
-    if (!outage) {
-        outage = Outage{.cluster = incident.cluster,
-                        .name = incident.node.isEmpty() ? QString() : incident.name,
-                        .start = incident.at,
-                        .plannedBy = incident.plannedBy};
-    }
-    if (isOverdue(incident)) {
-        outage->plannedBy = {};
-    }
-    outage->state = incident.to;
-    outage->seenBy = incident.seenBy;
-}
-
 } // namespace
-
-std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
-{
-    std::vector<Outage> outages;
-    std::map<std::pair<ClusterId, NodeId>, std::size_t> open;
-    for (const store::Incident& incident : incidents) {
-        const std::pair key{incident.cluster, incident.node};
-        const auto found = open.find(key);
-        if (isGood(incident.to)) {
-            if (found != open.end()) {
-                outages[found->second].end = incident.at;
-                open.erase(found);
-            }
-            continue;
-        }
-        if (found == open.end()) {
-            open[key] = outages.size();
-            const bool watched = incident.at - incident.knownUntil <= 2 * kKeepInterval;
-            outages.push_back({.cluster = incident.cluster,
-                               .name = incident.node.isEmpty() ? QString() : incident.name,
-                               .start = incident.at,
-                               .state = incident.to,
-                               .seenBy = incident.seenBy,
-                               .plannedBy = incident.plannedBy});
-            if (!watched && incident.knownUntil != TimePoint{}) {
-                outages.back().notBefore = incident.knownUntil;
-            }
-        } else if (isOverdue(incident)) {
-            outages[found->second].plannedBy = {};
-        } else if (badness(incident.to) > badness(outages[found->second].state)) {
-            outages[found->second].state = incident.to;
-            outages[found->second].seenBy = incident.seenBy;
-        }
-    }
-    return outages;
-}
-
-Text storedStateName(const QString& state)
-{
-    return state == kDown     ? Text::tr("Down")
-           : state == kCutOff ? Text::tr("Isolated")
-           : state == kSilent ? Text::tr("Unreachable")
-                              : displayName(nodeStateFrom(QString(state).replace(u' ', u'-')));
-}
-
-Text textOf(const Outage& outage, TimePoint now)
-{
-    const QString lasted = toDurationText(outage.end.value_or(now) - outage.start);
-    const bool lasts = !outage.end;
-    Text text;
-    if (outage.state == kLost) {
-        text = (lasts ? Text::tr("The cluster has been without quorum for %1")
-                      : Text::tr("The cluster was without quorum for %1"))
-                   .arg(lasted);
-    } else if (outage.state == kRuleBroken) {
-        text = (lasts ? Text::tr("An availability rule has been broken for %1")
-                      : Text::tr("An availability rule was broken for %1"))
-                   .arg(lasted);
-    } else if (outage.isOfCluster()) {
-        text = (lasts ? Text::tr("All nodes have been unreachable for %1")
-                      : Text::tr("All nodes were unreachable for %1"))
-                   .arg(lasted);
-    } else {
-        text = nodeOutageText(outage, lasts, lasted);
-    }
-    if (!outage.plannedBy.isEmpty()) {
-        return Text::tr("%1 (planned: %2)").arg(text, outage.plannedBy);
-    }
-    const bool isOwnWord = outage.seenBy == outage.name || outage.isOfCluster();
-    return isOwnWord ? text : Text::tr("%1 (reported by %2)").arg(text, outage.seenBy);
-}
 
 Timeline::Timeline(ClusterRegistry& clusters, const RunService& runs, const Clock& clock, Keep keep,
                    QObject* parent)
@@ -199,7 +58,7 @@ Timeline::Timeline(ClusterRegistry& clusters, const RunService& runs, const Cloc
                                               .keptAt = last.at};
     }
     for (const store::Incident& incident : m_incidents) {
-        follow(m_known[{incident.cluster, incident.node}].outage, incident);
+        followOutage(m_known[{incident.cluster, incident.node}].outage, incident);
     }
     connect(&clusters, &ClusterRegistry::statusChanged, this, &Timeline::look);
 }
@@ -250,13 +109,13 @@ void Timeline::seeNonVoters(const ClusterStatus& status)
     std::erase_if(down, std::not_fn(&quorum::Learner::isDown));
     for (const quorum::Learner& each : down) {
         see({id, each.id}, each.name, {},
-            {kDown, witnesses(*status.snapshot, each.id, PeerState::Down)});
+            {states::kDown, witnesses(*status.snapshot, each.id, PeerState::Down)});
     }
     for (const auto& [key, known] : m_known) {
         if (key.first == id && known.outage && !key.second.isEmpty()
             && status.assessment.verdictOf(key.second) == nullptr
             && std::ranges::count(down, key.second, &quorum::Learner::id) == 0) {
-            see(key, QString(known.outage->name), {}, {kNoVoter, console()});
+            see(key, QString(known.outage->name), {}, {states::kNoVoter, console()});
         }
     }
 }
@@ -368,7 +227,7 @@ Text Timeline::plannedBy(const Key& key)
         return {};
     }
     // The order lasts until the node is back, however long that takes.
-    if (now - order->second.at > kAfterOrder && isGood(m_known[key].last.state)) {
+    if (now - order->second.at > kAfterOrder && states::isGood(m_known[key].last.state)) {
         m_orders.erase(order);
         return {};
     }
@@ -379,10 +238,10 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
 {
     const TimePoint now = m_clock.now();
     Known& known = m_known[key];
-    judgeOrder(key, isGood(seen.state));
+    judgeOrder(key, states::isGood(seen.state));
     const bool isNew = known.last.state.isEmpty();
     if (seen.state != known.last.state) {
-        if (seen.state == kSilent && now - known.doubtSince.value_or(now) < kDoubtMax) {
+        if (seen.state == states::kSilent && now - known.doubtSince.value_or(now) < kDoubtMax) {
             known.doubtSince = known.doubtSince.value_or(now);
             return;
         }
@@ -394,16 +253,16 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
                                  .from = known.last.state,
                                  .to = seen.state,
                                  .seenBy = seen.by,
-                                 .plannedBy = isGood(seen.state) ? Text() : plannedBy(key)};
-        follow(known.outage, incident);
-        if (!isNew || !isGood(seen.state)) { // a good initial state is not an incident
+                                 .plannedBy = states::isGood(seen.state) ? Text() : plannedBy(key)};
+        followOutage(known.outage, incident);
+        if (!isNew || !states::isGood(seen.state)) { // a good initial state is not an incident
             record(incident);
             known.keptAt = {};
         }
     }
     known.doubtSince.reset();
     const bool tells = known.last.state != seen.state || known.last.version != version
-                       || now - known.keptAt >= kKeepInterval;
+                       || now - known.keptAt >= states::kKeepInterval;
     known.last = {key.first, key.second, name, seen.state, version, now};
     if (isAnswer(seen.state)) {
         known.answer = known.last;
@@ -426,21 +285,21 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
                               && (record->error->kind == ErrorKind::Unauthorized
                                   || record->error->kind == ErrorKind::Tls);
     switch (verdict.reason) {
-    case VoterReason::SaysReady: return Seen{kReady, verdict.name};
+    case VoterReason::SaysReady: return Seen{states::kReady, verdict.name};
     case VoterReason::SaysNotReady:
         return record != nullptr && record->last
                    ? Seen{toString(record->last->self.state)
                               .replace(QLatin1Char('-'), QLatin1Char(' ')),
                           verdict.name}
-                   : Seen{kDown, verdict.name};
+                   : Seen{states::kDown, verdict.name};
     case VoterReason::PeersSayDown:
-        return Seen{kDown, witnesses(snapshot, verdict.node, PeerState::Down)};
+        return Seen{states::kDown, witnesses(snapshot, verdict.node, PeerState::Down)};
     case VoterReason::PeersSayBusy:
         return Seen{QStringLiteral("restarting"),
                     witnesses(snapshot, verdict.node, PeerState::Busy)};
-    case VoterReason::NoMajority: return Seen{kCutOff, verdict.name};
+    case VoterReason::NoMajority: return Seen{states::kCutOff, verdict.name};
     case VoterReason::IsolatedFromPeers:
-        return Seen{kCutOff, witnesses(snapshot, verdict.node, PeerState::Down)};
+        return Seen{states::kCutOff, witnesses(snapshot, verdict.node, PeerState::Down)};
     case VoterReason::NeverSeen: // since startup; meaningful only after a failed poll
         if (record == nullptr || !record->error) {
             return std::nullopt;
@@ -450,20 +309,21 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
     case VoterReason::CannotReach:
     case VoterReason::Stale: break;
     }
-    return isOurTrouble ? std::nullopt : std::optional(Seen{kSilent, console()});
+    return isOurTrouble ? std::nullopt : std::optional(Seen{states::kSilent, console()});
 }
 
 std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
 {
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
-    case quorum::ClusterState::AtRisk: return Seen{kServing, console()};
+    case quorum::ClusterState::AtRisk: return Seen{states::kServing, console()};
     case quorum::ClusterState::Lost:
-        return Seen{status.assessment.rules.empty() ? kLost : kRuleBroken, console()};
+        return Seen{status.assessment.rules.empty() ? states::kLost : states::kRuleBroken,
+                    console()};
     case quorum::ClusterState::Unknown: break;
     }
     return status.connection == ConnectionState::Disconnected
-               ? std::optional(Seen{kSilent, console()})
+               ? std::optional(Seen{states::kSilent, console()})
                : std::nullopt;
 }
 

@@ -5,7 +5,7 @@
 #include "core/platform/feature/Certificates.h"
 #include "core/platform/feature/Properties.h"
 #include "core/service/certificate/ServerTrust.h"
-#include "core/service/change/ProductChanges.h"
+#include "core/service/change/ServiceChanges.h"
 
 #include <QUrl>
 

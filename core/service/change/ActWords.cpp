@@ -75,6 +75,16 @@ std::optional<quorum::GateRequest> leavingBy(const NodeId& node, const Act& act,
     return request;
 }
 
+quorum::GateRequest withoutProduct(const NodeId& node, Millis expected)
+{
+    quorum::GateRequest request;
+    request.leaving = node;
+    request.expected = expected;
+    request.permanent = expected.count() == 0;
+    request.drainOnly = true; // the node keeps its vote
+    return request;
+}
+
 quorum::GateVerdict judgeAct(const ClusterStatus& status, TimePoint now,
                              const quorum::Policy& policy, const NodeId& node, const Act& act)
 {

@@ -28,6 +28,8 @@ Text byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned)
 /// The gate request for this act; nullopt if it takes no node out. `speed` is the practice
 /// cluster's speed.
 std::optional<quorum::GateRequest> leavingBy(const NodeId& node, const Act& act, double speed);
+/// The gate request for stopping a product on one node; for good if `expected` is 0.
+quorum::GateRequest withoutProduct(const NodeId& node, Millis expected);
 /// Asks the gate about one act on one node, given `status`. Yes for acts that take no node out.
 quorum::GateVerdict judgeAct(const ClusterStatus& status, TimePoint now,
                              const quorum::Policy& policy, const NodeId& node, const Act& act);

@@ -5,7 +5,7 @@
 
 namespace quorate::service {
 
-// Classifies errors for a change (ChangeRun) and words its outcome for the user.
+// Classifies errors for a change (ChangeRun).
 
 bool isNoAnswer(const Error& error);
 bool isByGap(const Error& error);
@@ -23,28 +23,5 @@ bool isHeldByAnother(const Error& error);
 Error cutShortError();
 [[nodiscard]] Error undoneError(); ///< somebody reversed the act before we saw it end
 OperationStatus succeeded(const std::optional<OperationId>& id, const Text& message);
-/// Whether the activity entry `earlier` only says that a step was sent, and `later` is about it
-/// too.
-bool isSupersededBy(const Text& earlier, const Text& later);
-
-/// How far a change got, and the messages for ending at that point.
-struct ChangeWords {
-    const Change& change;
-    const ChangeStep& step;
-    int done = 0; ///< steps before this one
-    bool wasSent = false;
-    bool hasBegun = false;     ///< the node has returned an operation id
-    bool isUnanswered = false; ///< the last request got no definite response
-
-    [[nodiscard]] QString whom() const; ///< empty: the whole cluster
-    /// `ofNode` with the name as its argument, or `ofCluster`.
-    [[nodiscard]] Text about(const Text& ofNode, const Text& ofCluster) const;
-    [[nodiscard]] Error notReceivedError() const;
-    [[nodiscard]] Error stoppedError() const;
-    [[nodiscard]] Error timeoutError(Millis limit) const;
-    [[nodiscard]] Text sendNote() const; ///< for the activity log, before each send
-    [[nodiscard]] Error explained(Error error) const;
-    [[nodiscard]] Text endText(const Error& error) const; ///< for the activity log
-};
 
 } // namespace quorate::service

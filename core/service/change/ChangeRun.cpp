@@ -357,8 +357,8 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
 void ChangeRun::stepDone(const OperationStatus& status)
 {
     m_limit.stop();
-    const Text line = Text::tr("%1: done").arg(step().title);
-    const auto noted = step().logsTitleOnly ? Result<void>() : m_environment.note(line);
+    const auto noted =
+        step().logsTitleOnly ? Result<void>() : m_environment.note(words().doneNote());
     if (!noted) {
         finish(fail(noted.error()));
         return;
@@ -429,7 +429,8 @@ ChangeWords ChangeRun::words() const
             m_progress.done,
             m_sends > 0,
             m_operation.has_value(),
-            m_unanswered.has_value()};
+            m_unanswered.has_value(),
+            m_key.value};
 }
 
 void ChangeRun::finish(Result<OperationStatus> outcome)
@@ -448,7 +449,7 @@ void ChangeRun::finish(Result<OperationStatus> outcome)
         m_progress.error = outcome.error();
         m_progress.message = outcome.error().message;
         static_cast<void>(
-            m_environment.note(words().endText(outcome.error()))); // report the original error
+            m_environment.note(words().endNote(outcome.error()))); // report the original error
         forget();
     }
     m_outcome = std::move(outcome);

@@ -4,6 +4,7 @@
 #include "core/base/Clock.h"
 #include "core/service/change/Change.h"
 #include "core/service/change/ChangeErrors.h"
+#include "core/service/change/ChangeWords.h"
 #include "core/store/OpenAct.h"
 
 #include <QObject>
@@ -24,7 +25,7 @@ struct ChangeEnvironment {
     std::function<Async<std::optional<Error>>(const ChangeStep&)> askGate{};
     std::function<std::optional<Observation>(const NodeId&)> lastObservation{};
     /// Adds an activity entry, which is durable on return.
-    std::function<Result<void>(const Text& text)> note{};
+    std::function<Result<void>(const StepNote&)> note{};
     /// Durably records an open act, for crash recovery.
     std::function<Result<void>(const store::OpenAct&)> keep{};
     std::function<void(const ActTarget&)> forget{};

@@ -363,9 +363,9 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change)
                 return record ? record->last : std::nullopt;
             },
         .note =
-            [this](const Text& text) {
+            [this](const StepNote& line) {
                 return m_context.store.log().addActivity(m_context.actor(), m_link.profile().id,
-                                                         QStringLiteral("act"), text);
+                                                         QStringLiteral("act"), line, line.mark);
             },
         .keep =
             [this](store::OpenAct open) {
@@ -487,7 +487,8 @@ void ClusterActs::settle(const store::OpenAct& open)
         return m_context.store.log().addActivity(
             m_context.actor(), open.cluster, QStringLiteral("act"),
             Text::tr("%1: done (confirmed after an interruption)")
-                .arg(titleOf(nameOf(open.node), open.act)));
+                .arg(titleOf(nameOf(open.node), open.act)),
+            store::StepMark{.key = open.key});
     });
     if (!done) {
         qWarning("%s", qUtf8Printable(describe(done.error()).english()));

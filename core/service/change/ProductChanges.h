@@ -2,7 +2,6 @@
 #pragma once
 
 #include "core/product/Parity.h"
-#include "core/product/Properties.h"
 #include "core/service/cluster/ClusterService.h"
 
 namespace quorate::service {
@@ -24,15 +23,6 @@ namespace quorate::service {
 [[nodiscard]] Change mendParity(const product::Parity& parity,
                                 const std::vector<product::NodeProducts>& nodes,
                                 const QString& keepIn);
-
-/// Restarts the service. If it has one instance per node, goes node by node with the leader last.
-[[nodiscard]] Change redeployService(const product::ServiceId& service,
-                                     const ClusterStatus& status);
-/// Changes properties, then redeploys if requested and necessary.
-[[nodiscard]] Change changeProperties(const product::ServiceId& service,
-                                      const product::PropertySet& set,
-                                      const std::vector<product::PropertyChange>& changes,
-                                      bool redeploy, const ClusterStatus& status);
 
 /// Where removed activation files are kept.
 [[nodiscard]] QString activationFolder(const QString& home);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
+#include "core/quorum/Standing.h"
 #include "tests/fixtures/FixtureClusters.h"
 #include "tests/support/ModelDump.h"
 #include "ui/cluster/NodeTable.h"
@@ -160,6 +161,58 @@ TEST(NodeTable, ShowsAJoiningNodeAsItsPeersSeeIt)
     });
     EXPECT_EQ(dump(status).at(2), QStringLiteral("node-3 · Joining · learner · 14.1.0"));
 }
+
+TEST(NodeTable, FindsTheDisagreementsOfANodeInAnyWording)
+{
+    const auto shownReworded = [](service::ClusterStatus status) {
+        for (quorum::Disagreement& each : status.assessment.disagreements) {
+            each.text = QStringLiteral("reworded");
+        }
+        QStringList said;
+        for (const auto& each : quorum::shownDisagreements(*status.snapshot, status.assessment)) {
+            said.append(each.text.english());
+        }
+        return said.join(u'\n');
+    };
+    EXPECT_TRUE(shownReworded(withThirdRemoved(true)).contains(u"node-3 is not a cluster member"));
+
+    service::ClusterStatus joining = withResponses([](Observation& answer, bool) {
+        PeerView& third = answer.cluster.members.back();
+        third.voter = false;
+        third.learner = true;
+        third.state = PeerState::Down;
+    });
+    auto snapshot = std::make_shared<ClusterSnapshot>(*joining.snapshot);
+    NodeRecord& third = snapshot->nodes.back();
+    third = {.id = third.id, .name = third.name};
+    joining.assessment = quorum::assess(*snapshot, sceneTime());
+    joining.snapshot = std::move(snapshot);
+    ASSERT_EQ(std::ranges::count(joining.assessment.disagreements,
+                                 quorum::DisagreementCase::NotInClusterFile,
+                                 &quorum::Disagreement::which),
+              1);
+    EXPECT_TRUE(shownReworded(joining).contains(u"node-3 is down and has not finished joining"));
+    EXPECT_FALSE(shownReworded(joining).contains(u"reworded"));
+}
+
+TEST(NodeTable, OmitsOnlyTheConditionThatTheVerdictCites)
+{
+    const service::ClusterStatus status = withResponses([](Observation& answer, bool isThird) {
+        if (isThird) {
+            answer.self.state = NodeState::NotReady;
+            answer.self.conditions = {
+                {QStringLiteral("reported"), Severity::Error, QStringLiteral("backup disk full")},
+                {QStringLiteral("reported"), Severity::Error, QStringLiteral("disk full")}};
+        }
+    });
+    QStringList said;
+    for (const AttentionItem& item : attentionOf(status, sceneTime())) {
+        said.append(item.text);
+    }
+    EXPECT_TRUE(said.contains(u"node-3: disk full"));
+    EXPECT_FALSE(said.contains(u"node-3: backup disk full"));
+}
+
 TEST(NodeTable, NeverCallsANodeReadyWhenNothingAnswers)
 {
     for (const QString& line : dump(fixtures::gatewayProdCutOff())) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
+#include "core/service/change/ChangeWords.h"
+#include "core/service/change/StepEntries.h"
 #include "tests/fixtures/FixtureClusters.h"
 #include "ui/cluster/OverviewFacts.h"
 
@@ -137,6 +139,50 @@ TEST(Events, ListAFinishedStepOnce)
     ASSERT_EQ(items.size(), 2U);
     EXPECT_EQ(items[1].text, QStringLiteral("A: done"));
 }
+
+TEST(Events, FindAFinishedStepByItsKeyInAnyWording)
+{
+    const ClusterId cluster{QStringLiteral("c")};
+    const auto entry = [&cluster](const char* line, const char* key, store::StepOutcome outcome) {
+        return store::ActivityEntry{.cluster = cluster,
+                                    .text = test::text(line),
+                                    .step = store::StepMark{test::text(key), outcome}};
+    };
+    const auto shown = [&cluster](const std::vector<store::ActivityEntry>& entries) {
+        return eventsOf(entries, {}, cluster, sceneTime()).size();
+    };
+    using store::StepOutcome;
+    EXPECT_EQ(shown({entry("Finished A", "1", StepOutcome::Done),
+                     entry("Began A", "1", StepOutcome::Sent)}),
+              1U);
+    EXPECT_EQ(
+        shown({entry("A: done", "2", StepOutcome::Done), entry("A: sent", "1", StepOutcome::Sent)}),
+        2U)
+        << "another step with the same title";
+}
+
+TEST(Events, TakeTheOutcomeFromTheMarkOrElseFromTheWordingOfTheReleases)
+{
+    using store::StepOutcome;
+    for (const auto& [line, outcome] :
+         {std::pair("A: sent", StepOutcome::Sent), std::pair("A: sent again", StepOutcome::Other),
+          std::pair("A: done", StepOutcome::Done),
+          std::pair("A: refused, nothing was sent: why", StepOutcome::Refused),
+          std::pair("A: stopped: why", StepOutcome::Stopped),
+          std::pair("A: failed: why", StepOutcome::Failed)}) {
+        EXPECT_EQ(service::outcomeOf({.text = test::text(line)}), outcome) << line;
+    }
+    const service::Change change{.steps = {{.title = test::text("A")}}};
+    const service::ChangeWords words{
+        .change = change, .step = change.steps.front(), .key = test::text("1")};
+    EXPECT_EQ(words.sendNote().mark, (store::StepMark{test::text("1"), StepOutcome::Sent}));
+    EXPECT_EQ(words.doneNote().mark.outcome, StepOutcome::Done);
+    const service::StepNote refused = words.endNote(
+        makeError(ErrorKind::Precondition, test::text("no"), test::text("check: failed: disk")));
+    EXPECT_EQ(service::outcomeOf({.text = refused.english(), .step = refused.mark}),
+              StepOutcome::Refused);
+}
+
 TEST(Ring, LinksOnlyWhatHearsEachOther)
 {
     const auto data = ringOf(fixtures::gatewayProdLost(), {});

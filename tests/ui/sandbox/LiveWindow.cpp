@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/sandbox/LiveWindow.h"
 
+#include "core/service/run/ReportGlue.h"
+
 #include "app/sandbox/Files.h"
 
 #include <QAbstractItemView>

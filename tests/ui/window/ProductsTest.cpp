@@ -3,7 +3,7 @@
 // whoever changed a property is seen before he is overwritten.
 #include "tests/ui/window/ProductsFixture.h"
 
-#include "core/service/change/ProductChanges.h"
+#include "core/service/change/ServiceChanges.h"
 #include "tests/support/TempDir.h"
 #include "tests/unit/product/ProductSamples.h"
 #include "ui/common/table/TableView.h"

@@ -164,6 +164,7 @@ TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
     EXPECT_TRUE(
         out.blocking[0].english().startsWith(text("The certificate does not cover 10.0.0.1")));
     EXPECT_EQ(out.places[0].outlook, Outlook::Bad) << "all clients trust only Root";
+    EXPECT_FALSE(out.places[0].lacksName);
     EXPECT_FALSE(rehearse(readBundle(next.pem()), input, kForged).isGood()) << "without a key";
     RehearsalInput nameless = input;
     nameless.names.clear();
@@ -189,6 +190,7 @@ TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
     const Rehearsal shared = rehearse(readBundle(good.pem() + good.keyPem()), input, kForged);
     ASSERT_EQ(shared.places.size(), 2U) << "the cluster's own is not told twice";
     EXPECT_EQ(shared.places[1].outlook, Outlook::Bad) << "the new one lacks its name";
+    EXPECT_TRUE(shared.places[1].lacksName);
 }
 
 TEST_F(Boards, AMissingIntermediateIsNotMistakenForANewCa)

@@ -192,8 +192,11 @@ TEST_F(WebHosts, KeepABackupOnlyTogetherWithItsKey)
 
 TEST_F(WebHosts, ChangeNothingWithoutASecretThatALaterRequestNeeds)
 {
-    EXPECT_EQ(codeOf(carryOut(*openAppliance(), act::TakeBackup{path("copies")})),
-              u"command-failed"_qs);
+    const OperationStatus failed = carryOut(*openAppliance(), act::TakeBackup{path("copies")});
+    EXPECT_EQ(codeOf(failed), u"command-failed"_qs);
+    EXPECT_EQ(failed.message, u"No"_qs); // the reason for which the prompt was declined
+    ASSERT_EQ(prompts.size(), 1U);
+    EXPECT_TRUE(prompts.front().text.english().contains(u"PIN"_qs));
     EXPECT_EQ(first.received(), "");
 }
 

@@ -264,6 +264,21 @@ TEST_F(StoreTest, AStoreFromBeforeTextSourcesKeepsItsTextsAndItsHashChain)
     EXPECT_EQ(incidents.at(1).plannedBy.toJson(), incident.plannedBy.toJson());
 }
 
+TEST_F(StoreTest, AnActivityEntryKeepsItsStepBesideItsSource)
+{
+    const StepMark step{QStringLiteral("key"), StepOutcome::Stopped};
+    for (const Text& line : {Text::tr("Reboot"), Text(QStringLiteral("verbatim"))}) {
+        ASSERT_TRUE(m_store->log().addActivity({}, {}, QStringLiteral("act"), line, step));
+        ASSERT_TRUE(m_store->log().addActivity({}, {}, QStringLiteral("act"), line));
+        const auto entries = m_store->log().activity(2).value();
+        EXPECT_FALSE(entries.at(0).step);
+        EXPECT_EQ(entries.at(1).step, step);
+        EXPECT_EQ(entries.at(1).text, line);
+        EXPECT_EQ(entries.at(1).text.toJson(), line.toJson());
+    }
+    EXPECT_TRUE(m_store->log().verifyActivity());
+}
+
 TEST_F(StoreTest, AnEditedSourceCannotChangeAnActivityEntry)
 {
     ASSERT_TRUE(m_store->log().addActivity({}, {}, QStringLiteral("act"), Text::tr("Reboot")));

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Time.h"
+
+#include <QString>
+
+namespace quorate::service::states {
+
+// The states of store::Incident that we assign, rather than ones a node reports.
+inline constexpr QLatin1String kReady("ready");
+inline constexpr QLatin1String kServing("serving");
+inline constexpr QLatin1String kDown("down");
+inline constexpr QLatin1String kCutOff("cut off");
+inline constexpr QLatin1String kLost("lost");
+/// Like kLost, where voters do not count.
+inline constexpr QLatin1String kRuleBroken("rule broken");
+inline constexpr QLatin1String kSilent("out of reach");
+/// Ends the outage of a learner or removed node.
+inline constexpr QLatin1String kNoVoter("non-voter");
+
+/// How precisely the last good time is known after a crash. Same interval as the margin history.
+inline constexpr Millis kKeepInterval = std::chrono::minutes(5);
+
+inline bool isGood(const QString& state)
+{
+    return state == kReady || state == kServing || state == kNoVoter;
+}
+
+} // namespace quorate::service::states

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/Outage.h"
+
+#include "core/domain/Observation.h"
+#include "core/service/alert/IncidentStates.h"
+
+#include <map>
+
+namespace quorate::service {
+namespace {
+
+int badness(const QString& state)
+{
+    return state == states::kLost || state == states::kRuleBroken || state == states::kDown ? 3
+           : state == states::kCutOff                                                       ? 2
+           : state == states::kSilent                                                       ? 0
+                                                                                            : 1;
+}
+
+/// `lasts`: the outage is ongoing.
+Text nodeOutageText(const Outage& outage, bool lasts, const QString& duration)
+{
+    const auto say = [&](const Text& ongoing, const Text& over) {
+        return (lasts ? ongoing : over).arg(outage.name, duration);
+    };
+    if (outage.state == states::kDown) {
+        return say(Text::tr("%1 has been down for %2"), Text::tr("%1 was down for %2"));
+    }
+    if (outage.state == states::kCutOff) {
+        return say(Text::tr("%1 has been isolated for %2"), Text::tr("%1 was isolated for %2"));
+    }
+    if (outage.state == states::kSilent) {
+        return say(Text::tr("%1 has been unreachable for %2"),
+                   Text::tr("%1 was unreachable for %2"));
+    }
+    if (outage.state == toString(NodeState::Restarting)) {
+        return say(Text::tr("%1 has been restarting for %2"), Text::tr("%1 was restarting for %2"));
+    }
+    return say(Text::tr("%1 has been in the state \"%3\" for %2"),
+               Text::tr("%1 was in the state \"%3\" for %2"))
+        .arg(storedStateName(outage.state));
+}
+
+/// The node's state is unchanged, but the outage is no longer planned.
+bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
+
+} // namespace
+
+void followOutage(std::optional<Outage>& outage, const store::Incident& incident)
+{
+    if (states::isGood(incident.to)) {
+        outage.reset();
+        return;
+    }
+    if (!outage) {
+        outage = Outage{.cluster = incident.cluster,
+                        .name = incident.node.isEmpty() ? QString() : incident.name,
+                        .start = incident.at,
+                        .plannedBy = incident.plannedBy};
+    }
+    if (isOverdue(incident)) {
+        outage->plannedBy = {};
+    }
+    outage->state = incident.to;
+    outage->seenBy = incident.seenBy;
+}
+
+std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
+{
+    std::vector<Outage> outages;
+    std::map<std::pair<ClusterId, NodeId>, std::size_t> open;
+    for (const store::Incident& incident : incidents) {
+        const std::pair key{incident.cluster, incident.node};
+        const auto found = open.find(key);
+        if (states::isGood(incident.to)) {
+            if (found != open.end()) {
+                outages[found->second].end = incident.at;
+                open.erase(found);
+            }
+            continue;
+        }
+        if (found == open.end()) {
+            open[key] = outages.size();
+            const bool watched = incident.at - incident.knownUntil <= 2 * states::kKeepInterval;
+            outages.push_back({.cluster = incident.cluster,
+                               .name = incident.node.isEmpty() ? QString() : incident.name,
+                               .start = incident.at,
+                               .state = incident.to,
+                               .seenBy = incident.seenBy,
+                               .plannedBy = incident.plannedBy});
+            if (!watched && incident.knownUntil != TimePoint{}) {
+                outages.back().notBefore = incident.knownUntil;
+            }
+        } else if (isOverdue(incident)) {
+            outages[found->second].plannedBy = {};
+        } else if (badness(incident.to) > badness(outages[found->second].state)) {
+            outages[found->second].state = incident.to;
+            outages[found->second].seenBy = incident.seenBy;
+        }
+    }
+    return outages;
+}
+
+Text storedStateName(const QString& state)
+{
+    return state == states::kDown     ? Text::tr("Down")
+           : state == states::kCutOff ? Text::tr("Isolated")
+           : state == states::kSilent
+               ? Text::tr("Unreachable")
+               : displayName(nodeStateFrom(QString(state).replace(u' ', u'-')));
+}
+
+Text textOf(const Outage& outage, TimePoint now)
+{
+    const QString lasted = toDurationText(outage.end.value_or(now) - outage.start);
+    const bool lasts = !outage.end;
+    Text text;
+    if (outage.state == states::kLost) {
+        text = (lasts ? Text::tr("The cluster has been without quorum for %1")
+                      : Text::tr("The cluster was without quorum for %1"))
+                   .arg(lasted);
+    } else if (outage.state == states::kRuleBroken) {
+        text = (lasts ? Text::tr("An availability rule has been broken for %1")
+                      : Text::tr("An availability rule was broken for %1"))
+                   .arg(lasted);
+    } else if (outage.isOfCluster()) {
+        text = (lasts ? Text::tr("All nodes have been unreachable for %1")
+                      : Text::tr("All nodes were unreachable for %1"))
+                   .arg(lasted);
+    } else {
+        text = nodeOutageText(outage, lasts, lasted);
+    }
+    if (!outage.plannedBy.isEmpty()) {
+        return Text::tr("%1 (planned: %2)").arg(text, outage.plannedBy);
+    }
+    const bool isOwnWord = outage.seenBy == outage.name || outage.isOfCluster();
+    return isOwnWord ? text : Text::tr("%1 (reported by %2)").arg(text, outage.seenBy);
+}
+
+} // namespace quorate::service
