@@ -6527,10 +6527,6 @@
         <translation>Stellen Sie die Verfahrensdatei wieder her oder erstellen Sie einen neuen Plan mit einem anderen Verfahren</translation>
     </message>
     <message>
-        <source>The procedure &quot;%1&quot; has changed since this plan was created</source>
-        <translation>Das Verfahren „%1“ wurde geändert, seit dieser Plan erstellt wurde</translation>
-    </message>
-    <message>
         <source>No nodes are known in this cluster</source>
         <translation>In diesem Cluster sind keine Knoten bekannt</translation>
     </message>
@@ -9760,10 +9756,6 @@
     <message>
         <source>The run will pause before the next step</source>
         <translation>Der Lauf wird vor dem nächsten Schritt angehalten</translation>
-    </message>
-    <message>
-        <source>Finished. The nodes do not report a version, so Quorate has not verified that they are running %1</source>
-        <translation>Abgeschlossen. Die Knoten melden keine Version. Quorate hat daher nicht verifiziert, dass sie mit %1 laufen</translation>
     </message>
     <message>
         <source>Finished</source>
@@ -17314,10 +17306,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Filter nach %1: %2</translation>
     </message>
     <message>
-        <source>report.html matches the journal and report.json</source>
-        <translation>report.html stimmt mit dem Journal und report.json überein</translation>
-    </message>
-    <message>
         <source>Waiting for %1 to restart</source>
         <translation>Warten auf den Neustart von %1</translation>
     </message>
@@ -18312,6 +18300,199 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1. Before that: %2</source>
         <translation>%1. Zuvor: %2</translation>
+    </message>
+    <message>
+        <source>The procedure &quot;%1&quot; has changed since this plan was created: line %2 of the plan has %3, but a new plan would have %4</source>
+        <translation>Das Verfahren „%1“ wurde seit der Erstellung dieses Plans geändert: Zeile %2 des Plans enthält %3, ein neuer Plan enthielte aber %4</translation>
+    </message>
+    <message>
+        <source>The definition of %1 has changed since this plan was created</source>
+        <translation>Die Definition von %1 wurde seit der Erstellung dieses Plans geändert</translation>
+    </message>
+    <message>
+        <source>The facts in report.html match the journal. Its sentences differ from this version&apos;s, and are not verified</source>
+        <translation>Die Fakten in report.html stimmen mit dem Journal überein. Die Sätze weichen von denen dieser Version ab und wurden nicht geprüft</translation>
+    </message>
+    <message>
+        <source>All steps have finished, but the upgrade is not complete</source>
+        <translation>Alle Schritte sind beendet, aber das Upgrade ist nicht vollständig</translation>
+    </message>
+    <message>
+        <source>Inspect these nodes and resume to check again, or end this run and plan again.</source>
+        <translation>Untersuchen Sie diese Knoten und setzen Sie den Lauf fort, um erneut zu prüfen, oder beenden Sie ihn und planen Sie neu.</translation>
+    </message>
+    <message>
+        <source>an engine version that this Quorate knows; update Quorate to open this run</source>
+        <translation>eine Engine-Version, die dieses Quorate kennt; aktualisieren Sie Quorate, um diesen Lauf zu öffnen</translation>
+    </message>
+    <message>
+        <source>Finished, not verified</source>
+        <translation>Beendet, nicht verifiziert</translation>
+    </message>
+    <message>
+        <source>Verifying that the nodes run %1</source>
+        <translation>Es wird geprüft, ob auf den Knoten %1 läuft</translation>
+    </message>
+    <message>
+        <source>Finished, but the upgrade to %1 is not verified: the nodes do not report a version</source>
+        <translation>Beendet, aber das Upgrade auf %1 ist nicht verifiziert: Die Knoten melden keine Version</translation>
+    </message>
+    <message>
+        <source>Waiting for the first response from %1…</source>
+        <translation>Warten auf die erste Antwort von %1…</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s target version is %1, but no step installs it on %2</source>
+        <translation>Die Zielversion des Plans ist %1, aber kein Schritt installiert sie auf %2</translation>
+    </message>
+    <message>
+        <source>Add an install step to the procedure &quot;%1&quot;, or mark the action or manual step that installs with &quot;installs: true&quot;. Then create a new plan</source>
+        <translation>Ergänzen Sie das Verfahren „%1“ um einen Installationsschritt, oder kennzeichnen Sie die installierende Aktion oder den manuellen Schritt mit „installs: true“. Erstellen Sie dann einen neuen Plan</translation>
+    </message>
+    <message>
+        <source>This plan does not install %1 on %2</source>
+        <translation>Dieser Plan installiert %1 nicht auf %2</translation>
+    </message>
+    <message>
+        <source>Correct the procedure &quot;%1&quot;, then create a new plan. To see the simulated run, use quoratectl simulate</source>
+        <translation>Korrigieren Sie das Verfahren „%1“ und erstellen Sie dann einen neuen Plan. Den simulierten Lauf zeigt quoratectl simulate</translation>
+    </message>
+    <message>
+        <source>The run would take a node offline that is needed for quorum</source>
+        <translation>Der Lauf würde einen Knoten außer Betrieb nehmen, der für das Quorum nötig ist</translation>
+    </message>
+    <message>
+        <source>The run would take a node offline that an availability rule needs</source>
+        <translation>Der Lauf würde einen Knoten außer Betrieb nehmen, den eine Verfügbarkeitsregel benötigt</translation>
+    </message>
+    <message>
+        <source>The run would take the active node offline although no other can take over</source>
+        <translation>Der Lauf würde den aktiven Knoten außer Betrieb nehmen, obwohl kein anderer übernehmen kann</translation>
+    </message>
+    <message>
+        <source>The run would take the active node offline before its handover has taken effect</source>
+        <translation>Der Lauf würde den aktiven Knoten außer Betrieb nehmen, bevor die Übergabe wirksam ist</translation>
+    </message>
+    <message>
+        <source>The run would take a node offline before the previous one is back in service</source>
+        <translation>Der Lauf würde einen Knoten außer Betrieb nehmen, bevor der vorige wieder in Betrieb ist</translation>
+    </message>
+    <message>
+        <source>The run would take the leader offline before the other nodes</source>
+        <translation>Der Lauf würde den Leader vor den anderen Knoten außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>The run would finish without a working target version on every node</source>
+        <translation>Der Lauf würde enden, ohne dass die Zielversion auf jedem Knoten funktioniert</translation>
+    </message>
+    <message>
+        <source>The run would leave a node cordoned</source>
+        <translation>Der Lauf würde einen Knoten gesperrt zurücklassen</translation>
+    </message>
+    <message>
+        <source>The run would leave a node out of service</source>
+        <translation>Der Lauf würde einen Knoten außer Betrieb zurücklassen</translation>
+    </message>
+    <message>
+        <source>The run would end without completing a cleanup task</source>
+        <translation>Der Lauf würde enden, ohne eine Aufräumaufgabe abzuschließen</translation>
+    </message>
+    <message>
+        <source>The run would pass a missing or wrong value to an action</source>
+        <translation>Der Lauf würde einer Aktion einen fehlenden oder falschen Wert übergeben</translation>
+    </message>
+    <message>
+        <source>The run would take a node offline outside the maintenance window</source>
+        <translation>Der Lauf würde einen Knoten außerhalb des Wartungsfensters außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>The run would repeat an action that must run only once</source>
+        <translation>Der Lauf würde eine Aktion wiederholen, die nur einmal laufen darf</translation>
+    </message>
+    <message>
+        <source>The run would never end</source>
+        <translation>Der Lauf würde nie enden</translation>
+    </message>
+    <message>
+        <source>%1 does not come back</source>
+        <translation>%1 nicht zurückkehrt</translation>
+    </message>
+    <message>
+        <source>%1 stays on its old version</source>
+        <translation>%1 auf der alten Version bleibt</translation>
+    </message>
+    <message>
+        <source>%1 fails its own verification</source>
+        <translation>%1 die eigene Prüfung nicht besteht</translation>
+    </message>
+    <message>
+        <source>an action fails on %1</source>
+        <translation>eine Aktion auf %1 fehlschlägt</translation>
+    </message>
+    <message>
+        <source>%1 becomes unreachable</source>
+        <translation>%1 unerreichbar wird</translation>
+    </message>
+    <message>
+        <source>the disk of %1 fills up</source>
+        <translation>der Datenträger von %1 voll wird</translation>
+    </message>
+    <message>
+        <source>%1 goes down</source>
+        <translation>%1 ausfällt</translation>
+    </message>
+    <message>
+        <source>%1 takes the leading role</source>
+        <translation>%1 die führende Rolle übernimmt</translation>
+    </message>
+    <message>
+        <source>a response from %1 is lost</source>
+        <translation>eine Antwort von %1 verloren geht</translation>
+    </message>
+    <message>
+        <source>a job on %1 is killed</source>
+        <translation>ein Job auf %1 abgebrochen wird</translation>
+    </message>
+    <message>
+        <source>an action on %1 prints no value</source>
+        <translation>eine Aktion auf %1 keinen Wert ausgibt</translation>
+    </message>
+    <message>
+        <source>The run would break the safety rule &quot;%1&quot;</source>
+        <translation>Der Lauf würde die Sicherheitsregel „%1“ verletzen</translation>
+    </message>
+    <message>
+        <source>Quorate is interrupted</source>
+        <translation>Quorate unterbrochen wird</translation>
+    </message>
+    <message>
+        <source>%1 at step %2 (&quot;%3&quot;)</source>
+        <translation>bei Schritt %2 („%3“) %1</translation>
+    </message>
+    <message>
+        <source>%1, even without a fault</source>
+        <extracomment>What the run would do, and after which faults.</extracomment>
+        <translation>%1, auch ohne Störung</translation>
+    </message>
+    <message>
+        <source>%1 if %2</source>
+        <translation>%1, wenn %2</translation>
+    </message>
+    <message>
+        <source>Even without a fault, the simulated run does not succeed: %1</source>
+        <translation>Der simulierte Lauf gelingt auch ohne Störung nicht: %1</translation>
+    </message>
+    <message>
+        <source>The simulation covers only the first %1 of %2 steps</source>
+        <translation>Die Simulation umfasst nur die ersten %1 von %2 Schritten</translation>
+    </message>
+    <message>
+        <source>Warning %1: %2</source>
+        <translation>Warnung %1: %2</translation>
+    </message>
+    <message>
+        <source>Note: %1</source>
+        <translation>Hinweis: %1</translation>
     </message>
 </context>
 <context>
@@ -23042,14 +23223,6 @@ SHA-256 %4</translation>
         <translation>Die Simulation läuft noch.</translation>
     </message>
     <message>
-        <source>The simulation found a case in which quorum is lost. Do not use this plan.</source>
-        <translation>Die Simulation hat einen Fall gefunden, in dem das Quorum verloren geht. Verwenden Sie diesen Plan nicht.</translation>
-    </message>
-    <message>
-        <source>The simulation found a case that violates an availability rule. Do not use this plan.</source>
-        <translation>Die Simulation hat einen Fall gefunden, der gegen eine Verfügbarkeitsregel verstößt. Verwenden Sie diesen Plan nicht.</translation>
-    </message>
-    <message>
         <source>Accept each warning to continue.</source>
         <translation>Akzeptieren Sie alle Warnungen, um fortzufahren.</translation>
     </message>
@@ -23060,6 +23233,10 @@ SHA-256 %4</translation>
     <message>
         <source>Stage the package on every node to continue.</source>
         <translation>Stellen Sie das Paket auf allen Knoten bereit, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>This plan cannot be run.</source>
+        <translation>Dieser Plan kann nicht ausgeführt werden.</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "core/base/VisibleText.h"
 #include "core/log/LogFile.h"
 #include "core/os/Os.h"
+#include "core/service/run/ReportGlue.h"
 #include "core/translation/Languages.h"
 #include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/PromptDialog.h"

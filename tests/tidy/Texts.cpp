@@ -36,12 +36,13 @@ constexpr NoText kNoTexts[] = {
     {"^core/platform/.*/KubeClient", "'GMT'"},
     {"^core/(ssh/|platform/described/)",
      R"(\bq_[a-z]|\b(eval|exec|printf|exit)\b[ ;]|\$[?(Q]|^[;&| ]+[a-z]+ )"}, // shell
-    {"^core/(package/Gpgv|ssh/Client|system/Folders)", R"(^--homedir |^; fi|^: system: $)"},
+    {"^core/(package/Gpgv|ssh/Client)", R"(^--homedir |^; fi)"},
     {"^app/quoratectl/", "^(VIOLATION|(run|cert|meter) [a-z]+$|--set \"%1\"$)"},
     {"^app/quoratectl/commands/", // their names
      "^(clusters?|system|node|package|product|service|backup|replication|member) [a-z-]+$"},
     // Documents and tools that are always in English.
-    {"^core/(report/(Html|VotersChart|History|Evidence)|procedure/plan/PlanText|certificate/"
+    {"^core/(report/(Html|VotersChart|History|Evidence|released/)|procedure/plan/"
+     "PlanText|certificate/"
      "BoardFiles)",
      ""},
     {"^(app/quorate/(DemoDriver|main)|ui/common/SceneRenderer)", ""},
@@ -54,6 +55,7 @@ constexpr NoText kNoTexts[] = {
     {"^app/quoratectl/Arguments", "^(system|product|backup|replication) [a-z-]+$"},
     {"^ui/cluster/ChangeQuestion", "^%1: no. %2$"},                              // the log
     {"^core/service/certificate/ExchangeRestore", "^the previous certificate$"}, // JSON
+    {"^core/service/change/StepEntries", "^: "}, // how the releases worded activity entries
     // Stored words, and what is matched in a server's response.
     {"",
      "^(cut off|not ready|rule broken|out of reach|licence log|table of events|control plane)$"},

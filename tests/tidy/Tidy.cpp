@@ -49,6 +49,8 @@ const std::vector<Allowance>& allowances()
          "a practice node has threads of its own, which pace heartbeats and pretended work"},
         {"platform-name", "app/sandbox/cli/Commands.cpp",
          "practice nodes speak this API, and their cluster file says so"},
+        {"platform-name", "core/procedure/load/Released.cpp",
+         "lists the IDs of released procedures"},
         {"layer", "core/service/change/ChangeRun.cpp",
          "releases its lease with the runner's retries"},
         {"layer", "app/screenshots/",

@@ -29,19 +29,12 @@ void relocate(procedure::PlanPackage& package, const QStringList& paths)
 }
 
 /// A failed warning check is only printed, because scripts must keep working.
-void sayAdmitted(const service::Admission& admission, const procedure::Plan& plan,
-                 const QStringList& accepted)
+void sayAdmitted(const service::Admission& admission, const QStringList& known)
 {
-    const procedure::CheckSpec* snapshots = snapshotCheckOf(plan);
     for (const service::Consent& consent : admission.consents) {
-        if (consent.kind != service::Consent::Kind::Check || accepted.contains(consent.id)) {
-            continue;
+        if (consent.kind == service::Consent::Kind::Check && !known.contains(consent.id)) {
+            printError(Text::tr("Warning %1: %2").arg(consent.id, consent.text));
         }
-        printError(snapshots != nullptr && snapshots->id == consent.id
-                       ? Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
-                                  "exist. Without them, this upgrade cannot be rolled back.")
-                             .arg(consent.id)
-                       : Text::tr("Warning %1: %2").arg(consent.id, consent.text));
     }
     for (const Text& notice : admission.notices) {
         printError(Text::tr("Note: %1").arg(notice));
@@ -56,8 +49,16 @@ void startPlan(Session& session, const procedure::Plan& plan)
     request.consented = session.arguments().has("--yes");
     request.startedBy = session.services().userName();
     request.acceptedWarnings.assign(accepted.begin(), accepted.end());
-    request.onAdmitted = [accepted, plan](const service::Admission& admission) {
-        sayAdmitted(admission, plan, accepted);
+    QStringList known = accepted;
+    if (const auto* check = snapshotCheckOf(plan);
+        check != nullptr && !accepted.contains(check->id)) {
+        printError(Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
+                            "exist. Without them, this upgrade cannot be rolled back.")
+                       .arg(check->id));
+        known.append(check->id);
+    }
+    request.onAdmitted = [known](const service::Admission& admission) {
+        sayAdmitted(admission, known);
     };
     session.whenReady<RunId>(session.services().runs().start(std::move(request)),
                              [&session](const RunId& id) { followRun(session, id, From::Start); });
