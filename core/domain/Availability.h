@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include <QStringList>
 
 #include <optional>
 #include <vector>
@@ -16,7 +16,8 @@ struct AvailabilityRule {
     /// The role that is counted; empty: every ready node. For ExactlyOne, which counts leaders, it
     /// is the system's word for one: "primary".
     QString role{};
-    int count = 1; ///< for AtLeast
+    int count = 1;       ///< for AtLeast
+    QStringList kinds{}; ///< the kinds of host that it counts; empty: every voter
     bool operator==(const AvailabilityRule&) const = default;
 
     /// How many of `nodes` must have the role.

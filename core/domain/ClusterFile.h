@@ -17,7 +17,8 @@ namespace quorate {
 struct ClusterFileNode {
     NodeId id{};
     QString name{};
-    QUrl address{}; ///< https://host:port, or ssh://[user@]host[:port]
+    QUrl address{};       ///< https://host:port, or ssh://[user@]host[:port]
+    Variables settings{}; ///< given for this host alone, by id; they override the cluster's
     bool operator==(const ClusterFileNode&) const = default;
 };
 

@@ -50,7 +50,8 @@ void Command::bind(const Variables& available)
     variables = available;
     std::erase_if(variables, [this](const auto& variable) {
         return !mentionsVariable(run.text, variable.first)
-               && !mentionsVariable(check.text, variable.first);
+               && !mentionsVariable(check.text, variable.first)
+               && !mentionsVariable(host, variable.first);
     });
 }
 

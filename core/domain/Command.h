@@ -40,6 +40,7 @@ struct Command {
     Restarts restarts = Restarts::Nothing;
     QString backup{}; ///< the name of the file that it writes; empty: it is not a backup
     QString folder{}; ///< on this computer, for the backup; not part of a plan's hash
+    QString host{};   ///< the SSH host that runs it, or a variable with one; empty: the node
     bool operator==(const Command&) const = default;
 
     /// The flags and `restarts` as words: "takes-node-away", "restarts-host".

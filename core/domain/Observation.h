@@ -58,6 +58,7 @@ struct NodeSelf {
     QString memberKey{};     ///< the system's own id for this node; may be empty
     /// What a system definition's poll reports by name. A flag is "true" or "false".
     std::map<QString, QString> facts{};
+    QString kind{}; ///< one of its system definition's kinds; empty: an ordinary member
     bool operator==(const NodeSelf&) const = default;
 };
 

@@ -44,6 +44,7 @@ struct Capabilities {
     std::vector<NodeDoor> doors{};       ///< offered by every node; at most one of each kind
     systems::DefinitionPtr definition{}; ///< null on a platform without system definitions
     Variables variables{};               ///< the cluster's values for that definition's actions
+    HostProfiles hosts{};                ///< and those of each host
     [[nodiscard]] bool isByHand(const Act& value) const { return byHand.contains(actName(value)); }
     [[nodiscard]] bool canStop(const Act& value) const
     {

@@ -26,6 +26,9 @@ struct PlatformRequest {
     /// Finds the value of a secret setting of that definition. After an error, the operator is
     /// asked.
     std::function<Async<std::shared_ptr<const Secret>>(const QString& id)> findSecret{};
+    /// Load and store what was discovered on a host. May be null.
+    std::function<QByteArray(const ClusterFileNode& host)> loadFindings{};
+    std::function<void(const ClusterFileNode& host, const QByteArray& findings)> storeFindings{};
 };
 
 /// A check before sign-in: does the node respond, and is its certificate trusted?

@@ -6,6 +6,7 @@
 #include "core/base/Time.h"
 #include "core/domain/Act.h"
 #include "core/domain/Enums.h"
+#include "core/domain/HostKind.h"
 #include "core/domain/Package.h"
 #include "core/procedure/Parts.h"
 #include "core/procedure/Values.h"
@@ -154,6 +155,7 @@ struct Procedure {
     /// Earlier files whose plans stay valid although their manual steps are worded differently.
     QByteArrayList formerSha256{};
     QByteArrayList formerDefinitionSha256{}; ///< earlier files that count as the same definition
+    HostKinds kinds{};                       ///< of that definition
     bool operator==(const Procedure&) const = default;
 };
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 quorate_library(NAME system
-  SOURCES Definition.cpp Folders.cpp Jq.cpp Request.cpp Review.cpp Settings.cpp
-    read/Access.cpp read/Actions.cpp read/Fields.cpp read/Health.cpp read/Panes.cpp
+  SOURCES ${sources}
   LINKS quorate::procedure)

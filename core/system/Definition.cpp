@@ -73,7 +73,8 @@ QByteArray executedPart(const yaml::Node& node, const QString& path)
 
 } // namespace
 
-Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fileName)
+Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fileName,
+                                   const QByteArray&, std::vector<Error>*)
 {
     const QString code = word("bad-system");
     const auto root = yaml::parse(yamlText, fileName, code);

@@ -4,6 +4,7 @@
 #include "core/base/Result.h"
 #include "core/domain/Availability.h"
 #include "core/procedure/load/Loader.h"
+#include "core/procedure/yaml/Yaml.h"
 
 #include <memory>
 #include <optional>
@@ -15,7 +16,10 @@ struct Setting {
     QString id{};
     Text title{};
     QString defaultValue{};
-    bool isSecret = false; ///< kept in the keychain, and only sent to a node's own HTTPS port
+    bool isSecret = false;   ///< kept in the keychain
+    QString env{};           ///< of a secret: every command gets it in this environment variable
+    bool isOptional = false; ///< of a secret: it is empty unless it was given
+    QString sendTo{};        ///< of a secret: requests to this HTTPS server may carry it
 };
 
 enum class Shell { Posix, Bare, None };
@@ -25,6 +29,13 @@ struct PackageRules {
     QString fileName{}; ///< a regular expression with the group "version"
     QString check{};    ///< runs on the node after the upload
     QString verify{};   ///< likewise, and proves that the files are the vendor's
+    QString accept{};   ///< runs on every node before any upload, with `$package_name`
+};
+
+/// How a host's settings are found (Findings.h).
+struct Discover {
+    std::map<QString, Instruction> answers{};
+    QString jq{}; ///< empty: the definition discovers nothing
 };
 
 /// A command or request, and the jq program that turns its answer into a list for a pane.
@@ -82,14 +93,22 @@ struct Definition : procedure::SystemActions {
     Instruction replaceCertificate{};
     TextList certificateSteps{}; ///< for a person, instead of `replaceCertificate`
     QString console{};
+    int format = 1;
+    bool isUnfinished = false; ///< a template, with which nothing can be planned
+    Discover discover{};
+    /// The file with the standard parts merged in, and its scripts as they were written.
+    procedure::yaml::Node source{};
 
     [[nodiscard]] bool signsIn() const { return https && !https->signIn.isEmpty(); }
 };
 using DefinitionPtr = std::shared_ptr<const Definition>;
 
-/// Validation error "bad-system" with file, line and column.
+/// `functions` is the functions.sh beside the file. Validation error "bad-system" with file, line
+/// and column. That is the first error; `errors` receives all of them.
 [[nodiscard]] Result<Definition> parseDefinition(const QByteArray& yamlText,
-                                                 const QString& fileName);
+                                                 const QString& fileName,
+                                                 const QByteArray& functions = {},
+                                                 std::vector<Error>* errors = nullptr);
 
 /// Every command and request, with the path of its field.
 [[nodiscard]] std::vector<std::pair<QString, Instruction>>

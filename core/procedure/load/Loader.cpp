@@ -211,6 +211,7 @@ const SystemActions* readSystem(yaml::MapReader& in, const SystemLookup& systems
     out.system = SystemKind{named->text};
     out.runningVersion = system->runningVersion;
     out.definitionSha256 = system->sha256;
+    out.kinds = system->kinds;
     out.definitionDigest = system->digest;
     out.formerDefinitionSha256 = system->formerSha256;
     return system;

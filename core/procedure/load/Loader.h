@@ -14,6 +14,7 @@ struct SystemActions {
     QByteArray digest{};           ///< of what the definition executes
     QByteArrayList formerSha256{}; ///< of earlier files that count as the same definition
     QStringList settingIds{};      ///< texts may refer to them
+    HostKinds kinds{};
 };
 /// Returns null if there is no definition with this id.
 using SystemLookup = std::function<const SystemActions*(const QString& id)>;

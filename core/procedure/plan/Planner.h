@@ -22,6 +22,7 @@ struct PlanOptions {
     Window window{};
     Estimates estimates{};
     QByteArray definitionDigest{}; ///< of the system definition that the cluster was opened with
+    HostProfiles hosts{};          ///< their variables override `variables`
 };
 
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and

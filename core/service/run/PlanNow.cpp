@@ -24,6 +24,7 @@ procedure::PlanOptions optionsOf(ClusterService& service)
     const platform::Capabilities able = service.platform().capabilities();
     options.capabilities = able.acts;
     options.variables = able.variables;
+    options.hosts = able.hosts;
     options.lacksLease = able.definition && !able.lease;
     options.definitionDigest = able.definition ? able.definition->digest : QByteArray();
     return options;

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 quorate_test(NAME system_unit LABEL unit
-  SOURCES AnswersTest.cpp DefinitionTest.cpp DirectTest.cpp JobsTest.cpp JqTest.cpp LoginTest.cpp SavedPlanTest.cpp
+  SOURCES ${sources}
   LINKS quorate::platform_described
   PROGRAMS quorate-helper)

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Ids.h"
+#include "core/base/Text.h"
+#include "core/domain/Command.h"
+
+namespace quorate {
+
+inline constexpr QLatin1String kKindSetting("kind");    ///< the setting that holds a host's kind
+inline constexpr QLatin1String kOrdinaryKind("member"); ///< its default
+
+/// A part that a host can play in its system: witness, arbiter, learner.
+struct HostKind {
+    Text title{};
+    bool isVoter = true;
+    bool isUpgraded = true; ///< false: it gets no package and needs no version
+    Variables settings{};   ///< defaults for such hosts, by id
+    bool operator==(const HostKind&) const = default;
+};
+using HostKinds = std::map<QString, HostKind>; ///< by id
+
+/// What a plan needs to know about one host.
+struct HostProfile {
+    Variables variables{};              ///< its settings, whether given, discovered or default
+    std::map<QString, Text> refusals{}; ///< action → why it cannot run on this host
+};
+using HostProfiles = std::map<NodeId, HostProfile>;
+
+} // namespace quorate

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/domain/ClusterFile.h"
+#include "core/system/Definition.h"
+
+#include <QJsonObject>
+
+namespace quorate::systems {
+
+/// Where a host keeps or serves a certificate. It has either a file or an endpoint.
+struct FoundCertificate {
+    QString use{}; ///< "server", "peer", "CA"
+    QString file{};
+    QString endpoint{}; ///< a URL, as the host itself reaches it
+    bool operator==(const FoundCertificate&) const = default;
+};
+
+/// What discovery found on one host. All of it is untrusted data.
+struct Findings {
+    bool isFound = false; ///< the system runs there, or did when it was last seen
+    Variables settings{}; ///< by id
+    std::vector<FoundCertificate> certificates{};
+    QStringList problems{};                ///< such as a missing tool or right
+    std::map<QString, QString> refusals{}; ///< action → why it cannot run there
+    bool operator==(const Findings&) const = default;
+};
+
+/// Validates the output of `discover.jq`. Protocol error "bad-discovery".
+[[nodiscard]] Result<Findings> findingsFrom(const Definition& definition,
+                                            const QJsonObject& output);
+
+struct HostSetting {
+    /// In rising order of precedence.
+    enum class Source { Default, Discovered, Cluster, Host };
+
+    QString id{};
+    QString value{};
+    Source source = Source::Default;
+};
+
+/// Every setting that is not a secret, in the definition's order. `cluster` and `host` are the
+/// values that the operator gave, by id.
+[[nodiscard]] std::vector<HostSetting> hostSettings(const Definition& definition,
+                                                    const Findings& findings,
+                                                    const Variables& cluster,
+                                                    const Variables& host);
+
+/// The settings as variables. Those from a source below `least` are empty.
+[[nodiscard]] Variables variablesOf(const std::vector<HostSetting>& settings,
+                                    HostSetting::Source least = HostSetting::Source::Default);
+
+} // namespace quorate::systems
