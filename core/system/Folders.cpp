@@ -13,6 +13,7 @@ namespace {
 constexpr QLatin1String kShippedFolder(":/quorate/systems");
 constexpr QLatin1String kTemplateFolder(":/quorate/system-template");
 constexpr QLatin1String kDefinitionFile("system.yaml");
+constexpr QLatin1String kFunctionsFile("functions.sh");
 constexpr qint64 kYamlBytesMax = procedure::yaml::Limits{}.bytesMax;
 
 QString ownFolder(const QString& home) { return home + QLatin1String("/systems"); }
@@ -72,11 +73,20 @@ std::map<QString, QString> definitionFolders(const QString& home)
     return folders;
 }
 
-Result<DefinitionPtr> readDefinition(const QString& folder)
+Result<QByteArray> readFunctions(const QString& folder)
+{
+    const QFileInfo file(QDir(folder).filePath(kFunctionsFile));
+    return file.exists() || file.isSymLink() ? readPlainFile(file.filePath(), kYamlBytesMax)
+                                             : QByteArray();
+}
+
+Result<DefinitionPtr> readDefinition(const QString& folder, std::vector<Error>* errors)
 {
     const QString path = QDir(folder).filePath(kDefinitionFile);
-    auto definition = readPlainFile(path, kYamlBytesMax).and_then([&path](const QByteArray& text) {
-        return parseDefinition(text, path);
+    auto definition = readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
+        return readFunctions(folder).and_then([&](const QByteArray& functions) {
+            return parseDefinition(text, path, functions, errors);
+        });
     });
     if (!definition) {
         return fail(std::move(definition).error());
@@ -119,7 +129,8 @@ Result<QString> createDefinition(const QString& home, const QString& id, const Q
     QDir().mkpath(folder); // if this fails, so does the first file
     const QString source = from.isEmpty() ? QString(kTemplateFolder) : from;
     const QString oldId = from.isEmpty() ? QStringLiteral("ID") : QDir(from).dirName();
-    for (const QString& name : yamlFilesIn(source)) {
+    for (const QString& name :
+         yamlFilesIn(source) + QDir(source).entryList({kFunctionsFile}, QDir::Files)) {
         const QString newName = name.startsWith(oldId + u'-') ? id + name.mid(oldId.size()) : name;
         const auto copied =
             readPlainFile(source + u'/' + name, kYamlBytesMax)

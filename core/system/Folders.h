@@ -8,8 +8,12 @@ namespace quorate::systems {
 /// The folder of every definition, by id. One in `home` replaces a shipped one with the same id.
 [[nodiscard]] std::map<QString, QString> definitionFolders(const QString& home);
 
-/// Reads system.yaml in `folder`.
-[[nodiscard]] Result<DefinitionPtr> readDefinition(const QString& folder);
+/// The functions.sh in `folder`; empty if there is none.
+[[nodiscard]] Result<QByteArray> readFunctions(const QString& folder);
+
+/// Reads system.yaml and functions.sh in `folder`. `errors` is as for parseDefinition.
+[[nodiscard]] Result<DefinitionPtr> readDefinition(const QString& folder,
+                                                   std::vector<Error>* errors = nullptr);
 
 /// One result for each procedure file beside the definition.
 [[nodiscard]] std::vector<Result<procedure::Procedure>>

@@ -32,6 +32,21 @@ QString firstError(const QJsonObject& reply)
     return reply[QLatin1String("errors")][0].toString();
 }
 
+Result<QJsonObject> onlyObject(const QJsonObject& reply)
+{
+    const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
+    if (const QString error = firstError(reply); !error.isEmpty()) {
+        return fail(unreadable(error.section(u'\n', 0, 0).left(kJqMessageMax)));
+    }
+    if (outputs.size() != 1 || !outputs.first().isObject()) {
+        return fail(unreadable(
+            outputs.isEmpty() ? Text::tr(
+                "it produced no output; a filter such as capture or select found no match")
+                              : Text::tr("it must produce exactly one object")));
+    }
+    return outputs.first().toObject();
+}
+
 /// Defines the variables that the expression mentions. The program's input is [input, variables].
 QString withVariables(const QString& expression, const std::function<bool(const QString&)>& exists)
 {
@@ -114,7 +129,8 @@ Jq::~Jq()
 Async<bool> Jq::compile()
 {
     return andThen(
-        send(QJsonValue()), [definition = m_definition](const QJsonObject& reply) -> Result<bool> {
+        send(m_definition->jq, QJsonValue()),
+        [definition = m_definition](const QJsonObject& reply) -> Result<bool> {
             static const QRegularExpression form(
                 QStringLiteral("^(?:jq:\\s)?(?:error:\\s)?(.*?)(?:\\s\\(Unix[^)]*\\))?\\sat\\s<top-"
                                "level>,\\sline\\s(\\d+)"));
@@ -136,21 +152,15 @@ Async<bool> Jq::compile()
 Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
                            const Variables& settings)
 {
-    return andThen(
-        send(QJsonArray{answers, node, objectOf(settings)}),
-        [](const QJsonObject& reply) -> Result<QJsonObject> {
-            const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
-            if (const QString error = firstError(reply); !error.isEmpty()) {
-                return fail(unreadable(error.section(u'\n', 0, 0).left(kJqMessageMax)));
-            }
-            if (outputs.size() != 1 || !outputs.first().isObject()) {
-                return fail(unreadable(
-                    outputs.isEmpty() ? Text::tr(
-                        "it produced no output; a filter such as capture or select found no match")
-                                      : Text::tr("it must produce exactly one object")));
-            }
-            return outputs.first().toObject();
-        });
+    return andThen(send(m_definition->jq, QJsonArray{answers, node, objectOf(settings)}),
+                   &onlyObject);
+}
+
+Async<QJsonObject> Jq::discover(const QJsonObject& answers, const QString& node,
+                                const Variables& settings)
+{
+    return andThen(send(m_definition->discover.jq, QJsonArray{answers, node, objectOf(settings)}),
+                   &onlyObject);
 }
 
 Async<QJsonValue> Jq::evaluate(const QString& expression, const QJsonObject& input,
@@ -204,12 +214,12 @@ Async<QStringList> Jq::checkExpressions()
     return problems;
 }
 
-Async<QJsonObject> Jq::send(const QJsonValue& input)
+Async<QJsonObject> Jq::send(const QString& program, const QJsonValue& input)
 {
     // The program stays on its own line numbers. Inside parentheses it cannot import modules.
-    const QString program = QLatin1String(".[1]as$node|.[2]as$settings|.[0]|(") + m_definition->jq
-                            + QLatin1String("\n)");
-    return enqueue(program, input, kPollReplyBytesMax);
+    return enqueue(QLatin1String(".[1]as$node|.[2]as$settings|.[0]|(") + program
+                       + QLatin1String("\n)"),
+                   input, kPollReplyBytesMax);
 }
 
 Async<QJsonObject> Jq::enqueue(const QString& program, const QJsonValue& input,

@@ -28,6 +28,9 @@ public:
     /// Returns the program's only output. Protocol error "bad-observation" if there is none.
     [[nodiscard]] Async<QJsonObject> run(const QJsonObject& answers, const QString& node,
                                          const Variables& settings);
+    /// The same for `discover.jq`.
+    [[nodiscard]] Async<QJsonObject> discover(const QJsonObject& answers, const QString& node,
+                                              const Variables& settings);
     /// Returns the first output of another expression, or null if it has none. It can use the
     /// variables by name. Protocol error "bad-expression".
     [[nodiscard]] Async<QJsonValue> evaluate(const QString& expression, const QJsonObject& input,
@@ -42,7 +45,7 @@ private:
         Resolver<QJsonObject> reply;
     };
 
-    [[nodiscard]] Async<QJsonObject> send(const QJsonValue& input);
+    [[nodiscard]] Async<QJsonObject> send(const QString& program, const QJsonValue& input);
     [[nodiscard]] Async<QJsonObject> enqueue(const QString& program, const QJsonValue& input,
                                              qint64 replyBytesMax);
     void sendNext();

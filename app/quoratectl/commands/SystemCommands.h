@@ -23,9 +23,14 @@ void sayIfUntested(Session& session, const service::ClusterService& cluster);
 /// Whether the arguments of `connect` are meant as hosts over SSH.
 [[nodiscard]] bool namesHosts(const Arguments& arguments);
 [[nodiscard]] Result<ClusterFile> clusterOfArguments(Session& session);
+/// The cluster of `hosts`, with the options of the command line.
+[[nodiscard]] Result<ClusterFile> clusterOf(const Arguments& arguments,
+                                            const systems::Definition& definition,
+                                            const QStringList& hosts);
 
 /// Prints the commands of a definition that is not accepted yet. With --accept-system it is then
 /// accepted; otherwise this fails.
+[[nodiscard]] Result<void> reviewSystem(Session& session, const systems::Definition& definition);
 [[nodiscard]] Result<void> acceptSystem(Session& session, const QString& id);
 /// The same for the known cluster that the command is about, if it needs that definition.
 [[nodiscard]] Result<void> acceptKnownSystem(Session& session);
