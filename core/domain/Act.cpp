@@ -248,6 +248,9 @@ struct FieldWriter {
         text(a.check.isRequest ? "checkRequest" : "check", a.check.text);
         seconds("checkSeconds", a.checkSeconds);
         text("backup", a.backup);
+        if (!a.host.isEmpty()) {
+            text("host", a.host);
+        }
         text("folder", a.folder);
         QJsonObject variables;
         for (const auto& [name, value] : a.variables) {
@@ -293,6 +296,7 @@ struct FieldReader {
         seconds("checkSeconds", limit);
         a.checkSeconds = limit.value_or(a.checkSeconds);
         optionalText("backup", a.backup);
+        optionalText("host", a.host);
         optionalText("folder", a.folder);
         const QJsonObject variables = in.optionalObject("variables").value_or(QJsonObject());
         for (auto it = variables.begin(); it != variables.end(); ++it) {

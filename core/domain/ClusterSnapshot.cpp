@@ -11,6 +11,25 @@ const NodeRecord* ClusterSnapshot::node(const NodeId& id) const
     return found == nodes.end() ? nullptr : &*found;
 }
 
+NodeKinds ClusterSnapshot::kinds() const
+{
+    const Observation* newest = nullptr;
+    for (const NodeRecord& record : nodes) {
+        if (record.last && (newest == nullptr || record.last->observedAt > newest->observedAt)) {
+            newest = &*record.last;
+        }
+    }
+    NodeKinds all = newest == nullptr ? NodeKinds() : newest->cluster.kinds;
+    for (const NodeRecord& record : nodes) {
+        if (record.last && record.last->cluster.kinds.contains(record.id)) {
+            all[record.id] = record.last->cluster.kinds.at(record.id);
+        } else if (record.last) {
+            all.erase(record.id);
+        }
+    }
+    return all;
+}
+
 std::optional<TimePoint> ClusterSnapshot::oldestAnswer() const
 {
     std::optional<TimePoint> oldest;

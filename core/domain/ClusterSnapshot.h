@@ -37,6 +37,7 @@ struct NodeRecord {
 
     /// True if the last attempt succeeded.
     [[nodiscard]] bool isReachable() const { return last.has_value() && !error.has_value(); }
+    [[nodiscard]] bool cannotBeAsked() const { return error && error->code == kCannotAsk; }
 };
 
 /// All we know about a cluster at one moment. Immutable once published. Contains every node in the
@@ -49,6 +50,8 @@ struct ClusterSnapshot {
     bool operator==(const ClusterSnapshot&) const = default;
 
     [[nodiscard]] const NodeRecord* node(const NodeId& id) const;
+    /// Each node's kind according to its own last answer, or else to the newest answer.
+    [[nodiscard]] NodeKinds kinds() const;
     /// The oldest of the reachable nodes' answers; nullopt when none is reachable.
     [[nodiscard]] std::optional<TimePoint> oldestAnswer() const;
     [[nodiscard]] std::optional<TimePoint> newestAnswer() const;

@@ -4,11 +4,11 @@
 #include "core/base/Ids.h"
 #include "core/base/Text.h"
 #include "core/domain/Command.h"
+#include "core/domain/NodeKind.h"
 
 namespace quorate {
 
-inline constexpr QLatin1String kKindSetting("kind");    ///< the setting that holds a host's kind
-inline constexpr QLatin1String kOrdinaryKind("member"); ///< its default
+inline constexpr QLatin1String kKindSetting("kind"); ///< the setting that holds a host's kind
 
 /// A part that a host can play in its system: witness, arbiter, learner.
 struct HostKind {

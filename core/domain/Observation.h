@@ -5,6 +5,7 @@
 #include "core/base/Time.h"
 #include "core/base/Version.h"
 #include "core/domain/Enums.h"
+#include "core/domain/NodeKind.h"
 #include "core/domain/Package.h"
 
 #include <QStringList>
@@ -13,6 +14,9 @@
 #include <vector>
 
 namespace quorate {
+
+/// The error code of a node that was reached, but whose poll lacks a setting, tool or right.
+inline constexpr QLatin1String kCannotAsk("cannot-ask");
 
 struct Condition {
     QString id{}; ///< stable: "verification-failed"
@@ -58,7 +62,8 @@ struct NodeSelf {
     QString memberKey{};     ///< the system's own id for this node; may be empty
     /// What a system definition's poll reports by name. A flag is "true" or "false".
     std::map<QString, QString> facts{};
-    QString kind{}; ///< one of its system definition's kinds; empty: an ordinary member
+    QString kind{};     ///< one of its system definition's kinds; empty: an ordinary member
+    QStringList owns{}; ///< what no other node may hold, such as virtual addresses
     bool operator==(const NodeSelf&) const = default;
 };
 
@@ -97,6 +102,9 @@ struct ClusterView {
     Text proofMissing{};
     QString clusterKey{};           ///< the system's own id for the cluster; may be empty
     std::optional<qint64> voters{}; ///< their number, where the node does not name them
+    NodeKinds kinds{};              ///< as they were known at the time of the poll
+    /// How many of `voters` this node has just queried directly and found healthy.
+    std::optional<qint64> votersReady{};
     bool operator==(const ClusterView&) const = default;
 };
 

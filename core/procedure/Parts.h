@@ -29,7 +29,7 @@ struct StepData {
     bool operator==(const StepData&) const = default;
 };
 
-/// The nodes of an `on-nodes` block.
+/// The nodes of an `each` or `on-nodes` block.
 struct NodeChoice {
     enum class Which { All, First, Others, Leader, Followers, Named };
     Which which = Which::All;
@@ -38,6 +38,7 @@ struct NodeChoice {
     QString role{};
     QString fact{};
     bool isOptional = false; ///< no node needs to have the role or fact, or to lead
+    QStringList kinds{};     ///< of host; empty: any
     bool operator==(const NodeChoice&) const = default;
 };
 

@@ -61,6 +61,14 @@ bool Plan::installs() const
            });
 }
 
+int Plan::readyWithout(const std::vector<NodeId>& nodes) const
+{
+    const auto isCounted = [this](const NodeId& node) {
+        return isInTotal(cluster.rules, kindOf(kinds, node));
+    };
+    return std::max(voters - int(std::ranges::count_if(nodes, isCounted)), 0);
+}
+
 bool Plan::hasOutage() const
 {
     return std::ranges::count(steps, Span::Outage, &PlanStep::span) > 0;
@@ -115,10 +123,10 @@ std::vector<ForecastPoint> forecast(const Plan& plan)
     for (const PlanStep& step : plan.steps) {
         addStopped(plan, step, down);
         if (!down.empty()) {
-            add(points, {at, std::max(plan.voters - int(down.size()), 0), std::nullopt});
+            add(points, {at, plan.readyWithout(down), std::nullopt});
         } else if (step.takesVoterAway && !out) {
             out = step.node;
-            add(points, {at, plan.voters - 1, out});
+            add(points, {at, plan.readyWithout({out.value_or(NodeId{})}), out});
         }
         at += expectedOf(step);
         if (step.endsSpan() || (step.kind == StepKind::WaitBack && out && out == step.node)) {

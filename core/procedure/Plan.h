@@ -50,6 +50,8 @@ struct PlanStep {
     Guide guide{};
     StepData data{};
     bool isProof = false; ///< it verifies the manual step before it
+    /// The number of its `each` block, in a plan whose nodes are not all treated alike; else 0.
+    int group = 0;
     bool operator==(const PlanStep&) const = default;
 
     /// Whether it is the wait that ends an outage or a spread.
@@ -114,10 +116,19 @@ struct Plan {
     Window window{};
     Estimates estimates{};         ///< these have replaced the procedure's expected times
     QByteArray definitionDigest{}; ///< as in Procedure; empty in the plans of 0.3.3 and earlier
+    NodeKinds kinds{};
+    int unlistedVoters = 0; ///< as in quorum::Assessment
 
     bool operator==(const Plan&) const = default;
     /// Whether nodes end up on `targetVersion`, from a package or from their own repositories.
     [[nodiscard]] bool installs() const;
+    /// `voters`, less those that are among the nodes.
+    [[nodiscard]] int readyWithout(const std::vector<NodeId>& nodes) const;
+    /// The fewest of `voters` with which every rule can hold.
+    [[nodiscard]] int majority() const
+    {
+        return nodesNeeded(cluster.rules, voters, kinds, unlistedVoters);
+    }
     [[nodiscard]] bool hasOutage() const;
     [[nodiscard]] bool isDowngrade() const;
     [[nodiscard]] Millis

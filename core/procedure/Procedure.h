@@ -116,6 +116,7 @@ struct SupportedPath {
     VersionRange to;
     bool oneMinorAtATime = false;
     Version via{}; ///< the release to suggest when this path is one hop of several
+    Text notice{}; ///< shown in a plan that takes this path
     bool operator==(const SupportedPath&) const = default;
 };
 

@@ -152,7 +152,7 @@ const QStringList& source()
 }
 const QStringList& path()
 {
-    static const QStringList list = words("from to one-minor-at-a-time via");
+    static const QStringList list = words("from to one-minor-at-a-time via notice");
     return list;
 }
 const QStringList& users()
@@ -187,7 +187,7 @@ const QStringList& once()
 }
 const QStringList& each()
 {
-    static const QStringList list = words("order parallel steps");
+    static const QStringList list = words("order parallel kinds role optional steps");
     return list;
 }
 const QStringList& onOne()
@@ -202,7 +202,7 @@ const QStringList& repeat()
 }
 const QStringList& onNodes()
 {
-    static const QStringList list = words("nodes except role fact optional steps");
+    static const QStringList list = words("nodes except kinds role fact optional steps");
     return list;
 }
 const QStringList& spread()

@@ -40,6 +40,7 @@ struct VoterVerdict {
     Text text{}; ///< one sentence without a full stop: "node-2 is restarting"
     std::optional<TimePoint> graceEndsAt{};
     std::optional<Condition> cited{}; ///< the node's condition that `text` gives as the reason
+    bool isCounted = true; ///< false: a host that must be ready, but does not vote (isInTotal)
     bool operator==(const VoterVerdict&) const = default;
 };
 
@@ -95,7 +96,8 @@ struct RuleCount {
     AvailabilityRule rule{};
     std::vector<NodeId> holders{}; ///< the nodes that have its role now
     int needed = 0;
-    int margin = 0; ///< how many of them may fail; negative: the rule does not hold
+    int margin = 0;        ///< how many of them may fail; negative: the rule does not hold
+    int unlistedReady = 0; ///< further holders, which the nodes vouch for
     bool operator==(const RuleCount&) const = default;
 };
 
@@ -118,6 +120,8 @@ struct Assessment {
     /// Empty where a majority of voters is the only rule. Otherwise every node counts as a voter,
     /// `majority` is nodesNeeded, and `margin` is that of the tightest rule.
     std::vector<RuleCount> rules{};
+    NodeKinds kinds{};
+    int unlistedVoters = 0; ///< known only through ClusterView::votersReady
     bool operator==(const Assessment&) const = default;
 
     [[nodiscard]] const VoterVerdict* verdictOf(const NodeId& node) const;

@@ -14,6 +14,9 @@ std::shared_ptr<const Reading> read(const ClusterSnapshot& snapshot, TimePoint n
                                     const Policy& policy = {});
 
 VoterCount countVoters(const Reading& reading);
+/// Whether a handover can explain all that is wrong: every node responds, at most one leads, and no
+/// majority is lost.
+[[nodiscard]] bool fitsHandover(const Reading& reading);
 /// Like `assess`, but for checks and waits, with texts only for problems. Ready voters have no
 /// text, mixed versions and an even count are not listed, and there is no summary.
 Assessment findFaults(const Reading& reading);

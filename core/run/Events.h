@@ -20,7 +20,9 @@ enum class EngineVersion {
     NeedsFacts = 3,
     /// Succeeds only if the nodes run the target version, and never repeats an `on-one` block.
     VerifiesTarget = 4,
-    Current = VerifiesTarget
+    /// Lets the cluster settle after a handover, and waits for a host whose kind has changed.
+    Settles = 5,
+    Current = Settles
 };
 
 /// What can happen to a run. Responses carry the `serial` of the requesting effect, so that late

@@ -94,7 +94,8 @@ struct VotersPoint {
     TimePoint at;
     int ready = 0; ///< as counted; meaningless unless `known`
     int voters = 0;
-    bool known = true; ///< false: too few answers to tell quorum loss from a lost connection
+    bool known = true;       ///< false: too few answers to tell quorum loss from a lost connection
+    bool isHandover = false; ///< the run is moving the leader role, and nothing else is wrong
     bool operator==(const VotersPoint&) const = default;
 };
 

@@ -17,6 +17,13 @@ constexpr qsizetype kListMax = 100; ///< roles, services, warnings and errors of
 
 QString sentence(const QString& text) { return visibleText(text.simplified().left(kSentenceMax)); }
 
+/// Without a full stop, because it becomes part of longer sentences.
+QString clause(const QString& text)
+{
+    const QString whole = sentence(text);
+    return whole.chopped(whole.endsWith(u'.') ? 1 : 0);
+}
+
 Answer answerOf(const QByteArray& section, const QByteArray& marker)
 {
     const qsizetype end = section.lastIndexOf('\n' + marker + '=');
@@ -69,8 +76,9 @@ Result<void> normalise(QJsonObject& output)
                                  QStringLiteral("member")};
     static const QStringList known =
         ids
-        + QStringLiteral("ready,reason,version,leader,roles,voters,services,warnings,errors,"
-                         "rebootNeeded,updatesAvailable,facts")
+        + QStringLiteral(
+              "ready,reason,version,leader,roles,voters,services,warnings,errors,"
+              "rebootNeeded,updatesAvailable,facts,unknown,kind,members,votersReady,owns")
               .split(u',');
     for (const QString& key : output.keys()) {
         if (!known.contains(key)) {
@@ -90,6 +98,9 @@ void readLists(JsonReader& in, NodeSelf& self)
 {
     for (const QString& role : in.strings("roles").mid(0, kListMax)) {
         self.roles.append(sentence(role));
+    }
+    for (const QString& owned : in.strings("owns").mid(0, kListMax)) {
+        self.owns.append(sentence(owned));
     }
     for (JsonReader& service : in.objects("services")) {
         const QString id = sentence(service.string("id"));
@@ -124,10 +135,8 @@ void readState(JsonReader& in, NodeSelf& self, bool needsVersion)
     const bool isReady = in.boolean("ready");
     self.state = isReady ? NodeState::Ready : NodeState::NotReady;
     self.stateText = toString(self.state);
-    if (const QString reason = sentence(in.stringOr("reason", {})); !isReady && !reason.isEmpty()) {
-        // It becomes part of longer sentences.
-        self.conditions.push_back({QStringLiteral("not-ready"), Severity::Warning,
-                                   reason.chopped(reason.endsWith(u'.') ? 1 : 0)});
+    if (const QString reason = clause(in.stringOr("reason", {})); !isReady && !reason.isEmpty()) {
+        self.conditions.push_back({QStringLiteral("not-ready"), Severity::Warning, reason});
     }
     const auto version = Version::parseVendor(in.stringOr("version", {}).trimmed());
     if (isReady && needsVersion && !version) {
@@ -141,15 +150,56 @@ void readState(JsonReader& in, NodeSelf& self, bool needsVersion)
     }
 }
 
-/// The members are the hosts that the operator listed, plus any voters beyond their number.
-void listMembers(ClusterView& view, const std::vector<ClusterFileNode>& hosts)
+void setKind(NodeKinds& kinds, const NodeId& node, const QString& id, const HostKinds& known)
+{
+    if (const auto found = known.find(id); found != known.end() && id != kOrdinaryKind) {
+        kinds[node] = {id, found->second.isVoter, found->second.isUpgraded};
+    }
+}
+
+NodeKinds readKinds(JsonReader& in, const NodeId& node, const std::vector<ClusterFileNode>& hosts,
+                    const HostKinds& known)
+{
+    NodeKinds kinds;
+    for (const ClusterFileNode& host : hosts) {
+        const auto setting = host.settings.find(kKindSetting);
+        QString id = known.empty() || setting == host.settings.end() ? QString() : setting->second;
+        if (host.id == node) {
+            id = in.stringOr("kind", id);
+            if (!id.isEmpty() && id != kOrdinaryKind && !known.contains(id)) {
+                in.reject("kind",
+                          Text::tr("one of the definition's kinds, not \"%1\"").arg(sentence(id)));
+            }
+        }
+        setKind(kinds, host.id, id, known);
+    }
+    return kinds;
+}
+
+/// The members are the hosts that the operator listed, plus any voters beyond their number. All are
+/// marked as voters, so that all are judged; their kinds decide which of them are counted.
+void listMembers(ClusterView& view, const std::vector<ClusterFileNode>& hosts,
+                 const systems::Definition& definition)
 {
     for (const ClusterFileNode& host : hosts) {
         view.members.push_back({.id = host.id, .name = host.name, .voter = true});
     }
-    for (int number = 1; std::ssize(view.members) < view.voters.value_or(0); ++number) {
+    const AvailabilityRule rule = votersRule(definition.rules);
+    if (view.votersReady && !countsVoters(definition.rules)
+        && std::ranges::count(definition.rules, rule) > 0) {
+        return;
+    }
+    view.votersReady.reset();
+    const int listed = rule.counted(int(hosts.size()), view.kinds);
+    if (listed == 0 && !rule.kinds.isEmpty()) {
+        view.voters.reset(); // the rule is void
+    }
+    for (int number = 1; listed + number <= view.voters.value_or(0); ++number) {
         const QString name = QStringLiteral("unlisted-%1").arg(number);
         view.members.push_back({.id = NodeId{name}, .name = name, .voter = true});
+        if (!rule.counts({})) {
+            setKind(view.kinds, NodeId{name}, rule.kinds.first(), definition.kinds);
+        }
     }
 }
 
@@ -204,19 +254,30 @@ QByteArray stagedRecord(const StagedPackage& package)
 }
 
 Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, const NodeId& node,
-                                    const std::vector<ClusterFileNode>& hosts, bool needsVersion)
+                                    const std::vector<ClusterFileNode>& hosts,
+                                    const systems::Definition& definition)
 {
     if (const auto known = normalise(output); !known) {
         return fail(known.error());
     }
     JsonReader in(output);
+    if (const QString why = clause(in.stringOr("unknown", {})); !why.isEmpty()) {
+        return fail(ErrorKind::Protocol, kCannotAsk, why);
+    }
+    in.strings("members"); // only validated: proposals read them from the output
     Observation observation{.node = node};
     NodeSelf& self = observation.self;
-    readState(in, self, needsVersion);
+    observation.cluster.kinds = readKinds(in, node, hosts, definition.kinds);
+    const NodeKind kind = kindOf(observation.cluster.kinds, node);
+    readState(in, self, definition.format == 1 && definition.needsVersion);
+    if (!kind.isUpgraded) {
+        self.version = {}; // it would be that of another program
+    }
     readFacts(in, self);
     readLists(in, self);
     self.name = node.value;
-    self.voter = true;
+    self.voter = kind.isVoter;
+    self.kind = kind.id == kOrdinaryKind ? QString() : kind.id;
     self.bootId = facts.bootId + sentence(in.stringOr("instance", {}));
     self.memberKey = sentence(in.stringOr("member", {}));
     if (self.memberKey.isEmpty()) {
@@ -232,10 +293,15 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
         voters < 1 || voters > ClusterFile::kNodesMax) {
         in.reject("voters", Text::tr("1 to %1, or null if unknown").arg(ClusterFile::kNodesMax));
     }
+    observation.cluster.votersReady = in.optionalInteger("votersReady");
+    if (const auto ready = observation.cluster.votersReady;
+        ready && (ready < 0 || ready > observation.cluster.voters)) {
+        in.reject("votersReady", Text::tr("a number from 0 to the value of \"voters\""));
+    }
     if (in.error()) {
         return fail(badOutput(in.error()->message));
     }
-    listMembers(observation.cluster, hosts);
+    listMembers(observation.cluster, hosts, definition);
     return observation;
 }
 

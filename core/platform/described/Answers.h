@@ -3,6 +3,7 @@
 
 #include "core/domain/ClusterFile.h"
 #include "core/domain/Observation.h"
+#include "core/system/Definition.h"
 
 #include <QJsonObject>
 
@@ -44,10 +45,20 @@ struct PollOutput {
 /// The line by which a node lists a staged package.
 [[nodiscard]] QByteArray stagedRecord(const StagedPackage& package);
 
-/// Validates the output of a jq program. Protocol error "bad-observation" names the field.
+/// Validates the output of a jq program. Protocol error "bad-observation" names the field;
+/// kCannotAsk has the sentence of `unknown`. Each of `hosts` has its kind in its settings.
 [[nodiscard]] Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts,
                                                   const NodeId& node,
                                                   const std::vector<ClusterFileNode>& hosts,
-                                                  bool needsVersion = true);
+                                                  const systems::Definition& definition = {});
+[[nodiscard]] inline Result<Observation> observationFrom(const QJsonObject& output,
+                                                         const HostFacts& facts, const NodeId& node,
+                                                         const std::vector<ClusterFileNode>& hosts,
+                                                         bool needsVersion)
+{
+    systems::Definition definition;
+    definition.needsVersion = needsVersion;
+    return observationFrom(output, facts, node, hosts, definition);
+}
 
 } // namespace quorate::platform::described

@@ -329,7 +329,14 @@ NodeChoice StepReader::nodeChoice(yaml::MapReader& in)
     NodeChoice choice{.except = nodeParameter(in, word("except")),
                       .role = optionalText(in, "role"),
                       .fact = optionalText(in, "fact"),
-                      .isOptional = in.flagOr(word("optional"), false)};
+                      .isOptional = in.flagOr(word("optional"), false),
+                      .kinds = in.texts(word("kinds"))};
+    for (const QString& kind : choice.kinds) {
+        if (kind != kOrdinaryKind && !m_head.kinds.contains(kind)) {
+            in.reject(word("kinds"),
+                      Text::tr("the system definition has no kind \"%1\"").arg(kind.left(60)));
+        }
+    }
     if (in.textOr(word("nodes"), {}).startsWith(u'$')) {
         choice.which = NodeChoice::Which::Named;
         choice.named = nodeParameter(in, word("nodes"));
@@ -387,6 +394,7 @@ Block StepReader::block(const yaml::Node& item, const Place& place)
     if (out.kind == BlockKind::EachNode) {
         body.choiceOr(word("order"), {word("leader-last")}, word("leader-last"));
         body.integerOr(word("parallel"), 1, 1, 1);
+        out.nodes = nodeChoice(body);
     } else if (out.kind == BlockKind::Repeat) {
         out.timesMax = int(body.integer(word("times-max"), 1, kTimesMax));
     } else if (out.kind == BlockKind::OnNodes) {

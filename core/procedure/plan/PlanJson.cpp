@@ -162,6 +162,13 @@ void addScope(QJsonObject& out, const Plan& plan)
         parameters[name] = value;
     }
     out[word("parameters")] = parameters;
+    QJsonObject kinds;
+    for (const auto& [node, kind] : plan.kinds) {
+        kinds[node.value] = kind.id;
+    }
+    if (!kinds.isEmpty()) {
+        out[word("kinds")] = kinds;
+    }
     out[word("source")] = source;
     out[word("target")] = plan.targetVersion.toString();
     out[word("order")] = order;

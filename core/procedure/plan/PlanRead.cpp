@@ -21,7 +21,7 @@ const QStringList& plan()
         "format hash procedure cluster package target parameters source order roles voters policy "
         "stabilisation green-interval "
         "speed users undo planned-at backup-folder warnings obligations checks steps "
-        "earliest-start latest-end estimates values");
+        "earliest-start latest-end estimates values kinds unlisted-voters scripts");
     return list;
 }
 const QStringList& procedure()
@@ -57,8 +57,9 @@ const QStringList& step()
               "local-data-too grace drain-limit when round waits-for expected warn-after limit "
               "retry takes-voter-away repeatable point-of-no-return opens closes "
               "block link look-for installs restarts is-proof capture pattern only-if if-fact "
-              "unless-fact uses "
-              "action variables run request check check-request check-timeout backup traits");
+              "unless-fact uses group "
+              "action variables run request check check-request check-timeout backup traits "
+              "host run-script check-script");
     return list;
 }
 
@@ -91,6 +92,7 @@ public:
         scope(in);
         timing(in);
         lists(in);
+        m_scripts = texts(in, word("scripts"));
         std::size_t at = 0;
         for (const yaml::Node& item : in.sequence(word("steps")).items) {
             m_plan.steps.push_back(step(item, QStringLiteral("steps[%1]").arg(at++)));
@@ -170,6 +172,9 @@ private:
         for (const auto& [node, roles] : texts(in, word("roles"))) {
             m_plan.roles[NodeId{node}] = roles.split(u',');
         }
+        for (const auto& [node, kind] : texts(in, word("kinds"))) {
+            m_plan.kinds[NodeId{node}] = NodeKind::parse(kind);
+        }
         const yaml::Node& source = in.map(word("source"));
         QStringList names;
         for (const yaml::Entry& entry : source.entries) {
@@ -191,6 +196,7 @@ private:
             m_plan.order.push_back(NodeId{node});
         }
         m_plan.voters = int(in.integer(word("voters"), 0, kVotersMax));
+        m_plan.unlistedVoters = int(in.integerOr(word("unlisted-voters"), 0, 0, kVotersMax));
         yaml::MapReader policy(m_report, in.map(word("policy")), word("policy"), own::policy());
         m_plan.policy.freshnessMax = policy.duration(word("freshness"));
         m_plan.policy.reserve = int(policy.integer(word("reserve"), 0, kVotersMax));
@@ -307,7 +313,14 @@ private:
 
     Act command(yaml::MapReader& in) const
     {
-        const auto instruction = [&in](const char* script, const char* request) {
+        const auto instruction = [this, &in](const char* script, const char* request) {
+            if (const QString key = word(script) + word("-script"); in.has(key)) {
+                refuse(in, {word(script), word(request)});
+                if (const auto shared = m_scripts.find(in.text(key)); shared != m_scripts.end()) {
+                    return Instruction{shared->second};
+                }
+                in.reject(key, Text::tr("must name an entry under \"scripts\""));
+            }
             const bool isRequest = in.has(word(request));
             refuse(in, isRequest ? QStringList{word(script)} : QStringList());
             return Instruction{in.textOr(word(isRequest ? request : script), {}), isRequest};
@@ -320,7 +333,8 @@ private:
                          .check = instruction("check", "check-request"),
                          .checkSeconds = int(limit / Seconds(1)),
                          .variables = texts(in, word("variables")),
-                         .backup = in.textOr(word("backup"), {})};
+                         .backup = in.textOr(word("backup"), {}),
+                         .host = in.textOr(word("host"), {})};
         out.folder = out.backup.isEmpty() ? QString() : m_plan.backupFolder;
         if (!out.setTraits(in.textOr(word("traits"), {}).split(u' ', Qt::SkipEmptyParts))) {
             in.reject(word("traits"), Text::tr("must list the traits of an action"));
@@ -389,6 +403,7 @@ private:
                         .value_or(When::Always);
         constexpr qint64 kRoundsMax = 10;
         step.round = int(in.integerOr(word("round"), 1, 1, kRoundsMax));
+        step.group = int(in.integerOr(word("group"), 0, 0, std::numeric_limits<int>::max()));
         step.waitsFor = in.textOr(word("waits-for"), {});
         step.expected = in.durationOr(word("expected"), Millis(0));
         step.warnAfter = in.durationOr(word("warn-after"), Millis(0));
@@ -420,6 +435,7 @@ private:
 
     yaml::Report& m_report;
     Plan m_plan;
+    std::map<QString, QString> m_scripts;
 };
 
 } // namespace

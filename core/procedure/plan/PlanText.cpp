@@ -4,7 +4,7 @@
 #include "core/procedure/Duration.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/Planner.h"
-#include "core/procedure/yaml/Yaml.h"
+#include "core/procedure/yaml/YamlReader.h"
 
 #include <QCryptographicHash>
 
@@ -12,6 +12,8 @@
 
 namespace quorate::procedure {
 namespace {
+
+bool isLong(const QString& script) { return script.size() > yaml::MapReader::kTextMax; }
 
 /// Writes "name: value" lines. Omits empty and default values to keep steps short.
 class Writer {
@@ -42,7 +44,12 @@ public:
     {
         static const QRegularExpression literal(
             QRegularExpression::anchoredPattern(QStringLiteral("[!-~](?:[ -~\\n]*[!-~])?")));
-        if (!literal.match(value).hasMatch() || value.contains(QLatin1String(" \n"))) {
+        // The form of a short script is fixed by the hashes of saved plans.
+        static const QRegularExpression longLiteral(QRegularExpression::anchoredPattern(
+            QStringLiteral(R"([!-~][ -~\n\t\p{L}\p{P}]*[!-~])")));
+        if (isLong(value)
+                ? !longLiteral.match(value).hasMatch()
+                : !literal.match(value).hasMatch() || value.contains(QLatin1String(" \n"))) {
             text(key, value);
             return;
         }
@@ -50,6 +57,31 @@ public:
         for (const QByteArray& line : value.toUtf8().split('\n')) {
             m_text += (line.isEmpty() ? line : m_indent + "  " + line) + "\n";
         }
+    }
+    /// A long script is only named here, and written once by `sharedScripts`.
+    void instruction(const char* key, const QString& action, const Instruction& value)
+    {
+        if (value.isRequest || !isLong(value.text)) {
+            script(key, value.text);
+            return;
+        }
+        QString name = action + u'.' + QLatin1String(key);
+        while (m_scripts.try_emplace(name, value.text).first->second != value.text) {
+            name += u'_';
+        }
+        raw(QByteArray(key) + "-script", yaml::scalar(name));
+    }
+    void sharedScripts()
+    {
+        if (m_scripts.empty()) {
+            return;
+        }
+        gap();
+        open("scripts");
+        for (const auto& [name, value] : m_scripts) {
+            script(yaml::scalar(name).constData(), value);
+        }
+        close();
     }
     void number(const char* key, qint64 value) { raw(key, QByteArray::number(value)); }
     void flag(const char* key, bool value) { raw(key, value ? "true" : "false"); }
@@ -88,6 +120,7 @@ public:
 private:
     QByteArray m_text;
     QByteArray m_indent;
+    std::map<QString, QString> m_scripts;
     bool m_isItem = false;
 };
 
@@ -188,7 +221,15 @@ void writeScope(Writer& out, const Plan& plan, detail::PlanTextParts parts)
         roles[node.value] = list.join(u',');
     }
     writeTexts(out, "roles", roles);
+    std::map<QString, QString> kinds;
+    for (const auto& [node, kind] : plan.kinds) {
+        kinds[node.value] = kind.toString();
+    }
+    writeTexts(out, "kinds", kinds);
     out.number("voters", plan.voters);
+    if (plan.unlistedVoters > 0) {
+        out.number("unlisted-voters", plan.unlistedVoters);
+    }
     out.open("policy");
     out.time("freshness", plan.policy.freshnessMax);
     out.number("reserve", plan.policy.reserve);
@@ -290,12 +331,14 @@ void writeChecks(Writer& out, const Plan& plan)
 void writeCommand(Writer& out, const act::Command& command)
 {
     out.text("action", command.action);
+    out.textUnlessEmpty("host", command.host);
     writeTexts(out, "variables", command.variables);
     if (!command.run.isEmpty()) {
-        out.script(command.run.isRequest ? "request" : "run", command.run.text);
+        out.instruction(command.run.isRequest ? "request" : "run", command.action, command.run);
     }
     if (!command.check.isEmpty()) {
-        out.script(command.check.isRequest ? "check-request" : "check", command.check.text);
+        out.instruction(command.check.isRequest ? "check-request" : "check", command.action,
+                        command.check);
     }
     out.time("check-timeout", Seconds(command.checkSeconds));
     out.textUnlessEmpty("backup", command.backup);
@@ -359,6 +402,9 @@ void writeStep(Writer& out, const PlanStep& step)
     writeParts(out, step);
     if (step.when != When::Always) {
         out.text("when", toString(step.when));
+    }
+    if (step.group != 0) {
+        out.number("group", step.group);
     }
     if (step.round != 1) {
         out.number("round", step.round);
@@ -427,6 +473,7 @@ QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash)
     writeObligations(out, plan);
     writeChecks(out, plan);
     writeSteps(out, plan);
+    out.sharedScripts();
     return out.written();
 }
 

@@ -314,7 +314,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     }
     if (auto unrolled = detail::unroll(plan, procedure,
                                        {snapshot, voters, options.capabilities, *values,
-                                        options.variables, options.estimates});
+                                        options.variables, options.estimates, options.hosts});
         !unrolled) {
         return fail(std::move(unrolled).error());
     }

@@ -29,9 +29,10 @@ struct PlanOptions {
 /// the tested paths), "no-package", "package-not-newer", "nodes-unknown" (a node's version is not
 /// known), "no-backup-folder", "capability-missing", "bad-speed", "speed-not-practice",
 /// "bad-policy", "plan-too-long", "wrong-platform", "parameter-unknown", "bad-parameter",
-/// "node-unknown", "node-not-voter", "nodes-not-choosable", "wrong-cluster", "bad-window". Nodes
-/// that run the package's version already are left out of the order. Without a package the order
-/// has the voters only: workers and learners cannot be shown to be back.
+/// "node-unknown", "node-not-voter", "nodes-not-choosable", "wrong-cluster", "bad-window",
+/// "action-refused". Nodes that run the package's version already are left out of the order.
+/// Without a package the order has the voters only: workers and learners cannot be shown to be
+/// back.
 [[nodiscard]] Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
                                     const std::optional<Package>& package,
                                     const PlanOptions& options);

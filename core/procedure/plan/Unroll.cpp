@@ -153,7 +153,7 @@ private:
             }
         }
         ParameterValues values = m_input.parameters;
-        for (const auto& [id, value] : m_input.variables) {
+        for (const auto& [id, value] : settingsOf(node.value_or(firstNode()))) {
             values.try_emplace(QString(id).replace(u'_', u'-'), value);
         }
         values.insert({{QStringLiteral("address"), hostOf(node.value_or(firstNode()))},
@@ -321,9 +321,17 @@ private:
         return act;
     }
 
+    [[nodiscard]] Variables settingsOf(const NodeId& node) const
+    {
+        const auto host = m_input.hosts.find(node);
+        Variables all = host == m_input.hosts.end() ? Variables() : host->second.variables;
+        all.insert(m_input.variables.begin(), m_input.variables.end());
+        return all;
+    }
+
     [[nodiscard]] Variables variablesFor(const std::optional<NodeId>& node) const
     {
-        Variables all = m_input.variables;
+        Variables all = settingsOf(node.value_or(firstNode()));
         for (const auto& [id, value] : m_input.parameters) {
             all[variableName(id)] = value;
         }
@@ -393,6 +401,23 @@ private:
     std::optional<Error> m_error;
 };
 
+Result<void> judgeRefusals(const Plan& plan, const HostProfiles& hosts)
+{
+    for (const PlanStep& step : plan.steps) {
+        const act::Command* command = commandIn(step.act);
+        const auto host = step.node ? hosts.find(*step.node) : hosts.end();
+        if (command != nullptr && host != hosts.end()
+            && host->second.refusals.contains(command->action)) {
+            return refuse("action-refused",
+                          Text::tr("The action \"%1\" cannot run on %2: %3")
+                              .arg(command->action, host->first.value,
+                                   host->second.refusals.at(command->action)),
+                          Text::tr("Correct this and plan again, or choose another procedure"));
+        }
+    }
+    return {};
+}
+
 /// The loader cannot know whether two `on-nodes` blocks choose the same nodes.
 Result<void> judgeObligations(const Plan& plan)
 {
@@ -437,6 +462,9 @@ Result<void> unroll(Plan& plan, const Procedure& procedure, const UnrollInput& i
     }
     if (unroller.error()) {
         return fail(*unroller.error());
+    }
+    if (auto allowed = judgeRefusals(plan, input.hosts); !allowed) {
+        return allowed;
     }
     return plan.steps.size() > kPlanStepsMax ? Result<void>() : judgeObligations(plan);
 }

@@ -18,6 +18,7 @@ struct UnrollInput {
     const ParameterValues& parameters;
     const Variables& variables;
     const Estimates& estimates;
+    const HostProfiles& hosts;
 };
 
 /// Fills `plan.steps` and `plan.obligations` from the procedure's blocks. All other plan fields
