@@ -13,6 +13,7 @@ import http.client
 import json
 import os
 import signal
+import ssl
 import sys
 import threading
 import time
@@ -27,10 +28,11 @@ def address(host):
     return f"10.78.0.{10 + host}"
 
 
-def fetch(where, port, path, body=None, timeout=TIMEOUT):
-    connection = http.client.HTTPConnection(where, port, timeout=timeout)
+def fetch(where, port, path, body=None, timeout=TIMEOUT, tls=None, headers=None):
+    connection = (http.client.HTTPSConnection(where, port, timeout=timeout, context=tls) if tls
+                  else http.client.HTTPConnection(where, port, timeout=timeout))
     try:
-        connection.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body))
+        connection.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body), headers or {})
         response = connection.getresponse()
         if response.status != 200:
             raise OSError(f"HTTP status {response.status}")
@@ -66,18 +68,39 @@ class System:
 
 
 class Etcd(System):
+    """DIR/etcd-client may hold ca.crt, client.crt and client.key for TLS, and a file "user" with NAME:PASSWORD."""
+
+    def __init__(self, namespace: str, count: int) -> None:
+        super().__init__(namespace, count)
+        files = Path(sys.argv[1], "etcd-client")
+        self.tls = ssl.create_default_context(cafile=files / "ca.crt") if (files / "ca.crt").exists() else None
+        if self.tls and (files / "client.crt").exists():
+            self.tls.load_cert_chain(files / "client.crt", files / "client.key")
+        self.user = (files / "user").read_text().strip().split(":", 1) if (files / "user").exists() else None
+        self.tokens: dict[int, str] = {}
+
+    def call(self, host: int, path: str, body: dict, timeout: float = TIMEOUT) -> dict:
+        headers = {}
+        if self.user and path.startswith("kv/"):
+            headers["Authorization"] = self.tokens.pop(host, None) or self.call(
+                host, "auth/authenticate", {"name": self.user[0], "password": self.user[1]})["token"]
+        answer = json.loads(fetch(address(host), 2379, f"/v3/{path}", body, timeout, self.tls, headers))
+        if headers:
+            self.tokens[host] = headers["Authorization"]
+        return answer
+
     def write(self, host, number):
-        fetch(address(host), 2379, "/v3/kv/put", {"key": encode(f"{self.run}/{number}"), "value": encode("x")}, 1)
+        self.call(host, "kv/put", {"key": encode(f"{self.run}/{number}"), "value": encode("x")}, 1)
 
     def stored(self):
         """Returns the writes that every running member has."""
         query = {"key": encode(f"{self.run}/"), "range_end": encode(f"{self.run}0"), "keys_only": True}
-        answers = self.ask_all(lambda host: json.loads(fetch(address(host), 2379, "/v3/kv/range", query)))
+        answers = self.ask_all(lambda host: self.call(host, "kv/range", query))
         return set.intersection(*({int(base64.b64decode(pair["key"]).split(b"/")[1]) for pair in answer.get("kvs", [])}
                                   for answer in answers.values()))
 
     def sample(self):
-        up = self.ask_all(lambda host: json.loads(fetch(address(host), 2379, "/v3/maintenance/status", {})))
+        up = self.ask_all(lambda host: self.call(host, "maintenance/status", {}))
         leaders = [host for host, status in up.items() if status.get("leader") == status["header"]["member_id"]]
         return list(up), leaders, {} if 2 * len(up) > len(self.hosts) else {"etcd had no majority": 0}
 
@@ -159,6 +182,32 @@ class Patroni(System):
         return list(up), primaries, violations
 
 
+class Galera(System):
+    def __init__(self, namespace: str, count: int) -> None:
+        super().__init__(namespace, count)
+        import pymysql
+        self.driver = pymysql
+
+    def query(self, host: int, statement: str, *values: object) -> tuple:
+        """With wsrep_sync_wait, even a read succeeds only on a node that has the quorum and has caught up."""
+        with self.driver.connect(host=address(host), user="writer", password="lab", database="lab", autocommit=True,
+                                 init_command="set wsrep_sync_wait = 1", connect_timeout=TIMEOUT, read_timeout=TIMEOUT) as connection:
+            cursor = connection.cursor()
+            cursor.execute(statement, values)
+            return cursor.fetchall()
+
+    def write(self, host: int, number: int) -> None:
+        self.query(host, "insert into writes values (%s, %s)", self.run, number)
+
+    def stored(self) -> set[int]:
+        return set.intersection(*({row[0] for row in self.query(host, "select number from writes where run = %s", self.run)}
+                                  for host in self.hosts))
+
+    def sample(self) -> tuple[list[int], list[int], dict[str, float]]:
+        up = self.ask_all(lambda host: self.query(host, "select 1 from writes limit 1"))
+        return list(up), [], {} if up else {"no node had the quorum": 0}
+
+
 class Load:
     def __init__(self, system, folder):
         self.system = system
@@ -230,7 +279,7 @@ class Load:
 
 def main():
     folder, namespace, name, count, verb = sys.argv[1:]
-    system = {"etcd": Etcd, "keepalived": Keepalived, "patroni": Patroni}[name](namespace, int(count))
+    system = {"etcd": Etcd, "galera": Galera, "keepalived": Keepalived, "patroni": Patroni}[name](namespace, int(count))
     if verb == "run":
         Load(system, Path(folder)).run()
         return

@@ -11,6 +11,7 @@ source "$here/lib/common.sh"
 source "$here/lib/host-image.sh"
 source "$here/lib/host-machine.sh"
 source "$here/lib/host-systems.sh"
+[[ ${1:-} != harden ]] || source "$here/lib/host-hardened.sh"
 
 usage() {
   cat <<'HELP'
@@ -19,14 +20,19 @@ Preparation (root on Debian 12; the results are cached in $QUORATE_LAB_CACHE, by
   hosts.sh build                   build the hosts' root file system and download the packages (2 minutes, once)
   hosts.sh packages SET            print the paths of a set of packages, the main one first:
                                    etcd (3.5), etcd-old (3.4), haproxy, haproxy-old, patroni (4), tcsh
+  hosts.sh download PACKAGE…       print the paths of other Debian packages and their dependencies (NAME, NAME=oldest, NAME/trixie)
 
 A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
   hosts.sh up DIR [N] [--owner PID]   boot host-1 … host-N (default 3) at 10.78.0.11 …; shut down when PID ends
-  hosts.sh setup DIR SYSTEM        configure, enable and start etcd, keepalived (2 hosts) or patroni; wait until healthy
+                  [--spare N]      boot N more hosts, which setup, repository and load ignore
+  hosts.sh setup DIR SYSTEM        configure, enable and start etcd, galera, keepalived (2 hosts) or patroni; wait until healthy
   hosts.sh setup DIR ID [ARG…]     the same for the stand-in in stand-ins/ID; its setup.sh describes the arguments
   hosts.sh in DIR COMMAND…         run a program of this machine on the lab's network; no other can reach the hosts
   hosts.sh run DIR I COMMAND…      run a command on host I as root, without SSH
   hosts.sh put DIR I FOLDER FILE…  copy files to host I
+  hosts.sh install DIR I PACKAGE…  install what `download` prints on host I
+  hosts.sh harden DIR              require a password for sudo, with pam_faillock; mount /var noexec; allow SSH and apt only
+                                   through the last host, a jump host with one-time codes and a proxy
   hosts.sh repository DIR FILE…    make these deb files the only apt repository of every host
   hosts.sh down DIR                shut down; the disks stay in DIR for the next `up`
 
@@ -52,14 +58,15 @@ main() {
   shift || true
   case $verb in
     help | -h | --help) usage ;;
-    check | build | packages) "verb_$verb" "$@" ;;
-    up | down | setup | in | run | put | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot)
+    check | build | packages | download) "verb_$verb" "$@" ;;
+    up | down | setup | in | run | put | install | harden | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot)
       (($# > 0)) || die "$verb needs the lab's folder"
       dir=$(readlink -m "$1")
       lab=qh-$(printf %s "$dir" | sha256sum | cut -c 1-8)
       shift
       [[ $verb == up ]] || recall
-      case $verb in run | put | off | on | cut | unplug | mend) require_host "${1:-}" ;; esac
+      case $verb in run | put | install | off | on | cut | unplug | mend) require_host "${1:-}" ;; esac
+      case $verb in setup | repository | load | leader) hosts=$((hosts - ${spare:-0})) ;; esac
       "verb_$verb" "$@" ;;
     *)
       usage >&2

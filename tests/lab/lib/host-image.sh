@@ -116,6 +116,44 @@ verb_build() {
   ) 9>"$cache/hosts.lock"
 }
 
+# Prints the files of Debian 12 packages and of the dependencies that the hosts lack. NAME=oldest selects the oldest version,
+# and NAME/trixie the file of Debian 13 without its dependencies.
+verb_download() { # packages…
+  local set work=$cache/hosts-indexes
+  set=$debs/$(echo "${root##*/} $*" | sha256sum | cut -c 1-12)
+  verb_build
+  [[ -d $set ]] || (
+    flock 9
+    [[ ! -d $set ]] || exit 0
+    mkdir -p "$work"/{bookworm,trixie}-cache
+    rm -rf "$work"/*.list "$work/debs"
+    mkdir -p "$work/debs/new/partial"
+    write_sources "$work"
+    wanted=()
+    release_apt "$work" bookworm apt-get update
+    [[ $* != */trixie* ]] || release_apt "$work" trixie apt-get update
+    for name; do
+      case $name in
+        */trixie) download_set "$work" new trixie "${name%/*}" ;;
+        *=oldest) wanted+=("${name%=*}=$(release_apt "$work" bookworm apt-cache madison "${name%=*}" | awk 'END { print $3 }')") ;;
+        *) wanted+=("$name") ;;
+      esac
+    done
+    release_apt "$work" bookworm apt-get -y --download-only --no-install-recommends --reinstall --allow-downgrades -o Debug::NoLocking=1 \
+      -o Dir::State::status="$root/var/lib/dpkg/status" -o Dir::Cache::archives="$work/debs/new" install "${wanted[@]}"
+    mv "$work/debs/new" "$set"
+  ) 9>"$cache/hosts.lock" >&2
+  printf '%s\n' "$set"/*.deb
+}
+
+verb_install() { # host packages…
+  local files
+  files=$("$self" download "${@:2}")
+  mapfile -t files <<<"$files"
+  verb_run "$1" env DEBIAN_FRONTEND=noninteractive apt-get -qy --allow-downgrades -o Dpkg::Options::=--force-unsafe-io \
+    install "${files[@]/#"$cache"//mnt}" </dev/null >"$dir/host-$1/install.log" 2>&1 || die "$(tail "$dir/host-$1/install.log")"
+}
+
 verb_packages() { # set
   verb_build
   [[ -n ${1:-} && -d $debs/$1 ]] || die "there is no package set '${1:-}'"

@@ -166,10 +166,11 @@ verb_unplug() { ip -n "$lab" link set "v$1" down; }
 verb_mend() { ip -n "$lab" link set "v$1" master br0 up; }
 
 verb_up() {
-  local count=3 owner='' i
+  local count=3 extra=0 owner='' i
   while (($# > 0)); do
     case $1 in
       --owner) owner=$2; shift 2 ;;
+      --spare) extra=$2; shift 2 ;;
       *) count=$1; shift ;;
     esac
   done
@@ -178,7 +179,7 @@ verb_up() {
   verb_build
   umask 022
   mkdir -p "$dir"
-  if [[ -e $dir/settings ]]; then recall; else remember hosts "$count"; fi
+  if [[ -e $dir/settings ]]; then recall; else remember hosts $((count + extra)) && remember spare "$extra"; fi
   [[ -f $dir/key ]] || ssh-keygen -q -t ed25519 -N '' -C '' -f "$dir/key"
   trap '(($? == 0)) || verb_down' EXIT
   if [[ -n $owner ]]; then

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Sets up etcd, keepalived and Patroni on lab hosts, and puts them under load. Sourced by hosts.sh.
+# Sets up etcd, Galera, keepalived and Patroni on lab hosts, and puts them under load. Sourced by hosts.sh.
 # shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
 readonly virtual_address=10.78.0.100
@@ -131,6 +131,45 @@ setup_patroni() {
   await 240 "a primary with streaming replicas" all_replicas_stream
 }
 
+install_galera_member() { # host cluster-addresses
+  if (($1 > load_hosts)); then
+    verb_install "$1" galera-arbitrator-4
+    printf 'GALERA_NODES="%s"\nGALERA_GROUP=lab\n' "$2" | write_file "$1" /etc/default/garb
+    return
+  fi
+  verb_run "$1" sh -ec 'mkdir -p /etc/mysql/mariadb.conf.d; echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab
+    echo "exit 101" >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d'
+  printf '[mysqld]\ninnodb_log_file_size=8M\n' | write_file "$1" /etc/mysql/mariadb.conf.d/98-small.cnf
+  verb_install "$1" {mariadb-{server,client}{,-core},mariadb-common,libmariadb3}=oldest
+  verb_run "$1" rm /usr/sbin/policy-rc.d
+  write_file "$1" /etc/mysql/mariadb.conf.d/99-cluster.cnf <<CONFIG
+[mysqld]
+bind_address=0.0.0.0
+skip_name_resolve
+binlog_format=row
+wsrep_on=ON
+wsrep_provider=/usr/lib/galera/libgalera_smm.so
+wsrep_provider_options=gcache.size=16M
+wsrep_cluster_name=lab
+wsrep_cluster_address=gcomm://$2
+wsrep_node_address=$(host_address "$1")
+CONFIG
+}
+
+# The oldest MariaDB that Debian 12 offers. With the argument "arbiter", the last host runs garbd instead.
+setup_galera() {
+  local members='' i
+  remember load_hosts $((hosts - $#))
+  for i in $(all_hosts); do members+=,$(host_address "$i"):4567; done
+  on_all_hosts install_galera_member "${members#,}"
+  verb_run 1 galera_new_cluster
+  verb_run 1 mariadb -e "create database lab; create table lab.writes (run char(20), number int, primary key (run, number));
+    create user writer identified by 'lab'; grant all on lab.* to writer"
+  for i in $(seq 2 "$hosts"); do
+    if ((i > load_hosts)); then verb_run "$i" systemctl -q enable --now garb; else verb_run "$i" systemctl start mariadb; fi
+  done
+}
+
 readonly certificate_options=(-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365)
 
 # Writes server.crt and server.key, signed by $dir/ca.crt, to a folder of the host.
@@ -145,9 +184,9 @@ issue_certificate() { # host folder
 # A product that cannot be installed here has a folder in stand-ins, whose setup.sh defines setup_stand_in.
 verb_setup() { # system arguments…
   stand_in=$here/stand-ins/${1:-}
-  if [[ ${1:-} =~ ^(etcd|keepalived|patroni)$ ]]; then
+  if [[ ${1:-} =~ ^(etcd|galera|keepalived|patroni)$ ]]; then
     remember system "$1"
-    "setup_$1"
+    "setup_$1" "${@:2}"
   elif [[ -f $stand_in/setup.sh ]]; then
     remember system "$1"
     openssl req "${certificate_options[@]}" -subj '/CN=Lab CA' -keyout "$dir/ca.key" -out "$dir/ca.crt" 2>/dev/null
@@ -155,7 +194,7 @@ verb_setup() { # system arguments…
     source "$stand_in/setup.sh"
     setup_stand_in "${@:2}"
   else
-    die "the system must be etcd, keepalived, patroni or a folder in $here/stand-ins"
+    die "the system must be etcd, galera, keepalived, patroni or a folder in $here/stand-ins"
   fi
 }
 
@@ -176,7 +215,7 @@ verb_repository() { # files…
 # Sets $client to the command line of hosts-load.py.
 prepare_client() {
   [[ -n ${system:-} ]] || die "no system is set up in $dir"
-  client=(nsenter --net="/run/netns/$lab" /usr/bin/python3 "$here/hosts-load.py" "$dir" "$lab" "$system" "$hosts")
+  client=(nsenter --net="/run/netns/$lab" /usr/bin/python3 "$here/hosts-load.py" "$dir" "$lab" "$system" "${load_hosts:-$hosts}")
 }
 
 verb_leader() {

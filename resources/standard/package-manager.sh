@@ -1,0 +1,120 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# apt, dnf and zypper, without questions.
+# shellcheck shell=sh disable=SC2154 # settings are variables
+
+package_manager() {
+  if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ] && have apt-get; then echo apt
+  elif have dnf; then echo dnf
+  elif have zypper; then echo zypper
+  else die "This host has none of apt, dnf and zypper."; fi
+}
+
+# COMMAND… Runs it with the proxy variables of a login, which sudo and systemd drop. Those that are set stay.
+with_proxy() (
+  login=$(sed 's/^[[:space:]]*\(export  *\)\{0,1\}//; s/=["'\'']\(.*\)["'\''].*/=\1/' /etc/environment 2>/dev/null
+    timeout 10 sh -c '. /etc/profile >/dev/null; env' </dev/null 2>/dev/null) || true
+  for name in http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY; do
+    value=$(printenv "$name" || printf '%s\n' "$login" | value_of "$name")
+    [ -z "$value" ] || export "$name=$value"
+  done
+  "$@"
+)
+
+# apt itself waits for only one of its locks.
+package_wait() (
+  limit=${lock_seconds:-300} waited=0
+  while holder=$(lslocks -rno COMMAND,PID,PATH 2>/dev/null |
+    awk '$3 ~ /\/((dpkg|apt\/lists|apt\/archives)\/lock(-frontend)?|\.rpm\.lock)$/ { print $1 " (process " $2 ")"; exit }' | grep .); do
+    [ "$waited" -lt "$limit" ] || die "$holder still holds the package manager's lock after $limit s. Try again when it has finished."
+    [ "$waited" != 0 ] || echo "Waiting for $holder to release the package manager's lock."
+    waited=$((waited + 1))
+    sleep 1
+  done
+)
+
+apt_run() (
+  export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 LC_ALL=C
+  [ "$1" = --simulate ] || package_wait || exit
+  with_proxy apt-get -q -y -o DPkg::Lock::Timeout="${lock_seconds:-300}" -o Dpkg::Use-Pty=0 \
+    -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
+)
+
+apt_files() {
+  apt_run "$@" --no-remove --reinstall --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
+    -o Dir::Etc::sourceparts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
+}
+
+# COMMAND… apt forgets the hold of a package that it installs, and refuses to start after dpkg was interrupted.
+apt_keep_holds() (
+  package_wait || exit
+  held=$(dpkg --get-selections | awk '$2 == "hold"') status=0
+  [ -z "$(ls /var/lib/dpkg/updates)" ] || dpkg --set-selections </dev/null
+  "$@" || status=$?
+  [ -z "$held" ] || { package_wait && echo "$held" | dpkg --set-selections; } || exit
+  exit "$status"
+)
+
+dnf_run() { package_wait && with_proxy dnf -y --setopt='*.skip_if_unavailable=0' "$@"; }
+
+# 102 means that a reboot is needed.
+zypper_run() { package_wait && { with_proxy env ZYPP_LOCK_TIMEOUT="${lock_seconds:-300}" zypper -n "$@" || [ $? = 102 ]; }; }
+
+# apt only warns about a repository that it cannot reach, and older versions have no option to change that.
+repository_refresh() (
+  manager=$(package_manager) || exit
+  case $manager in
+    apt) { apt_run -o APT::Update::Error-Mode=any update 2>&1 || echo 'E: apt-get update failed.'; } |
+      awk '{ print } /^E: |^W: (Failed to fetch|Some index files)/ { failed = 1 } END { exit failed }' ;;
+    dnf) dnf_run --refresh makecache ;;
+    zypper) zypper_run refresh ;;
+  esac || die "The package index could not be refreshed, so nothing was installed. Check this host's repositories and proxy."
+)
+
+# DOWNLOAD-ONLY VERSION NAME…
+repository_get() (
+  only=$1 wanted=$2
+  shift 2
+  case $installed_by in deb | rpm) ;; *) die "$program was not installed from a deb or rpm file, so no repository can upgrade it." ;; esac
+  [ $# -gt 0 ] || die "No package is named. Give the setting packages."
+  manager=$(package_manager) || exit
+  for name; do
+    shift
+    if [ "$manager" = dnf ]; then set -- "$@" "$name-$wanted"; else set -- "$@" "$name=$wanted"; fi
+  done
+  case $manager in
+    apt) apt_keep_holds apt_run --no-remove --allow-change-held-packages ${only:+--download-only} install "$@" ;;
+    dnf) dnf_run install ${only:+--downloadonly} "$@" ;;
+    zypper) zypper_run install ${only:+--download-only} "$@" ;;
+  esac
+)
+
+repository_download() { repository_refresh && repository_get yes "$@"; }
+repository_install() { repository_get '' "$@"; }
+
+# NAME… Prints "NAME VERSION" for the installed packages that are built from the same source as these.
+package_family() {
+  if [ "$(package_manager)" = apt ]; then
+    dpkg-query --show --showformat '${Package} ${source:Package} ${Version}\n'
+  else
+    rpm -qa --qf '%{NAME} %{SOURCERPM} %{VERSION}\n'
+  fi | awk -v names=" $* " 'NF == 3 { from[$1 " " $3] = $2; if (index(names, " " $1 " ")) held[$2] } END { for (p in from) if (from[p] in held) print p }'
+}
+
+# NAME… Installs all updates except those of these packages and their families. No hold outlives it, even after a power cut.
+patch_os() (
+  repository_refresh && held=$(package_family "$@") && pins=$(mktemp -d) || exit
+  trap 'rm -rf "$pins"' EXIT
+  case $(package_manager) in
+    apt)
+      echo "$held" | awk 'NF { print "Package: " $1 "\nPin: version " $2 "\nPin-Priority: 1001\n" }' >"$pins/list" || exit
+      [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins/list" || exit
+      apt_keep_holds apt_run --with-new-pkgs -o Dir::Etc::preferences="$pins/list" upgrade ;;
+    dnf) dnf_run ${held:+"--exclude=$(echo "$held" | cut -d ' ' -f 1 | paste -sd ,)"} upgrade ;;
+    zypper)
+      echo "$held" | awk 'NF { print "type: package\nmatch_type: exact\nsolvable_name: " $1 "\n" }' >"$pins/list" || exit
+      [ ! -f /etc/zypp/locks ] || cat /etc/zypp/locks >>"$pins/list" || exit
+      { cat /etc/zypp/zypp.conf 2>/dev/null || true; printf '\n[main]\nlocksfile.path = %s\n' "$pins/list"; } >"$pins/zypp.conf" || exit
+      export ZYPP_CONF="$pins/zypp.conf"
+      zypper_run update ;;
+  esac
+)

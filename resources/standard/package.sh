@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Installing the staged package in the way in which $program was installed.
+# shellcheck shell=sh disable=SC2154 # settings are variables
+
+# PATH. Prints "deb NAME" or "rpm NAME". A package may list /bin/x for what is now /usr/bin/x.
+package_owner() (
+  real=$(readlink -f "$1") || exit
+  for path in "$real" "${real#/usr}"; do
+    [ "$(readlink -f "$path")" = "$real" ] || continue
+    name=$(dpkg-query --search "$path" 2>/dev/null | sed -n '/diversion /d; s/[:,].*//p' | head -n 1)
+    if [ -n "$name" ]; then echo "deb $name"; exit; fi
+    if name=$(rpm -qf --qf '%{NAME} ' "$path" 2>/dev/null); then echo "rpm ${name%% *}"; exit; fi
+  done
+  exit 1
+)
+
+# PATH. Prints how the program was installed, a space, and its package.
+program_origin() {
+  package_owner "$1" || case $1:$(program_interpreter "$1" 2>/dev/null) in
+    :*) echo ' ' ;;
+    /snap/*) echo 'snap ' ;;
+    /nix/store/*) echo 'nix ' ;;
+    *:*python*) echo 'pip ' ;;
+    *:) echo 'tarball ' ;;
+    *) echo 'script ' ;;
+  esac
+}
+
+# KIND PROGRAM. Fails with the reason if such an installation cannot be upgraded.
+package_supports() (
+  case $1 in
+    '') die "It is not known how the program was installed. Start its service, or give the settings program and installed-by." ;;
+    container) die "${2##*/} runs in a container. To upgrade it, change its image with the tool that deployed it." ;;
+  esac
+  case " ${package_kinds:-$1} " in
+    *" $1 "*) ;;
+    *) die "$2 is a $1 installation, but this system definition installs only: $package_kinds." ;;
+  esac
+  case $1 in
+    rpm) have dnf || have zypper || die "Installing rpm files needs dnf or zypper, and this host has neither." ;;
+    tarball) have tar || die "Installing a tarball needs tar, which this host lacks." ;;
+  esac
+)
+
+package_accept() (
+  package_supports "$installed_by" "$program" || exit
+  case $installed_by:$package_name in
+    deb:*.deb | rpm:*.rpm | pip:*.whl | tarball:*.tar | tarball:*.tar.* | tarball:*.tgz) exit 0 ;;
+    pip:*) wanted='a wheel' ;;
+    rpm:*) wanted='an rpm file' ;;
+    deb:*) wanted='a deb file' ;;
+    *) wanted="a $installed_by" ;;
+  esac
+  die "$program was installed from $wanted, so $package_name cannot upgrade it. Stage $wanted."
+)
+
+# A package's name may change with its version, so it is enough that it contains the program.
+package_has_program() (
+  for file in "$package_dir"/*."$installed_by"; do
+    if [ "$installed_by" = deb ]; then name=$(dpkg-deb --field "$file" Package); else name=$(rpm -qp --qf '%{NAME}' "$file"); fi || exit
+    case " $packages " in *" $name "*) exit 0 ;; esac
+  done
+  for file in "$package_dir"/*."$installed_by"; do
+    if [ "$installed_by" = deb ]; then dpkg-deb --fsys-tarfile "$file" | tar -t | cut -c 2-; else rpm -qlp "$file"; fi
+  done | grep -xF -e "$program" >/dev/null || die "This is not the package $packages, and it does not contain $program."
+)
+
+# A dry run. Like the installation, it uses no repository, so every node gets the same files.
+package_check() (
+  case $installed_by in deb | rpm) package_has_program || exit ;; esac
+  case $installed_by in
+    deb) apt_files --simulate ;;
+    rpm) rpm -U --test --oldpackage --replacepkgs "$package_dir"/*.rpm ;;
+    pip) pip_files --dry-run ;;
+    *) tarball_check; exit ;;
+  esac || die "The dry run failed, and nothing was changed. If a dependency is missing, stage its file together with the package."
+)
+
+package_install() (
+  package_supports "$installed_by" "$program" || exit
+  case $installed_by in
+    deb) apt_keep_holds apt_files ;;
+    rpm) if have dnf; then dnf_run --disablerepo='*' --disableexcludes=all --disableplugin=versionlock install "$package_dir"/*.rpm
+      else zypper_run --disable-repositories install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm; fi ;;
+    pip) pip_files ;;
+    *) tarball_install ;;
+  esac
+)
+
+# OPTION… pip installed the program in this environment before, even if the distribution discourages that.
+pip_files() (
+  export PIP_BREAK_SYSTEM_PACKAGES=1
+  python=$(command -v -- "$(program_interpreter "$program")") || die "The interpreter of $program was not found."
+  user=$(path_owner "$program" "$python") || exit
+  run_as "$user" "$python" -m pip install --no-index --find-links "$package_dir" "$@" "$package"
+)

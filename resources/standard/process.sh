@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Facts about a running process. The first argument is its ID, unless a comment says otherwise.
+# shellcheck shell=sh
+
+process_field() { awk -v name="$2:" '$1 == name { print $2 }' "/proc/$1/status"; }
+process_user() { id -nu "$(process_field "$1" Uid)" 2>/dev/null || process_field "$1" Uid; }
+process_cgroup() { sed -n 's/^[0-9]*:\(name=systemd\)\{0,1\}://p' "/proc/$1/cgroup" | head -n 1; }
+process_environment() { tr '\n\0' ' \n' <"/proc/$1/environ"; }
+process_variable() { process_environment "$1" | value_of "$2"; }
+
+# Package managers rename a running program before they delete it.
+process_executable() { readlink "/proc/$1/exe" | sed 's/ (deleted)$//; s/\.dpkg-[a-z]*$//; s/;[0-9a-f]\{8\}$//; q'; }
+
+# The command line, one word a line, without an interpreter and its options.
+process_command() {
+  tr '\n\0' ' \n' <"/proc/$1/cmdline" |
+    awk 'NR == 1 && /(^|[\/-])(python|perl|ruby|node|sh|bash|dash)[0-9.]*$/ { skip = 1; next } skip && /^-/ { next } { skip = 0; print }'
+}
+
+process_arguments() { process_command "$1" | sed 1d; }
+
+# PID OPTION… Prints the last value of an option that has any of these spellings.
+process_option() {
+  process_arguments "$1" | awk -v names=" $(shift; echo "$*") " '
+    wanted { value = $0; wanted = 0; next }
+    { name = $0; sub(/=.*/, "", name) }
+    index(names, " " name " ") { wanted = name == $0; value = substr($0, length(name) + 2) }
+    END { print value }'
+}
+
+# The binary or script. If it was started through a link, this is the link.
+process_program() (
+  binary=$(process_executable "$1")
+  called=$(process_command "$1" | head -n 1)
+  case $called in [!/]*) called=$(readlink "/proc/$1/cwd")/${called#./} ;; esac
+  case ${binary##*/} in
+    *python* | perl* | ruby* | node | sh | bash | dash) [ -f "/proc/$1/root$called" ] || called=$binary ;;
+    *) [ "$(readlink -f "$called")" = "$binary" ] || called=$binary ;;
+  esac
+  printf '%s\n' "$called"
+)
+
+# Prints "pod", "container" or nothing.
+process_container() {
+  if grep -q kubepods "/proc/$1/cgroup" && ! grep -q kubepods /proc/self/cgroup; then
+    echo pod
+  elif [ "$(stat -Lc %d:%i "/proc/$1/root" / 2>/dev/null | uniq | wc -l)" = 2 ] &&
+    [ "$(readlink "/proc/$1/ns/mnt")" != "$(readlink /proc/self/ns/mnt)" ]; then
+    echo container
+  fi
+}
+
+# PID PATH. Prints where the host finds a file that the process knows by this path.
+process_path() {
+  case $2 in '') return ;; [!/]*) set -- "$1" "$(readlink "/proc/$1/cwd" | sed 's|/$||')/$2" ;; esac
+  [ -z "$(process_container "$1")" ] || [ "$(stat -Lc %d:%i "$2" 2>&1)" = "$(stat -Lc %d:%i "/proc/$1/root$2" 2>&1)" ] ||
+    printf %s "/proc/$1/root"
+  printf '%s\n' "$2"
+}
+
+# The system service whose control group contains it, which may be cron or a supervisor.
+process_service() { process_cgroup "$1" | sed -n '/\/user\.slice\//d; s/\.service\(\/.*\)\{0,1\}$//p' | sed 's|.*/||'; }
+
+# The service that exists to run it, directly or through a wrapper.
+process_unit() (
+  name=$(process_service "$1")
+  [ -n "$name" ] || exit 0
+  if main=$(service_pid "$name") && [ "$main" != "$1" ]; then
+    case $(process_executable "$main") in */sh | */[bd]ash | */su | */sudo | */runuser | "$(process_executable "$1")") ;; *) exit 0 ;; esac
+  fi
+  printf '%s\n' "$name"
+)
+
+# Prints 1 for the main process of a service and 2 for another that an administrator started. Fails for one that any user
+# could have started: from a login, from cron, or in a pod without the host's network.
+process_rank() (
+  name=$(process_service "$1") user=$(process_field "$1" Uid) main=
+  [ -z "$name" ] || main=$(service_pid "$name") || true
+  if [ "$main" = "$1" ]; then echo 1; exit; fi
+  if [ "$(process_container "$1")" = pod ]; then
+    [ "$(readlink "/proc/$1/ns/net")" = "$(readlink /proc/self/ns/net)" ] || exit
+  fi
+  case $user:$(process_cgroup "$1") in
+    0:* | "$(id -u)":*) ;;
+    */user.slice/*) exit 1 ;;
+    *.service | *.service/*)
+      [ -n "$main" ] && { [ "$(process_field "$1" PPid)" = "$main" ] || [ "$(process_field "$main" Uid)" = "$user" ]; } ;;
+    *) [ "$(process_cgroup "$1")" != "$(process_cgroup 1)" ] && [ -n "$(process_container "$1")" ] ;;
+  esac && echo 2
+)
+
+# NAME… Prints the IDs of the processes that run such a program, by rank and then by age. $unit limits the search.
+process_list() (
+  only=${unit:+$(systemctl show -p Id --value -- "$unit")} || true
+  for name; do
+    grep -lsF -e "$name" /proc/[0-9]*/cmdline /proc/[0-9]*/comm | cut -d / -f 3 | sort -u | while read -r pid; do
+      { read -r title <"/proc/$pid/comm" && [ -e "/proc/$pid/exe" ]; } || continue
+      [ "$title" = "$name" ] || [ "$(process_command "$pid" | sed 's|.*/||; q')" = "$name" ] || continue
+      [ -z "$only" ] || [ "$(process_service "$pid").service" = "$only" ] || [ -n "$(process_container "$pid")" ] || continue
+      rank=$(process_rank "$pid") || continue
+      echo "$rank $(sed 's/.*) //' "/proc/$pid/stat" | cut -d ' ' -f 20) $pid"
+    done
+  done 2>/dev/null | sort -k 1,1n -k 2,2n -k 3,3n | uniq | cut -d ' ' -f 3
+)
+
+process_find() { process_list "$@" | head -n 1 | grep .; }
+
+# Prints NAME=VALUE lines for discovery.
+process_facts() (
+  path=$(process_program "$1") name=$(process_unit "$1") container=$(process_container "$1")
+  if [ -n "$container" ]; then origin='container '; else origin=$(program_origin "$path"); fi
+  printf '%s\n' "program=$path" "unit=$name" "user=$(process_user "$1")" "container=$container" \
+    "installed-by=${origin%% *}" "packages=${origin#* }"
+  reason=
+  if [ -z "${unit:-$name}" ]; then
+    reason="${path##*/} ${container:+runs in a $container and }has no systemd service of its own. If a service controls it, name that in the setting unit."
+    printf '%s\n' "cannot-restart=$reason"
+  fi
+  refusal=$(package_supports "${installed_by:-${origin%% *}}" "$path" 2>&1) || reason=$refusal
+  [ -z "$reason" ] || printf '%s\n' "cannot-install=$reason"
+)

@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What "service: UNIT" adds to a system definition.
+settings:
+  - {id: unit, title: Name of the systemd service, default: ""}
+  - {id: program, title: Path of the program, default: ""}
+  - {id: installed-by, title: "How the program was installed (deb, rpm, tarball, pip or container)", default: ""}
+  - {id: packages, title: Names of the packages that contain the program, default: ""}
+
+discover:
+  answers:
+    process:
+      run: service_facts ${unit:-$service_units}
+      as: pairs
+  jq: |
+    .process.pairs
+    | {found: (.unit != null),
+       settings: {unit, program, "installed-by": .["installed-by"], packages},
+       refuses: ({install: .["cannot-install"]} | with_entries(select(.value)))}
+
+poll:
+  answers:
+    service:
+      run: |
+        echo "Units=$service_units"
+        service_state
+      as: pairs
+  # If all of the definition's answers fail and it gives no reason, the node cannot be asked. That is normal for a kind with a
+  # service of its own, such as an arbiter, which is then judged by that service and by the other members' count of voters.
+  finish: |
+    ($answers.service.pairs // {}) as $service
+    | ($service.ActiveState | . == "active" or . == "reloading") as $runs
+    | [$answers | del(.service)[]] as $own
+    | (.ready != true and .reason == null and .unknown == null and $own != [] and all($own[]; .ok | not)) as $silent
+    | .instance //= ($service.InvocationID | select(. != "") // null)
+    | .voters |= (if type == "string" then tonumber? // . else . end)
+    | if .rebootNeeded == null then .rebootNeeded = ($service.RebootNeeded == "yes") else . end
+    | if $service.ActiveState == null then .
+      elif $service.LoadState == "not-found" and ($runs | not) then
+        if .ready then . else .unknown //= "This host has no service \($settings.unit). Correct the setting unit." end
+      else .services //= [{id: $settings.unit, running: $runs}]
+        | if $runs | not then del(.unknown) + {ready: false, reason: "The service \($settings.unit) is \($service.ActiveState)."}
+          elif $silent | not then .
+          elif $service.Units | split(" ") | .[1:] - .[:1] | any(. == $settings.unit) then .ready = true
+          else .unknown = "The service \($settings.unit) runs, but cannot be asked: \($own[0].error | split("\n")[0] // "no response")"
+          end
+      end
+
+logs: journalctl -q --no-pager -o short-unix --since "-${seconds}s" -u "${service:-$unit}"
+
+actions:
+  restart:
+    run: service_restart
+    check: service_check
+    restarts: service
+
+  reboot:
+    run: systemctl reboot
+    restarts: host
+
+  # This does not wait until the service is ready, which may need other nodes to be started first.
+  start-service:
+    run: systemctl start --no-block -- "$service"
+    check: service_check "$service"
+    takes-node-away: false
+    repeatable: true
+
+  stop-service:
+    run: systemctl stop -- "$service"
+    check: systemctl is-active -- "$service" | grep -x 'inactive\|failed'
+    repeatable: true

@@ -1,0 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+add_test(NAME host_library COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/quick.sh ${CMAKE_SOURCE_DIR}/resources/standard)
+set_tests_properties(host_library PROPERTIES LABELS integration TIMEOUT 120)
+file(APPEND ${quorate_test_list} "host_library integration quoratectl\n")

@@ -1,0 +1,258 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The host library with real users, services and package managers. tests/hosts/library.sh runs this as root on a lab host.
+# shellcheck disable=SC2034,SC2016 # the library reads the variables
+# shellcheck source=tests/library/harness.sh
+. "${0%/*}/harness.sh"
+grep -qz '^container=quorate-lab$' /proc/1/environ || fail "this changes the system, so it runs only on a lab host"
+
+start_unit() { # name lines…
+  unit=$1
+  shift
+  printf '%s\n' '[Service]' "$@" >"/etc/systemd/system/$unit.service"
+  systemctl daemon-reload
+  systemctl restart "$unit"
+}
+count_is() { [ "$(pgrep -cx "$1")" = "$2" ]; }
+
+test_look_alikes() {
+  cp /bin/sleep dbd
+  # As from a login, and as from cron.
+  systemd-run -q --slice user.slice --uid admin "$work/dbd" 600
+  systemd-run -q sh -c "runuser -u admin $work/dbd 600; true"
+  await count_is dbd 2
+  refuses '^$' process_find dbd
+  (start_unit db@main User=etcd "ExecStart=$work/dbd 600")
+  await count_is dbd 3
+  pid=$(systemctl show -p MainPID --value db@main)
+  prints "$pid" process_list dbd
+  succeeds process_facts "$pid"
+  says '^unit=db@main$'
+  says '^user=etcd$'
+  unit=ssh
+  refuses '^$' process_find dbd
+  succeeds service_facts absent ssh
+  says '^packages=openssh-server$'
+  prints 'deb coreutils' package_owner /usr/bin/sleep
+}
+
+test_container() {
+  mkdir image
+  cp /bin/sleep image/boxed
+  (start_unit box "RootDirectory=$work/image" 'BindReadOnlyPaths=/usr /lib -/lib64' 'ExecStart=/boxed 600')
+  await count_is boxed 1
+  pid=$(call process_find boxed)
+  succeeds process_facts "$pid"
+  says '^cannot-install=boxed runs in a container'
+  prints "/proc/$pid/root/boxed" process_path "$pid" /boxed
+  prints /usr/bin/id process_path "$pid" /usr/bin/id
+  systemctl stop box
+}
+
+test_rights() {
+  mkdir -p app/bin
+  cp /usr/bin/id app/bin/
+  prints root run_trusted "$work/app/bin/id" -nu
+  chgrp admin app && chmod 775 app
+  prints admin run_trusted "$work/app/bin/id" -nu
+  chown 54321:0 app
+  prints 54321 run_trusted "$work/app/bin/id" -u
+  prints 65534 run_trusted "$work/app/bin/id" -G
+  chown etcd app/bin/id
+  refuses 'Several users' run_trusted "$work/app/bin/id"
+}
+
+test_tarball_owner() {
+  mkdir -p /var/staged app new
+  mount -t tmpfs -o noexec tmpfs /var/staged
+  cp /usr/bin/id new/db
+  program=$work/app/db package=/var/staged/db.tar installed_by=tarball
+  tar -cf "$package" new
+  for owner in root etcd; do
+    chown "$owner" app
+    install -o etcd -g etcd -m 750 /bin/false app/db
+    prints etcd tarball_run -nu
+    succeeds package_install
+    cmp new/db app/db
+    equal "$(stat -c '%U:%G %a' app/db)" 'etcd:etcd 750'
+  done
+  cp /bin/false protected
+  ln -sf ../protected app/db
+  refuses 'could not be written' package_install
+  cmp /bin/false protected
+}
+
+test_failed_start() {
+  for restart in no always; do
+    start_unit "bad-$restart" Type=notify "Restart=$restart" RestartSec=60 'ExecStart=/usr/bin/etcd --removed-flag' 2>/dev/null || true
+    refuses 'It reported: flag provided but not defined: -removed-flag' service_restart
+    refuses removed-flag service_check
+  done
+}
+
+test_one_restart() {
+  start_unit counted "ExecStartPre=sh -c 'echo >>$work/starts'" 'ExecStart=sleep 600'
+  succeeds service_restart_after true
+  succeeds service_restart_after systemctl restart counted
+  refuses '^$' service_restart_after false
+  equal "$(wc -l <starts)" 3
+}
+
+make_deb() { # folder name version [fields…]
+  mkdir -p "$1" tree/DEBIAN
+  printf 'Package: %s\nVersion: %s\nArchitecture: all\nMaintainer: none\nDescription: test\n' "$2" "$3" >tree/DEBIAN/control
+  (shift 3 && printf '%s\n' "$@") | sed '/^$/d' >>tree/DEBIAN/control
+  file=$1/$2_$3_all.deb
+  dpkg-deb -Znone --build tree "$file" >/dev/null
+  printf '%s\nFilename: ./%s\nSize: %s\nSHA256: %s\n\n' "$(cat tree/DEBIAN/control)" "${file##*/}" "$(stat -c %s "$file")" \
+    "$(sha256sum <"$file" | cut -c 1-64)" >>"$1/Packages"
+}
+deb_versions() { dpkg-query --show --showformat '${Version}${db:Status-Abbrev}' "$@"; }
+
+hold_lock() {
+  rm -f locked
+  python3 -c 'import fcntl, signal, sys; f = open(sys.argv[1], "w"); fcntl.lockf(f, fcntl.LOCK_EX); open("locked", "w"); signal.pause()' "$1" &
+  children=$!
+  await test -e locked
+}
+waits_for_lock() { # file function…
+  hold_lock "$1"
+  shift
+  (lock_seconds=1 && refuses "python3 (process $children) still holds" "$@")
+  call "$@" >waiting 2>&1 &
+  await grep 'Waiting for python3' waiting
+  kill "$children"
+  wait $! || fail "$(cat waiting)"
+}
+
+# The repository in the folder "new" can be reached only through the proxy.
+repository=http://127.0.0.1:8081/new
+start_proxy() {
+  python3 -c 'import http.server as s
+class Proxy(s.SimpleHTTPRequestHandler):
+    def translate_path(self, path): return path.split("/", 3)[-1]
+s.HTTPServer(("127.0.0.1", 3128), Proxy).serve_forever()' 2>/dev/null &
+  children=$!
+  await curl -s 127.0.0.1:3128
+}
+
+test_apt_files() {
+  installed_by=deb program=/usr/bin/a packages=a package_dir=$work/new
+  make_deb old a 1 && make_deb old b 1
+  dpkg -i old/*.deb >/dev/null
+  echo 'a hold' | dpkg --set-selections
+  make_deb wrong b 2
+  (package_dir=$work/wrong && refuses 'not the package a' package_check)
+  make_deb new a 2 'Pre-Depends: b (= 2)'
+  refuses 'PreDepends: b' package_check
+  make_deb new b 2 'Breaks: a (<< 2)'
+  succeeds package_check
+  equal "$(deb_versions a b)" '1hi 1ii '
+  waits_for_lock /var/lib/dpkg/lock-frontend package_install
+  equal "$(deb_versions a b)" '2hi 2ii '
+}
+
+test_apt_interrupted() {
+  installed_by=deb program=/usr/bin/c packages=c package_dir=$work/new
+  for script in preinst postinst; do
+    mkdir -p tree/DEBIAN
+    printf '#!/bin/sh\n! mkdir %s 2>/dev/null || kill -9 $PPID\n' "$work/$script" >"tree/DEBIAN/$script"
+    chmod 755 "tree/DEBIAN/$script"
+    make_deb new c 1
+    refuses 'exited unexpectedly' package_install
+    succeeds package_install
+    equal "$(deb_versions c)" '1ii '
+  done
+}
+
+test_apt_repository() {
+  installed_by=deb program=/usr/bin/db
+  for name in db db-tools; do make_deb old $name 1 'Source: db' && make_deb new $name 2 'Source: db'; done
+  make_deb old other 1 && make_deb new other 2
+  dpkg -i old/*.deb >/dev/null
+  : >/etc/apt/sources.list
+  waits_for_lock /var/lib/apt/lists/lock repository_refresh
+  echo "deb [trusted=yes] $repository ./" >/etc/apt/sources.list
+  echo 'Acquire::Retries 0;' >/etc/apt/apt.conf.d/retries
+  start_proxy
+  refuses 'index could not be refreshed' patch_os db
+  echo 'http_proxy="http://127.0.0.1:3128"' >/etc/environment
+  succeeds patch_os db
+  succeeds repository_download 2 db
+  equal "$(deb_versions db db-tools other)" '1ii 1ii 2ii '
+  succeeds repository_install 2 db
+  equal "$(deb_versions db)" '2ii '
+}
+
+make_rpm() { # folder name version [field]
+  printf '%s\n' "Name: $2" "Version: $3" 'Release: 1' 'Summary: test' 'License: none' 'BuildArch: noarch' "${4-}" %description \
+    %install "mkdir -p %{buildroot}/opt; echo $3 >%{buildroot}/opt/$2" %files "/opt/$2" >spec
+  rpmbuild --quiet -bb -D "_rpmdir $work/$1" -D '__os_install_post %{nil}' spec
+}
+rpm_versions() { cat /opt/db /opt/glibc | xargs; }
+
+try_rpm() { # folder of the repositories
+  mkdir -p /etc/rpm "$1"
+  echo '%_dbpath /var/lib/rpm' >/etc/rpm/macros
+  printf '[lab]\nname=lab\nbaseurl=%s\ngpgcheck=0\nskip_if_unavailable=1\nretries=1\n' "$repository" >"$1/lab.repo"
+  for name in db glibc; do make_rpm old $name 1 && make_rpm new $name 2; done
+  make_rpm needy db 2 'Requires: absent'
+  createrepo_c -q new
+  installed_by=rpm program=/opt/db packages=db package_dir=$work/needy/noarch
+  refuses '' reboot_needed
+  rpm -i old/noarch/*.rpm 2>/dev/null
+  prints 'rpm db' program_origin /opt/db
+  refuses 'absent is needed' package_check
+  package_dir=$work/new/noarch
+  succeeds package_check
+  equal "$(rpm_versions)" '1 1'
+  waits_for_lock /var/lib/rpm/.rpm.lock package_install
+  equal "$(rpm_versions)" '2 2'
+  package_dir=$work/old/noarch
+  succeeds package_install
+  start_proxy
+  refuses 'index could not be refreshed' patch_os db
+  echo 'export http_proxy=http://127.0.0.1:3128' >/etc/profile.d/proxy.sh
+  succeeds patch_os db
+  succeeds repository_download 2 db
+  equal "$(rpm_versions)" '1 2'
+  succeeds repository_install 2 db
+  equal "$(rpm_versions)" '2 2'
+}
+
+test_dnf() {
+  try_rpm /etc/yum.repos.d
+  succeeds reboot_needed
+}
+
+test_zypper() { try_rpm /etc/zypp/repos.d; }
+
+make_wheel() { # version [field]
+  info=db-$1.dist-info package=$work/db-$1-py3-none-any.whl
+  mkdir "$info"
+  echo "def main(): print($1)" >db.py
+  printf 'Metadata-Version: 2.1\nName: db\nVersion: %s\n%s\n' "$1" "${2-}" >"$info/METADATA"
+  printf 'Wheel-Version: 1.0\nRoot-Is-Purelib: true\n' >"$info/WHEEL"
+  printf '[console_scripts]\ndb = db:main\n' >"$info/entry_points.txt"
+  : >"$info/RECORD"
+  python3 -m zipfile -c "$package" db.py "$info"
+}
+
+test_pip() {
+  installed_by=pip program=$work/venv/bin/db package_dir=$work
+  python3 -m venv --without-pip --system-site-packages venv
+  make_wheel 1
+  venv/bin/python -m pip -q install --no-index "$package"
+  chown -Rh postgres venv
+  prints 'pip ' program_origin "$program"
+  make_wheel 2 'Requires-Dist: absent'
+  refuses absent package_check
+  make_wheel 3
+  succeeds package_check
+  prints 1 run_trusted "$program"
+  succeeds package_install
+  prints 3 run_trusted "$program"
+  equal "$(find venv ! -user postgres)" ''
+}
+
+run_tests "$@"
