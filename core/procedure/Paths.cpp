@@ -65,8 +65,9 @@ std::vector<Version> routeBetween(const std::vector<SupportedPath>& paths, const
 
 bool startsFrom(const std::vector<SupportedPath>& paths, const Version& from)
 {
-    return std::ranges::any_of(
-        paths, [&from](const SupportedPath& path) { return path.from.contains(from); });
+    return paths.empty() || std::ranges::any_of(paths, [&from](const SupportedPath& path) {
+               return path.from.contains(from);
+           });
 }
 
 bool isBeyond(const std::vector<SupportedPath>& paths, const Version& from)

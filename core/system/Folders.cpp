@@ -3,6 +3,7 @@
 
 #include "core/base/PlainFile.h"
 #include "core/procedure/yaml/Yaml.h"
+#include "core/system/StandardProcedures.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -45,17 +46,22 @@ bool isForOtherSystem(const QByteArray& text, const QString& id)
 }
 
 Result<procedure::Procedure> parseOwnProcedure(const QByteArray& text, const QString& path,
-                                               const Definition& definition)
+                                               const Definition& definition,
+                                               std::vector<Error>* errors)
 {
     const auto own = [&definition](const QString& id) {
         return id == definition.id ? &definition : nullptr;
     };
-    auto read = procedure::parseProcedure(text, path, own);
+    std::vector<Error> found;
+    auto read = procedure::parseProcedure(text, path, own, &found);
     if (read ? read->system.id != definition.id : isForOtherSystem(text, definition.id)) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-procedure"),
                     Text::tr("%1: system: must be \"%2\", the ID of its definition")
                         .arg(path, definition.id),
                     Text::tr("Correct the file and try again"));
+    }
+    if (errors != nullptr) {
+        errors->insert(errors->end(), found.begin(), found.end());
     }
     return read;
 }
@@ -96,18 +102,34 @@ Result<DefinitionPtr> readDefinition(const QString& folder, std::vector<Error>* 
     return std::make_shared<const Definition>(*std::move(definition));
 }
 
-std::vector<Result<procedure::Procedure>> readProcedures(const Definition& definition)
+std::vector<Result<procedure::Procedure>> readProcedures(const Definition& definition,
+                                                         std::vector<Error>* errors,
+                                                         std::map<ProcedureId, Error>* invalid)
 {
     std::vector<Result<procedure::Procedure>> procedures;
+    std::set<ProcedureId> taken;
+    const auto add = [&](const ProcedureId& id, Result<procedure::Procedure> read) {
+        taken.insert(id);
+        if (!read && invalid != nullptr) {
+            invalid->emplace(id, read.error());
+        }
+        if (!read && errors != nullptr && std::ranges::count(*errors, read.error()) == 0) {
+            errors->push_back(read.error());
+        }
+        procedures.push_back(std::move(read));
+    };
     for (const QString& name : yamlFilesIn(definition.folder)) {
         if (name == kDefinitionFile) {
             continue;
         }
         const QString path = QDir(definition.folder).filePath(name);
-        procedures.push_back(
-            readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
-                return parseOwnProcedure(text, path, definition);
-            }));
+        const auto text = readPlainFile(path, kYamlBytesMax);
+        const auto read =
+            text ? parseOwnProcedure(*text, path, definition, errors) : fail(text.error());
+        add(read ? read->id : procedure::declaredId(text.value_or(QByteArray()), name), read);
+    }
+    for (auto& [id, read] : standardProcedures(definition, taken, errors)) {
+        add(id, std::move(read));
     }
     return procedures;
 }

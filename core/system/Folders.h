@@ -15,9 +15,11 @@ namespace quorate::systems {
 [[nodiscard]] Result<DefinitionPtr> readDefinition(const QString& folder,
                                                    std::vector<Error>* errors = nullptr);
 
-/// One result for each procedure file beside the definition.
+/// One result for each procedure file beside the definition, then for each standard procedure that
+/// no file replaces. `errors` receives all errors, and `invalid` the first one of each procedure.
 [[nodiscard]] std::vector<Result<procedure::Procedure>>
-readProcedures(const Definition& definition);
+readProcedures(const Definition& definition, std::vector<Error>* errors = nullptr,
+               std::map<ProcedureId, Error>* invalid = nullptr);
 
 /// Creates a definition in `home`: a copy of the folder `from`, or of the template if that is
 /// empty. Returns the new folder. Conflict error "system-exists".

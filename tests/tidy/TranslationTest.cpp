@@ -2,6 +2,7 @@
 // Every text that people read is in every language of translations/. After a change of texts:
 //     QUORATE_REWRITE=1 build/dev/tests/tidy_translations
 // runs lupdate on the files, which adds new texts as unfinished and removes those that are gone.
+#include "core/base/PlainFile.h"
 #include "tests/support/Languages.h"
 #include "tests/support/Test.h"
 #include "tests/tidy/Texts.h"
@@ -53,6 +54,9 @@ void addBlock(const procedure::Block& block, TextList& texts)
 TextList textsOf(const procedure::Procedure& each)
 {
     TextList texts{each.title, each.userImpact, each.undo, each.requirements.reason};
+    for (const auto& path : each.paths) {
+        texts << path.notice;
+    }
     for (const auto& parameter : each.parameters) {
         texts << parameter.title;
     }
@@ -71,6 +75,21 @@ TextList textsOf(const procedure::Procedure& each)
     return texts;
 }
 
+/// Also finds the texts that no shipped procedure uses.
+void addProse(const procedure::yaml::Node& node, TextList& texts)
+{
+    static const QStringList keys = test::text("title cure impact undo").split(u' ');
+    for (const procedure::yaml::Entry& entry : node.entries) {
+        if (keys.contains(entry.key)) {
+            texts << Text::fromData(entry.value.text.trimmed());
+        }
+        addProse(entry.value, texts);
+    }
+    for (const procedure::yaml::Node& item : node.items) {
+        addProse(item, texts);
+    }
+}
+
 /// The texts of the shipped procedures and system definitions, as a source that lupdate can read.
 QByteArray dataTexts()
 {
@@ -79,9 +98,17 @@ QByteArray dataTexts()
     for (const auto& each : shipped.value()) {
         texts += textsOf(each);
     }
+    for (const QFileInfo& file :
+         QDir(test::text(":/quorate/standard")).entryInfoList({test::text("*.yaml")})) {
+        const auto bytes = readPlainFile(file.filePath(), procedure::yaml::Limits{}.bytesMax);
+        addProse(procedure::yaml::parse(bytes.value(), {}, {}).value(), texts);
+    }
     for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/none"))) {
         const systems::DefinitionPtr definition = systems::readDefinition(folder).value();
         texts += definition->certificateSteps;
+        for (const procedure::yaml::Entry& section : definition->source.entries) {
+            addProse(section.value, texts);
+        }
         for (const systems::Setting& setting : definition->settings) {
             texts << setting.title;
         }

@@ -4,15 +4,15 @@
 #include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/Parameters.h"
-#include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
-#include "core/procedure/check/Checks.h"
+#include "core/procedure/load/LoaderChecks.h"
 #include "core/procedure/load/LoaderGuided.h"
 #include "core/procedure/load/LoaderSteps.h"
 #include "core/procedure/load/Released.h"
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <set>
@@ -31,6 +31,7 @@ std::vector<SupportedPath> readPaths(yaml::Report& report, yaml::MapReader& in)
                              field::path());
         out.push_back(SupportedPath{path.range(word("from")), path.range(word("to")),
                                     path.flagOr(word("one-minor-at-a-time"), false)});
+        out.back().notice = path.proseOrEmpty(word("notice"));
         if (path.has(word("via"))) {
             out.back().via = path.version(word("via"));
             if (!out.back().to.contains(out.back().via)) {
@@ -100,65 +101,6 @@ std::vector<ParameterSpec> readParameters(yaml::Report& report, yaml::MapReader&
     return out;
 }
 
-std::map<QString, QString> readNumbers(yaml::Report& report, yaml::MapReader& check,
-                                       const QString& id)
-{
-    std::map<QString, QString> out;
-    const QStringList known = checkParameters(id);
-    const yaml::Node& node = check.mapOrEmpty(word("parameters"));
-    if (node.entries.empty()) {
-        return out;
-    }
-    if (known.isEmpty()) {
-        check.reject(word("parameters"), Text::tr("the check \"%1\" has no parameters").arg(id));
-        return out;
-    }
-    yaml::MapReader in(report, node, check.path(word("parameters")), known);
-    for (const QString& key : known) {
-        if (in.has(key)) {
-            constexpr qint64 kValueMax = 1'000'000'000'000'000;
-            out[key] = QString::number(in.integer(key, 0, kValueMax));
-        }
-    }
-    return out;
-}
-
-std::vector<CheckSpec> readChecks(yaml::Report& report, yaml::MapReader& in)
-{
-    std::vector<CheckSpec> out;
-    std::set<QString> seen;
-    for (const yaml::Node& item : in.sequence(word("checks")).items) {
-        yaml::MapReader one(report, item, QStringLiteral("checks[%1]").arg(out.size()),
-                            field::check());
-        CheckSpec spec;
-        spec.id = one.choice(word("id"), checkIds());
-        spec.severity =
-            severityFrom(one.choice(word("severity"), severityWords())).value_or(Severity::Error);
-        spec.title = one.prose(word("title"));
-        spec.cure = one.prose(word("cure"));
-        spec.beforeEachNode = one.flagOr(word("before-each-node"), true);
-        spec.parameters = readNumbers(report, one, spec.id);
-        if (!seen.insert(spec.id).second) {
-            one.reject(word("id"), Text::tr("\"%1\" appears more than once").arg(spec.id));
-        }
-        out.push_back(std::move(spec));
-    }
-    return out;
-}
-
-/// The version check only sees its parameters, so the procedure's paths are copied into them.
-void fillPaths(Procedure& procedure)
-{
-    for (CheckSpec& check : procedure.checks) {
-        if (check.id == word("versions-supported")) {
-            check.parameters[word("paths")] = pathsText(procedure.paths);
-            if (procedure.isDowngrade) {
-                check.parameters[word("downgrade")] = word("1");
-            }
-        }
-    }
-}
-
 QStringList readCapabilities(yaml::MapReader& in)
 {
     const QStringList names = in.texts(word("capabilities"));
@@ -173,6 +115,10 @@ QStringList readCapabilities(yaml::MapReader& in)
 
 void readUsers(yaml::Report& report, yaml::MapReader& in, Procedure& procedure)
 {
+    if (!in.has(word("users"))) {
+        procedure.userImpact = Text::tr("The procedure does not describe its impact on users.");
+        return;
+    }
     yaml::MapReader users(report, in.map(word("users")), word("users"), field::users());
     if (!users.has(word("cut-off"))) {
         users.reject(word("cut-off"),
@@ -266,10 +212,14 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
     if (in.has(word("platform"))) {
         out.platform = in.choice(word("platform"), platformNames());
     }
-    yaml::MapReader source(report, in.map(word("source")), word("source"), field::source());
-    out.sourceDocument = source.text(word("document"));
-    out.sourceSection = source.text(word("section"));
-    out.paths = readPaths(report, in);
+    if (in.has(word("source"))) {
+        yaml::MapReader source(report, in.map(word("source")), word("source"), field::source());
+        out.sourceDocument = source.text(word("document"));
+        out.sourceSection = source.text(word("section"));
+    }
+    if (in.has(word("versions"))) {
+        out.paths = readPaths(report, in);
+    }
     readUsers(report, in, out);
     out.needsPackage = in.flagOr(word("needs-package"), true);
     out.wantsBackup = in.flagOr(word("wants-backup"), false);
@@ -292,13 +242,13 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
     readMethod(report, in, out);
     out.values = detail::readValues(report, in, out, system);
     out.obligations = readObligations(report, in);
-    out.checks = readChecks(report, in);
-    out.undo = in.prose(word("undo"));
+    out.checks = detail::readChecks(report, in, out);
+    out.undo = in.has(word("undo")) ? in.prose(word("undo"))
+                                    : Text::tr("The procedure does not describe how to roll back.");
     const yaml::Node& steps = in.sequence(word("steps"));
     if (!report.error) {
         out.blocks = detail::readBlocks(report, steps, out, system);
     }
-    fillPaths(out);
     return out;
 }
 
@@ -330,21 +280,39 @@ Result<std::vector<Procedure>> loadFolder(const QString& folder, const QString& 
 
 } // namespace
 
-Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& fileName,
-                                 const SystemLookup& systems)
+Result<Procedure> procedureFrom(const yaml::Node& root, const QByteArray& origin,
+                                const QString& fileName, const SystemLookup& systems,
+                                std::vector<Error>* errors)
 {
-    const QString code = word("bad-procedure");
-    const auto root = yaml::parse(yamlText, fileName, code);
-    if (!root) {
-        return fail(root.error());
+    yaml::Report report{fileName, word("bad-procedure"), Text::tr("Correct the file and try again"),
+                        std::nullopt};
+    Procedure procedure = readProcedure(report, root, systems);
+    if (errors != nullptr) {
+        errors->insert(errors->end(), report.errors.begin(), report.errors.end());
     }
-    yaml::Report report{fileName, code, Text::tr("Correct the file and try again"), std::nullopt};
-    Procedure procedure = readProcedure(report, *root, systems);
     if (report.error) {
         return fail(*report.error);
     }
-    procedure.sha256 = QCryptographicHash::hash(yamlText, QCryptographicHash::Sha256);
+    procedure.sha256 = QCryptographicHash::hash(origin, QCryptographicHash::Sha256);
     return procedure;
+}
+
+Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& fileName,
+                                 const SystemLookup& systems, std::vector<Error>* errors)
+{
+    const auto root = yaml::parse(yamlText, fileName, word("bad-procedure"));
+    return root ? procedureFrom(*root, yamlText, fileName, systems, errors) : fail(root.error());
+}
+
+ProcedureId declaredId(const QByteArray& yamlText, const QString& fileName)
+{
+    static const QRegularExpression line(word(R"(^id:[ \t]*["']?([a-z0-9-]+))"),
+                                         QRegularExpression::MultilineOption);
+    const auto root = yaml::parse(yamlText, {}, {});
+    const yaml::Node* field = root ? root->find(word("id")) : nullptr;
+    const QString id = field != nullptr ? field->text.trimmed()
+                                        : line.match(QString::fromUtf8(yamlText)).captured(1);
+    return ProcedureId{id.isEmpty() ? QFileInfo(fileName).completeBaseName() : id};
 }
 
 Result<std::vector<Procedure>> loadProcedures(const QString& folder)

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "core/procedure/Procedure.h"
+#include "core/procedure/yaml/Yaml.h"
+
 #include <functional>
 
 namespace quorate::procedure {
@@ -22,9 +24,16 @@ using SystemLookup = std::function<const SystemActions*(const QString& id)>;
 /// Parses a procedure. Validation errors name file:line:column, the field and its allowed values.
 /// Unknown fields and capabilities are errors. Size, depth and step count are limited.
 /// `resources/procedures/procedure.schema.json` is the same contract for editors; a test keeps the
-/// two in sync.
+/// two in sync. The result has the first error; all of them are appended to `errors`.
 [[nodiscard]] Result<Procedure> parseProcedure(const QByteArray& yaml, const QString& fileName,
-                                               const SystemLookup& systems = {});
+                                               const SystemLookup& systems = {},
+                                               std::vector<Error>* errors = nullptr);
+/// The same for a procedure that has no file of its own. Its `sha256` is that of `origin`.
+[[nodiscard]] Result<Procedure> procedureFrom(const yaml::Node& root, const QByteArray& origin,
+                                              const QString& fileName, const SystemLookup& systems,
+                                              std::vector<Error>* errors);
+/// The ID that a file was meant to have, even if it is not valid YAML. Failing that, its base name.
+[[nodiscard]] ProcedureId declaredId(const QByteArray& yamlText, const QString& fileName);
 /// All procedures that come with Quorate (compiled in), then those of `folder` (operator's copies;
 /// may be empty).
 [[nodiscard]] Result<std::vector<Procedure>> loadProcedures(const QString& folder = {});

@@ -1,0 +1,311 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/StandardProcedures.h"
+
+#include "core/base/PlainFile.h"
+#include "core/procedure/Words.h"
+#include "core/procedure/yaml/YamlMerge.h"
+#include "core/procedure/yaml/YamlReader.h"
+
+#include <algorithm>
+
+namespace quorate::systems {
+namespace derived {
+namespace {
+
+namespace yaml = procedure::yaml;
+using procedure::word;
+using yaml::Node;
+
+const QByteArray& standardText()
+{
+    static const QByteArray text =
+        readPlainFile(word(":/quorate/standard/procedures.yaml"), yaml::Limits{}.bytesMax).value();
+    return text;
+}
+
+/// The value of a field; a null node if there is none.
+const Node& at(const Node& map, QAnyStringView key)
+{
+    static const Node none;
+    const Node* value = map.find(key.toString());
+    return value != nullptr ? *value : none;
+}
+
+const Node& standard(const char* key)
+{
+    static const Node root = yaml::parse(standardText(), {}, {}).value();
+    return at(root, key);
+}
+
+bool isSet(const Node& value) { return value.kind != yaml::Kind::Null; }
+
+QStringList keysOf(const Node& map)
+{
+    QStringList keys;
+    std::ranges::transform(map.entries, std::back_inserter(keys), &yaml::Entry::key);
+    return keys;
+}
+
+Node take(Node& map, const char* key)
+{
+    Node value = at(map, key);
+    std::erase_if(map.entries, [key](const yaml::Entry& entry) { return entry.key == word(key); });
+    return value;
+}
+
+/// Does nothing if `value` is null.
+void put(Node& map, const char* key, const Node& value)
+{
+    if (isSet(value)) {
+        take(map, key);
+        map.entries.push_back({word(key), value.line, value.column, value});
+    }
+}
+
+/// Errors must point into the definition, not into the standard file.
+Node placed(Node node, const Node& place)
+{
+    node.line = place.line;
+    node.column = place.column;
+    for (yaml::Entry& entry : node.entries) {
+        entry = {entry.key, place.line, place.column, placed(std::move(entry.value), place)};
+    }
+    for (Node& item : node.items) {
+        item = placed(std::move(item), place);
+    }
+    return node;
+}
+
+void put(Node& map, const char* key, const QString& text)
+{
+    put(map, key, Node{yaml::Kind::Scalar, text, false, map.line, map.column, {}, {}});
+}
+
+/// Builds the YAML of one procedure, which the ordinary loader then validates.
+class Derivation {
+public:
+    Derivation(const Definition& definition, QString name)
+        : m_definition(definition)
+        , m_name(std::move(name))
+        , m_own(at(at(definition.source, "procedures"), m_name))
+        , m_report{definition.folder + word("/system.yaml"), word("bad-procedure"),
+                   Text::tr("Correct the file and try again"), std::nullopt}
+    {}
+
+    /// Returns nothing if the definition neither asks for this procedure nor has its actions.
+    std::optional<Result<procedure::Procedure>> build(const ProcedureId& id,
+                                                      std::vector<Error>* errors)
+    {
+        mergeFields();
+        if (!isSet(at(m_root, "steps"))) {
+            addCleanupTask();
+            addSteps();
+        }
+        if (m_lacksAction && !isSet(m_own)) {
+            return std::nullopt;
+        }
+        if (m_report.error) {
+            return fail(*m_report.error);
+        }
+        for (const char* key : {"like", "use", "kinds", "limits"}) {
+            take(m_root, key);
+        }
+        put(m_root, "id", id.value);
+        put(m_root, "system", m_definition.id);
+        auto read = procedure::procedureFrom(
+            m_root, m_definition.sha256 + standardText() + m_name.toUtf8(), m_report.fileName,
+            [this](const QString&) { return &m_definition; }, errors);
+        if (read && read->title.english().contains(word("{system}"))) {
+            read->title = read->title.with(word("system"), m_definition.title);
+        }
+        return read;
+    }
+
+private:
+    void reject(const Node& place, const Text& why)
+    {
+        m_report.reject(place.line, place.column, word("procedures.") + m_name, why);
+    }
+
+    yaml::MapReader fieldsOf(const Node& layer, const QString& name)
+    {
+        QStringList fields =
+            procedure::field::procedure() + word("like use kinds limits").split(u' ');
+        for (const char* fixed : {"format", "id", "system"}) {
+            fields.removeAll(word(fixed));
+        }
+        return {m_report, layer, word("procedures.") + name, fields};
+    }
+
+    void overlay(const QString& name)
+    {
+        Node layer = at(at(m_definition.source, "procedures"), name);
+        if (!isSet(layer)) {
+            return;
+        }
+        yaml::MapReader in = fieldsOf(layer, name);
+        const QStringList known = keysOf(at(standard("all"), "use"));
+        if (in.has(word("use"))) {
+            yaml::MapReader use(m_report, at(layer, "use"), in.path(word("use")), known);
+            for (const yaml::Entry& slot : use.node().entries) {
+                if (isSet(slot.value) && !m_definition.actions.contains(slot.value.text)) {
+                    use.reject(
+                        slot.key,
+                        Text::tr("\"%1\" is not defined under \"actions\"").arg(slot.value.text));
+                }
+            }
+        }
+        if (in.has(word("limits"))) {
+            const yaml::MapReader limits(m_report, at(layer, "limits"), in.path(word("limits")),
+                                         known + QStringList(word("wait-back")));
+        }
+        Node checks = take(layer, "checks");
+        for (Node& check : checks.items) {
+            if (check.kind == yaml::Kind::Scalar) { // only maps are merged by ID
+                put(check, "id", check.text);
+                check.kind = yaml::Kind::Map;
+            }
+        }
+        put(layer, "checks", checks);
+        m_root = yaml::overlaid(m_root, layer);
+    }
+
+    void mergeFields()
+    {
+        const QStringList bases = keysOf(standard("procedures"));
+        m_base = bases.contains(m_name) && !isSet(at(m_own, "like"))
+                     ? m_name
+                     : fieldsOf(m_own, m_name).choice(word("like"), bases);
+        m_root = placed(yaml::overlaid(standard("all"), at(standard("procedures"), m_base)), m_own);
+        const bool reportsDisk = m_definition.shell == Shell::Posix && !m_definition.isSshOnDemand;
+        Node checks = at(m_root, "checks");
+        std::erase_if(checks.items, [&](const Node& check) {
+            const QString& id = at(check, "id").text;
+            return (id == word("disk-free") && !reportsDisk)
+                   || (id == word("odd-voters") && !countsVoters(m_definition.rules));
+        });
+        put(m_root, "checks", checks);
+        overlay(word("all"));
+        overlay(m_base);
+        if (m_name != m_base) {
+            overlay(m_name);
+        }
+    }
+
+    [[nodiscard]] QString actionName(QAnyStringView slot) const
+    {
+        return at(at(m_root, "use"), slot).text;
+    }
+
+    [[nodiscard]] const Node& action(QAnyStringView slot) const
+    {
+        return at(at(m_definition.source, "actions"), actionName(slot));
+    }
+
+    void addCleanupTask()
+    {
+        if (!isSet(action("drain"))) {
+            take(m_root, "obligations");
+        } else if (isSet(action("rejoin")) == isSet(action("resume"))) {
+            reject(action("drain"), Text::tr("drains the node, so it needs either a \"resume\" or "
+                                             "a \"rejoin\" action, but not both"));
+        } else if (at(m_root, "obligations").items.empty()) {
+            put(m_root, "obligations", standard("obligations"));
+        }
+    }
+
+    /// Returns nothing if this procedure does not have the step.
+    std::optional<Node> filled(Node step)
+    {
+        const Node only = take(step, "for");
+        const bool isRequired = isSet(take(step, "required"));
+        const QString slot = at(step, "action").text;
+        if (isSet(only) && std::ranges::count(only.items, m_base, &Node::text) == 0) {
+            return std::nullopt;
+        }
+        if (!slot.isEmpty()) {
+            const auto command = m_definition.actions.find(actionName(slot));
+            if (command == m_definition.actions.end()) {
+                if (isRequired) {
+                    m_lacksAction = true;
+                    reject(m_own, Text::tr("requires the action \"%1\"").arg(slot));
+                }
+                return std::nullopt;
+            }
+            step = placed(std::move(step), action(slot));
+            put(step, "action", command->first);
+            put(step, "title", at(action(slot), "title"));
+            if (!command->second.backup.isEmpty()) {
+                put(m_root, "wants-backup", word("true"));
+            }
+        }
+        put(step, "limit", at(at(m_root, "limits"), slot.isEmpty() ? at(step, "do").text : slot));
+        const std::vector<Node>& tasks = at(m_root, "obligations").items;
+        for (const char* key : {"opens", "closes"}) {
+            if (isSet(take(step, key)) && !tasks.empty()) {
+                put(step, key, at(tasks.front(), "id"));
+            }
+        }
+        return step;
+    }
+
+    void addSteps()
+    {
+        Node blocks = placed(standard("steps"), m_own);
+        for (Node& block : std::exchange(blocks.items, {})) {
+            yaml::Entry& body = block.entries.front();
+            Node steps = at(body.value, "steps");
+            for (Node& step : std::exchange(steps.items, {})) {
+                if (auto kept = filled(std::move(step))) {
+                    steps.items.push_back(*std::move(kept));
+                }
+            }
+            put(body.value, "steps", steps);
+            if (body.key == word("each")) {
+                put(body.value, "kinds", at(m_root, "kinds"));
+            }
+            if (!steps.items.empty()) {
+                blocks.items.push_back(std::move(block));
+            }
+        }
+        put(m_root, "steps", blocks);
+    }
+
+    const Definition& m_definition;
+    QString m_name;
+    const Node& m_own; ///< its entry under `procedures`
+    yaml::Report m_report;
+    QString m_base; ///< the standard procedure that it is like
+    Node m_root;
+    bool m_lacksAction = false;
+};
+
+} // namespace
+} // namespace derived
+
+std::map<ProcedureId, Result<procedure::Procedure>>
+standardProcedures(const Definition& definition, const std::set<ProcedureId>& except,
+                   std::vector<Error>* errors)
+{
+    std::map<ProcedureId, Result<procedure::Procedure>> out;
+    if (definition.format < 2) {
+        return out;
+    }
+    const derived::Node& own = derived::at(definition.source, "procedures");
+    QStringList names = derived::keysOf(derived::standard("procedures")) + derived::keysOf(own);
+    names.removeDuplicates();
+    for (const QString& name : names) {
+        const derived::Node* entry = own.find(name);
+        const ProcedureId id{definition.id + u'-' + name};
+        if (name == QLatin1String("all") || except.contains(id)
+            || (entry != nullptr && !derived::isSet(*entry))) {
+            continue;
+        }
+        if (auto read = derived::Derivation(definition, name).build(id, errors)) {
+            out.emplace(id, *std::move(read));
+        }
+    }
+    return out;
+}
+
+} // namespace quorate::systems

@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The procedures that are derived from a definition's actions (docs/guide/procedures.md).
+all:
+  format: 1
+  users:
+    cut-off: false
+    impact: Clients of the node that restarts have to reconnect to another node.
+  stabilisation: $stabilisation
+  parameters:
+    - id: stabilisation
+      type: duration
+      title: How long a node must stay healthy before the next one starts (at least 10 s)
+      default: 1 min
+  checks: [{id: standard}, {id: odd-voters}]
+  use: {take-backup: take-backup, prepare: prepare, hand-over: hand-over, drain: drain, install: install, restart: restart,
+        patch-os: patch-os, reboot: reboot, rejoin: rejoin, resume: resume, finish: finish}
+
+procedures:
+  upgrade:
+    title: Upgrade {system}
+    checks: [{id: disk-free, parameters: {bytes-min: 200000000}}]
+  restart:
+    title: Restart {system}, one node at a time
+    needs-package: false
+    undo: A restart changes nothing that has to be undone.
+  patch-os:
+    title: Patch the operating system of the {system} hosts and reboot
+    needs-package: false
+    undo: Quorate cannot undo updates of the operating system. The package manager's log on each node lists the former versions.
+    checks: [{id: disk-free, parameters: {bytes-min: 1000000000}}]
+
+obligations:
+  - {id: drained, title: "The node is drained, so it serves no clients"}
+
+# `action` names a slot. Without an action for it, the step is left out, or the whole procedure if the step is `required`.
+steps:
+  - on-one:
+      steps:
+        - {for: [upgrade], do: run, action: take-backup, title: Create and download a backup, expected: 10 s, limit: 30 min}
+  - each:
+      steps:
+        - {do: run, action: prepare, title: Prepare the node, expected: 5 s, limit: 15 min}
+        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
+        - {do: run, action: hand-over, when: leader, title: Hand over to another node, expected: 5 s, limit: 10 min}
+        - {do: run, action: drain, opens: drained, title: Drain the node, expected: 2 s, limit: 10 min}
+        - {for: [upgrade], required: true, do: run, action: install, when: not-on-target, title: Install the package, expected: 10 s, limit: 15 min}
+        - {for: [restart], required: true, do: run, action: restart, title: Restart the service, expected: 5 s, limit: 15 min}
+        - {for: [patch-os], required: true, do: run, action: patch-os, title: Install operating system updates, expected: 3 min, limit: 60 min}
+        - {for: [patch-os], required: true, do: run, action: reboot, title: Reboot the node, expected: 2 min, limit: 20 min}
+        - {do: run, action: rejoin, closes: drained, title: Rejoin the cluster, expected: 2 s, limit: 10 min}
+        - {for: [upgrade, restart], do: wait-back, title: Wait until the node is healthy, expected: 1 min, limit: 10 min}
+        - {for: [patch-os], do: wait-back, title: Wait until the node is healthy, expected: 3 min, limit: 20 min}
+        - {do: run, action: resume, closes: drained, title: Return the node to service, expected: 2 s, limit: 10 min}
+  - on-one:
+      steps:
+        - {do: run, action: finish, title: Finish the maintenance, expected: 2 s, limit: 10 min}
+  - once:
+      steps:
+        - {do: checks, title: Run the final cluster check, expected: 2 s, limit: 2 min}
