@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/Context.h"
 
+#include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/Account.h"
 #include "core/service/cluster/Systems.h"
@@ -59,6 +60,21 @@ void usePlatforms(Context& context, QObject* root)
             return context.givenSecrets.contains(id)
                        ? ready<secret::SecretPtr>(context.givenSecrets.at(id))
                        : context.secrets.read(settingKeyOf(file, id));
+        };
+        const auto keyOf = [file = request.file](const ClusterFileNode& host) {
+            return QStringLiteral("system/%1/found/%2/%3")
+                .arg(file.system.id, host.address.authority(), file.sshConfig);
+        };
+        request.loadFindings = [&context, keyOf](const ClusterFileNode& host) {
+            return context.store.setting(keyOf(host), {}).value_or(QString()).toUtf8();
+        };
+        request.storeFindings = [&context, keyOf](const ClusterFileNode& host,
+                                                  const QByteArray& findings) {
+            if (const auto stored =
+                    context.store.setSetting(keyOf(host), QString::fromUtf8(findings));
+                !stored) {
+                log::failure(stored.error());
+            }
         };
         const Registration* known = find(request.file.platform);
         return known ? known->make(request) : nullptr;

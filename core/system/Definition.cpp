@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/Definition.h"
 
+#include "core/base/PlainFile.h"
 #include "core/procedure/load/Released.h"
+#include "core/procedure/yaml/YamlMerge.h"
 #include "core/system/read/Sections.h"
 
 #include <QCryptographicHash>
+#include <QDir>
+#include <QRegularExpression>
 
 namespace quorate::systems {
 namespace {
@@ -12,15 +16,61 @@ namespace {
 namespace yaml = procedure::yaml;
 using procedure::word;
 
-Definition readSections(yaml::Report& report, const yaml::Node& root)
+/// Puts the standard parts that the file asks for under it.
+yaml::Node withStandardParts(const yaml::Node& root)
 {
-    yaml::MapReader in(
-        report, root, {},
-        detail::fields({"format", "id", "title", "ssh", "settings", "poll", "observe", "rules",
-                        "package", "actions", "logs", "tls-endpoints", "tested", "https",
-                        "licences", "sessions", "certificate", "console", "former-sha256"}));
+    const auto part = [](const char* name) {
+        return readPlainFile(word(":/quorate/standard/") + word(name), yaml::Limits{}.bytesMax)
+            .and_then([](const QByteArray& text) { return yaml::parse(text, {}, {}); })
+            .value_or(yaml::Node{});
+    };
+    if (root.find(word("service")) == nullptr) {
+        return root;
+    }
+    yaml::Node base = part("service.yaml");
+    if (const yaml::Node* package = root.find(word("package"));
+        package != nullptr && package->find(word("kind")) != nullptr) {
+        base = yaml::overlaid(base, part("package.yaml"));
+    }
+    for (yaml::Entry& entry : base.entries) {
+        if (entry.key == word("discover") && root.find(entry.key) != nullptr) {
+            entry.value = {}; // it is replaced, not merged
+        }
+    }
+    return yaml::overlaid(base, root);
+}
+
+Library libraryWith(const QByteArray& functions, yaml::Report& report)
+{
+    Library library = Library::standard();
+    const QString definitionFile = report.fileName;
+    report.fileName = QFileInfo(definitionFile).dir().filePath(word("functions.sh"));
+    library.add(functions, report);
+    report.fileName = definitionFile;
+    return library;
+}
+
+Definition readSections(yaml::Report& report, const yaml::Node& root, const QByteArray& functions)
+{
     Definition out;
-    in.integer(word("format"), 1, 1);
+    Library library;
+    out.source = root;
+    if (const yaml::Node* format = root.find(word("format"));
+        format != nullptr && format->text.toInt() >= 2) {
+        out.format = 2;
+        out.source = withStandardParts(root);
+        library = libraryWith(functions, report);
+    }
+    const detail::Reading file{report, out, library};
+    yaml::MapReader in(
+        report, out.source, {},
+        file.known({"format", "id", "title", "ssh", "settings", "poll", "observe", "rules",
+                    "package", "actions", "logs", "tls-endpoints", "tested", "https", "licences",
+                    "sessions", "certificate", "console", "former-sha256"},
+                   {"service", "discover", "kinds", "procedures", "unfinished"}));
+    in.integer(word("format"), 1, 2);
+    in.mapOrEmpty(word("procedures")); // StandardProcedures.h reads it
+    out.isUnfinished = in.flagOr(word("unfinished"), false);
     out.id = in.idText(word("id"));
     if (systemKindFrom(out.id)) {
         in.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(out.id));
@@ -29,20 +79,22 @@ Definition readSections(yaml::Report& report, const yaml::Node& root)
     out.formerSha256 = in.digests(word("former-sha256"));
     out.isTestedOnStandIns = !in.choiceOr(word("tested"), {word("stand-ins")}, {}).isEmpty();
     for (const auto read :
-         {detail::readSsh, detail::readSettings, detail::readHttps, detail::readHealth,
-          detail::readPackage, detail::readActions, detail::readPanes}) {
-        read({report, out}, in);
+         {detail::readSettings, detail::readKinds, detail::readSsh, detail::readHttps,
+          detail::readPackage, detail::readHealth, detail::readActions, detail::readPanes}) {
+        read(file, in);
     }
     return out;
 }
 
-/// The fields that only people read. Any other field is part of the digest.
+/// The fields that only people read, and the procedures, which plans pin. Any other field is part
+/// of the digest.
 bool isWording(const QString& path)
 {
     static const QStringList paths =
         detail::fields({"/title", "/former-sha256", "/settings/title", "/ssh/hold/advice",
-                        "/certificate/instructions"});
-    return paths.contains(path);
+                        "/certificate/instructions", "/procedures"});
+    static const QRegularExpression title(word("^/(actions|kinds)/[^/]+/title$"));
+    return paths.contains(path) || path.contains(title);
 }
 
 /// The values of a file without its comments, layout and wording. Saved plans and accepted
@@ -74,21 +126,26 @@ QByteArray executedPart(const yaml::Node& node, const QString& path)
 } // namespace
 
 Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fileName,
-                                   const QByteArray&, std::vector<Error>*)
+                                   const QByteArray& functions, std::vector<Error>* errors)
 {
     const QString code = word("bad-system");
     const auto root = yaml::parse(yamlText, fileName, code);
-    if (!root) {
-        return fail(root.error());
-    }
     yaml::Report report{fileName, code, Text::tr("Correct the file and try again"), std::nullopt};
-    Definition definition = readSections(report, *root);
-    if (report.error) {
-        return fail(*report.error);
+    Definition definition = root ? readSections(report, *root, functions) : Definition{};
+    if (!root) {
+        report.errors.push_back(root.error());
     }
-    definition.sha256 = QCryptographicHash::hash(yamlText, QCryptographicHash::Sha256);
+    if (errors != nullptr) {
+        errors->insert(errors->end(), report.errors.begin(), report.errors.end());
+    }
+    if (!root || (errors == nullptr && report.error)) {
+        return fail(report.errors.front());
+    }
+    // The standard parts are Quorate's own code, so a new version needs no new acceptance.
+    const QByteArray own = definition.format > 1 ? functions : QByteArray();
+    definition.sha256 = QCryptographicHash::hash(yamlText + own, QCryptographicHash::Sha256);
     definition.digest =
-        QCryptographicHash::hash(executedPart(*root, {}), QCryptographicHash::Sha256);
+        QCryptographicHash::hash(executedPart(*root, {}) + own, QCryptographicHash::Sha256);
     definition.formerSha256 += procedure::releasedDefinitions(definition.digest);
     return definition;
 }

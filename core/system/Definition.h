@@ -54,6 +54,7 @@ struct Https {
     Variables headers{};  ///< those that carry the token
     QList<int> renewOn{}; ///< the statuses that mean an expired token
     bool isAccountOptional = false;
+    QString scheme = QStringLiteral("https"); ///< or "http", or a variable
 };
 
 /// For a procedure that stops the SSH server.
@@ -93,6 +94,7 @@ struct Definition : procedure::SystemActions {
     Instruction replaceCertificate{};
     TextList certificateSteps{}; ///< for a person, instead of `replaceCertificate`
     QString console{};
+    bool isSshOptional = false; ///< a poll goes on without SSH
     int format = 1;
     bool isUnfinished = false; ///< a template, with which nothing can be planned
     Discover discover{};
@@ -104,7 +106,8 @@ struct Definition : procedure::SystemActions {
 using DefinitionPtr = std::shared_ptr<const Definition>;
 
 /// `functions` is the functions.sh beside the file. Validation error "bad-system" with file, line
-/// and column. That is the first error; `errors` receives all of them.
+/// and column. With `errors`, which receives all of them, whatever could be read is returned: it
+/// must not be run.
 [[nodiscard]] Result<Definition> parseDefinition(const QByteArray& yamlText,
                                                  const QString& fileName,
                                                  const QByteArray& functions = {},

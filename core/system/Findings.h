@@ -8,6 +8,9 @@
 
 namespace quorate::systems {
 
+/// The field beside the answers in the input of `discover.jq` that becomes `$previous`.
+inline constexpr QLatin1String kPreviousSettings("_previous");
+
 /// Where a host keeps or serves a certificate. It has either a file or an endpoint.
 struct FoundCertificate {
     QString use{}; ///< "server", "peer", "CA"
@@ -29,6 +32,9 @@ struct Findings {
 /// Validates the output of `discover.jq`. Protocol error "bad-discovery".
 [[nodiscard]] Result<Findings> findingsFrom(const Definition& definition,
                                             const QJsonObject& output);
+
+/// Validation error "bad-setting" unless the definition has this kind of host.
+[[nodiscard]] Result<void> checkKind(const Definition& definition, const QString& kind);
 
 struct HostSetting {
     /// In rising order of precedence.

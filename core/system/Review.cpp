@@ -2,6 +2,7 @@
 #include "core/system/Definition.h"
 
 #include "core/base/VisibleText.h"
+#include "core/system/Library.h"
 
 namespace quorate::systems {
 
@@ -14,6 +15,9 @@ std::vector<std::pair<QString, Instruction>> instructionsOf(const Definition& de
         }
     };
     add(QStringLiteral("https.sign-in"), definition.https.value_or(Https{}).signIn);
+    for (const auto& [name, answer] : definition.discover.answers) {
+        add(QLatin1String("discover.answers.") + name, answer);
+    }
     for (const auto& [name, answer] : definition.answers) {
         add(QLatin1String("poll.answers.") + name, answer);
     }
@@ -31,7 +35,10 @@ QString commandsText(const Definition& definition)
 {
     // The headings are the fields' paths in system.yaml, so they are not translated.
     QStringList parts;
-    const auto add = [&parts](const QString& path, const QString& text) {
+    QStringList functions; // each is listed once, at the end
+    const auto add = [&](const QString& path, const QString& script) {
+        const auto [text, used] = unlinked(script);
+        functions += used;
         if (!text.isEmpty()) {
             parts.append(path + QLatin1String(":\n    ")
                          + visibleLines(text.trimmed()).replace(u'\n', QLatin1String("\n    ")));
@@ -40,7 +47,19 @@ QString commandsText(const Definition& definition)
     add(QStringLiteral("ssh.sudo"), definition.sudo ? QStringLiteral("true") : QString());
     for (const Setting& setting : definition.settings) {
         add(QLatin1String("settings.") + setting.id, setting.defaultValue);
+        add(QStringLiteral("settings.%1.env").arg(setting.id), setting.env);
+        add(QStringLiteral("settings.%1.send-to").arg(setting.id), setting.sendTo);
     }
+    for (const auto& [name, kind] : definition.kinds) {
+        for (const auto& [id, value] : kind.settings) {
+            add(QStringLiteral("kinds.%1.settings.%2").arg(name, id), value);
+        }
+    }
+    for (const auto& [name, action] : definition.actions) {
+        add(QStringLiteral("actions.%1.host").arg(name), action.host);
+    }
+    add(QStringLiteral("discover.jq"),
+        definition.discover.jq); // it chooses what commands are given
     add(QStringLiteral("observe"), definition.observe);
     add(QStringLiteral("ssh.user"), definition.sshUser);
     add(QStringLiteral("ssh.hold.fallback-port"), definition.hold.value_or(Hold{}).fallbackPort);
@@ -48,10 +67,13 @@ QString commandsText(const Definition& definition)
     for (const auto& [path, instruction] : instructionsOf(definition)) {
         add(path + QLatin1String(instruction.isRequest ? ".request" : ".run"), instruction.text);
     }
+    add(QStringLiteral("package.accept"), definition.package.accept);
     add(QStringLiteral("package.check"), definition.package.check);
     add(QStringLiteral("package.verify"), definition.package.verify);
     add(QStringLiteral("logs"), definition.logs);
     add(QStringLiteral("tls-endpoints"), definition.tlsEndpoints.join(u'\n'));
+    functions.removeDuplicates();
+    add(QStringLiteral("functions"), functions.join(u'\n'));
     return parts.join(u'\n');
 }
 

@@ -2,12 +2,17 @@
 #include "core/system/Definition.h"
 
 #include "core/procedure/yaml/YamlReader.h"
+#include "core/system/Findings.h"
 
 namespace quorate::systems {
+namespace {
+
+constexpr qsizetype kShownIdMax = 60;
+
+} // namespace
 
 Result<Variables> settingVariables(const Definition& definition, const Variables& given)
 {
-    constexpr qsizetype kShownIdMax = 60;
     Variables variables;
     QStringList known;
     for (const Setting& setting : definition.settings) {
@@ -39,6 +44,63 @@ Result<Variables> settingVariables(const Definition& definition, const Variables
                             .arg(id)
                             .arg(procedure::yaml::MapReader::kTextMax));
         }
+    }
+    if (!definition.kinds.empty()) {
+        return checkKind(definition, variables[kKindSetting]).map([&] { return variables; });
+    }
+    return variables;
+}
+
+Result<void> checkKind(const Definition& definition, const QString& kind)
+{
+    QStringList known{kOrdinaryKind};
+    for (const auto& entry : definition.kinds) {
+        known.append(entry.first);
+    }
+    if (known.contains(kind)) {
+        return {};
+    }
+    known.removeDuplicates();
+    return fail(ErrorKind::Validation, QStringLiteral("bad-setting"),
+                Text::tr("The system %1 has no kind of host \"%2\"")
+                    .arg(definition.id, kind.left(kShownIdMax)),
+                Text::tr("Choose one of these: %1").arg(known.join(QStringLiteral(", "))));
+}
+
+std::vector<HostSetting> hostSettings(const Definition& definition, const Findings& findings,
+                                      const Variables& cluster, const Variables& host)
+{
+    using Source = HostSetting::Source;
+    Variables ofKind;
+    const auto resolved = [&](const QString& id, const QString& fallback) -> HostSetting {
+        for (const auto& [values, source] :
+             {std::pair(&host, Source::Host), std::pair(&cluster, Source::Cluster),
+              std::pair(&findings.settings, Source::Discovered),
+              std::pair(&std::as_const(ofKind), Source::Default)}) {
+            if (values->contains(id)) {
+                return {id, values->at(id), source};
+            }
+        }
+        return {id, fallback};
+    };
+    if (const auto kind = definition.kinds.find(resolved(kKindSetting, kOrdinaryKind).value);
+        kind != definition.kinds.end()) {
+        ofKind = kind->second.settings;
+    }
+    std::vector<HostSetting> all;
+    for (const Setting& setting : definition.settings) {
+        if (!setting.isSecret) {
+            all.push_back(resolved(setting.id, setting.defaultValue));
+        }
+    }
+    return all;
+}
+
+Variables variablesOf(const std::vector<HostSetting>& settings, HostSetting::Source least)
+{
+    Variables variables;
+    for (const HostSetting& setting : settings) {
+        variables[variableName(setting.id)] = setting.source < least ? QString() : setting.value;
     }
     return variables;
 }

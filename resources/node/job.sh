@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Runs one action on a node, detached from the connection: job.sh FOLDER BOOT-ID. The folder holds:
+# Runs one action on a node, detached from the connection: job.sh FOLDER BOOT-ID BYTES. The folder holds:
+#   environment  a pipe with BYTES of shell code and a full stop. That code may contain secrets, which a pipe keeps off the disk.
 #   claim      a link to BOOT-ID:PID. Only one process can create it, and nothing runs before it is on disk.
 #   result.N   the exit status of run.sh, or "check" or "package" if one of those failed. It is made by renaming an empty
 #              file, which also works on a full disk.
@@ -7,7 +8,14 @@
 # Its variables start with q_, which those of a definition cannot.
 # shellcheck shell=sh disable=SC2154 # variables.sh sets the rest
 q_job=$1
-cd "$q_job" && ln -s "$2:$$" claim || exit
+cd "$q_job" || exit
+q_environment=.
+if [ "$3" -gt 0 ]; then
+  # Opening it for writing first keeps this from blocking if the connection has ended. The job then does not start.
+  # shellcheck disable=SC2094
+  q_environment=$(exec 7<>environment <environment 7>&- && head -c $(($3 + 1)))
+fi
+[ -n "$q_environment" ] && ln -s "$2:$$" claim || exit
 flush() { sync "$q_job" "$q_job/.." "$q_job/../.." 2>/dev/null || sync; }
 flush
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
@@ -19,6 +27,7 @@ umask 022
 perform() {
   # shellcheck source=/dev/null
   . "$q_job/variables.sh"
+  eval "${q_environment%.}"
   cd / || return
   if [ -n "$q_staged" ] && ! (cd "$q_staged" && sha256sum -c .sha256sums); then
     q_result=package

@@ -108,7 +108,11 @@ q_put() { # FILE TEXT
   printf '%s\n' "$2" >"$1.new" && mv "$1.new" "$1"
 }
 
-q_start() { # ID JOB.SH VARIABLES RUN CHECK
+q_login_environment() { # what a job would not inherit through systemd
+  env | grep -iE '^((https?|ftp|all|no)_proxy|USER|LOGNAME)=' | sed "s/'/'\\\\''/g; s/.*/export '&'/"
+}
+
+q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
   q_job=$QUORATE_DIR/jobs/$1
   [ ! -L "$q_job/claim" ] || return 0
   if q_other=$(readlink "$QUORATE_DIR/jobs/current") && q_is_alive "$q_other"; then
@@ -118,16 +122,22 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK
   if ! q_said=$({
     mkdir -p "$QUORATE_DIR" && umask 077 && mkdir -p "$q_job" "$QUORATE_DIR/backups" &&
       q_put "$q_job/job.sh" "$2" && q_put "$q_job/variables.sh" "$3" && q_put "$q_job/run.sh" "$4" &&
-      q_put "$q_job/check.sh" "$5" && : >>"$q_job/output" && : >>"$q_job/result" && ln -sfn "$q_job" "$QUORATE_DIR/jobs/current"
+      q_put "$q_job/check.sh" "$5" && : >>"$q_job/output" && : >>"$q_job/result" && ln -sfn "$q_job" "$QUORATE_DIR/jobs/current" &&
+      { [ -z "$6" ] || [ -p "$q_job/environment" ] || mkfifo "$q_job/environment"; }
   } 2>&1); then
     if q_is_full; then printf 'full %s\n' "$QUORATE_DIR"; else printf 'unwritable %s\n' "$q_said"; fi
     return 1
   fi
+  if [ -n "$6" ]; then
+    exec 8<>"$q_job/environment"
+    printf '%s.' "$6" >&8
+  fi
   # logind can kill everything that a session started, even after setsid. A unit of its own is safe from that.
   if [ -d /run/systemd/system ] && [ "$q_lease_dir" = /run/quorate ]; then
-    systemd-run --quiet --collect --unit="quorate-$1" --property=KillMode=process /bin/sh "$q_job/job.sh" "$q_job" "$q_boot"
+    systemd-run --quiet --collect --unit="quorate-$1" --property=KillMode=process --property=IgnoreSIGPIPE=no \
+      /bin/sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}"
   else
-    $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" >/dev/null 2>&1 &
+    $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}" >/dev/null 2>&1 8>&- &
   fi
   q_until=$(($(date +%s) + 10))
   until [ -L "$q_job/claim" ]; do

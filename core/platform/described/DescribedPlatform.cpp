@@ -3,6 +3,7 @@
 
 #include "core/platform/Probes.h"
 #include "core/platform/described/DirectActions.h"
+#include "core/platform/described/Discoverer.h"
 #include "core/platform/described/HostBackups.h"
 #include "core/platform/described/HostCertificates.h"
 #include "core/platform/described/HostLists.h"
@@ -65,6 +66,10 @@ public:
         }
         able.definition = m_hosts.problem() ? nullptr : m_hosts.definition();
         able.variables = m_hosts.clusterVariables();
+        for (const ClusterFileNode& node : m_hosts.file().nodes) {
+            const auto refusals = m_hosts.findings(node.id).refusals;
+            able.hosts[node.id] = {m_hosts.variables(node.id), {refusals.begin(), refusals.end()}};
+        }
         able.forbidden[actName(act::Redeploy{})] = HostServices::noRedeploy().message;
         able.doors = doorsFor(m_hosts);
         return able;
@@ -72,6 +77,7 @@ public:
 
     [[nodiscard]] Async<bool> prepare(std::stop_token) override
     {
+        m_hosts.discoverer().expire();
         return ready<bool>(m_hosts.problem() ? Result<bool>(fail(*m_hosts.problem())) : true);
     }
 
@@ -146,6 +152,9 @@ public:
             return static_cast<Trials*>(&m_poller);
         }
         const systems::Definition& definition = *m_hosts.definition();
+        if (type == typeid(Discovery) && !definition.discover.jq.isEmpty()) {
+            return static_cast<Discovery*>(&m_hosts.discoverer());
+        }
         if (type == typeid(Workloads)
             && (HostServices::areListedBy(definition)
                 || (m_poller.observer().isInUse() && !definition.jq.isEmpty()))) {
@@ -155,7 +164,8 @@ public:
             return static_cast<Properties*>(&m_services);
         }
         if (type == typeid(Certificates)
-            && (definition.https || !definition.tlsEndpoints.isEmpty())) {
+            && (definition.https || !definition.tlsEndpoints.isEmpty()
+                || !definition.discover.jq.isEmpty())) {
             return static_cast<Certificates*>(&m_certificates);
         }
         if (type == typeid(KeptBackups) && !HostBackups::namesIn(definition).isEmpty()) {
@@ -210,6 +220,11 @@ private:
                 Text::tr("The system definition has no action \"%1\"").arg(actName(act)),
                 Text::tr("Add the action to the definition, or perform it manually on the node"));
         }
+        if (const auto refusals = m_hosts.findings(node).refusals;
+            refusals.contains(found->first)) {
+            return fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                        Text::join({node.value, refusals.at(found->first)}, ": "));
+        }
         const QJsonObject fields = toJson(act);
         Variables variables = m_hosts.variables(node);
         variables[QStringLiteral("service")] = fields.value(QLatin1String("service")).toString();
@@ -217,6 +232,21 @@ private:
         command.bind(variables);
         command.folder = fields.value(QLatin1String("folder")).toString();
         return command;
+    }
+
+    /// Chooses the host that runs the command. If a setting leaves that empty, nothing runs.
+    [[nodiscard]] Result<Action> placed(const NodeId& node, const act::Command& command)
+    {
+        if (command.host.isEmpty()) {
+            return Action{node, command};
+        }
+        const QString host = filled(command.host, command.variables).trimmed();
+        if (host.isEmpty()) {
+            return Action{node, {.isJob = false, .repeatable = true, .host = command.host}};
+        }
+        return m_hosts.otherHost(host).map([&](const NodeId& other) {
+            return Action{other, command};
+        });
     }
 
     /// Keeps the action for `follow`, which is given only its key.
@@ -227,9 +257,9 @@ private:
             return fail(*m_hosts.problem());
         }
         const NodeId node = target.node.value_or(m_hosts.file().nodes.front().id);
-        return commandFor(node, act).map([&](const act::Command& command) {
-            return m_actions[key.value] = {node, command};
-        });
+        return commandFor(node, act)
+            .and_then([&](const act::Command& command) { return placed(node, command); })
+            .map([&](const Action& action) { return m_actions[key.value] = action; });
     }
 
     Hosts m_hosts;

@@ -38,6 +38,12 @@ void DirectActions::start(const NodeId& node, const act::Command& command, const
     }
     Work work{node, command, key};
     Async<Answer> response = ready<Answer>(Answer{.ok = true});
+    if (!command.host.isEmpty()) {
+        m_statuses[key] = {
+            .state = OperationStatus::State::Succeeded,
+            .message = Text::tr("Nothing was run, because %1 names no host").arg(command.host)};
+        return;
+    }
     if (command.action == systems::kVerifyFallbackPort) {
         response = m_hosts.runOverFallback(node, command);
         work.command.check = {}; // repeated logins could lock the account

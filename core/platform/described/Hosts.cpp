@@ -2,9 +2,13 @@
 #include "core/platform/described/Hosts.h"
 
 #include "core/base/PlainFile.h"
+#include "core/base/TypedAddress.h"
+#include "core/platform/described/Discoverer.h"
 #include "core/platform/described/RequestSequence.h"
+#include "core/platform/described/Secrets.h"
 #include "core/platform/described/Substitution.h"
 #include "core/platform/described/WebClient.h"
+#include "core/system/Library.h"
 
 namespace quorate::platform::described {
 namespace {
@@ -48,15 +52,22 @@ Hosts::Hosts(const PlatformRequest& request, Connections& connections)
     : m_connections(connections)
     , m_request(request)
     , m_definition(std::make_shared<const systems::Definition>())
+    , m_secrets(std::make_unique<Secrets>(*this, request))
 {
     auto variables = request.definition.and_then([this](const systems::DefinitionPtr& definition) {
+        for (const ClusterFileNode& node : file().nodes) {
+            if (auto own = systems::settingVariables(*definition, node.settings); !own) {
+                return own;
+            }
+        }
         return systems::settingVariables(*definition, file().settings);
     });
+    m_definition = variables ? *request.definition : m_definition;
+    m_discoverer = std::make_unique<Discoverer>(*this, m_request);
     if (!variables) {
         m_problem = variables.error();
         return;
     }
-    m_definition = *request.definition;
     m_variables = *std::move(variables);
     m_connections.prompts().forgetRefusals(); // the operator has asked to connect
     QStringList names;
@@ -81,13 +92,61 @@ bool Hosts::isConnecting() const
 {
     // Without a shell every poll logs in, and has a timeout of its own.
     return m_definition->shell == systems::Shell::Bare || (m_web && m_web->isSigningIn())
+           || m_secrets->isAsking() || m_discoverer->isBusy()
            || std::ranges::any_of(m_shells,
                                   [](const auto& entry) { return entry.second->isConnecting(); });
 }
 
-Variables Hosts::variables(const NodeId& node) const
+systems::Findings Hosts::findings(const NodeId& node) const { return m_discoverer->findings(node); }
+
+Async<systems::Findings> Hosts::discovered(const NodeId& node)
 {
-    Variables all = m_variables;
+    return andThen(m_discoverer->beforePoll(node),
+                   [this, node](bool) { return Result<systems::Findings>(findings(node)); });
+}
+
+const ClusterFileNode* Hosts::listed(const NodeId& node) const
+{
+    const auto found = std::ranges::find(file().nodes, node, &ClusterFileNode::id);
+    return found == file().nodes.end() ? nullptr : &*found;
+}
+
+std::vector<ClusterFileNode> Hosts::nodesWithKinds() const
+{
+    std::vector<ClusterFileNode> nodes = file().nodes;
+    if (!m_definition->kinds.empty()) {
+        for (ClusterFileNode& node : nodes) {
+            node.settings[kKindSetting] = variables(node.id).at(kKindSetting);
+        }
+    }
+    return nodes;
+}
+
+Result<NodeId> Hosts::otherHost(const QString& name)
+{
+    const NodeId id{name};
+    const QUrl address(QLatin1String("ssh://") + name, QUrl::StrictMode);
+    if (address.host().isEmpty() || address.authority().compare(name, Qt::CaseInsensitive) != 0
+        || !address.password().isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
+                    Text::tr("\"%1\" is not a valid SSH host").arg(withoutPassword(name)),
+                    Text::tr("Use the form host, user@host or host:port"));
+    }
+    if (!m_shells.contains(id)) {
+        m_otherHosts[id] = address;
+        m_shells[id] = m_connections.shell(*login(id));
+    }
+    return id;
+}
+
+Variables Hosts::variables(const NodeId& node, systems::HostSetting::Source least) const
+{
+    const ClusterFileNode* host = listed(node);
+    Variables all =
+        systems::variablesOf(systems::hostSettings(*m_definition, findings(node), file().settings,
+                                                   host != nullptr ? host->settings : Variables()),
+                             least);
+    all.insert(m_variables.begin(), m_variables.end());
     all[QStringLiteral("node")] = node.value;
     return all;
 }
@@ -97,27 +156,27 @@ Result<ssh::Login> Hosts::login(const NodeId& node) const
     if (m_problem) {
         return fail(*m_problem);
     }
-    const auto found = std::ranges::find(file().nodes, node, &ClusterFileNode::id);
-    if (found == file().nodes.end()) {
+    const ClusterFileNode* found = listed(node);
+    if (found == nullptr && !m_otherHosts.contains(node)) {
         return fail(ErrorKind::Validation, QStringLiteral("node-unknown"),
                     Text::tr("This cluster has no node named \"%1\"").arg(node.value),
                     Text::tr("Check the name against the node list"));
     }
     // QUrl makes a host name lower case, but the aliases of an SSH configuration are
     // case-sensitive.
-    const QUrl& address = found->address;
+    const QUrl& address = found != nullptr ? found->address : m_otherHosts.at(node);
     const bool isAlias = node.value.compare(address.host(), Qt::CaseInsensitive) == 0;
     const systems::Hold hold = m_definition->hold.value_or(systems::Hold{});
-    return ssh::Login{.host = isAlias ? node.value : address.host(),
-                      .user =
-                          address.userName().isEmpty() ? m_definition->sshUser : address.userName(),
-                      .port = address.port(),
-                      .config = file().sshConfig,
-                      .sudo = m_definition->sudo,
-                      .cluster = file().sshConfig + file().nodes.front().address.toString(),
-                      .isHeld = m_definition->hold.has_value(),
-                      .fallbackPort = portOf(hold.fallbackPort, m_variables),
-                      .advice = hold.advice};
+    return ssh::Login{
+        .host = isAlias ? node.value : address.host(),
+        .user = address.userName().isEmpty() ? m_definition->sshUser : address.userName(),
+        .port = address.port(),
+        .config = file().sshConfig,
+        .sudo = m_definition->sudo,
+        .cluster = file().sshConfig + file().nodes.front().address.toString(),
+        .isHeld = m_definition->hold.has_value(),
+        .fallbackPort = m_definition->hold ? portOf(hold.fallbackPort, variables(node)) : -1,
+        .advice = hold.advice};
 }
 
 Result<ssh::Transfer> Hosts::transfer(const NodeId& node, std::stop_token stop)
@@ -136,6 +195,17 @@ Async<ssh::Output> Hosts::run(const NodeId& node, const QByteArray& script, Mill
     return withLog(node,
                    {logged.as.isEmpty() ? QString::fromUtf8(script) : logged.as, logged.readsOnly},
                    m_shells.at(node)->run(script, timeout, std::move(stop)));
+}
+
+Async<ssh::Output> Hosts::runWith(const NodeId& node, const QString& script,
+                                  const Variables& variables, Millis timeout,
+                                  const std::stop_token& stop, const Logged& logged)
+{
+    return andThen(m_secrets->exportsFor(script), [=, this](const QByteArray& exports) {
+        return run(
+            node, assignments(variables) + exports + script.toUtf8(), timeout, stop,
+            {logged.as.isEmpty() ? systems::unlinked(script).first : logged.as, logged.readsOnly});
+    });
 }
 
 Async<QString> Hosts::address(const NodeId& node)
@@ -157,7 +227,7 @@ int Hosts::httpsPort(const ClusterFileNode& node) const
 {
     return m_definition->shell == systems::Shell::None && node.address.port() > 0
                ? node.address.port()
-               : portOf(m_definition->https.value_or(systems::Https{}).port, m_variables);
+               : portOf(m_definition->https.value_or(systems::Https{}).port, variables(node.id));
 }
 
 Async<Answer> Hosts::execute(const NodeId& node, const Instruction& instruction,
@@ -168,9 +238,9 @@ Async<Answer> Hosts::execute(const NodeId& node, const Instruction& instruction,
         return sendSequence(*this, {node, instruction, variables, timeout, stop, readsOnly});
     }
     if (hasShell()) {
-        return then<Answer>(run(node, assignments(variables) + instruction.text.toUtf8(), timeout,
-                                stop, {instruction.text, readsOnly}),
-                            answerOfCommand);
+        return then<Answer>(
+            runWith(node, instruction.text, variables, timeout, stop, {.readsOnly = readsOnly}),
+            answerOfCommand);
     }
     const auto route = transfer(node, stop);
     const auto command = bareCommand(instruction.text, variables);

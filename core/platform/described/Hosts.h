@@ -8,9 +8,12 @@
 #include "core/platform/described/Answers.h"
 #include "core/platform/feature/Trials.h"
 #include "core/ssh/Transfer.h"
+#include "core/system/Findings.h"
 
 namespace quorate::platform::described {
 
+class Discoverer;
+class Secrets;
 class WebClient;
 
 inline constexpr Millis kRequestTimeout = Seconds(30); ///< for a short command on a held connection
@@ -60,19 +63,35 @@ public:
     [[nodiscard]] const Surroundings& around() const { return m_connections.around(); }
     [[nodiscard]] bool isConnecting() const;
     [[nodiscard]] WebClient& web();
+    [[nodiscard]] Secrets& secrets() { return *m_secrets; }
+    [[nodiscard]] Discoverer& discoverer() { return *m_discoverer; }
+    [[nodiscard]] systems::Findings findings(const NodeId& node) const;
+    /// The same, but first examines a host about which nothing is known.
+    [[nodiscard]] Async<systems::Findings> discovered(const NodeId& node);
+    /// Null if it is not a node of this cluster.
+    [[nodiscard]] const ClusterFileNode* listed(const NodeId& node) const;
+    /// The nodes, each with its kind as a setting.
+    [[nodiscard]] std::vector<ClusterFileNode> nodesWithKinds() const;
+    /// Lets `run` reach `[user@]host[:port]`, which need not be a node, under the returned id.
+    [[nodiscard]] Result<NodeId> otherHost(const QString& name);
     /// For requests with `poll`.
     [[nodiscard]] Trials& trials() { return *m_trials; }
     void setTrials(Trials& trials) { m_trials = &trials; }
 
     /// The settings and `nodes`.
     [[nodiscard]] const Variables& clusterVariables() const { return m_variables; }
-    /// Those, and `node`.
-    [[nodiscard]] Variables variables(const NodeId& node) const;
+    /// Those with the host's own values, and `node`. Settings from below `least` are empty.
+    [[nodiscard]] Variables variables(const NodeId& node,
+                                      systems::HostSetting::Source least = {}) const;
 
     /// Runs a script in the node's held shell, which has the functions of nodeScript().
     [[nodiscard]] Async<ssh::Output> run(const NodeId& node, const QByteArray& script,
                                          Millis timeout = kRequestTimeout,
                                          std::stop_token stop = {}, const Logged& logged = {});
+    /// The same, with variables and the secrets that the script needs.
+    [[nodiscard]] Async<ssh::Output> runWith(const NodeId& node, const QString& script,
+                                             const Variables& variables, Millis timeout,
+                                             const std::stop_token& stop, const Logged& logged);
     /// Runs a command in whatever way the definition asks for, or sends a request.
     [[nodiscard]] Async<Answer> execute(const NodeId& node, const Instruction& instruction,
                                         const Variables& variables, Millis timeout,
@@ -136,6 +155,9 @@ private:
     std::optional<Error> m_problem;
     std::map<NodeId, std::shared_ptr<ssh::Shell>> m_shells;
     std::map<NodeId, QString> m_addresses;
+    std::map<NodeId, QUrl> m_otherHosts;
+    std::unique_ptr<Secrets> m_secrets;
+    std::unique_ptr<Discoverer> m_discoverer;
     std::unique_ptr<WebClient> m_web; ///< made on first use
     Trials* m_trials = nullptr;
 };

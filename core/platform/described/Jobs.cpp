@@ -3,8 +3,10 @@
 
 #include "core/base/ShellQuote.h"
 #include "core/platform/described/Download.h"
+#include "core/platform/described/Secrets.h"
 #include "core/platform/described/Substitution.h"
 #include "core/ssh/Diagnosis.h"
+#include "core/system/Library.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -158,18 +160,39 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
                               Text::tr("The command exited with status %1").arg(result), output);
 }
 
+Async<QByteArray> Jobs::exportsFor(const act::Command& command)
+{
+    return m_hosts.secrets().exportsFor(command.run.text + u'\n' + command.check.text,
+                                        command.host.isEmpty());
+}
+
 Async<OperationId> Jobs::start(const NodeId& node, const act::Command& command, const QString& key,
                                std::stop_token stop)
 {
+    return andThen(exportsFor(command),
+                   [=, this, stop = std::move(stop)](const QByteArray& exports) {
+                       return launch(node, command, key, exports, stop);
+                   });
+}
+
+Async<OperationId> Jobs::launch(const NodeId& node, const act::Command& command, const QString& key,
+                                const QByteArray& exports, std::stop_token stop)
+{
+    // The lease is kept on the nodes only.
+    const QByteArray guard =
+        m_hosts.listed(node) != nullptr ? m_leases.verifyCommand() : QByteArray(":");
+    const QByteArray environment =
+        shellQuote(exports)
+        + (m_hosts.definition()->format > 1 ? "\"$(q_login_environment)\"" : "");
     // Nothing can be checked on a host that is shutting down.
     const bool reboots = command.restarts == act::Command::Restarts::Host;
-    const QByteArray script = m_leases.verifyCommand() + " && q_start " + shellQuote(plainName(key))
-                              + ' ' + shellQuote(nodeScript("job.sh")) + ' '
-                              + shellQuote(variablesScript(node, command, key)) + ' '
-                              + shellQuote(command.run.text) + ' '
-                              + shellQuote(reboots ? QString() : command.check.text);
+    const QByteArray script =
+        guard + " && q_start " + shellQuote(plainName(key)) + ' ' + shellQuote(nodeScript("job.sh"))
+        + ' ' + shellQuote(variablesScript(node, command, key)) + ' ' + shellQuote(command.run.text)
+        + ' ' + shellQuote(reboots ? QString() : command.check.text) + ' ' + environment;
     const Logged logged{.as = QStringLiteral("start job %1: %2 (check: %3)")
-                                  .arg(key, command.run.text, command.check.text),
+                                  .arg(key, systems::unlinked(command.run.text).first,
+                                       systems::unlinked(command.check.text).first),
                         .readsOnly = false};
     const auto send = [this, node, script, logged, stop = std::move(stop)] {
         return m_hosts.run(node, script, kRequestTimeout, stop, logged);
@@ -193,14 +216,20 @@ Async<OperationStatus> Jobs::status(const NodeId& node, const act::Command& comm
 {
     const QByteArray script =
         "q_status " + shellQuote(plainName(key)) + ' ' + QByteArray::number(kOutputKeptBytes);
-    return andThen(
-        m_hosts.run(node, script), [this, node, command, key](const ssh::Output& output) {
-            return jobStatusFrom(output.text, command).map([&](const OperationStatus& status) {
-                return status.state == State::Succeeded && !command.backup.isEmpty()
-                           ? withDownload(status, node, command, key)
-                           : status;
-            });
+    // After a restart of Quorate, the job's secrets have to be loaded before they can be masked.
+    const auto asked = andThen(exportsFor(command), [this, node, script](const QByteArray&) {
+        return m_hosts.run(node, script);
+    });
+    return andThen(asked, [this, node, command, key](const ssh::Output& output) {
+        const qsizetype printedAt = output.text.indexOf('\n') + 1;
+        const QByteArray report =
+            output.text.left(printedAt) + m_hosts.secrets().redacted(output.text.mid(printedAt));
+        return jobStatusFrom(report, command).map([&](const OperationStatus& status) {
+            return status.state == State::Succeeded && !command.backup.isEmpty()
+                       ? withDownload(status, node, command, key)
+                       : status;
         });
+    });
 }
 
 OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,

@@ -36,6 +36,10 @@ public:
                                                 const QString& key);
 
 private:
+    [[nodiscard]] Async<QByteArray> exportsFor(const act::Command& command);
+    [[nodiscard]] Async<OperationId> launch(const NodeId& node, const act::Command& command,
+                                            const QString& key, const QByteArray& exports,
+                                            std::stop_token stop);
     [[nodiscard]] OperationStatus withDownload(OperationStatus status, const NodeId& node,
                                                const act::Command& command, const QString& key);
 

@@ -1,28 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/Poller.h"
 
-#include "core/base/ShellQuote.h"
 #include "core/domain/HostName.h"
-#include "core/platform/described/Substitution.h"
+#include "core/platform/described/Collect.h"
+#include "core/platform/described/Discoverer.h"
+#include "core/platform/described/Secrets.h"
 
 namespace quorate::platform::described {
 namespace {
 
-constexpr Millis kPollTimeout = Seconds(10);       ///< then the connection is replaced
-constexpr Millis kPollRequestTimeout = Seconds(4); ///< within the time that a node has to answer
-
-/// A service that does not respond is a finding. A failed login is not, nor is a certificate that
-/// is not trusted on the node's own HTTPS port.
-bool failsPoll(const Instruction& asked, const Error& error)
-{
-    if (!asked.isRequest || error.kind == ErrorKind::Cancelled
-        || error.kind == ErrorKind::Unauthorized) {
-        return true;
-    }
-    return error.code.startsWith(QLatin1String("certificate-"))
-           && std::ranges::any_of(systems::requestsOf(asked).value_or(systems::Requests{}),
-                                  &systems::Request::isRelative);
-}
+constexpr Millis kPollTimeout = Seconds(10); ///< then the connection is replaced
 
 Trial withHostName(Trial trial, const QString& name)
 {
@@ -63,67 +50,6 @@ void Poller::startPoll(const NodeId& node)
     });
 }
 
-Async<PollOutput> Poller::askShell(const NodeId& node)
-{
-    const QByteArray marker = ssh::newMarker();
-    QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
-    QByteArray script = assignments(m_hosts.variables(node)) + "q_facts " + marker;
-    for (const auto& [name, answer] : m_hosts.definition()->answers) {
-        if (!answer.isRequest) {
-            commands.append(answer.text.trimmed());
-            script +=
-                " | q_answer " + marker + ' ' + name.toLatin1() + ' ' + shellQuote(answer.text);
-        }
-    }
-    return andThen(
-        m_hosts.run(node, script, kPollTimeout, {}, {commands.join(QLatin1String("; "))}),
-        [marker](const ssh::Output& output) -> Result<PollOutput> {
-            return parsePoll(output.text, marker);
-        });
-}
-
-Async<PollOutput> Poller::collect(const NodeId& node)
-{
-    std::vector<Async<PollOutput>> parts;
-    if (m_hosts.keepsShell()) {
-        parts.push_back(askShell(node));
-    }
-    for (const auto& entry : m_hosts.definition()->answers) {
-        const bool isRequest = entry.second.isRequest;
-        if (!isRequest && m_hosts.keepsShell()) {
-            continue;
-        }
-        auto answer = m_hosts.execute(node, entry.second, m_hosts.variables(node),
-                                      isRequest ? kPollRequestTimeout : kPollTimeout);
-        parts.push_back(m_hosts.then<PollOutput>(
-            answer,
-            [name = entry.first,
-             asked = entry.second](const Result<Answer>& result) -> Result<PollOutput> {
-                if (!result && failsPoll(asked, result.error())) {
-                    return fail(result.error());
-                }
-                return PollOutput{
-                    .answers = {
-                        {name, result ? *result : Answer{.error = result.error().message}}}};
-            }));
-    }
-    return m_hosts.thenAll<PollOutput>(
-        std::move(parts),
-        [this](const std::vector<Result<PollOutput>>& results) -> Result<PollOutput> {
-            PollOutput merged;
-            for (const Result<PollOutput>& result : results) {
-                if (!result) {
-                    return result;
-                }
-                merged.answers.insert(result->answers.begin(), result->answers.end());
-            }
-            if (m_hosts.keepsShell()) {
-                merged.facts = results.front()->facts;
-            }
-            return merged;
-        });
-}
-
 Async<QJsonObject> Poller::inputFor(const NodeId& node, const PollOutput& poll)
 {
     QJsonObject answers;
@@ -152,9 +78,27 @@ Async<QJsonObject> Poller::inputFor(const NodeId& node, const PollOutput& poll)
                    });
 }
 
+QByteArray Poller::withoutSecrets(QByteArray text) const
+{
+    return m_hosts.secrets().redacted(std::move(text));
+}
+
 Async<Trial> Poller::trial(NodeId node)
 {
-    Async<PollOutput> collected = collect(node);
+    Discoverer& discoverer = m_hosts.discoverer();
+    const auto polled =
+        andThen(discoverer.beforePoll(node), [this, node](bool) { return poll(node); });
+    return andThen(polled, [this, node, &discoverer](const Trial& first) {
+        return andThen(discoverer.afterPoll(node, first), [this, node, first](bool hasChanged) {
+            return hasChanged ? poll(node) : ready<Trial>(first);
+        });
+    });
+}
+
+Async<Trial> Poller::poll(const NodeId& node)
+{
+    Async<PollOutput> collected = collectAnswers(m_hosts, node, m_hosts.definition()->answers,
+                                                 m_hosts.variables(node), kPollTimeout);
     const bool usesJq =
         m_hosts.definition()->observe.isEmpty() || !m_hosts.definition()->jq.isEmpty();
     if (usesJq && !m_hosts.problem() && !std::exchange(m_isCompiled, true)) {
@@ -164,22 +108,22 @@ Async<Trial> Poller::trial(NodeId node)
     auto polled = andThen(collected, [this, node, usesJq](const PollOutput& poll) {
         return andThen(inputFor(node, poll), [this, node, usesJq, facts = poll.facts,
                                               at = m_hosts.now()](const QJsonObject& answers) {
-            auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.clusterVariables())
+            auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.variables(node))
                                  : m_observer.ask(node, facts);
-            return m_hosts.then<Trial>(
-                judged, [this, node, answers, facts, at](const Result<QJsonObject>& output) {
-                    Trial trial{answers, output.value_or(QJsonObject()),
-                                output.and_then([&](const QJsonObject& of) {
-                                    return observationFrom(of, facts, node, m_hosts.file().nodes,
-                                                           m_hosts.definition()->needsVersion);
-                                })};
-                    if (trial.observation) {
-                        trial.observation->observedAt = at;
-                        trial.observation->cluster.proofMissing = m_observer.proofMissing();
-                        m_observer.restoreTexts(*trial.observation);
-                    }
-                    return trial;
-                });
+            return m_hosts.then<Trial>(judged, [this, node, answers, facts,
+                                                at](const Result<QJsonObject>& output) {
+                Trial trial{answers, output.value_or(QJsonObject()),
+                            output.and_then([&](const QJsonObject& of) {
+                                return observationFrom(of, facts, node, m_hosts.nodesWithKinds(),
+                                                       *m_hosts.definition());
+                            })};
+                if (trial.observation) {
+                    trial.observation->observedAt = at;
+                    trial.observation->cluster.proofMissing = m_observer.proofMissing();
+                    m_observer.restoreTexts(*trial.observation);
+                }
+                return trial;
+            });
         });
     });
     return andThen(polled, [this, address](const Trial& trial) {

@@ -7,7 +7,7 @@
 
 namespace quorate::platform::described {
 
-/// Polls a node: all its commands in one round trip, its requests alongside, and then jq.
+/// Polls a node: collects its answers, and has jq judge them.
 class Poller final : public Trials {
 public:
     explicit Poller(Hosts& hosts)
@@ -19,6 +19,7 @@ public:
     }
 
     [[nodiscard]] Async<Trial> trial(NodeId node) override;
+    [[nodiscard]] QByteArray withoutSecrets(QByteArray text) const override;
     [[nodiscard]] Async<Observation> observe(const NodeId& node);
     [[nodiscard]] Observer& observer() { return m_observer; }
 
@@ -30,8 +31,7 @@ private:
     };
 
     void startPoll(const NodeId& node);
-    [[nodiscard]] Async<PollOutput> collect(const NodeId& node);
-    [[nodiscard]] Async<PollOutput> askShell(const NodeId& node);
+    [[nodiscard]] Async<Trial> poll(const NodeId& node);
     /// The input of the jq program: the answers, and what the observer reports.
     [[nodiscard]] Async<QJsonObject> inputFor(const NodeId& node, const PollOutput& poll);
 

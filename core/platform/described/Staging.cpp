@@ -10,11 +10,22 @@ namespace quorate::platform::described {
 namespace {
 
 using Phase = StagingProgress::Phase;
+using Staged = std::vector<StagedPackage>;
 
 constexpr RetryPolicy kUploadRetry{
     .attemptsMax = 4, .delayFirst = Seconds(1), .delayMax = Seconds(8)};
 constexpr Millis kReportInterval{250};
 constexpr int kKeptDays = 30; ///< then a node's old packages and jobs are deleted
+
+Variables packageVariables(const Hosts& hosts, const NodeId& node, const Package& package)
+{
+    const QString folder = stagingFolder(package.sha256);
+    Variables variables = hosts.variables(node);
+    variables.try_emplace(QStringLiteral("package_name"), package.files.front().name);
+    variables[QStringLiteral("package_dir")] = folder;
+    variables[QStringLiteral("package")] = folder + u'/' + package.files.front().name;
+    return variables;
+}
 
 /// The upload to one node, one file after another.
 class NodeUpload final : public QObject {
@@ -47,12 +58,10 @@ private:
     {
         const QString folder = stagingFolder(m_package.sha256);
         const VendorFile& file = m_package.files[m_index];
-        Variables variables = m_hosts.variables(m_progress.node);
-        variables[QStringLiteral("package_dir")] = folder;
-        variables[QStringLiteral("package")] = folder + u'/' + m_package.files.front().name;
-        QByteArray code = nodeScript() + assignments(variables) + "q_receive " + shellQuote(folder)
-                          + ' ' + shellQuote(file.name) + ' ' + QByteArray::number(file.sizeBytes)
-                          + ' ' + file.sha256.toHex();
+        QByteArray code = nodeScript()
+                          + assignments(packageVariables(m_hosts, m_progress.node, m_package))
+                          + "q_receive " + shellQuote(folder) + ' ' + shellQuote(file.name) + ' '
+                          + QByteArray::number(file.sizeBytes) + ' ' + file.sha256.toHex();
         if (m_index + 1 < m_package.files.size()) {
             return code;
         }
@@ -152,20 +161,42 @@ private:
     Resolver<StagedPackage> m_out;
 };
 
-} // namespace
-
-Async<std::vector<StagedPackage>> stageFiles(Hosts& hosts, const Package& package,
-                                             const std::vector<NodeId>& nodes,
-                                             const StagingListener& listener,
-                                             const std::stop_token& stop)
+/// Runs `package.accept`. A node that cannot be reached is left to the upload, which retries.
+Async<bool> acceptedByAll(Hosts& hosts, const Package& package, const std::vector<NodeId>& nodes,
+                          const std::stop_token& stop)
 {
-    using Staged = std::vector<StagedPackage>;
-    if (!hosts.keepsShell() || package.files.empty()) {
-        return ready<Staged>(
-            fail(ErrorKind::Validation, QStringLiteral("not-offered"),
-                 Text::tr("Packages cannot be uploaded to the nodes of this system"),
-                 Text::tr("Copy the file to the nodes with the vendor's tools")));
+    const QString script = hosts.definition()->package.accept;
+    if (script.isEmpty()) {
+        return ready<bool>(true);
     }
+    std::vector<Async<ssh::Output>> answers;
+    answers.reserve(nodes.size());
+    for (const NodeId& node : nodes) {
+        answers.push_back(andThen(hosts.discovered(node), [=, &hosts](const systems::Findings&) {
+            return hosts.runWith(node, QLatin1String("set -e\n") + script,
+                                 packageVariables(hosts, node, package), kRequestTimeout, stop,
+                                 {QStringLiteral("package.accept")});
+        }));
+    }
+    return hosts.thenAll<bool>(
+        std::move(answers),
+        [nodes](const std::vector<Result<ssh::Output>>& results) -> Result<bool> {
+            for (std::size_t at = 0; at < results.size(); ++at) {
+                if (results[at] && results[at]->status != 0) {
+                    return fail(
+                        ErrorKind::Conflict, QStringLiteral("package-refused"),
+                        Text::tr("Nothing was uploaded, because %1 cannot use this package: %2")
+                            .arg(nodes[at].value,
+                                 ssh::lastLines(QString::fromUtf8(results[at]->text), 3)));
+                }
+            }
+            return true;
+        });
+}
+
+Async<Staged> uploadToAll(Hosts& hosts, const Package& package, const std::vector<NodeId>& nodes,
+                          const StagingListener& listener, const std::stop_token& stop)
+{
     std::vector<Async<StagedPackage>> uploads;
     uploads.reserve(nodes.size());
     for (const NodeId& node : nodes) {
@@ -183,6 +214,24 @@ Async<std::vector<StagedPackage>> stageFiles(Hosts& hosts, const Package& packag
             }
             return staged;
         });
+}
+
+} // namespace
+
+Async<std::vector<StagedPackage>> stageFiles(Hosts& hosts, const Package& package,
+                                             const std::vector<NodeId>& nodes,
+                                             const StagingListener& listener,
+                                             const std::stop_token& stop)
+{
+    if (!hosts.keepsShell() || package.files.empty()) {
+        return ready<Staged>(
+            fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                 Text::tr("Packages cannot be uploaded to the nodes of this system"),
+                 Text::tr("Copy the file to the nodes with the vendor's tools")));
+    }
+    return andThen(acceptedByAll(hosts, package, nodes, stop), [=, &hosts](bool) {
+        return uploadToAll(hosts, package, nodes, listener, stop);
+    });
 }
 
 } // namespace quorate::platform::described

@@ -11,6 +11,7 @@ struct Discovered {
     systems::Findings findings{}; ///< otherwise, the stored ones
     QJsonObject answers{};        ///< the input of `discover.jq`
     QJsonObject output{};
+    std::optional<Error> error{}; ///< why the answers gave no findings
 };
 
 /// Optional interface of a Platform: finds the settings of a host. Polls do that by themselves.
@@ -19,6 +20,8 @@ public:
     virtual ~Discovery() = default;
 
     /// Examines the host now, and stores what it finds.
+    [[nodiscard]] virtual Async<Discovered> examine(NodeId node) = 0;
+    /// The same, but Discovered::error is a failure.
     [[nodiscard]] virtual Async<Discovered> discover(NodeId node) = 0;
     /// What is known, without contacting the host.
     [[nodiscard]] virtual systems::Findings findings(const NodeId& node) const = 0;

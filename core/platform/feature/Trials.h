@@ -22,6 +22,8 @@ public:
 
     /// Fails only if the node could not be polled at all.
     [[nodiscard]] virtual Async<Trial> trial(NodeId node) = 0;
+    /// Masks the secret settings that polls have used.
+    [[nodiscard]] virtual QByteArray withoutSecrets(QByteArray text) const = 0;
 };
 
 } // namespace quorate::platform

@@ -10,4 +10,8 @@ namespace quorate::procedure::yaml {
 /// to do so. Returns an error message, or an empty text.
 [[nodiscard]] Text mergeMaps(Node& node, std::size_t at);
 
+/// `over` on top of `base`. Maps merge by field, and lists of maps by their `id`. A null removes a
+/// field of `base`; any other value replaces it.
+[[nodiscard]] Node overlaid(Node base, const Node& over);
+
 } // namespace quorate::procedure::yaml

@@ -5,6 +5,7 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <cmath>
 
 namespace quorate::procedure::yaml {
@@ -61,11 +62,17 @@ Text oneOf(const QStringList& allowed)
 
 void Report::reject(int line, int column, const QString& field, const Text& text)
 {
-    if (error) {
+    const auto isAround = [&field](const QString& known) {
+        return field == known || field.startsWith(known + u'.');
+    };
+    if (rejected.size() >= kErrorsMax || std::ranges::any_of(rejected, isAround)) {
         return;
     }
     const QString place = QStringLiteral("%1:%2:%3").arg(fileName).arg(line).arg(column);
-    error = makeError(ErrorKind::Validation, code, Text::join({place, field, text}, ": "), cure);
+    rejected.append(field);
+    errors.push_back(
+        makeError(ErrorKind::Validation, code, Text::join({place, field, text}, ": "), cure));
+    error = error.value_or(errors.front());
 }
 
 MapReader::MapReader(Report& report, const Node& node, QString path, const QStringList& fields)
@@ -98,7 +105,8 @@ void MapReader::reject(const QString& key, const Text& text)
     m_report.reject(at.line, at.column, path(key), text);
 }
 
-const Node* MapReader::scalar(const QString& key, bool isRequired, const Text& expected)
+const Node* MapReader::scalar(const QString& key, bool isRequired, const Text& expected,
+                              int sizeMax)
 {
     const Node* value = m_node.find(key);
     if (value == nullptr) {
@@ -111,16 +119,20 @@ const Node* MapReader::scalar(const QString& key, bool isRequired, const Text& e
         reject(key, mismatch(*value, expected));
         return nullptr;
     }
-    if (value->text.size() > kTextMax) {
-        reject(key, Text::tr("must have at most %1 characters").arg(kTextMax));
+    if (value->text.size() > sizeMax) {
+        reject(key, Text::tr("must have at most %1 characters").arg(sizeMax));
         return nullptr;
     }
     return value;
 }
 
-QString MapReader::text(const QString& key)
+QString MapReader::text(const QString& key) { return nonEmpty(key, kTextMax); }
+
+QString MapReader::script(const QString& key) { return nonEmpty(key, kScriptMax); }
+
+QString MapReader::nonEmpty(const QString& key, int sizeMax)
 {
-    const Node* value = scalar(key, true, Text::tr("a string"));
+    const Node* value = scalar(key, true, Text::tr("a string"), sizeMax);
     if (value == nullptr) {
         return {};
     }

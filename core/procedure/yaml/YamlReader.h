@@ -12,14 +12,18 @@
 
 namespace quorate::procedure::yaml {
 
-/// State shared by the readers of one file: its name and the first error.
+/// State shared by the readers of one file: its name and its errors.
 struct Report {
     QString fileName;
     QString code; ///< the error code: "bad-procedure", "bad-plan"
     Text cure;
-    std::optional<Error> error;
+    std::optional<Error> error;  ///< the first of `errors`
+    std::vector<Error> errors{}; ///< at most kErrorsMax
+    QStringList rejected{};      ///< their fields
 
-    /// Remembers "FILE:LINE:COLUMN: FIELD: TEXT" unless there is an error already.
+    static constexpr int kErrorsMax = 100;
+
+    /// Remembers "FILE:LINE:COLUMN: FIELD: TEXT", unless this field or one around it has an error.
     void reject(int line, int column, const QString& field, const Text& text);
 };
 
@@ -27,7 +31,8 @@ struct Report {
 /// callers check only once at the end (like JsonReader). A field not in `fields` is an error.
 class MapReader {
 public:
-    static constexpr int kTextMax = 4000; ///< characters per string; our own bound
+    static constexpr int kTextMax = 4000;        ///< characters per string; our own bound
+    static constexpr int kScriptMax = 64 * 1024; ///< per script, with the functions that it calls
 
     MapReader(Report& report, const Node& node, QString path, const QStringList& fields);
 
@@ -35,7 +40,8 @@ public:
     [[nodiscard]] const Node& node() const { return m_node; }
     [[nodiscard]] QString path(const QString& key) const;
 
-    QString text(const QString& key); ///< required, not empty
+    QString text(const QString& key);   ///< required, not empty
+    QString script(const QString& key); ///< like `text`, but it may be longer
     QString textOr(const QString& key, const QString& fallback);
     /// A text for people. It is translated if the file comes with Quorate.
     Text prose(const QString& key) { return Text::fromData(text(key).trimmed()); }
@@ -67,7 +73,9 @@ public:
     void reject(const QString& key, const Text& text);
 
 private:
-    const Node* scalar(const QString& key, bool isRequired, const Text& expected);
+    const Node* scalar(const QString& key, bool isRequired, const Text& expected,
+                       int sizeMax = kTextMax);
+    QString nonEmpty(const QString& key, int sizeMax);
     const Node& child(const QString& key, Kind kind, bool isRequired, const Text& expected);
 
     Report& m_report;

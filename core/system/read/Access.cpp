@@ -40,40 +40,6 @@ void readSsh(const Reading& file, yaml::MapReader& parent)
     }
 }
 
-void readSettings(const Reading& file, yaml::MapReader& in)
-{
-    QStringList taken = fields(
-        {"node", "nodes", "package", "package-dir", "service", "seconds", "backup", "address"});
-    if (in.has(word("https"))) {
-        taken += fields({"user", "password", "token", "certificate", "key"});
-    }
-    for (const yaml::Node& item : in.sequenceOrEmpty(word("settings")).items) {
-        yaml::MapReader one(file.report, item,
-                            QStringLiteral("settings[%1]").arg(file.out.settings.size()),
-                            fields({"id", "title", "default", "secret"}));
-        const QString id = one.idText(word("id"));
-        const bool isSecret = one.flagOr(word("secret"), false);
-        if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
-            one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(id));
-        } else if (isSecret && (one.has(word("default")) || !in.has(word("https")))) {
-            one.reject(word("secret"),
-                       Text::tr("requires the field \"https\", and cannot have a default"));
-        } else if (!isSecret
-                   && matches(".*(password|passwd|passphrase|secret|token|private-?key|"
-                              "api-?key).*|key",
-                              id)) {
-            one.reject(word("id"), Text::tr("looks like a secret, but settings are stored in plain "
-                                            "text; read secrets from a file on the node"));
-        }
-        taken.append(id);
-        file.out.settings.push_back(
-            {id, one.prose(word("title")), one.textOr(word("default"), {}), isSecret});
-        if (!isSecret) {
-            file.out.settingIds.append(id);
-        }
-    }
-}
-
 void readHttps(const Reading& file, yaml::MapReader& parent)
 {
     if (!parent.has(word("https"))) {

@@ -39,21 +39,45 @@ void readCheck(const Reading& file, yaml::MapReader& in, act::Command& out)
     out.checkSeconds = int(limit / Seconds(1));
 }
 
+void readHost(const Reading& file, yaml::MapReader& in, act::Command& out)
+{
+    out.host = in.textOr(word("host"), {});
+    if (out.host.isEmpty()) {
+        return;
+    }
+    if (out.host.contains(u'$')
+        && !file.out.settingIds.contains(out.host.mid(1).replace(u'_', u'-'))) {
+        in.reject(word("host"), Text::tr("must be an SSH host, or the variable of a setting"));
+    } else if (!out.isJob || out.installs || !out.backup.isEmpty()
+               || out.restarts != act::Command::Restarts::Nothing) {
+        in.reject(word("host"),
+                  Text::tr("is only for a shell script that does not install, restart or back up"));
+    }
+}
+
 act::Command action(const Reading& file, const yaml::Entry& entry)
 {
     yaml::MapReader in(
         file.report, entry.value, word("actions.") + entry.key,
-        fields({"run", "request", "requests", "check", "check-timeout", "takes-node-away",
-                "repeatable", "restarts", "installs", "hands-over", "backup"}));
+        file.known({"run", "request", "requests", "check", "check-timeout", "takes-node-away",
+                    "repeatable", "restarts", "installs", "hands-over", "backup"},
+                   {"title", "host"}));
+    // The slots of the standard procedures imply their flags.
+    const auto isSlot = [&](const char* names) {
+        return file.isFormat2() && matches(names, entry.key);
+    };
     act::Command out{.action = entry.key, .run = instruction(file, in, /*maySave=*/true)};
     readCheck(file, in, out);
     const bool isGate = out.run.isEmpty();
     out.isJob = file.out.shell == Shell::Posix && !out.run.isRequest && !out.check.isRequest
                 && entry.key != kVerifyFallbackPort;
-    out.takesNodeAway = in.flagOr(word("takes-node-away"), !isGate);
+    out.takesNodeAway =
+        in.flagOr(word("takes-node-away"),
+                  !isGate && !isSlot("take-backup|prepare|hand-over|rejoin|resume|finish")
+                      && !(file.isFormat2() && in.has(word("backup"))));
     out.repeatable = in.flagOr(word("repeatable"), isGate);
-    out.installs = in.flagOr(word("installs"), false);
-    out.handsOver = in.flagOr(word("hands-over"), false);
+    out.installs = in.flagOr(word("installs"), isSlot("install"));
+    out.handsOver = in.flagOr(word("hands-over"), isSlot("hand-over"));
     const QStringList restarts = fields({"nothing", "service", "host"});
     out.restarts = act::Command::Restarts(std::max<qsizetype>(
         restarts.indexOf(in.choiceOr(word("restarts"), restarts, restarts.first())), 0));
@@ -81,6 +105,8 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
     for (const Request& request : requestsOf(out.run).value_or(Requests{})) {
         out.backup = out.backup.isEmpty() ? request.save : out.backup;
     }
+    in.proseOrEmpty(word("title")); // StandardProcedures.h uses it
+    readHost(file, in, out);
     return out;
 }
 
@@ -88,10 +114,19 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
 
 void readPackage(const Reading& file, yaml::MapReader& parent)
 {
-    yaml::MapReader in = section(file, parent, "package",
-                                 fields({"file-name", "running-version", "check", "verify"}));
+    yaml::MapReader in = section(
+        file, parent, "package",
+        file.known({"file-name", "running-version", "check", "verify"}, {"kind", "accept"}));
+    const QStringList kinds = oneOrMore(in, "kind");
+    const QStringList allowed = fields({"deb", "rpm", "tarball", "pip"});
+    if (!std::ranges::all_of(kinds, [&](const QString& kind) { return allowed.contains(kind); })) {
+        in.reject(word("kind"), Text::tr("expected %1").arg(yaml::oneOf(allowed)));
+    } else if (!kinds.isEmpty() && !parent.has(word("service"))) {
+        in.reject(word("kind"), Text::tr("requires the top-level field \"service\""));
+    }
+    file.library.define(word("package_kinds"), kinds.join(u' '));
     file.out.package = {pattern(in, "file-name", word("version")), script(file, in, "check"),
-                        script(file, in, "verify")};
+                        script(file, in, "verify"), script(file, in, "accept")};
     file.out.runningVersion = pattern(in, "running-version", {});
 }
 

@@ -11,13 +11,18 @@ namespace quorate::systems::detail {
 namespace {
 
 void rejectSecrets(const Reading& file, yaml::MapReader& in, const QString& key,
-                   const QString& text)
+                   const QString& text, const QString& url = {})
 {
     for (const Setting& setting : file.out.settings) {
-        if (setting.isSecret && mentionsVariable(text, variableName(setting.id))) {
+        const bool isAllowed = !setting.sendTo.isEmpty() && url.startsWith(setting.sendTo + u'/');
+        if (setting.isSecret && !isAllowed && mentionsVariable(text, variableName(setting.id))) {
             in.reject(
                 key,
-                Text::tr("the secret \"%1\" can only be sent in a request whose URL starts with /")
+                (file.isFormat2()
+                     ? Text::tr("the secret \"%1\" can only be used in a shell script, or in a "
+                                "request whose URL starts with / or with its \"send-to\"")
+                     : Text::tr(
+                         "the secret \"%1\" can only be sent in a request whose URL starts with /"))
                     .arg(setting.id));
         }
     }
@@ -30,6 +35,19 @@ QStringList fields(std::initializer_list<const char*> names)
     QStringList list;
     std::ranges::transform(names, std::back_inserter(list), word);
     return list;
+}
+
+QStringList Reading::known(std::initializer_list<const char*> always,
+                           std::initializer_list<const char*> added) const
+{
+    return isFormat2() ? fields(always) + fields(added) : fields(always);
+}
+
+QStringList oneOrMore(yaml::MapReader& in, const char* key)
+{
+    const yaml::Node* value = in.node().find(word(key));
+    return value != nullptr && value->kind == yaml::Kind::Scalar ? QStringList{in.text(word(key))}
+                                                                 : in.texts(word(key));
 }
 
 bool matches(const char* pattern, const QString& text)
@@ -68,8 +86,17 @@ QString script(const Reading& file, yaml::MapReader& in, const char* key)
     if (file.out.shell == Shell::None) {
         in.reject(word(key), Text::tr("requires SSH, but ssh.shell is none"));
     }
-    rejectSecrets(file, in, word(key), in.text(word(key)));
-    return in.text(word(key)).trimmed();
+    if (!file.isFormat2() || file.out.shell != Shell::Posix) {
+        rejectSecrets(file, in, word(key), in.text(word(key)));
+        return in.text(word(key)).trimmed();
+    }
+    QString text = file.library.linked(in.script(word(key)).trimmed());
+    if (text.size() > yaml::MapReader::kScriptMax) {
+        in.reject(word(key),
+                  Text::tr("must have at most %1 characters, including the functions that it calls")
+                      .arg(yaml::MapReader::kScriptMax));
+    }
+    return text;
 }
 
 bool hasRequests(const yaml::MapReader& in)
@@ -86,11 +113,12 @@ Instruction requests(const Reading& file, yaml::MapReader& in, bool maySave)
             in.reject(key, Text::tr("a URL that starts with / requires the field \"https\""));
         } else if (!request.save.isEmpty() && !maySave) {
             in.reject(key, Text::tr("only the requests of an action can save a file"));
-        } else if (request.isPoll && in.path({}).startsWith(word("poll."))) {
+        } else if (request.isPoll && in.path({}).contains(word(".answers."))) {
             in.reject(key, Text::tr("a poll cannot contain another poll"));
         }
         rejectSecrets(file, in, key, request.expressions().join(u'\n'));
-        rejectSecrets(file, in, key, request.isRelative() ? QString() : request.templates());
+        rejectSecrets(file, in, key, request.isRelative() ? QString() : request.templates(),
+                      request.url);
     }
     return read;
 }

@@ -4,6 +4,7 @@
 #include "core/procedure/Words.h"
 #include "core/procedure/yaml/YamlReader.h"
 #include "core/system/Definition.h"
+#include "core/system/Library.h"
 
 namespace quorate::systems::detail {
 
@@ -12,10 +13,16 @@ using procedure::word;
 
 inline constexpr qsizetype kRoleMax = 60; ///< also how much of a wrong name an error shows
 
-/// A system.yaml that is being read: its first error, and the sections that were read so far.
+/// A system.yaml that is being read: its errors, and the sections that were read so far.
 struct Reading {
     yaml::Report& report;
     Definition& out;
+    Library& library;
+
+    [[nodiscard]] bool isFormat2() const { return out.format >= 2; }
+    /// The fields of a map: `always`, and in format 2 also `added`.
+    [[nodiscard]] QStringList known(std::initializer_list<const char*> always,
+                                    std::initializer_list<const char*> added) const;
 };
 
 [[nodiscard]] QStringList fields(std::initializer_list<const char*> names);
@@ -27,6 +34,9 @@ struct Reading {
 /// The entries of a map whose keys are names that match `pattern`.
 [[nodiscard]] const std::vector<yaml::Entry>& named(const Reading& file, yaml::MapReader& in,
                                                     const char* key, const char* pattern);
+
+/// A field that is one text or a list of them.
+[[nodiscard]] QStringList oneOrMore(yaml::MapReader& in, const char* key);
 
 /// A shell command; empty if the field is absent.
 [[nodiscard]] QString script(const Reading& file, yaml::MapReader& in, const char* key);

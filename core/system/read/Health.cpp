@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/PlatformFacts.h"
+#include "core/system/Findings.h"
 #include "core/system/read/Sections.h"
 
 namespace quorate::systems::detail {
@@ -15,29 +16,49 @@ void readObserve(const Reading& file, yaml::MapReader& in)
     file.out.observe = in.choice(word("observe"), platforms);
 }
 
-void readPoll(const Reading& file, yaml::MapReader& parent)
+/// Reads `answers`, and returns `jq` with what they need in front. That adds no line.
+QString readProgram(const Reading& file, yaml::MapReader& in,
+                    std::map<QString, Instruction>& answers)
 {
-    yaml::MapReader in(file.report, parent.map(word("poll")), word("poll"),
-                       fields({"answers", "jq", "needs-version"}));
-    file.out.needsVersion = in.flagOr(word("needs-version"), true);
+    QString front;
     for (const yaml::Entry& entry : named(file, in, "answers", "[a-zA-Z][a-zA-Z0-9_]{0,63}")) {
         yaml::MapReader one(file.report, entry.value, in.path(word("answers.") + entry.key),
-                            fields({"run", "request", "requests"}));
-        file.out.answers[entry.key] = instruction(file, one);
-        if (file.out.answers[entry.key].isEmpty()) {
+                            file.known({"run", "request", "requests"}, {"as"}));
+        answers[entry.key] = instruction(file, one);
+        if (answers[entry.key].isEmpty()) {
             one.reject(word("run"), Text::tr("missing; specify \"run\" or \"request\""));
         } else if (file.out.isSshOnDemand && one.has(word("run"))) {
             one.reject(word("run"), Text::tr("requires SSH, but ssh.on-demand is true"));
         }
+        if (!one.choiceOr(word("as"), fields({"pairs"}), {}).isEmpty()) {
+            front +=
+                QStringLiteral(
+                    R"jq(.["%1"].pairs=([(.["%1"].text//"")|split("\n")[]|rtrimstr("\r")|capture("^(?<key>[^\\t:=]+)(?:[\\t=]|:\\s*)(?<value>.*)")|{(.key):(.value//"")}]|add//{})|)jq")
+                    .arg(entry.key);
+        }
     }
-    if (file.out.answers.empty() || file.out.answers.size() > kAnswersMax) {
+    if (answers.empty() || answers.size() > kAnswersMax) {
         in.reject(word("answers"), Text::tr("must have 1 to %1 entries").arg(kAnswersMax));
     }
     // Read directly, because a program may be longer than other texts.
-    const yaml::Node* program = in.node().find(word("jq"));
-    const bool isText = program != nullptr && !program->text.trimmed().isEmpty();
-    file.out.jq = isText ? program->text : in.text(word("jq"));
-    file.out.jqLine = isText ? program->line + (program->text.contains(u'\n') ? 1 : 0) : 1;
+    const yaml::Node* node = in.node().find(word("jq"));
+    const bool isText = node != nullptr && !node->text.trimmed().isEmpty();
+    const QString program = isText ? node->text : in.text(word("jq"));
+    return front
+           + (in.has(word("finish")) ? QStringLiteral("(.)as$answers|(%1\n)|%2")
+                                           .arg(program, in.script(word("finish")))
+                                     : program);
+}
+
+void readPoll(const Reading& file, yaml::MapReader& parent)
+{
+    yaml::MapReader in(file.report, parent.map(word("poll")), word("poll"),
+                       file.known({"answers", "jq", "needs-version"}, {"finish"}));
+    file.out.needsVersion = in.flagOr(word("needs-version"), true);
+    file.out.jq = readProgram(file, in, file.out.answers);
+    if (const yaml::Node* program = in.node().find(word("jq"))) {
+        file.out.jqLine = program->line + (program->text.contains(u'\n') ? 1 : 0);
+    }
 }
 
 QString role(yaml::MapReader& in, const char* key)
@@ -55,7 +76,9 @@ AvailabilityRule rule(yaml::MapReader& in)
 {
     using Kind = AvailabilityRule::Kind;
     const bool hasRole = in.has(word("role"));
-    if (in.node().entries.size() != (hasRole && in.has(word("at-least")) ? 2U : 1U)) {
+    const auto count =
+        std::ssize(in.node().entries) - int(in.has(word("kinds"))) - int(in.has(word("min-hosts")));
+    if (count != (hasRole && in.has(word("at-least")) ? 2 : 1)) {
         in.reject(
             {},
             Text::tr("must be one of majority, exactly-one, or at-least with an optional role"));
@@ -74,13 +97,20 @@ AvailabilityRule rule(yaml::MapReader& in)
 void readRules(const Reading& file, yaml::MapReader& in)
 {
     for (const yaml::Node& item : in.sequence(word("rules")).items) {
-        yaml::MapReader one(file.report, item,
-                            QStringLiteral("rules[%1]").arg(file.out.rules.size()),
-                            fields({"majority", "at-least", "role", "exactly-one"}));
+        yaml::MapReader one(
+            file.report, item, QStringLiteral("rules[%1]").arg(file.out.rules.size()),
+            file.known({"majority", "at-least", "role", "exactly-one"}, {"kinds", "min-hosts"}));
         if (one.has(word("exactly-one")) && ownerRule(file.out.rules) != nullptr) {
             one.reject(word("exactly-one"), Text::tr("can appear only once"));
         }
         file.out.rules.push_back(rule(one));
+        file.out.rules.back().hostsMin = int(one.integerOr(word("min-hosts"), 0, 1, kCountMax));
+        for (const QString& kind : oneOrMore(one, "kinds")) {
+            if (const auto known = checkKind(file.out, kind); !known) {
+                one.reject(word("kinds"), known.error().message);
+            }
+            file.out.rules.back().kinds.append(kind);
+        }
     }
     if (file.out.rules.empty()) {
         in.reject(word("rules"), Text::tr("must have at least one rule"));
@@ -96,6 +126,12 @@ void readHealth(const Reading& file, yaml::MapReader& in)
     }
     if (!in.has(word("observe")) || in.has(word("poll"))) {
         readPoll(file, in);
+    }
+    if (in.has(word("discover"))) {
+        yaml::MapReader discover = section(file, in, "discover", fields({"answers", "jq"}));
+        file.out.discover.jq =
+            QStringLiteral("(.%1//{})as$previous|del(.%1)|").arg(kPreviousSettings)
+            + readProgram(file, discover, file.out.discover.answers);
     }
     readRules(file, in);
 }

@@ -6,14 +6,17 @@
 /// Each function reads its fields of the top-level map, and may depend on those listed before it.
 namespace quorate::systems::detail {
 
+// What differs between clusters and hosts (HostSettings.cpp).
+void readSettings(const Reading& file, yaml::MapReader& in);
+void readKinds(const Reading& file, yaml::MapReader& in);
 // How nodes are reached (Access.cpp).
 void readSsh(const Reading& file, yaml::MapReader& parent);
-void readSettings(const Reading& file, yaml::MapReader& in);
 void readHttps(const Reading& file, yaml::MapReader& parent);
-// How their health is judged (Health.cpp).
+// What is installed on them (Actions.cpp).
+void readPackage(const Reading& file, yaml::MapReader& parent);
+// How their settings are found and their health is judged (Health.cpp).
 void readHealth(const Reading& file, yaml::MapReader& in);
 // What a run does to them (Actions.cpp).
-void readPackage(const Reading& file, yaml::MapReader& parent);
 void readActions(const Reading& file, yaml::MapReader& in);
 // What the other tabs show (Panes.cpp).
 void readPanes(const Reading& file, yaml::MapReader& parent);

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/Collect.h"
+
+#include "core/base/ShellQuote.h"
+#include "core/platform/described/Secrets.h"
+#include "core/platform/described/Substitution.h"
+#include "core/system/Library.h"
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr Millis kPollRequestTimeout = Seconds(4); ///< within the time that a node has to answer
+
+/// A service that does not respond is a finding. A failed login is not, nor is a certificate that
+/// is not trusted on the node's own HTTPS port.
+bool failsPoll(const Instruction& asked, const Error& error)
+{
+    if (!asked.isRequest || error.kind == ErrorKind::Cancelled
+        || error.kind == ErrorKind::Unauthorized) {
+        return true;
+    }
+    return error.code.startsWith(QLatin1String("certificate-"))
+           && std::ranges::any_of(systems::requestsOf(asked).value_or(systems::Requests{}),
+                                  &systems::Request::isRelative);
+}
+
+Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& questions,
+                           const Variables& variables, Millis timeout)
+{
+    const QByteArray marker = ssh::newMarker();
+    QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
+    QByteArray script = "q_facts " + marker;
+    for (const auto& [name, answer] : questions) {
+        if (!answer.isRequest) {
+            commands.append(systems::unlinked(answer.text).first.trimmed());
+            script +=
+                " | q_answer " + marker + ' ' + name.toLatin1() + ' ' + shellQuote(answer.text);
+        }
+    }
+    return andThen(hosts.runWith(node, QString::fromUtf8(script), variables, timeout, {},
+                                 {commands.join(QLatin1String("; "))}),
+                   [&hosts, marker](const ssh::Output& output) -> Result<PollOutput> {
+                       PollOutput poll = parsePoll(output.text, marker);
+                       for (auto& [name, answer] : poll.answers) {
+                           answer.error = QString::fromUtf8(
+                               hosts.secrets().redacted(answer.error.english().toUtf8()));
+                       }
+                       return poll;
+                   });
+}
+
+} // namespace
+
+Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node, const Questions& questions,
+                                 const Variables& variables, Millis timeout)
+{
+    std::vector<Async<PollOutput>> parts;
+    if (hosts.keepsShell()) {
+        parts.push_back(askShell(hosts, node, questions, variables, timeout));
+    }
+    for (const auto& entry : questions) {
+        const bool isRequest = entry.second.isRequest;
+        if (!isRequest && hosts.keepsShell()) {
+            continue;
+        }
+        auto answer =
+            hosts.execute(node, entry.second, variables, isRequest ? kPollRequestTimeout : timeout);
+        parts.push_back(hosts.then<PollOutput>(
+            answer,
+            [name = entry.first,
+             asked = entry.second](const Result<Answer>& result) -> Result<PollOutput> {
+                if (!result && failsPoll(asked, result.error())) {
+                    return fail(result.error());
+                }
+                return PollOutput{
+                    .answers = {
+                        {name, result ? *result : Answer{.error = result.error().message}}}};
+            }));
+    }
+    return hosts.thenAll<PollOutput>(
+        std::move(parts),
+        [&hosts](const std::vector<Result<PollOutput>>& results) -> Result<PollOutput> {
+            PollOutput merged;
+            for (const Result<PollOutput>& result : results) {
+                if (!result) {
+                    return result;
+                }
+                merged.answers.insert(result->answers.begin(), result->answers.end());
+            }
+            if (hosts.keepsShell()) {
+                merged.facts = results.front()->facts;
+            }
+            return merged;
+        });
+}
+
+} // namespace quorate::platform::described
