@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # apt, dnf and zypper, without questions.
-# shellcheck shell=sh disable=SC2154 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2016,SC2119,SC2120 # settings are variables
 
 package_manager() {
   if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ] && have apt-get; then echo apt
@@ -34,15 +34,26 @@ package_wait() (
 
 apt_run() (
   export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 LC_ALL=C
-  [ "$1" = --simulate ] || package_wait || exit
+  [ "$1" = --print-uris ] || package_wait || exit
   with_proxy apt-get -q -y -o DPkg::Lock::Timeout="${lock_seconds:-300}" -o Dpkg::Use-Pty=0 \
     -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
 )
 
+# With --print-uris, this only resolves the dependencies. --simulate rejects some orders that dpkg can install.
 apt_files() {
-  apt_run "$@" --no-remove --reinstall --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
+  apt_run "$@" --no-remove --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
     -o Dir::Etc::sourceparts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
 }
+
+# apt skips a file whose version is already installed, and its --reinstall fails on a package that is half configured.
+apt_install_files() (
+  format='${Package} ${Version}'
+  for file in "$package_dir"/*.deb; do
+    new=$(dpkg-deb --showformat "$format" --show "$file") || exit
+    [ "$(dpkg-query --showformat "$format" --show "${new% *}" 2>/dev/null)" != "$new" ] || DEBIAN_FRONTEND=noninteractive dpkg --unpack "$file" || exit
+  done
+  apt_files
+)
 
 # COMMAND… apt forgets the hold of a package that it installs, and refuses to start after dpkg was interrupted.
 apt_keep_holds() (
@@ -61,7 +72,7 @@ zypper_run() { package_wait && { with_proxy env ZYPP_LOCK_TIMEOUT="${lock_second
 
 # apt only warns about a repository that it cannot reach, and older versions have no option to change that.
 repository_refresh() (
-  manager=$(package_manager) || exit
+  manager=$(package_manager) && package_wait || exit
   case $manager in
     apt) { apt_run -o APT::Update::Error-Mode=any update 2>&1 || echo 'E: apt-get update failed.'; } |
       awk '{ print } /^E: |^W: (Failed to fetch|Some index files)/ { failed = 1 } END { exit failed }' ;;

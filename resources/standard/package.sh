@@ -69,7 +69,7 @@ package_has_program() (
 package_check() (
   case $installed_by in deb | rpm) package_has_program || exit ;; esac
   case $installed_by in
-    deb) apt_files --simulate ;;
+    deb) apt_files --print-uris ;;
     rpm) rpm -U --test --oldpackage --replacepkgs "$package_dir"/*.rpm ;;
     pip) pip_files --dry-run ;;
     *) tarball_check; exit ;;
@@ -79,9 +79,9 @@ package_check() (
 package_install() (
   package_supports "$installed_by" "$program" || exit
   case $installed_by in
-    deb) apt_keep_holds apt_files ;;
+    deb) apt_keep_holds apt_install_files ;;
     rpm) if have dnf; then dnf_run --disablerepo='*' --disableexcludes=all --disableplugin=versionlock install "$package_dir"/*.rpm
-      else zypper_run --disable-repositories install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm; fi ;;
+      else zypper_run --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm; fi ;;
     pip) pip_files ;;
     *) tarball_install ;;
   esac

@@ -4,7 +4,7 @@
 
 process_field() { awk -v name="$2:" '$1 == name { print $2 }' "/proc/$1/status"; }
 process_user() { id -nu "$(process_field "$1" Uid)" 2>/dev/null || process_field "$1" Uid; }
-process_cgroup() { sed -n 's/^[0-9]*:\(name=systemd\)\{0,1\}://p' "/proc/$1/cgroup" | head -n 1; }
+process_cgroup() { sed -n 's/^[0-9]*:\(name=systemd\)\{0,1\}://p' "/proc/$1/cgroup" | sed '/^\/$/d; q'; }
 process_environment() { tr '\n\0' ' \n' <"/proc/$1/environ"; }
 process_variable() { process_environment "$1" | value_of "$2"; }
 
