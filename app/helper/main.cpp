@@ -129,22 +129,22 @@ int serveJq()
 int askOperator(const QByteArray& prompt)
 {
     const QByteArray kind = qgetenv("SSH_ASKPASS_PROMPT");
-    if (kind == "none") { // a notice, such as "touch your security key"; ssh expects no answer
-        return 0;
-    }
     QLocalSocket socket;
     socket.connectToServer(qEnvironmentVariable("QUORATE_ASKPASS_SERVER"));
-    if (!socket.waitForConnected()) {
-        return 1;
-    }
-    socket.write(qgetenv("QUORATE_ASKPASS_TOKEN") + ' ' + kind + ' ' + prompt.toBase64() + '\n');
-    while (!socket.canReadLine()) {
-        if (!socket.waitForReadyRead(-1)) {
-            return 1;
+    if (socket.waitForConnected()) {
+        socket.write(qgetenv("QUORATE_ASKPASS_TOKEN") + ' ' + kind + ' ' + prompt.toBase64()
+                     + '\n');
+        while (!socket.canReadLine() && socket.waitForReadyRead(-1)) {
         }
     }
-    writeLine(socket.readLine().chopped(1));
-    return 0;
+    if (socket.canReadLine()) {
+        writeLine(socket.readLine().chopped(1));
+        return 0;
+    }
+    if (kind != "none") {            // a notice needs no answer
+        quorate::os::killOwnGroup(); // or ssh would try an empty password, which is a failed login
+    }
+    return 1;
 }
 
 } // namespace

@@ -49,7 +49,7 @@ Result<Typed> answerIn(QByteArray line, const Prompt& prompt)
     return std::make_shared<const Secret>(std::move(line));
 }
 
-Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner)
+Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner, bool isInputUsedUp = false)
 {
     const auto out = std::make_shared<Resolver<Typed>>();
     const auto echo = prompt.kind == Prompt::Kind::Confirmation ? os::Echo::On : os::Echo::Off;
@@ -64,9 +64,16 @@ Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner)
         printErrorLines(prompt.text);
         return out->future();
     }
-    return ready<Typed>(
-        fail(notAnswered(prompt, Text::tr("Run the command in an interactive terminal, or provide "
-                                          "a password with --password-stdin"))));
+    if (isInputUsedUp) {
+        return ready<Typed>(fail(notAnswered(
+            prompt, Text::tr("Standard input has no password for SSH or sudo. Use an SSH key, or "
+                             "run the command in an interactive terminal"))));
+    }
+    return ready<Typed>(fail(
+        notAnswered(prompt, prompt.kind == Prompt::Kind::Password
+                                ? Text::tr("Run the command in an interactive terminal, or provide "
+                                           "a password with --password-stdin")
+                                : Text::tr("Run the command in an interactive terminal"))));
 }
 
 } // namespace
@@ -79,15 +86,16 @@ Prompter terminalPrompter(const Arguments& arguments, QObject* owner)
             || !arguments.has("--password-stdin")) {
             return askOnTerminal(prompt, owner);
         }
-        if (prompt.isRetry) {
+        if (prompt.isRetry && *given && **given) {
             return ready<Typed>(
                 fail(notAnswered(prompt, Text::tr("Check the password on standard input"))));
         }
         if (!*given) {
             *given = readPassword(arguments);
         }
-        return ready<Typed>(
-            (*given)->map([](const std::shared_ptr<Secret>& password) { return Typed(password); }));
+        // The only line may have been the password for --user.
+        return **given ? ready<Typed>(Typed((*given)->value()))
+                       : askOnTerminal(prompt, owner, /*isInputUsedUp=*/true);
     };
 }
 

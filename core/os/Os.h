@@ -60,6 +60,8 @@ void giveOwnGroup(QProcess& process);
 void giveOwnSession(QProcess& process);
 /// Kills the process and its group. Does nothing if it is not running.
 void killGroup(QProcess& process);
+/// Kills this process and its group, if that was started with giveOwnSession. Not on Windows.
+void killOwnGroup();
 /// Call before starting the process. It is killed when this one ends, except on macOS.
 void endWithThisProcess(QProcess& process);
 /// Closes all files but the standard streams. Call it before anything is opened.

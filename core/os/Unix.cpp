@@ -165,6 +165,13 @@ void killGroup(QProcess& process)
     process.kill();
 }
 
+void killOwnGroup()
+{
+    if (::getsid(0) == ::getpgrp()) {
+        ::kill(0, SIGKILL);
+    }
+}
+
 void closeInheritedFiles()
 {
     for (int file = STDERR_FILENO + 1; file < kInheritedFilesMax; ++file) {

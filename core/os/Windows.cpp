@@ -84,6 +84,8 @@ void killGroup(QProcess& process)
     process.kill();
 }
 
+void killOwnGroup() {}
+
 void endWithThisProcess(QProcess& process) { giveJob(process, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE); }
 
 void closeInheritedFiles() {} // prepareProcess keeps the parent's streams from being inherited

@@ -2,9 +2,10 @@
 #include "core/ssh/Client.h"
 
 #include "core/base/Async.h"
-#include "core/base/ShellQuote.h"
 #include "core/os/Os.h"
 #include "core/ssh/Diagnosis.h"
+#include "core/ssh/JumpHosts.h"
+#include "core/ssh/Startup.h"
 
 namespace quorate::ssh {
 namespace {
@@ -12,24 +13,52 @@ namespace {
 constexpr Millis kLoginTimeout = Seconds(45); ///< from starting ssh until the shell is ready
 constexpr qsizetype kKeptBytes = 16LL * 1024; ///< of a banner, and of ssh's own messages
 constexpr int kSshFailed = 255;
+constexpr Millis kTurnMax = Seconds(3); ///< at a jump host, not counting the operator's input
+constexpr Millis kSudoQuiet{100};       ///< after which an unfinished line of sudo is a prompt
+constexpr int kDropsMax = 5;            ///< retries when a busy jump host drops the connection
+constexpr Millis kPauseAfterDrop{250};  ///< doubles each time
 
-// After the marker, one letter says what has happened on the host.
-constexpr char kSudoStarts = 'S';
-constexpr char kPasswordWanted = 'P';
-constexpr char kShellReady = 'R';
+/// ssh uses the first value of an option, so those that come before these override them.
+QStringList commonOptions(bool isHeld)
+{
+    // The keepalives notice a power cut within 15 s. A connection shared with other programs could
+    // hang for good. At a lower log level, a denial would look like a host that cannot be reached.
+    QStringList words{QStringLiteral("-T"), QStringLiteral("-x")};
+    for (const char* option :
+         {"ConnectTimeout=10", "ServerAliveInterval=5",
+          isHeld ? "ServerAliveCountMax=120" : "ServerAliveCountMax=2", "ControlMaster=no",
+          "ControlPath=none", "RemoteCommand=none", "ClearAllForwardings=yes", "LogLevel=INFO"}) {
+        words << QStringLiteral("-o") << QLatin1String(option);
+    }
+    return words;
+}
+
+/// ssh's own timeout would go on running while the operator answers the proxy.
+QStringList patienceFor(const Route& route)
+{
+    return route.isProxied ? QStringList{QStringLiteral("-oConnectTimeout=86400")} : QStringList();
+}
+
+QString accountOf(const Login& login)
+{
+    return QStringList{login.config, login.user, login.host}.join(u'\n');
+}
+
+Verdict verdictOf(const Error& error)
+{
+    if (error.kind != ErrorKind::Unauthorized) {
+        return Verdict::Unknown;
+    }
+    return error.code == QLatin1String("ssh-denied") ? Verdict::Rejected
+           : error.code == kAccountExpired           ? Verdict::Unknown
+                                                     : Verdict::Abandoned;
+}
 
 } // namespace
 
 QStringList Login::arguments() const
 {
-    // The keepalives notice a power cut within 15 s. A shared connection could hang for good.
-    QStringList words{QStringLiteral("-T"), QStringLiteral("-x")};
-    for (const char* option :
-         {"ConnectTimeout=10", "ServerAliveInterval=5",
-          isHeld ? "ServerAliveCountMax=120" : "ServerAliveCountMax=2", "ControlMaster=no",
-          "ControlPath=none", "RemoteCommand=none", "ClearAllForwardings=yes"}) {
-        words << QStringLiteral("-o") << QLatin1String(option);
-    }
+    QStringList words = commonOptions(isHeld);
     if (!config.isEmpty()) {
         words << QStringLiteral("-F") << config;
     }
@@ -47,6 +76,8 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
     , m_login(std::move(login))
     , m_prompts(&prompts)
 {
+    m_sudoQuiet.setSingleShot(true);
+    connect(&m_sudoQuiet, &QTimer::timeout, this, &Client::answerSudo);
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, [this] {
         end(-1, makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
@@ -67,8 +98,12 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
         }
     };
     connect(&m_process, &QProcess::errorOccurred, this, onError, Qt::QueuedConnection);
-    m_process.setProcessEnvironment(prompts.attach(
-        this, [this](const Prompt& prompt) { return ask(prompt, {prompt.text.english()}); }));
+    m_process.setProcessEnvironment(
+        prompts.attach(this, [this](const Prompt& prompt) { return answerSsh(prompt); }));
+    if (os::family()
+        == os::Family::Windows) { // elsewhere, the helper ends an ssh that is left at a prompt
+        os::endWithThisProcess(m_process);
+    }
     os::giveOwnSession(m_process);
 }
 
@@ -81,27 +116,69 @@ Client::~Client()
 void Client::start(const QString& bareCommand)
 {
     m_isBare = !bareCommand.isEmpty();
-    setTimeout(kLoginTimeout);
-    m_process.start(QStringLiteral("ssh"), m_login.arguments()
-                                               << (m_isBare ? bareCommand : QStringLiteral("sh")));
-    if (m_isBare) {
-        m_process.closeWriteChannel();
+    m_script = m_isBare ? QByteArray() : startupScript(m_marker, m_login.sudo);
+    m_timeout = kLoginTimeout;
+    m_ticket = new QTimer(this);
+    connect(m_ticket, &QTimer::timeout, m_ticket, &QObject::deleteLater);
+    deliver(m_prompts->jumpHosts().route(m_login, m_ticket), this,
+            [this,
+             command = m_isBare ? bareCommand : QStringLiteral("sh")](const Result<Route>& route) {
+                if (!route) {
+                    end(-1, route.error());
+                    return;
+                }
+                m_route = *route;
+                m_process.setProgram(QStringLiteral("ssh"));
+                m_process.setArguments(patienceFor(m_route)
+                                       << m_route.arguments << m_login.arguments() << command);
+                launch();
+            });
+}
+
+void Client::share(const QString& socket, const Route& route)
+{
+    m_route = route;
+    m_timeout = kLoginTimeout;
+    // ssh runs the local command once it listens on the socket.
+    QStringList words{QStringLiteral("-c"),
+                      sharingScript(),
+                      socket,
+                      QStringLiteral("-N"),
+                      QStringLiteral("-oControlMaster=yes"),
+                      QStringLiteral("-oControlPersist=no"),
+                      QStringLiteral("-oPermitLocalCommand=yes"),
+                      QString::fromLatin1("-oLocalCommand=printf " + m_marker + kShellReady)};
+    if (!m_login.isHeld) { // a short outage must not cost another one-time code
+        words << QStringLiteral("-oServerAliveCountMax=12");
+    }
+    m_process.setProgram(QStringLiteral("sh"));
+    m_process.setArguments(words << patienceFor(route) << commonOptions(m_login.isHeld)
+                                 << route.arguments);
+    launch();
+}
+
+void Client::launch()
+{
+    if (m_hasEnded) {
         return;
     }
-    // A shell reads ahead, so nothing more is written until the one that is to read it has spoken.
-    const QByteArray ready = "printf " + m_marker + kShellReady;
-    const QByteArray sudo = "printf " + m_marker + kSudoStarts + "; exec sudo -S -p " + m_marker
-                            + kPasswordWanted + " sh -c " + shellQuote(ready + "; exec sh")
-                            + " 2>&1";
-    m_process.write(m_login.sudo
-                        ? "if [ \"$(id -u)\" = 0 ]; then " + ready + "; else " + sudo + "; fi\n"
-                        : ready + '\n');
+    m_messages.clear();
+    m_process.start();
+    setTimeout(m_timeout);
+    m_process.write(m_script);
+    if (m_isBare) {
+        m_process.closeWriteChannel();
+    }
 }
 
 void Client::setTimeout(Millis timeout)
 {
-    if (timeout > Millis(0) && !m_hasEnded) {
+    m_timeout = timeout;
+    if (timeout > Millis(0) && !m_hasEnded && m_process.state() != QProcess::NotRunning) {
         m_timer.start(timeout);
+        if (m_ticket) {
+            m_ticket->start(kTurnMax);
+        }
     } else {
         m_timer.stop();
     }
@@ -111,102 +188,193 @@ void Client::close()
 {
     m_hasEnded = true;
     m_timer.stop();
+    m_sudoQuiet.stop();
     m_process.disconnect(this);
     os::killGroup(m_process);
+    delete m_ticket;
+    conclude(Verdict::Unknown);
 }
 
 void Client::read()
 {
     const QByteArray bytes = m_process.readAllStandardOutput();
+    if (m_isBare) {
+        onLoggedIn();
+    }
     if (m_isReady || m_isBare) {
         Q_EMIT received(bytes);
         return;
     }
     m_greeting += bytes;
+    if (m_sudoPrompts) {
+        m_sudoQuiet.start(kSudoQuiet);
+    }
     handshake();
     m_greeting = m_greeting.right(kKeptBytes);
 }
 
 void Client::handshake()
 {
-    for (qsizetype at = m_greeting.indexOf(m_marker);
-         at >= 0 && at + m_marker.size() < m_greeting.size(); at = m_greeting.indexOf(m_marker)) {
-        const char event = m_greeting.at(at + m_marker.size());
-        m_greeting.remove(0, at + m_marker.size() + 1);
-        if (event == kShellReady) {
-            m_isReady = true;
-            endTrials();
-            m_timer.stop();
-            Q_EMIT ready();
-            return;
-        }
+    const auto take = [this](char event) {
+        const qsizetype at = m_greeting.indexOf(m_marker + event);
+        m_greeting.remove(0, at < 0 ? 0 : at + m_marker.size() + 1);
+        return at >= 0;
+    };
+    if (take(kSudoStarts)) {
         m_reachedSudo = true;
-        if (event != kPasswordWanted) {
-            continue;
+        onLoggedIn();
+    }
+    if (take(kSudoIsLimited)) {
+        end(-1, limitedSudo(m_login.host));
+    } else if (take(kPasswordWanted) && m_login.sudo) {
+        startSudo();
+    } else if (take(kShellReady)) {
+        m_isReady = true;
+        onLoggedIn();
+        m_timer.stop();
+        m_sudoQuiet.stop();
+        if (m_sudoPrompts) {
+            m_process.write('\n' + m_marker + '\n');
         }
-        const QString key = QLatin1String("sudo\n") + m_login.cluster;
-        const Prompt prompt{.text = Text::tr("sudo password for %1:").arg(m_login.host)};
-        deliver(ask(prompt, {key + m_login.host, key}), this,
-                [this](const Result<SecretPtr>& password) {
-                    // A second line would reach the root shell.
-                    if (password && !m_hasEnded) {
-                        const QByteArray& bytes = (*password)->reveal();
-                        m_process.write(bytes.constData(),
-                                        bytes.contains('\n') ? bytes.indexOf('\n') : bytes.size());
-                        m_process.write("\n");
-                    }
-                });
+        Q_EMIT ready();
     }
 }
 
-Async<SecretPtr> Client::ask(Prompt prompt, const QStringList& keys)
+void Client::onLoggedIn()
+{
+    m_route.reachesJumpHost = false;
+    delete m_ticket;
+    conclude(Verdict::Accepted);
+}
+
+Question Client::sudoQuestion() const
+{
+    return {.prompt = {.text = Text::tr("sudo password for %1:").arg(m_login.host)},
+            .key = QLatin1String("sudo\n") + accountOf(m_login) + u'\n'
+                   + QString::number(m_login.port),
+            .group = QLatin1String("sudo\n") + m_login.cluster + u'\n' + m_login.user,
+            .isShared = true};
+}
+
+void Client::startSudo()
+{
+    deliver(ask(sudoQuestion()), this, [this](const Result<SecretPtr>& password) {
+        if (password && !m_hasEnded) {
+            m_sudoPassword = *password;
+            m_sudoPrompts = true;
+            m_greeting.clear();
+            m_process.write(promptingSudoScript(m_marker));
+        }
+    });
+}
+
+void Client::answerSudo()
+{
+    const QString text = sudoPromptIn(m_greeting);
+    if (text.isEmpty()) {
+        return;
+    }
+    if (const auto expired =
+            expiryIn(m_login.host, QString::fromUtf8(std::exchange(m_greeting, {})))) {
+        end(-1, *expired);
+        return;
+    }
+    const auto send = [this](const Result<SecretPtr>& answer) {
+        if (answer && !m_hasEnded && !m_isReady) {
+            const QByteArray& bytes = (*answer)->reveal();
+            m_process.write(kAnswerFollows);
+            m_process.write(bytes.constData(),
+                            bytes.contains('\n') ? bytes.indexOf('\n') : bytes.size());
+            m_process.write("\n");
+        }
+    };
+    if (m_sudoPassword && !asksForCode(text)) {
+        m_sudoPrompt = text;
+        send(std::exchange(m_sudoPassword, nullptr));
+        return;
+    }
+    const Question code{
+        .prompt = {.kind = Prompt::Kind::OneTimeCode, .text = Text::tr("sudo: %1").arg(text)},
+        .key = sudoQuestion().key + u'\n' + text};
+    deliver(ask(text == m_sudoPrompt ? sudoQuestion() : code), this, send);
+}
+
+Async<SecretPtr> Client::answerSsh(const Prompt& prompt)
+{
+    const QString text = prompt.text.english();
+    if (const auto expired =
+            expiryIn(m_login.host, text)) { // no answer may become the new password
+        end(-1, *expired);
+    }
+    const bool isPassphrase = text.startsWith(QLatin1String(R"(Enter passphrase)"));
+    const bool isSent = prompt.kind == Prompt::Kind::Password && !isPassphrase;
+    // ssh names the account in a prompt, which may be a jump host's. Before 8.5, it does not
+    // always.
+    const QString scope = isPassphrase          ? QString()
+                          : text.contains(u'@') ? m_login.config
+                                                : accountOf(m_login);
+    return ask({.prompt = prompt,
+                .key = QLatin1String("ssh\n") + scope + u'\n' + text,
+                .group = isSent ? QLatin1String("ssh\n") + m_login.cluster : QString()});
+}
+
+Async<SecretPtr> Client::ask(Question question)
 {
     if (m_hasEnded || !m_prompts) {
         return quorate::ready<SecretPtr>(fail(cancelledError()));
     }
+    m_wasAsked = true;
     m_timer.stop();
-    prompt.host = m_login.host;
+    if (m_ticket) {
+        m_ticket->stop();
+    }
+    question.prompt.host = m_login.host;
     const Resolver<SecretPtr> out;
-    const QString& key = keys.first();
-    deliver(
-        m_prompts->ask(std::move(prompt), keys, m_tried[key]), this,
-        [this, out, key](const Result<SecretPtr>& answer) {
-            if (answer) {
-                m_tried[key] = *answer;
-                setTimeout(m_timer.intervalAsDuration());
-            } else { // otherwise ssh would try an empty password, which counts as a failed login
-                end(-1, answer.error());
-            }
-            out.resolve(answer);
-        });
+    deliver(m_prompts->ask(this, std::move(question)), this,
+            [this, out](const Result<SecretPtr>& answer) {
+                if (!m_isReady) { // otherwise the question has been withdrawn
+                    answer ? setTimeout(m_timeout) : end(-1, answer.error());
+                }
+                out.resolve(answer);
+            });
     return out.future();
 }
 
-void Client::endTrials()
+void Client::conclude(Verdict verdict)
 {
-    for (const auto& [key, secret] : m_tried) {
-        if (m_prompts) {
-            m_prompts->endTrial(key);
-        }
+    if (m_prompts) {
+        m_prompts->conclude(this, verdict);
     }
 }
 
 void Client::onFinished(int status, QProcess::ExitStatus how)
 {
     const bool hasFailed = how != QProcess::NormalExit || status == kSshFailed;
+    const QString greeting = QString::fromUtf8(m_greeting);
     if (m_reachedSudo && !m_isReady && !hasFailed) {
-        end(-1, diagnoseSudo(m_login.host, QString::fromUtf8(m_greeting)));
-    } else {
-        end(hasFailed ? -1 : status,
-            diagnose(m_login.host, QString::fromUtf8(m_greeting) + u'\n' + messages(), m_isReady));
+        conclude(m_sudoPrompt.isEmpty()        ? Verdict::Unknown
+                 : isForbiddenBySudo(greeting) ? Verdict::Accepted
+                                               : Verdict::Rejected);
+        end(-1, diagnoseSudo(m_login.host, greeting));
+        return;
     }
+    const Error error = diagnose(m_login.host, greeting + u'\n' + messages(), m_isReady);
+    if (!hasFailed) {
+        onLoggedIn();
+    } else if (m_route.reachesJumpHost && !m_wasAsked && m_drops < kDropsMax
+               && error.kind == ErrorKind::Transport && wasDropped(messages())) {
+        m_timer.stop();
+        QTimer::singleShot(kPauseAfterDrop * (1 << m_drops++), this, &Client::launch);
+        return;
+    }
+    end(hasFailed ? -1 : status, error);
 }
 
 void Client::end(int status, const Error& error)
 {
     if (!m_hasEnded) {
+        conclude(verdictOf(error));
         close();
-        endTrials();
         Q_EMIT ended(status, error);
     }
 }

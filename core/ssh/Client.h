@@ -9,6 +9,9 @@
 
 namespace quorate::ssh {
 
+/// Servers lock accounts and ban addresses after repeated failed logins.
+inline constexpr Millis kPauseAfterDenial = std::chrono::minutes(5);
+
 /// How to log in to one host.
 struct Login {
     QString host{}; ///< as given to ssh, so it may be an alias of the user's configuration
@@ -32,6 +35,13 @@ struct Login {
     }
 };
 
+/// How ssh gets to a host.
+struct Route {
+    QStringList arguments{};
+    bool isProxied = false;       ///< there may be questions before the host itself responds
+    bool reachesJumpHost = false; ///< with a new connection, which a busy one may drop
+};
+
 /// One ssh process. After `ready`, what is written goes to a POSIX shell on the host, as root if
 /// the login asks for sudo. Whatever a banner or the login shell printed has been discarded.
 class Client final : public QObject {
@@ -42,6 +52,9 @@ public:
 
     /// With a command, no shell is started: there is no `ready`, and the input is closed.
     void start(const QString& bareCommand = {});
+    /// Instead of `start`: logs in to the jump host that `route` names, and runs nothing there.
+    /// After `ready`, other ssh processes can use the connection through `socket`.
+    void share(const QString& socket, const Route& route);
     [[nodiscard]] bool isReady() const { return m_isReady; }
     [[nodiscard]] QProcess& process() { return m_process; }
     [[nodiscard]] QString messages() const { return QString::fromUtf8(m_messages); }
@@ -59,21 +72,37 @@ Q_SIGNALS:
     void ended(int status, const quorate::Error& error);
 
 private:
+    void launch();
     void read();
     void handshake();
-    void endTrials();
-    [[nodiscard]] Async<SecretPtr> ask(Prompt prompt, const QStringList& keys);
+    void onLoggedIn();
+    void startSudo();
+    void answerSudo();
+    [[nodiscard]] Question sudoQuestion() const;
+    [[nodiscard]] Async<SecretPtr> answerSsh(const Prompt& prompt);
+    [[nodiscard]] Async<SecretPtr> ask(Question question);
+    void conclude(Verdict verdict);
     void onFinished(int status, QProcess::ExitStatus how);
     void end(int status, const Error& error);
 
     Login m_login;
     QPointer<Prompts> m_prompts;
     QProcess m_process;
+    Route m_route;
+    QPointer<QTimer>
+        m_ticket; ///< for JumpHosts::route; expires so that a dead host holds up nobody
+    Millis m_timeout{};
     QTimer m_timer;
+    QTimer m_sudoQuiet;
     QByteArray m_marker = newMarker();
-    QByteArray m_greeting; ///< output before the shell is ready
-    QByteArray m_messages; ///< the end of standard error
-    std::map<QString, SecretPtr> m_tried;
+    QByteArray m_greeting;    ///< output before the shell is ready
+    QByteArray m_messages;    ///< the end of standard error
+    QByteArray m_script;      ///< the first input
+    SecretPtr m_sudoPassword; ///< until sudo prompts for it
+    QString m_sudoPrompt;     ///< with which it did
+    int m_drops = 0;
+    bool m_wasAsked = false;
+    bool m_sudoPrompts = false;
     bool m_isBare = false;
     bool m_reachedSudo = false;
     bool m_isReady = false;

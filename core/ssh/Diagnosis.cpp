@@ -24,7 +24,10 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
     const auto has = [&messages](const char* pattern) {
         return messages.contains(QRegularExpression(QLatin1String(pattern)));
     };
-    const QString last = lastLines(messages);
+    // What ssh says when its proxy has ended would hide the proxy's own message.
+    static const QRegularExpression aboutProxy(QStringLiteral(
+        R"((kex_exchange_identification.*\s+)?Connection\s.*UNKNOWN\sport\s65535.*)"));
+    const QString last = lastLines(QString(messages).remove(aboutProxy));
     if (wasConnected) {
         return makeError(ErrorKind::Transport, QStringLiteral("ssh-lost"),
                          Text::tr("The SSH connection to %1 was lost").arg(host),
@@ -48,11 +51,20 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
                          Text::tr("The host key of %1 is not trusted").arg(host),
                          Text::tr("Verify its fingerprint and add it to your known_hosts file"));
     }
+    if (const auto expired = expiryIn(host, messages)) {
+        return *expired;
+    }
     if (has(R"(Permission\sdenied\s\(|Too\smany\sauthentication\sfailures)")) {
         return makeError(
             ErrorKind::Unauthorized, QStringLiteral("ssh-denied"),
             Text::tr("%1 denied the SSH login: %2").arg(host, last),
             Text::tr("Check the user name and key, and make sure that you can log in with ssh"));
+    }
+    if (has(R"([Ss]tdio\sforwarding\s(request\s)?failed|UNKNOWN\sport\s65535\stimed\sout)")) {
+        return makeError(ErrorKind::Transport, QStringLiteral("ssh-unreachable"),
+                         Text::tr("Cannot connect to %1 through the jump host").arg(host),
+                         Text::tr("Check that the host is running, and that the jump host may "
+                                  "forward connections to it"));
     }
     if (has(R"(Could\snot\sresolve\shostname)")) {
         return makeError(
@@ -75,8 +87,62 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
             "Check the host name and the network, and make sure that you can log in with ssh"));
 }
 
+bool wasDropped(const QString& messages)
+{
+    static const QRegularExpression dropped(QStringLiteral(
+        R"(Connection\s(closed|reset)\sby\s(?!UNKNOWN)\S+\sport|exchange_identification:\sread:|banner\sexchange:\sConnection\sto\s(?!UNKNOWN))"));
+    return messages.contains(dropped);
+}
+
+std::optional<Error> expiryIn(const QString& host, const QString& messages)
+{
+    static const QRegularExpression password(QStringLiteral(
+        R"(Password\schange\srequired\sbut|required\sto\schange\syour\spassword\simmediately|or\spassword\sis\sexpired|Password\sexpired[.,]|(?i:\b(current\)?|old|new)\s(\w+\s)?password:\s*$))"));
+    static const QRegularExpression account(
+        QStringLiteral(R"(Your\saccount\shas\sexpired|Account\sexpired\sor)"));
+    if (messages.contains(password)) {
+        return makeError(ErrorKind::Unauthorized, kAccountExpired,
+                         Text::tr("Your password on %1 has expired").arg(host),
+                         Text::tr("Log in with ssh in a terminal to change it, then reconnect"));
+    }
+    if (messages.contains(account)) {
+        return makeError(ErrorKind::Unauthorized, kAccountExpired,
+                         Text::tr("Your account on %1 has expired").arg(host),
+                         Text::tr("Ask the host's administrator to renew it, then reconnect"));
+    }
+    return std::nullopt;
+}
+
+bool isForbiddenBySudo(const QString& messages)
+{
+    static const QRegularExpression forbidden(
+        QStringLiteral(R"(is\snot\s(allowed\sto|in\sthe\ssudoers)|may\snot\srun\ssudo)"));
+    return messages.contains(forbidden);
+}
+
+Error limitedSudo(const QString& host)
+{
+    return makeError(ErrorKind::Unauthorized, QStringLiteral("sudo-denied"),
+                     Text::tr("This user may not run sh with sudo on %1").arg(host),
+                     Text::tr("Allow this user to run sh with sudo, or log in as root"));
+}
+
 Error diagnoseSudo(const QString& host, const QString& messages)
 {
+    static const QRegularExpression rejected(QStringLiteral(
+        R"(incorrect\spassword|account\s(is\s)?locked|[Aa]uthentication\s(fail|error))"));
+    if (const auto expired = expiryIn(host, messages)) {
+        return *expired;
+    }
+    if (isForbiddenBySudo(messages)) {
+        return limitedSudo(host);
+    }
+    if (messages.contains(rejected)) {
+        return makeError(ErrorKind::Unauthorized, QStringLiteral("sudo-denied"),
+                         Text::tr("sudo failed on %1: %2").arg(host, lastLines(messages)),
+                         Text::tr("Check the password. If it is correct, the account may be "
+                                  "locked; root can check that with faillock"));
+    }
     return makeError(
         ErrorKind::Unauthorized, QStringLiteral("sudo-denied"),
         Text::tr("sudo failed on %1: %2").arg(host, lastLines(messages)),

@@ -3,13 +3,28 @@
 
 #include "core/base/Error.h"
 
+#include <optional>
+
 namespace quorate::ssh {
+
+inline constexpr QLatin1String kAccountExpired("account-expired");
 
 /// Why ssh ended, from what it printed to standard error.
 [[nodiscard]] Error diagnose(const QString& host, const QString& messages, bool wasConnected);
 
 /// Why sudo did not start a shell, from what it printed.
 [[nodiscard]] Error diagnoseSudo(const QString& host, const QString& messages);
+
+/// Whether sudo knows who the user is, but has no rule that allows the shell.
+[[nodiscard]] bool isForbiddenBySudo(const QString& messages);
+[[nodiscard]] Error limitedSudo(const QString& host);
+
+/// The error, if messages or a prompt say that the password or the account has expired.
+[[nodiscard]] std::optional<Error> expiryIn(const QString& host, const QString& messages);
+
+/// Whether the first server on the way closed the connection before a command could be sent, as
+/// sshd does beyond MaxStartups.
+[[nodiscard]] bool wasDropped(const QString& messages);
 
 /// The last lines of a program's output, short enough for a message.
 [[nodiscard]] QString lastLines(const QString& output, qsizetype count = 1);

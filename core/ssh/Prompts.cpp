@@ -3,6 +3,8 @@
 
 #include "core/base/Async.h"
 #include "core/base/HelperProgram.h"
+#include "core/ssh/Diagnosis.h"
+#include "core/ssh/JumpHosts.h"
 
 #include <QLocalSocket>
 #include <QRegularExpression>
@@ -12,34 +14,50 @@ namespace quorate::ssh {
 namespace {
 
 constexpr qint64 kQuestionBytesMax = 16LL * 1024;
-constexpr std::chrono::seconds kTrialTimeout{15}; ///< sudo takes about 2 s to reject a password
 
 Prompt::Kind kindOf(const QByteArray& hint, const QString& text)
 {
-    static const QRegularExpression once(
-        QStringLiteral("one.?time|\\botp\\b|\\bcode\\b|passcode|\\btoken\\b"),
-        QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression lasting(
-        QStringLiteral("^Enter\\spassphrase|'s\\spassword:\\s*$"));
+        QStringLiteral(R"(^Enter\spassphrase|password|first\sfactor)"),
+        QRegularExpression::CaseInsensitiveOption);
     if (hint == "confirm" || text.contains(QLatin1String("(yes/no"))) {
         return Prompt::Kind::Confirmation;
     }
-    const bool isPassword =
-        text.contains(lasting)
-        || (text.contains(QLatin1String("password"), Qt::CaseInsensitive) && !text.contains(once));
-    return isPassword ? Prompt::Kind::Password : Prompt::Kind::OneTimeCode;
+    return text.contains(lasting) && !asksForCode(text) ? Prompt::Kind::Password
+                                                        : Prompt::Kind::OneTimeCode;
+}
+
+Error notTried(const QString& host, const QString& failedOn)
+{
+    return makeError(
+        ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
+        Text::tr("The password was not sent to %1 because signing in to %2 with it failed")
+            .arg(host, failedOn),
+        Text::tr("Check the password, then try again"));
 }
 
 } // namespace
 
+bool asksForCode(const QString& text)
+{
+    // The name of a user, host or key may contain any word.
+    static const QRegularExpression names(
+        QStringLiteral(R"(^(Enter\spassphrase|\[sudo\]\spassword\sfor).*|\S+@\S+)"));
+    static const QRegularExpression once(
+        QStringLiteral(
+            R"(one.?time|\b([ht]?otp|code|token|2fa|mfa)\b|passcode|second\sfactor|yubikey)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return QString(text).remove(names).contains(once);
+}
+
 QByteArray newMarker() { return QUuid::createUuid().toByteArray(QUuid::Id128); }
 
-Prompts::Prompts(Prompter prompter, QObject* parent)
+Prompts::Prompts(Prompter prompter, QObject* parent, Notifier notifier)
     : QObject(parent)
     , m_prompter(std::move(prompter))
+    , m_notifier(std::move(notifier))
+    , m_jumpHosts(std::make_unique<JumpHosts>(*this))
 {
-    m_trialTimeout.setSingleShot(true);
-    connect(&m_trialTimeout, &QTimer::timeout, this, [this] { endTrial(m_keyOnTrial); });
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, [this] {
         while (QLocalSocket* socket = m_server.nextPendingConnection()) {
@@ -49,6 +67,8 @@ Prompts::Prompts(Prompter prompter, QObject* parent)
         }
     });
 }
+
+Prompts::~Prompts() = default;
 
 QProcessEnvironment Prompts::attach(QObject* owner, Handler handler)
 {
@@ -82,6 +102,15 @@ void Prompts::serve(QLocalSocket* socket)
         return;
     }
     const QString text = QString::fromUtf8(QByteArray::fromBase64(words.value(2))).trimmed();
+    if (words.value(1) == "none") { // ssh ends the helper when the notice no longer applies
+        if (m_notifier) {
+            m_notifier(Text::tr("SSH is waiting for you: %1").arg(lastLines(text)));
+            connect(
+                socket, &QLocalSocket::disconnected, this, [this] { m_notifier({}); },
+                Qt::QueuedConnection);
+        }
+        return;
+    }
     const Prompt::Kind kind = kindOf(words.value(1), text);
     deliver(handler->second({.kind = kind, .text = text}), socket,
             [socket, kind](const Result<SecretPtr>& answer) {
@@ -94,74 +123,141 @@ void Prompts::serve(QLocalSocket* socket)
             });
 }
 
-Async<SecretPtr> Prompts::ask(Prompt prompt, QStringList keys, SecretPtr rejected)
+bool Prompts::Group::hasAccepted(const Secret& password) const
 {
-    const Resolver<SecretPtr> out;
-    const bool hasFailedTrial = rejected && keys.first() == m_keyOnTrial;
-    m_queue.insert(hasFailedTrial ? m_queue.begin() : m_queue.end(),
-                   {std::move(prompt), std::move(keys), std::move(rejected), out});
-    if (hasFailedTrial) {
-        m_keyOnTrial.clear();
-    }
-    askNext();
-    return out.future();
+    return std::ranges::any_of(accepted, [&password](const SecretPtr& each) {
+        return each->reveal() == password.reveal();
+    });
 }
 
-void Prompts::endTrial(const QString& key)
+Async<SecretPtr> Prompts::ask(const QObject* login, Question question)
 {
-    if (key == m_keyOnTrial) {
-        m_keyOnTrial.clear();
-        askNext();
+    const auto before = std::ranges::find_if(m_asked, [&](const Asked& each) {
+        return each.login == login && each.question.key == question.key;
+    });
+    if (before != m_asked.end()) {
+        question.prompt.isRetry = true;
+        record(*before, Verdict::Rejected);
+        m_asked.erase(before);
+    }
+    m_asked.push_back({.login = login, .question = std::move(question)});
+    QTimer::singleShot(0, this, &Prompts::advance);
+    return m_asked.back().out.future();
+}
+
+void Prompts::conclude(const QObject* login, Verdict verdict)
+{
+    for (const Asked& asked : m_asked) {
+        if (asked.login == login && !asked.question.group.isEmpty()) {
+            record(asked, verdict);
+            Group& group = m_groups[asked.question.group];
+            group.onTrial = group.onTrial == login ? nullptr : group.onTrial;
+        }
+    }
+    if (std::erase_if(m_asked, [login](const Asked& each) { return each.login == login; }) > 0) {
+        QTimer::singleShot(0, this, &Prompts::advance);
     }
 }
 
-std::optional<Result<SecretPtr>> Prompts::known(const Question& question)
+void Prompts::record(const Asked& asked, Verdict verdict)
 {
-    for (const QString& key : question.keys) {
-        if (const auto found = m_secrets.find(key); found != m_secrets.end()) {
-            if (found->second != question.rejected) {
-                return found->second;
+    if (!asked.answer || verdict == Verdict::Unknown) {
+        return;
+    }
+    Account& account = m_accounts[asked.question.key];
+    Group& group = m_groups[asked.question.group];
+    if (verdict == Verdict::Accepted) {
+        account = {.password = asked.answer};
+        if (!group.hasAccepted(*asked.answer)) {
+            group.accepted.push_back(asked.answer);
+        }
+        return;
+    }
+    group.failedOn.emplace(asked.answer, asked.question.prompt.host);
+    if (verdict == Verdict::Rejected && (!account.password || account.password == asked.answer)) {
+        account.password.reset();
+        account.hasRejected = true;
+    }
+}
+
+void Prompts::forgetRefusals()
+{
+    for (auto& [key, account] : m_accounts) {
+        account.refusal.reset();
+    }
+    for (auto& [key, group] : m_groups) {
+        group.refusal.reset();
+    }
+    m_jumpHosts->forgetDenials();
+}
+
+void Prompts::advance()
+{
+    for (Asked& asked : m_asked) {
+        if (const auto answer = asked.out.isResolved() ? std::nullopt : answerFor(asked)) {
+            asked.answer = answer->value_or(nullptr);
+            asked.out.resolve(*answer);
+        }
+    }
+}
+
+std::optional<Result<SecretPtr>> Prompts::answerFor(const Asked& asked)
+{
+    const Question& question = asked.question;
+    Account& account = m_accounts[question.key];
+    Group& group = m_groups[question.group];
+    if (account.password) {
+        return account.password;
+    }
+    if (question.isShared && !group.accepted.empty() && !account.hasRejected) {
+        return group.accepted.front();
+    }
+    if (const auto& refusal = account.refusal ? account.refusal : group.refusal) {
+        return Result<SecretPtr>(fail(*refusal));
+    }
+    if (group.onTrial != nullptr && group.onTrial != asked.login) {
+        return std::nullopt;
+    }
+    const SecretPtr password = std::exchange(account.untried, nullptr);
+    if (!password) {
+        askOperator(asked);
+        return std::nullopt;
+    }
+    if (group.hasAccepted(*password)) {
+        group.onTrial = nullptr;
+        return password;
+    }
+    if (const auto failed = group.failedOn.find(password); failed != group.failedOn.end()) {
+        return Result<SecretPtr>(fail(notTried(question.prompt.host, failed->second)));
+    }
+    group.onTrial = asked.login;
+    return password;
+}
+
+void Prompts::askOperator(const Asked& asked)
+{
+    if (std::exchange(m_isAsking, true)) {
+        return;
+    }
+    Prompt prompt = asked.question.prompt;
+    prompt.isRetry = prompt.isRetry || m_accounts[asked.question.key].hasRejected;
+    deliver(m_prompter(prompt), this, [this, asked](const Result<SecretPtr>& answer) {
+        const Question& question = asked.question;
+        Account& account = m_accounts[question.key];
+        if (!answer) {
+            account.refusal = answer.error();
+            if (Group& group = m_groups[question.group];
+                question.isShared && group.accepted.empty()) {
+                group.refusal = answer.error();
             }
-            m_secrets.erase(found);
+        } else if (question.prompt.kind == Prompt::Kind::Password) {
+            (question.group.isEmpty() ? account.password : account.untried) = *answer;
+        } else {
+            asked.out.resolve(answer);
         }
-    }
-    for (const QString& key : question.keys) {
-        if (const auto found = m_refusals.find(key); found != m_refusals.end()) {
-            return Result<SecretPtr>(fail(found->second));
-        }
-    }
-    return std::nullopt;
-}
-
-void Prompts::askNext()
-{
-    while (!m_isAsking && m_keyOnTrial.isEmpty() && !m_queue.empty()) {
-        Question question = std::move(m_queue.front());
-        m_queue.pop_front();
-        if (auto answer = known(question)) {
-            question.out.resolve(*std::move(answer));
-            continue;
-        }
-        m_isAsking = true;
-        question.prompt.isRetry = question.rejected != nullptr;
-        deliver(m_prompter(question.prompt), this,
-                [this, question](const Result<SecretPtr>& answer) {
-                    for (const QString& key : question.keys) {
-                        if (!answer) {
-                            m_refusals.insert_or_assign(key, answer.error());
-                        } else if (question.prompt.kind == Prompt::Kind::Password) {
-                            m_secrets[key] = *answer;
-                        }
-                    }
-                    if (answer && question.keys.size() > 1) {
-                        m_keyOnTrial = question.keys.first();
-                        m_trialTimeout.start(kTrialTimeout);
-                    }
-                    question.out.resolve(answer);
-                    m_isAsking = false;
-                    askNext();
-                });
-    }
+        m_isAsking = false;
+        advance();
+    });
 }
 
 } // namespace quorate::ssh

@@ -13,7 +13,26 @@
 
 namespace quorate::ssh {
 
+class JumpHosts;
+
 using SecretPtr = std::shared_ptr<const Secret>;
+
+struct Question {
+    Prompt prompt{};
+    QString key{}; ///< names the secret
+    /// Hosts that may have one central account. A new password is tried on one of them first, so
+    /// that a typing error cannot lock it. Empty for a secret that no server sees.
+    QString group{};
+    bool isShared = false; ///< a password that the group has accepted is used without asking
+};
+
+/// What became of the answers that a login was given.
+enum class Verdict {
+    Accepted,
+    Rejected,
+    Abandoned, ///< at a later question, so they may have been wrong
+    Unknown
+};
 
 /// Puts the questions of all ssh processes to the operator, one at a time. Passwords stay in memory
 /// until the program exits, so reconnecting after a reboot needs nobody. A question that was
@@ -22,42 +41,66 @@ class Prompts final : public QObject {
 public:
     /// Called with each question of one ssh process.
     using Handler = std::function<Async<SecretPtr>(Prompt)>;
+    /// Shows a notice such as "touch your security key". An empty text withdraws it.
+    using Notifier = std::function<void(const Text&)>;
 
-    Prompts(Prompter prompter, QObject* parent);
+    Prompts(Prompter prompter, QObject* parent, Notifier notifier = {});
+    ~Prompts() override;
 
     /// Returns the environment that makes ssh call `handler`, for as long as `owner` exists.
     [[nodiscard]] QProcessEnvironment attach(QObject* owner, Handler handler);
 
-    /// `keys` name the secret, most specific first. `rejected` is what this login tried last.
-    [[nodiscard]] Async<SecretPtr> ask(Prompt prompt, QStringList keys, SecretPtr rejected);
-    /// Reports that a login has ended or succeeded. A new password for several hosts is tried on
-    /// one first, so that a typing error cannot lock a central account; the others wait for this
-    /// call.
-    void endTrial(const QString& key);
-    void forgetRefusals() { m_refusals.clear(); }
+    /// A login that repeats a question has had the last answer rejected.
+    [[nodiscard]] Async<SecretPtr> ask(const QObject* login, Question question);
+    /// Must follow `ask`, because other logins wait for it. Withdraws unanswered questions.
+    void conclude(const QObject* login, Verdict verdict);
+    void forgetRefusals();
+
+    /// The logins that are kept open so that their questions are not asked again.
+    [[nodiscard]] JumpHosts& jumpHosts() { return *m_jumpHosts; }
 
 private:
-    struct Question {
-        Prompt prompt;
-        QStringList keys;
-        SecretPtr rejected;
-        Resolver<SecretPtr> out;
+    struct Asked {
+        const QObject* login = nullptr;
+        Question question{};
+        Resolver<SecretPtr> out{};
+        SecretPtr answer{};
+    };
+    struct Account {
+        SecretPtr password{};
+        SecretPtr untried{};
+        bool hasRejected = false;
+        std::optional<Error> refusal{};
+    };
+    struct Group {
+        std::vector<SecretPtr> accepted{};
+        std::map<SecretPtr, QString> failedOn{}; ///< by identity, so one can be typed again
+        const QObject* onTrial = nullptr;
+        std::optional<Error> refusal{};
+
+        [[nodiscard]] bool hasAccepted(const Secret& password) const;
     };
 
     void serve(QLocalSocket* socket);
-    void askNext();
-    [[nodiscard]] std::optional<Result<SecretPtr>> known(const Question& question);
+    void record(const Asked& asked, Verdict verdict);
+    void advance();
+    /// Nothing: the question has to wait.
+    [[nodiscard]] std::optional<Result<SecretPtr>> answerFor(const Asked& asked);
+    void askOperator(const Asked& asked);
 
     Prompter m_prompter;
+    Notifier m_notifier;
     QLocalServer m_server;
     std::map<QByteArray, Handler> m_handlers; ///< by token
-    std::map<QString, SecretPtr> m_secrets;
-    std::map<QString, Error> m_refusals;
-    std::deque<Question> m_queue;
+    std::map<QString, Account> m_accounts;
+    std::map<QString, Group> m_groups;
+    std::deque<Asked> m_asked; ///< until their logins are concluded
     bool m_isAsking = false;
-    QString m_keyOnTrial;
-    QTimer m_trialTimeout;
+    std::unique_ptr<JumpHosts> m_jumpHosts; ///< last, because its logins use the other members
 };
+
+/// Whether a prompt asks for a second factor.
+[[nodiscard]] bool asksForCode(const QString& text);
 
 /// A random word that no output can contain by chance.
 [[nodiscard]] QByteArray newMarker();

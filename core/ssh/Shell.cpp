@@ -6,8 +6,6 @@
 namespace quorate::ssh {
 namespace {
 
-/// Servers lock accounts and ban addresses after repeated failed logins.
-constexpr Millis kPauseAfterDenial = std::chrono::minutes(5);
 /// How long an overdue command may block a held connection before that is replaced after all.
 constexpr Millis kStallMax = std::chrono::minutes(10);
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ssh/Transfer.h"
 
+#include "core/base/Async.h"
 #include "core/base/PlainFile.h"
 #include "core/base/ShellQuote.h"
+#include "core/ssh/Config.h"
 #include "core/ssh/Diagnosis.h"
 
 #include <QCryptographicHash>
@@ -225,28 +227,9 @@ Async<Output> runBare(const Transfer& transfer, const QString& command, Millis t
 
 Async<QString> resolveHost(const Login& login, QObject* owner)
 {
-    auto* process = new QProcess(owner);
-    const Resolver<QString> out;
-    const auto finish = [process, out, host = login.host] {
-        static const QRegularExpression name(QStringLiteral("^hostname\\s(\\S+)"),
-                                             QRegularExpression::MultilineOption);
-        const QString found =
-            name.match(QString::fromUtf8(process->readAllStandardOutput())).captured(1);
-        process->deleteLater();
-        out.resolve(found.isEmpty() ? Result<QString>(fail(
-                        diagnose(host, QString::fromUtf8(process->readAllStandardError()), false)))
-                                    : found);
-    };
-    QObject::connect(process, &QProcess::finished, owner, finish);
-    QObject::connect(process, &QProcess::errorOccurred, owner, finish);
-    QObject::connect(owner, &QObject::destroyed, process, [process] {
-        process->disconnect();
-        process->kill();
-        process->waitForFinished();
-    });
-    QTimer::singleShot(std::chrono::seconds(10), process, &QProcess::kill);
-    process->start(QStringLiteral("ssh"), QStringList{QStringLiteral("-G")} + login.arguments());
-    return out.future();
+    return andThen(
+        querySsh(login.host, QStringList{QStringLiteral("-G")} + login.arguments(), owner),
+        [](const QString& options) -> Result<QString> { return optionIn(options, "hostname"); });
 }
 
 } // namespace quorate::ssh

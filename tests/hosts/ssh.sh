@@ -47,4 +47,240 @@ case_oddities() {
   cmp lab/known_hosts known_hosts.before
 }
 
+# ---------------------------------------------------------------------------------------------------- company hosts
+
+# Three etcd members behind the jump host host-4.
+start_hardened() { # deb files for the repository…
+  hosts=$(seq 3)
+  lab up 3 --spare 1 --owner $$
+  printf '%s\n' "${ssh_options[@]}" >>lab/ssh_config
+  lab setup etcd
+  lab harden "$@"
+  cp lab/password passwords
+  mkdir tmp
+  export TMPDIR=$folder/tmp
+  note "the lab is up"
+}
+
+readonly operator=$source_dir/tests/hosts/type-answers.py
+
+# Runs quoratectl in a terminal. The operator takes $typing seconds for each answer.
+typed() {
+  local status=0
+  note "quoratectl $*"
+  lab in "$operator" "${typing:-0}" passwords lab/codes "$quoratectl" --home "$home" "$@" >"$output" || status=$?
+  cut -c 1-300 "$output" | tail -n 25 | sed 's/^/        /'
+  record_crash "$status" "$*"
+}
+connect_typed() { typed connect --system etcd --ssh-config "$folder/lab/ssh_config" --environment test host-{1,2,3}; }
+
+# Starts `status --watch` in a terminal; kill_watch ends it with SIGKILL.
+start_watch() {
+  "$lab_script" in "$folder/lab" "$operator" "${typing:-0}" passwords lab/codes "$quoratectl" --home "$home" --json status --watch \
+    >driver.log &
+  driver=$!
+}
+kill_watch() {
+  kill "$driver"
+  exits 137 reap_driver >/dev/null
+  await "ssh to end" has_no_ssh
+}
+watch_shows() { grep '^{' driver.log | tail -n 1 | jq -en --argjson count "$1" '[input.nodes[] | select(.state == "ready")] | length == $count'; }
+has_no_ssh() { ! pgrep -af -- "-F $folder/lab/ssh_config|-S $folder/tmp"; }
+has_no_socket() { [[ -z $(find tmp -mindepth 1 -type d) ]]; }
+
+expect_prompts() { # codes passwords
+  expect_equal "prompts for codes and for sudo passwords" "$(grep -c One-time "$output") $(grep -c '^sudo password' "$output")" "$*"
+}
+
+has_no_login() { on "$1" '! pgrep -f "^sudo |^sshd: admin"'; }
+
+# Compares the failed logins on all hosts since the last call.
+expect_failed_logins() {
+  local host count=0
+  for host in $hosts 4; do
+    await "the logins on host-$host to end" has_no_login "$host"
+    count=$((count + $(on "$host" 'faillock --dir /var/lib/faillock --user admin | grep -c " V$" || true; rm -f /var/lib/faillock/*')))
+  done
+  expect_equal "failed logins" "$count" "$1"
+}
+
+configure_sshd() { # hosts lines…
+  on_each "$1" "printf '%s\n' $(printf '%q ' "${@:2}") >/etc/ssh/sshd_config.d/hardened.conf
+    systemctl reset-failed ssh; systemctl restart ssh"
+}
+
+# `status` with the password on standard input shows the reason for host-3, and the other hosts as ready.
+expect_third_refuses() { # pattern
+  ctl_json --password-stdin status <lab/password >"$output" || true
+  jq -c '.nodes[2]' "$output"
+  expect_equal "ready nodes" "$(jq -c '[.nodes[].state == "ready"]' "$output")" '[true,true,false]'
+  expect_output "$1"
+}
+
+case_hardened_upgrade() {
+  local deb
+  deb=$(packages etcd)
+  start_hardened
+  on 1 'cp /bin/true /var/lib/true; ! /var/lib/true 2>/dev/null' || fail "/var allows programs"
+  connect_typed
+  expect_prompts 1 1
+  lab load
+  typed package stage "$deb" --sha256 "$(sha256 "$deb")"
+  expect_prompts 1 1
+  typed plan --procedure etcd-upgrade --package "$deb" --param stabilisation="10 s" -o plan.yaml
+  typed upgrade --plan plan.yaml --yes
+  expect_prompts 1 1
+  expect_etcd_version 3.5
+  [[ -n $(find . -path ./lab -prune -o -name '*etcd-snapshot.db' -size +1k -print) ]] || fail "no snapshot was downloaded"
+  expect_unharmed
+  expect_failed_logins 0
+  await "ssh to end" has_no_ssh
+  has_no_socket || fail "a control socket was left behind"
+  ! grep -rlFf lab/password "$home" lab/host-*/upper/var/log || fail "the password was stored"
+}
+
+# Updates come through the proxy, and every host reboots.
+case_hardened_patch_os() {
+  mkdir -p update/DEBIAN
+  printf 'Package: supervisor\nVersion: 99\nArchitecture: all\nMaintainer: Test\nDescription: An update\n' >update/DEBIAN/control
+  dpkg-deb --build update update.deb >/dev/null
+  start_hardened update.deb
+  trace reboot systemctl reboot
+  connect_typed
+  typed plan --procedure etcd-patch-os --param stabilisation="10 s" -o plan.yaml
+  typed upgrade --plan plan.yaml --yes
+  expect_prompts 1 1
+  expect_once_each reboot
+  on_each "$hosts" 'dpkg-query -W supervisor | grep -w 99'
+  expect_failed_logins 0
+}
+
+case_sudo() {
+  start_hardened
+  configure_sshd 4 'MaxStartups 10'
+  connect_typed
+
+  note "from cron"
+  for _ in 1 2 3; do refused prompt-declined status </dev/null; done
+  expect_failed_logins 0
+
+  note "a wrong password"
+  refused prompt-declined --password-stdin status <<<wrong
+  expect_failed_logins 1
+  { echo wrong && cat lab/password; } >passwords
+  typed status
+  expect_prompts 0 2
+  expect_failed_logins 1
+
+  note "sudo for named commands only"
+  for rule in 'NOPASSWD: /usr/bin/systemctl' /usr/bin/systemctl; do
+    on 3 "echo 'admin ALL=(ALL) $rule' >/etc/sudoers.d/admin"
+    expect_third_refuses 'may not run sh with sudo on host-3'
+  done
+  on 3 "echo 'admin ALL=(ALL) NOPASSWD: /usr/bin/systemctl' >/etc/sudoers.d/admin"
+  exits 1 typed connect --system etcd --ssh-config "$folder/lab/ssh_config" --environment test host-3
+  expect_output 'may not run sh'
+  expect_prompts 0 0
+  on 3 "echo 'admin ALL=(ALL) ALL' >/etc/sudoers.d/admin"
+
+  note "an expired password, and an expired account"
+  on 3 'chage -d 0 admin'
+  expect_third_refuses 'password on host-3 has expired'
+  on 3 'chage -d -1 -E 1 admin'
+  expect_third_refuses 'account on host-3 has expired'
+  on 3 'chage -E -1 admin'
+
+  note "a second factor"
+  lab install 3 libpam-oath tinyproxy-bin
+  on 4 'cat /etc/users.oath' | lab run 3 tee /etc/users.oath >/dev/null
+  on 3 'sed -i "s|sufficient pam_unix.so|[success=ok default=1] pam_unix.so\nauth sufficient pam_oath.so usersfile=/etc/users.oath|" /etc/pam.d/common-auth'
+  typed status
+  expect_prompts 1 1
+  ! grep 'Authentication failed' "$output" || fail "the request for a code was taken for a rejection"
+  ctl_json --password-stdin status <lab/password >"$output" || true
+  expect_output 'host-3 prompted .*One-time'
+  expect_failed_logins 0
+
+  note "a locked account"
+  on 3 'echo "deny = 1" >>/etc/security/faillock.conf; echo wrong | runuser -u admin -- sudo -S true 2>/dev/null || true'
+  expect_third_refuses 'sudo failed on host-3.*locked'
+}
+
+case_passwords() {
+  start_hardened
+  configure_sshd 4 'MaxStartups 10'
+  connect_typed
+  for method in password keyboard-interactive; do
+    note "SSH with $method"
+    configure_sshd "$hosts" 'KbdInteractiveAuthentication yes' "AuthenticationMethods $method"
+    refused prompt-declined status </dev/null
+    typing=$patience start_watch
+    await "a prompt" grep -q 'Signing in' driver.log
+    kill_watch
+    expect_failed_logins 0
+    refused prompt-declined --password-stdin status <<<wrong
+    expect_failed_logins 1
+    ctl --password-stdin status <lab/password
+  done
+  on 3 'chage -d 0 admin'
+  expect_third_refuses 'password on host-3 has expired'
+  expect_failed_logins 0
+
+  note "a denial with LogLevel QUIET"
+  printf 'Host *\n  LogLevel QUIET\n' >>lab/ssh_config
+  configure_sshd 3 'AuthenticationMethods publickey' 'AuthorizedKeysFile none'
+  expect_third_refuses 'host-3 denied the SSH login'
+}
+
+case_jump_host() {
+  start_hardened
+  on_each "$hosts" 'echo "admin ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/admin'
+  note "typing takes longer than connecting may"
+  typing=12 connect_typed
+  expect_prompts 1 0
+  refused prompt-declined status </dev/null
+
+  note "a silent host does not cost another code, and kill -9 leaves nothing behind"
+  lab cut 3
+  start_watch
+  await "host-3 to time out" grep -q 'host-3 through the jump host' driver.log
+  lab mend 3
+  await "three nodes" watch_shows 3
+  expect_equal "the mode of the socket's folder" "$(find tmp -mindepth 1 -type d -printf %m)" 700
+  kill_watch
+  expect_prompts 1 0
+  await "the socket to be removed" has_no_socket
+
+  note "ProxyCommand"
+  cp lab/ssh_config with-jump
+  sed -i "s|ProxyJump host-4|ProxyCommand ssh -F $folder/lab/ssh_config -q -W %h:%p host-4|" lab/ssh_config
+  typed status
+  expect_prompts 1 0
+
+  note "without sharing, as on Windows"
+  sed -i 's|ProxyCommand ssh|ProxyCommand env ssh|' lab/ssh_config
+  typing=11 typed status
+  expect_prompts 3 0
+
+  note "the user's own shared connection serves several commands"
+  printf 'Host host-4\n  ControlMaster auto\n  ControlPath %s/own\n  ControlPersist 60\n' "$folder" | cat with-jump - >lab/ssh_config
+  typed status
+  expect_prompts 1 0
+  ctl status </dev/null
+  ssh -F lab/ssh_config -O exit host-4
+  cp with-jump lab/ssh_config
+  expect_failed_logins 0
+
+  note "somebody else's login fills MaxStartups for a moment"
+  configure_sshd 4 'MaxStartups 1'
+  on 4 'systemd-run -q --unit other bash -c "exec 3<>/dev/tcp/127.0.0.1/22; read -r <&3; touch /run/busy; exec cat <&3"'
+  await "the other login" on 4 'test -e /run/busy'
+  ctl_start status
+  # shellcheck disable=SC2016
+  await "a dropped connection" on 4 'journalctl _PID="$(cat /run/sshd.pid)" | grep "past MaxStartups"'
+  on 4 'systemctl stop other'
+  ctl_wait
+}
+
 run_case "$@"

@@ -33,7 +33,7 @@ QByteArray nodeScript(const char* name)
 Connections::Connections(const Surroundings& around)
     : QObject(around.root)
     , m_around(around)
-    , m_prompts(around.prompter, nullptr)
+    , m_prompts(around.prompter, nullptr, around.sayWaiting)
 {}
 
 std::shared_ptr<ssh::Shell> Connections::shell(const ssh::Login& login)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/ShellQuote.h"
+#include "core/ssh/Config.h"
 #include "core/ssh/Prompts.h"
 #include "tests/unit/system/LocalHosts.h"
 
@@ -34,22 +35,100 @@ TEST(ShellQuote, ARealShellReadsRandomWordsBackUnchanged)
     }
 }
 
-TEST(SharedPassword, IsGivenToOtherHostsOnlyAfterOneHasAcceptedIt)
+/// Hosts of one cluster that ask for the sudo password.
+class SharedPassword : public testing::Test {
+protected:
+    Async<ssh::SecretPtr> ask(const QString& host)
+    {
+        return m_prompts.ask(&m_logins[host], {.key = host, .group = u"sudo"_qs, .isShared = true});
+    }
+    QByteArray answerTo(const QString& host) { return waitFor(ask(host)).value()->reveal(); }
+    void conclude(const QString& host, ssh::Verdict verdict)
+    {
+        m_prompts.conclude(&m_logins[host], verdict);
+    }
+
+    QByteArrayList typed;
+    Resolver<ssh::SecretPtr> openPrompt; ///< once `typed` is used up
+    bool isPromptOpen = false;
+
+private:
+    std::map<QString, QObject> m_logins;
+    ssh::Prompts m_prompts{[this](const Prompt&) {
+                               isPromptOpen = typed.isEmpty();
+                               return isPromptOpen
+                                          ? openPrompt.future()
+                                          : ready<ssh::SecretPtr>(
+                                              std::make_shared<const Secret>(typed.takeFirst()));
+                           },
+                           nullptr};
+};
+
+TEST_F(SharedPassword, IsGivenToOtherHostsOnlyAfterOneHasAcceptedIt)
 {
-    QByteArrayList typed{"wrong", "right"};
-    ssh::Prompts prompts(
-        [&typed](const Prompt&) {
-            return ready<ssh::SecretPtr>(std::make_shared<const Secret>(typed.takeFirst()));
-        },
-        nullptr);
-    const QStringList keysOfA{u"sudo a"_qs, u"sudo"_qs};
-    const auto first = prompts.ask({}, keysOfA, nullptr);
-    const auto ofB = prompts.ask({}, {u"sudo b"_qs, u"sudo"_qs}, nullptr);
-    const ssh::SecretPtr wrong = waitFor(first).value();
-    EXPECT_EQ(waitFor(prompts.ask({}, keysOfA, wrong)).value()->reveal(), "right");
+    typed = {"wrong", "right"};
+    const auto first = ask(u"a"_qs);
+    const auto ofB = ask(u"b"_qs);
+    EXPECT_EQ(waitFor(first).value()->reveal(), "wrong");
+    EXPECT_EQ(answerTo(u"a"_qs), "right");
     EXPECT_FALSE(ofB.isFinished());
-    prompts.endTrial(keysOfA.first());
+    conclude(u"a"_qs, ssh::Verdict::Accepted);
     EXPECT_EQ(waitFor(ofB).value()->reveal(), "right");
+}
+
+TEST_F(SharedPassword, IsNotPassedOnAfterALoginWithoutAVerdict)
+{
+    typed = {"doubtful", "right"};
+    EXPECT_EQ(answerTo(u"a"_qs), "doubtful");
+    conclude(u"a"_qs, ssh::Verdict::Unknown);
+    EXPECT_EQ(answerTo(u"b"_qs), "right");
+}
+
+TEST_F(SharedPassword, KeepsServingTheOthersWhenOneHostRejectsIt)
+{
+    typed = {"right"};
+    EXPECT_EQ(answerTo(u"a"_qs), "right");
+    conclude(u"a"_qs, ssh::Verdict::Accepted);
+    EXPECT_EQ(answerTo(u"b"_qs), "right");
+    const auto again = ask(u"b"_qs);
+    test::waitUntil([this] { return isPromptOpen; });
+    EXPECT_EQ(answerTo(u"c"_qs), "right");
+    openPrompt.resolve(fail(cancelledError()));
+    EXPECT_FALSE(waitFor(again).has_value());
+    conclude(u"b"_qs, ssh::Verdict::Abandoned);
+    EXPECT_EQ(answerTo(u"d"_qs), "right");
+    EXPECT_FALSE(waitFor(ask(u"b"_qs)).has_value());
+}
+
+TEST(SecondFactor, IsNotMistakenForAName)
+{
+    EXPECT_TRUE(ssh::asksForCode(u"(admin@a) Verification code:"_qs));
+    EXPECT_TRUE(ssh::asksForCode(u"Second Factor:"_qs));
+    EXPECT_FALSE(ssh::asksForCode(u"(admin@code.example) Password:"_qs));
+    EXPECT_FALSE(ssh::asksForCode(u"[sudo] password for otp-admin:"_qs));
+    EXPECT_FALSE(ssh::asksForCode(u"Enter passphrase for key 'code/key':"_qs));
+}
+
+TEST(JumpHost, IsReadFromTheConfiguration)
+{
+    const auto read = [](const char* line) {
+        const auto jump =
+            ssh::jumpIn(u"user me\r\n"_qs + test::text(line) + u"\r\n"_qs, u"file"_qs);
+        return !jump ? "none"
+               : jump->arguments.isEmpty()
+                   ? "not shared"
+                   : QString(jump->name + u": "_qs + jump->arguments.join(u' ')).toStdString();
+    };
+    EXPECT_EQ(read("port 22"), "none");
+    EXPECT_EQ(read("proxyjump gate"), "gate: -F file -- gate");
+    EXPECT_EQ(read("proxyjump %r@gate"), "gate: -F file -l me -- gate");
+    EXPECT_EQ(read("proxyjump one,two:2,me@corp@[fd00::1]:2222"),
+              "fd00::1: -F file -J one,two:2 -l me@corp -p 2222 -- fd00::1");
+    EXPECT_EQ(read("proxyjump gate.%h"), "not shared");
+    EXPECT_EQ(read("proxycommand ssh -q gate -W '[%h]:%p' -p 2"), "gate: gate -p 2");
+    EXPECT_EQ(read("proxycommand ssh -W %h:%p $(pick)"), "not shared");
+    EXPECT_EQ(read("proxycommand ssh gate nc %h %p"), "not shared");
+    EXPECT_EQ(read("proxycommand tunnel ssh --hostname %h"), "none");
 }
 
 class Logins : public LocalHosts {
@@ -117,6 +196,57 @@ TEST_F(Logins, ADeniedLoginIsNotRepeatedWithEveryPoll)
         EXPECT_EQ(waitFor(platform->observe(a, {})).error().code, u"ssh-denied"_qs);
     }
     EXPECT_EQ(read("a/logins"), "login\n");
+}
+
+TEST_F(Logins, ARequestForANewPasswordIsNeverAnswered)
+{
+    write("a/prompt", "(admin@a) New password: ");
+    EXPECT_EQ(waitFor(open()->observe(a, {})).error().code, u"account-expired"_qs);
+    EXPECT_TRUE(prompts.empty());
+}
+
+TEST_F(Logins, APromptHoldsUpNoOtherHost)
+{
+    write("a/prompt", "admin@a's password: ");
+    std::optional<Resolver<ssh::SecretPtr>> unanswered;
+    ssh::Prompts slow([&unanswered](const Prompt&) { return unanswered.emplace().future(); },
+                      nullptr);
+    ssh::Shell first({.host = u"a"_qs}, {}, slow, clock, nullptr);
+    ssh::Shell second({.host = u"b"_qs}, {}, slow, clock, nullptr);
+    const auto waiting = first.run("true", kRequestTimeout);
+    test::waitUntil([&] { return unanswered.has_value(); });
+    EXPECT_TRUE(waitFor(second.run("true", kRequestTimeout)).has_value());
+    EXPECT_FALSE(waiting.isFinished());
+}
+
+TEST_F(Logins, TheRequestToTouchAKeyIsShownUntilItIsTouched)
+{
+    write("a/notice", "Confirm user presence");
+    QStringList shown;
+    ssh::Prompts notices({}, nullptr, [&](const Text& text) {
+        shown << text.english();
+        QFile::remove(path("a/notice"));
+    });
+    ssh::Shell shell({.host = u"a"_qs}, {}, notices, clock, nullptr);
+    EXPECT_TRUE(waitFor(shell.run("true", kRequestTimeout)).has_value());
+    test::waitUntil([&] { return shown.size() == 2; });
+    EXPECT_EQ(shown, (QStringList{u"SSH is waiting for you: Confirm user presence"_qs, {}}));
+}
+
+TEST_F(Logins, APasswordThatSudoDoesNotReadIsNotRun)
+{
+    write("remote/sudo", R"(#!/bin/sh
+[ "$1" = -S ] || { echo 'sudo: a password is required'; exit 1; }
+printf 'Password: '
+dd bs=1 count=1 >/dev/null 2>&1
+shift
+exec "$@"
+)");
+    QFile::setPermissions(path("remote/sudo"), QFile::ReadOwner | QFile::ExeOwner);
+    replies = {R"( touch "$HOST/ran")"};
+    EXPECT_TRUE(waitFor(open(definitionText("ssh: {sudo: true}\n"))->observe(a, {})).has_value());
+    EXPECT_EQ(prompts.size(), 1U);
+    EXPECT_FALSE(QFile::exists(path("a/ran")));
 }
 
 TEST_F(Logins, NothingFromBeforeASleepIsSent)

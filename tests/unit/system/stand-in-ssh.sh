@@ -11,6 +11,11 @@ if [ -e "$folder/${server}refusal" ]; then
   cat "$folder/${server}refusal" >&2
   exit 255
 fi
+if [ -e "$folder/notice" ]; then
+  SSH_ASKPASS_PROMPT=none "$SSH_ASKPASS" "$(cat "$folder/notice")" </dev/null &
+  while [ -e "$folder/notice" ]; do sleep 0.02; done
+  kill $!
+fi
 if [ -e "$folder/prompt" ]; then
   until [ "$answer" = right ]; do answer=$("$SSH_ASKPASS" "$(cat "$folder/prompt")" </dev/null) || exit 255; done
 fi

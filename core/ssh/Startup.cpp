@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ssh/Startup.h"
+
+#include <QString>
+
+namespace quorate::ssh {
+
+// A shell reads ahead, so each script is one command, and nothing more is written until the shell
+// that is to read it has spoken. sudo quotes a command that it refuses, so in those the marker (@)
+// and its letter are apart.
+QByteArray startupScript(const QByteArray& marker, bool sudo)
+{
+    if (!sudo) {
+        return "printf " + marker + kShellReady + '\n';
+    }
+    // With a rule that needs no password, sudo also lists the user's rights without one.
+    return QByteArray(R"sh(if [ "$(id -u)" = 0 ]; then
+  printf @R
+elif printf @S; said=$(LC_ALL=C sudo -n sh -c : 2>&1 </dev/null); then
+  exec sudo -n sh -c 'printf %s @ R; exec sh' 2>&1
+elif [ "${said#*password is required}" = "${said#*authentication is required}" ]; then
+  printf %s "$said"
+  exit 1
+elif { sudo -n -l && ! sudo -n -l sh -c :; } >/dev/null 2>&1 </dev/null; then
+  printf @L
+else
+  printf @P
+fi
+)sh")
+        .replace('@', marker);
+}
+
+// If the connection ends at a prompt, sudo is killed before it can take the end of its input for a
+// wrong password. The root shell discards what sudo has not read, so no answer runs as a command.
+// sudo's -p is not used, because it also replaces the prompt for a second factor.
+QByteArray promptingSudoScript(const QByteArray& marker)
+{
+    return QByteArray(R"sh(sh -c 'echo $$
+  while read -r line; do [ "$line" = answer ] || exec cat; head -n 1; done
+  kill -9 0' | {
+  read -r feeder
+  LC_ALL=C sudo -S sh -c 'LC_ALL=$1; [ "$1" ] || unset LC_ALL; printf %s @ R; while read -r line; do [ "$line" != @ ] || exec sh; done' sh "${LC_ALL-}" 2>&1
+  status=$?
+  kill "$feeder"
+  exit "$status"
+}; exit
+)sh")
+        .replace('@', marker);
+}
+
+QString sudoPromptIn(const QByteArray& output)
+{
+    const QByteArray line = output.mid(output.lastIndexOf('\n') + 1).trimmed();
+    return line == "sudo" || line.startsWith("sudo:") ? QString() : QString::fromUtf8(line);
+}
+
+QString sharingScript()
+{
+    return QStringLiteral(R"sh(exec 3<&0
+{ read -r line <&3; kill -0 $$ && rm -f "$0" && rmdir "${0%/*}"; kill -9 0; } >/dev/null 2>&1 &
+exec ssh -S "$0" "$@" </dev/null 3<&-)sh");
+}
+
+} // namespace quorate::ssh
