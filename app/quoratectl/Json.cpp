@@ -7,14 +7,15 @@ namespace quorate::ctl {
 namespace {
 
 QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdict,
-                     const std::optional<NodeId>& leader, TimePoint now)
+                     const std::optional<NodeId>& leader, const NodeKind& kind, TimePoint now)
 {
     QJsonObject node{{QStringLiteral("id"), record.id.value},
                      {QStringLiteral("name"), record.name},
                      {QStringLiteral("address"), record.address},
                      {QStringLiteral("reachable"), record.isReachable()},
                      {QStringLiteral("state"), QStringLiteral("unknown")},
-                     {QStringLiteral("voter"), verdict != nullptr},
+                     {QStringLiteral("voter"), verdict != nullptr && kind.isVoter},
+                     {QStringLiteral("kind"), kind.id},
                      {QStringLiteral("leader"), leader == record.id},
                      {QStringLiteral("version"), QJsonValue::Null},
                      {QStringLiteral("observedAt"), QJsonValue::Null},
@@ -43,7 +44,7 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
     }
     node[QStringLiteral("conditions")] = conditions;
     node[QStringLiteral("counts")] =
-        !verdict                                      ? QJsonValue(QJsonValue::Null)
+        !verdict || !verdict->isCounted               ? QJsonValue(QJsonValue::Null)
         : verdict->state == quorum::VoterState::Ready ? QStringLiteral("ready")
         : verdict->state == quorum::VoterState::Down  ? QStringLiteral("down")
                                                       : QStringLiteral("unknown");
@@ -106,7 +107,8 @@ QJsonArray nodesJson(const service::ClusterStatus& status, TimePoint now)
     QJsonArray nodes;
     for (const NodeRecord& record : status.snapshot->nodes) {
         nodes.append(nodeJson(record, status.assessment.verdictOf(record.id),
-                              status.assessment.leader, now));
+                              status.assessment.leader, kindOf(status.assessment.kinds, record.id),
+                              now));
     }
     return nodes;
 }
@@ -116,10 +118,11 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
     const quorum::Assessment& assessment = status.assessment;
     QJsonArray rules;
     for (const quorum::RuleCount& count : assessment.rules) {
-        rules.append(QJsonObject{{QStringLiteral("rule"), count.rule.toString()},
-                                 {QStringLiteral("count"), int(count.holders.size())},
-                                 {QStringLiteral("needed"), count.needed},
-                                 {QStringLiteral("margin"), count.margin}});
+        rules.append(
+            QJsonObject{{QStringLiteral("rule"), count.rule.toString()},
+                        {QStringLiteral("count"), int(count.holders.size()) + count.unlistedReady},
+                        {QStringLiteral("needed"), count.needed},
+                        {QStringLiteral("margin"), count.margin}});
     }
     const bool isConfirmed = anyNodeReports(*status.snapshot, kVotersConfirmed);
     const QJsonObject quorum{

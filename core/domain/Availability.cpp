@@ -83,8 +83,9 @@ AvailabilityRules rulesInForce(AvailabilityRules rules, int nodes, const NodeKin
                                int unlisted)
 {
     std::erase_if(rules, [&, ofVoters = votersRule(rules)](const AvailabilityRule& rule) {
-        return rule.counted(nodes, hosts) + (rule == ofVoters ? unlisted : 0)
-               < std::max(rule.hostsMin, rule.kinds.isEmpty() ? 0 : 1);
+        return rule.kind != AvailabilityRule::Kind::ExactlyOne
+               && rule.counted(nodes, hosts) + (rule == ofVoters ? unlisted : 0)
+                      < std::max(rule.hostsMin, rule.kinds.isEmpty() ? 0 : 1);
     });
     if (rules.empty()) {
         rules.emplace_back();

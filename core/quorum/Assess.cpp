@@ -121,6 +121,9 @@ Said tellSilence(const NodeRecord* record, const PeerWords& words)
                  QT_TRANSLATE_NOOP("Text", "%1 are not in the cluster file")},
                 Text::tr("Quorate cannot query it")};
     }
+    if (record->cannotBeAsked()) {
+        return {silenceOf(record->error).predicate, record->error->message};
+    }
     if (!record->last) {
         return record->error ? Said{silenceOf(record->error).predicate,
                                     Text::tr("no status received yet"), waiting}
@@ -173,6 +176,7 @@ Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judge
     verdict.name = evidence.nameOf(voter.id);
     verdict.state = judgement.state;
     verdict.reason = judgement.reason;
+    verdict.isCounted = evidence.isCounted(voter.id);
     Said said;
     if (voter.answer) {
         said = tellOwnWord(evidence, *voter.answer, judgement.reason);
@@ -266,11 +270,15 @@ std::vector<detail::Judgement> detail::countInto(const Evidence& evidence, Asses
     judgements.reserve(evidence.voters.size());
     for (const Known& voter : evidence.voters) {
         const VoterState state = judgements.emplace_back(judge(evidence, voter)).state;
+        if (!evidence.isCounted(voter.id)) {
+            continue;
+        }
+        ++a.voters;
         a.ready += state == VoterState::Ready ? 1 : 0;
         a.down += state == VoterState::Down ? 1 : 0;
         a.unknown += state == VoterState::Unknown ? 1 : 0;
     }
-    a.voters = static_cast<int>(evidence.voters.size());
+    a.kinds = evidence.kinds;
     a.majority = majorityOf(a.voters);
     a.margin = a.ready - a.majority;
     a.proofMissing = evidence.proofMissing;
@@ -324,11 +332,23 @@ Assessment findFaults(const Reading& reading)
         a.verdicts.push_back(judgement.state == VoterState::Ready
                                  ? VoterVerdict{.node = voter.id,
                                                 .state = judgement.state,
-                                                .reason = judgement.reason}
+                                                .reason = judgement.reason,
+                                                .isCounted = evidence.isCounted(voter.id)}
                                  : detail::tell(evidence, voter, judgement).verdict);
     }
     a.disagreements = detail::findConflicts(evidence);
     return a;
+}
+
+bool fitsHandover(const Reading& reading)
+{
+    const auto fits = [](const RuleCount& count) {
+        return count.rule.kind == AvailabilityRule::Kind::ExactlyOne
+                   ? count.holders.size() < 2
+                   : count.rule.kind == AvailabilityRule::Kind::AtLeast || count.margin >= 0;
+    };
+    return ownerRule(reading.evidence.snapshot->identity.rules) != nullptr
+           && reading.numbers.unknown == 0 && std::ranges::all_of(reading.numbers.rules, fits);
 }
 
 VoterCount countVoters(const Reading& reading)

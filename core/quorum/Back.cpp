@@ -74,7 +74,8 @@ void readServices(const Evidence& evidence, const detail::Known& node, const QSt
 void readPeers(const Evidence& evidence, const Observation& answer, const QString& name,
                BackReading& reading)
 {
-    if (!evidence.isVoter(answer.node) || answer.self.learner || !answer.self.voter) {
+    if (kindOf(evidence.kinds, answer.node).isVoter
+        && (!evidence.isVoter(answer.node) || answer.self.learner || !answer.self.voter)) {
         reading.missing.append((answer.self.learner ? Text::tr("%1 is still a learner, not a voter")
                                                     : Text::tr("%1 is not a voter yet"))
                                    .arg(name));

@@ -162,6 +162,9 @@ void inventory(const Evidence& evidence, List& list)
     for (const Text& text : evidence.inventoryConflicts) {
         list.push_back({DisagreementKind::Membership, Severity::Error, text});
     }
+    for (const Text& text : doubleClaims(evidence)) {
+        list.push_back({DisagreementKind::Leader, Severity::Error, text});
+    }
     std::vector<NodeId> leading;
     for (const Observation* answer : evidence.fresh) {
         if (answer->self.leader) {
@@ -209,7 +212,7 @@ void versions(const Evidence& evidence, bool planned, List& list)
 
 void evenVoters(const Evidence& evidence, List& list)
 {
-    const int count = static_cast<int>(evidence.voters.size());
+    const int count = AvailabilityRule{}.counted(int(evidence.voters.size()), evidence.kinds);
     if (!evidence.membersKnown || count == 0 || count % 2 != 0
         || !countsVoters(evidence.snapshot->identity.rules)) {
         return;

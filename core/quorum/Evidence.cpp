@@ -279,6 +279,9 @@ Evidence gather(const ClusterSnapshot& snapshot, TimePoint now, const Policy& po
             evidence.fresh.push_back(&*record.last);
         }
     }
+    if (hasDefinition(evidence)) {
+        evidence.kinds = snapshot.kinds();
+    }
     chooseMembers(evidence);
     evidence.ofMembers.reserve(evidence.fresh.size());
     std::ranges::copy_if(

@@ -36,10 +36,16 @@ struct Evidence {
     bool othersMayServe = false;
     bool anyCalledDown = false;    ///< some fresh answer reports a member as down
     TextList inventoryConflicts{}; ///< see Rules.h
+    NodeKinds kinds{};
 
     [[nodiscard]] const Observation* freshOf(const NodeId& node) const;
     [[nodiscard]] Known known(const NodeId& node) const;
     [[nodiscard]] bool isVoter(const NodeId& node) const { return members.isVoter(node); }
+    /// `voters` has every host of a system with a definition, but not every kind is counted.
+    [[nodiscard]] bool isCounted(const NodeId& node) const
+    {
+        return kinds.empty() || isInTotal(snapshot->identity.rules, kindOf(kinds, node));
+    }
     [[nodiscard]] QString nameOf(const NodeId& node) const;
     [[nodiscard]] QStringList namesOf(const std::vector<NodeId>& nodes) const;
 };

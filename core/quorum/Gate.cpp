@@ -393,7 +393,7 @@ GateVerdict decideLeave(const Reading& reading, const GateRequest& request)
     const auto& [evidence, judgements, numbers] = reading;
     Case c{evidence, numbers, judgements, request};
     const auto leaving = std::ranges::find(evidence.voters, request.leaving, &Known::id);
-    if (leaving != evidence.voters.end()) {
+    if (leaving != evidence.voters.end() && evidence.isCounted(request.leaving)) {
         c.leaving = &judgements[static_cast<std::size_t>(leaving - evidence.voters.begin())];
     }
     c.name = evidence.nameOf(request.leaving);

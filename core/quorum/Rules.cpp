@@ -11,21 +11,70 @@ bool isOwnerRule(const RuleCount& count)
     return count.rule.kind == AvailabilityRule::Kind::ExactlyOne;
 }
 
-int holdersOf(const RuleCount& count) { return static_cast<int>(count.holders.size()); }
-
-int silentNodes(const Evidence& evidence)
+int holdersOf(const RuleCount& count)
 {
-    return static_cast<int>(std::ranges::count(evidence.voters, nullptr, &Known::answer));
+    return static_cast<int>(count.holders.size()) + count.unlistedReady;
+}
+
+int countedBy(const Evidence& evidence, const AvailabilityRule& rule)
+{
+    return rule.counted(static_cast<int>(evidence.voters.size()), evidence.kinds);
+}
+
+int silentNodes(const Evidence& evidence, const AvailabilityRule& rule)
+{
+    return static_cast<int>(std::ranges::count_if(evidence.voters, [&](const Known& node) {
+        return node.answer == nullptr && rule.counts(kindOf(evidence.kinds, node.id));
+    }));
+}
+
+/// Their number is remembered from stale answers, so that silence does not lower the majority.
+int unlistedVoters(const Evidence& evidence, const AvailabilityRule& rule)
+{
+    qint64 voters = 0;
+    for (const NodeRecord& record : evidence.snapshot->nodes) {
+        if (record.last && record.last->cluster.votersReady) {
+            voters = std::max(voters, record.last->cluster.voters.value_or(0));
+        }
+    }
+    return std::max(static_cast<int>(voters) - countedBy(evidence, rule), 0);
+}
+
+/// The lowest count of healthy voters that a node reports; nullopt if none does. A node that is not
+/// ready may be cut off, so its count is used only if no ready node has one.
+std::optional<int> vouchedVoters(const Evidence& evidence)
+{
+    std::optional<std::pair<bool, int>> least;
+    for (const Observation* answer : evidence.fresh) {
+        if (const auto& ready = answer->cluster.votersReady) {
+            const std::pair own(answer->self.state != NodeState::Ready, static_cast<int>(*ready));
+            least = std::min(least.value_or(own), own);
+        }
+    }
+    return least ? std::optional(least->second) : std::nullopt;
+}
+
+/// Whether the rule counts any host that may become the owner.
+bool countsSuccessor(const Evidence& evidence, const AvailabilityRule& rule)
+{
+    const AvailabilityRule* owner = ownerRule(evidence.snapshot->identity.rules);
+    return owner != nullptr && std::ranges::any_of(evidence.voters, [&](const Known& node) {
+               const NodeKind& kind = kindOf(evidence.kinds, node.id);
+               return owner->counts(kind) && rule.counts(kind);
+           });
 }
 
 RuleCount countRule(const Evidence& evidence, const std::vector<Judgement>& judgements,
-                    const AvailabilityRule& rule)
+                    const AvailabilityRule& rule, int unlisted)
 {
-    RuleCount count{.rule = rule, .needed = rule.needed(static_cast<int>(judgements.size()))};
+    RuleCount count{.rule = rule, .needed = rule.needed(countedBy(evidence, rule) + unlisted)};
     int standbys = 0;
     for (std::size_t index = 0; index < judgements.size(); ++index) {
         const Observation* answer = evidence.voters[index].answer;
-        if (answer == nullptr) {
+        // A host of any kind that claims to lead is an owner.
+        if (answer == nullptr
+            || !(rule.counts(kindOf(evidence.kinds, answer->node))
+                 || (isOwnerRule(count) && answer->self.leader))) {
             continue;
         }
         const bool isReady = judgements[index].state == VoterState::Ready;
@@ -36,6 +85,10 @@ RuleCount countRule(const Evidence& evidence, const std::vector<Judgement>& judg
         } else if (isReady) {
             ++standbys;
         }
+    }
+    if (unlisted > 0) {
+        count.unlistedReady =
+            std::clamp(vouchedVoters(evidence).value_or(0) - holdersOf(count), 0, unlisted);
     }
     count.margin = !isOwnerRule(count)     ? holdersOf(count) - count.needed
                    : holdersOf(count) == 1 ? standbys
@@ -67,13 +120,20 @@ void countRules(const Evidence& evidence, const std::vector<Judgement>& judgemen
 {
     const AvailabilityRules& rules = evidence.snapshot->identity.rules;
     if (!countsVoters(rules) && a.voters > 0) {
-        bool isLost = false;
-        for (const AvailabilityRule& rule : rules) {
-            const RuleCount& count = a.rules.emplace_back(countRule(evidence, judgements, rule));
-            isLost = isLost || holdersOf(count) + silentNodes(evidence) < count.needed
+        bool isLost = !doubleClaims(evidence).isEmpty();
+        const AvailabilityRule ofVoters = votersRule(rules);
+        a.unlistedVoters = unlistedVoters(evidence, ofVoters);
+        for (const AvailabilityRule& rule :
+             rulesInForce(rules, a.voters, a.kinds, a.unlistedVoters)) {
+            const int unlisted = rule == ofVoters ? a.unlistedVoters : 0;
+            const RuleCount& count =
+                a.rules.emplace_back(countRule(evidence, judgements, rule, unlisted));
+            const int unknown =
+                silentNodes(evidence, rule) + (vouchedVoters(evidence) ? 0 : unlisted);
+            isLost = isLost || holdersOf(count) + unknown < count.needed
                      || (isOwnerRule(count) && holdersOf(count) > 1);
         }
-        a.majority = nodesNeeded(rules, a.voters);
+        a.majority = nodesNeeded(rules, a.voters, a.kinds, a.unlistedVoters);
         a.margin = std::ranges::min(a.rules, {}, &RuleCount::margin).margin;
         a.state = isLost                                            ? ClusterState::Lost
                   : a.margin < 0                                    ? ClusterState::Unknown
@@ -98,6 +158,7 @@ TextList findInventoryConflicts(const Evidence& evidence)
     }
     const Observation* first = nullptr;
     QHash<QString, NodeId> members;
+    const AvailabilityRule ofVoters = votersRule(evidence.snapshot->identity.rules);
     for (const Observation* answer : evidence.fresh) {
         const QString name = evidence.nameOf(answer->node);
         const ClusterView& view = answer->cluster;
@@ -113,10 +174,33 @@ TextList findInventoryConflicts(const Evidence& evidence)
         } else if (!key.isEmpty()) {
             members.insert(key, answer->node);
         }
-        if (view.voters && *view.voters < std::ssize(view.members)) {
+        // Voters beyond the hosts are listed as members, unless the poll mistook a host's kind.
+        const int counted = ofVoters.counted(int(view.members.size()), evidence.kinds);
+        if (view.voters
+            && (*view.voters < counted
+                || (*view.voters > counted && !view.votersReady && view.kinds != evidence.kinds))) {
             add(Text::tr("%1 hosts are connected, but the reported number of voters is %2")
-                    .arg(view.members.size())
+                    .arg(counted)
                     .arg(*view.voters));
+        }
+    }
+    return texts;
+}
+
+TextList doubleClaims(const Evidence& evidence)
+{
+    std::map<QString, QStringList> owners;
+    for (const Observation* answer : evidence.fresh) {
+        for (const QString& owned : answer->self.owns) {
+            owners[owned].append(evidence.nameOf(answer->node));
+        }
+    }
+    TextList texts;
+    for (auto& [owned, names] : owners) {
+        names.removeDuplicates();
+        if (names.size() > 1) {
+            texts.append(
+                Text::tr("%1: claimed by %2 at the same time").arg(owned, Text::list(names)));
         }
     }
     return texts;
@@ -138,7 +222,7 @@ Text ruleText(const Evidence& evidence, const RuleCount& count)
 
 TextList brokenRules(const Evidence& evidence, const Assessment& a)
 {
-    TextList texts;
+    TextList texts = doubleClaims(evidence);
     for (const RuleCount& count : a.rules) {
         if (count.margin < 0) {
             texts.append(ruleText(evidence, count));
@@ -153,6 +237,7 @@ Sentence rulesSentence(const Evidence& evidence, const Assessment& a, const Text
     for (const RuleCount& count : a.rules) {
         counts.append(ruleText(evidence, count));
     }
+    counts += doubleClaims(evidence);
     const Text verdict = a.state == ClusterState::Lost ? Text::tr("An availability rule is broken")
                          : a.margin < 0
                              ? Text::tr("It is unknown whether the availability rules are met")
@@ -174,7 +259,10 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
     for (const RuleCount& count : a.rules) {
         const bool holds = std::ranges::find(count.holders, request.leaving) != count.holders.end();
         // The owner's successor gives up its present role, such as that of a replica.
-        const bool costs = holds || (isOwnerRule(count) ? isReady : owns);
+        const bool costs =
+            holds
+            || (isOwnerRule(count) ? isReady && count.rule.counts(kindOf(a.kinds, request.leaving))
+                                   : owns && countsSuccessor(evidence, count.rule));
         const int after = count.margin - (costs ? 1 : 0);
         const int reserve = std::max(evidence.policy.reserve, 0);
         margin = std::min(margin, after);
@@ -188,7 +276,7 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
             refusing.append(Text::tr("%1: too few standby nodes would remain for the reserve")
                                 .arg(roleText(count)));
         } else if (!isOwnerRule(count) && after < reserve && (costs || isReady)) {
-            (after + silentNodes(evidence) < reserve ? refusing : unclear)
+            (after + silentNodes(evidence, count.rule) < reserve ? refusing : unclear)
                 .append(Text::tr("%1: %2 would remain, %3 needed")
                             .arg(roleText(count), QString::number(after + count.needed),
                                  QString::number(count.needed + reserve)));

@@ -15,6 +15,9 @@ void countRules(const Evidence& evidence, const std::vector<Judgement>& judgemen
 /// Reasons to doubt that the hosts are the members of one cluster, each listed once.
 [[nodiscard]] TextList findInventoryConflicts(const Evidence& evidence);
 
+/// One text for each thing that several nodes own (NodeSelf::owns).
+[[nodiscard]] TextList doubleClaims(const Evidence& evidence);
+
 /// "primary: host-1", "replica in sync: 2 ready, 1 needed".
 [[nodiscard]] Text ruleText(const Evidence& evidence, const RuleCount& count);
 [[nodiscard]] TextList brokenRules(const Evidence& evidence, const Assessment& a);

@@ -98,6 +98,12 @@ Sentence cutOff(const Evidence& evidence)
     const bool allFail = std::ranges::all_of(nodes, [](const NodeRecord& r) {
         return r.error.has_value() || (!r.last && !r.attemptedAt && r.address.isEmpty());
     });
+    if (const auto unasked = std::ranges::find_if(nodes, &NodeRecord::cannotBeAsked);
+        allFail && unasked != nodes.end()) {
+        return withUnknown(
+            Text::tr(silenceOf(unasked->error).ofAll),
+            Text::layout("%1: %2").arg(evidence.nameOf(unasked->id), unasked->error->message));
+    }
     std::optional<TimePoint> since; // when the last node fell silent
     std::optional<TimePoint> heard; // the newest answer from a reachable node
     for (const NodeRecord& record : nodes) {
@@ -168,7 +174,7 @@ TextList ofSeveral(const Evidence& evidence, const Assessment& a, const Text& ou
 Sentence makeSentence(const Evidence& evidence, const Assessment& a,
                       const std::vector<Judged>& judged, const std::vector<NodeId>& planned)
 {
-    if (evidence.fresh.empty() || a.voters == 0) {
+    if (evidence.fresh.empty() || evidence.voters.empty()) {
         return cutOff(evidence);
     }
     const Text out = whoIsOut(judged, planned);
@@ -185,7 +191,7 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
                              : Text::tr("The provider's control plane is not ready"),
                 Text::tr("Its voters are not visible to Quorate.")};
     }
-    if (a.voters == 1) {
+    if (evidence.voters.size() == 1) {
         return ofOne(a, out);
     }
     return {votersReady(a.ready, a.voters, a.proofMissing.isEmpty()),

@@ -76,6 +76,11 @@ Silence silenceOf(const std::optional<Error>& error)
                 QT_TRANSLATE_NOOP("Text",
                                   "No node sends a response that the system definition can parse")};
     }
+    if (error && error->code == kCannotAsk) {
+        return {{QT_TRANSLATE_NOOP("Text", "%1 is in an unknown state"),
+                 QT_TRANSLATE_NOOP("Text", "%1 are in an unknown state")},
+                QT_TRANSLATE_NOOP("Text", "Quorate cannot query any node")};
+    }
     if (error && error->kind == ErrorKind::Tls) {
         return {{QT_TRANSLATE_NOOP("Text", "%1 presents an untrusted certificate"),
                  QT_TRANSLATE_NOOP("Text", "%1 present untrusted certificates")},

@@ -121,13 +121,16 @@ std::vector<NodeLine> nodeLines(const procedure::Plan& plan, const History& hist
     for (const auto& [id, version] : plan.sourceVersions) {
         NodeLine line;
         line.id = id;
+        line.kind = kindOf(plan.kinds, id);
         line.before = version;
         line.isUpgraded = std::ranges::find(plan.order, id) != plan.order.end();
         const NodeRecord* record = history.seen ? history.seen->node(id) : nullptr;
         // A node whose service is down has no running version.
         if (record != nullptr && record->last
-            && (plan.cluster.rules.empty() || !record->last->self.version.isNull())) {
-            line.after = record->last->self.version;
+            && (plan.cluster.rules.empty() || !line.kind.isUpgraded
+                || !record->last->self.version.isNull())) {
+            line.after =
+                line.kind.isUpgraded ? std::optional(record->last->self.version) : std::nullopt;
             line.seenAt = record->last->observedAt;
         }
         out.push_back(line);
@@ -165,8 +168,14 @@ QString nodesTable(const std::vector<NodeLine>& nodes)
 {
     QString rows;
     for (const NodeLine& node : nodes) {
-        rows += row({node.id.value, node.before.toString(),
-                     node.after ? node.after->toString() : QStringLiteral("Not observed"),
+        const auto shown = [&node](const QString& version) {
+            return node.kind.isUpgraded ? version : QStringLiteral("-");
+        };
+        rows += row({node.kind == NodeKind{}
+                         ? node.id.value
+                         : QStringLiteral("%1 (%2)").arg(node.id.value, node.kind.id),
+                     shown(node.before.toString()),
+                     shown(node.after ? node.after->toString() : QStringLiteral("Not observed")),
                      timeText(node.seenAt),
                      node.isUpgraded ? QString() : QStringLiteral("Not part of this run")});
     }

@@ -59,12 +59,16 @@ QJsonValue packageJson(const std::optional<procedure::PlanPackage>& package)
 
 QJsonObject nodeJson(const NodeLine& node)
 {
-    return {
+    QJsonObject out{
         {QStringLiteral("id"), node.id.value},
         {QStringLiteral("before"), node.before.toString()},
         {QStringLiteral("after"), node.after ? QJsonValue(node.after->toString()) : QJsonValue()},
         {QStringLiteral("seenAt"), timeJson(node.seenAt)},
         {QStringLiteral("inPlan"), node.isUpgraded}};
+    if (node.kind != NodeKind{}) {
+        out[QStringLiteral("kind")] = node.kind.id;
+    }
+    return out;
 }
 
 QJsonObject stepJson(const run::StepView& step, const QString& word)

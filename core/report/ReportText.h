@@ -12,6 +12,7 @@ struct NodeLine {
     std::optional<Version> after; ///< nullopt: it was not seen
     std::optional<TimePoint> seenAt;
     bool isUpgraded = false; ///< listed in the plan's order; other nodes were already on the target
+    NodeKind kind{};
 };
 std::vector<NodeLine> nodeLines(const procedure::Plan& plan, const History& history);
 

@@ -146,8 +146,9 @@ Text shortfallText(const RunView& view, std::span<const VotersPoint> points)
     Millis total{0};
     for (std::size_t at = 1; at < points.size(); ++at) {
         const VotersPoint& before = points[at - 1];
-        total +=
-            before.known && before.ready < view.majority ? points[at].at - before.at : Millis(0);
+        total += before.known && !before.isHandover && before.ready < view.majority
+                     ? points[at].at - before.at
+                     : Millis(0);
     }
     return total < Seconds(1) ? Text()
                               : Text::tr("In total, too few were ready for at least %1.")
@@ -169,6 +170,9 @@ Text quorumNoticeOf(const RunView& view)
     auto point = std::ranges::find_if(view.votersSeen.begin(), end, &VotersPoint::known);
     Text gap;
     for (; point != end; ++point) {
+        if (point->isHandover) {
+            continue;
+        }
         const auto next = std::next(point);
         const auto since = [point] { return toIso(point->at).left(19).replace(u'T', u' '); };
         if (point->known && point->ready < view.majority) {

@@ -172,6 +172,8 @@ QJsonObject fromSelf(const NodeSelf& self)
     out.put("secondHand", whenTrue(self.secondHand));
     out.unlessEmpty("roles", self.roles);
     out.unlessEmpty("memberKey", self.memberKey);
+    out.unlessEmpty("kind", self.kind);
+    out.unlessEmpty("owns", self.owns);
     QVariantMap facts;
     for (const auto& [name, value] : self.facts) {
         facts[name] = value;
@@ -229,6 +231,8 @@ NodeSelf selfFrom(JsonReader in, JsonReader& parent)
     self.secondHand = in.booleanOr("secondHand", false);
     self.roles = in.strings("roles");
     self.memberKey = in.stringOr("memberKey", {});
+    self.kind = in.stringOr("kind", {});
+    self.owns = in.strings("owns");
     const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
     for (const QString& name : facts.keys()) {
         self.facts[name] = facts.value(name).toString();
@@ -295,6 +299,11 @@ ClusterView viewFrom(JsonReader in, JsonReader& parent)
     view.proofMissing = textIn(in, "proofMissing");
     view.clusterKey = in.stringOr("clusterKey", {});
     view.voters = in.optionalInteger("voters");
+    view.votersReady = in.optionalInteger("votersReady");
+    const QJsonObject kinds = in.optionalObject("kinds").value_or(QJsonObject());
+    for (const QString& node : kinds.keys()) {
+        view.kinds[NodeId{node}] = NodeKind::parse(kinds.value(node).toString());
+    }
     for (JsonReader& member : in.objects("members")) {
         view.members.push_back(peerFrom(member));
         in.absorb(member);
@@ -327,6 +336,12 @@ QJsonObject toJson(const Observation& observation)
              cluster.proofMissing.isEmpty() ? std::nullopt : std::optional(cluster.proofMissing));
     view.unlessEmpty("clusterKey", cluster.clusterKey);
     view.put("voters", cluster.voters);
+    view.put("votersReady", cluster.votersReady);
+    QVariantMap kinds;
+    for (const auto& [node, kind] : cluster.kinds) {
+        kinds[node.value] = kind.toString();
+    }
+    view.unlessEmpty("kinds", kinds);
     view.list("members", cluster.members, fromPeer);
     Writer out;
     out.put("node", observation.node.value);

@@ -88,6 +88,15 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     }
     if (const act::Command* command = commandIn(step.act)) {
         view.command = command->run.isEmpty() ? command->check.text : command->run.text;
+        if (!command->host.isEmpty()) {
+            const auto named =
+                std::ranges::find_if(command->variables, [command](const auto& each) {
+                    return mentionsVariable(command->host, each.first);
+                });
+            view.command.prepend(
+                QStringLiteral("# ssh %1\n")
+                    .arg(named == command->variables.end() ? command->host : named->second));
+        }
     }
     if (static_cast<std::size_t>(index) >= state.steps.size()) {
         return view;
@@ -149,9 +158,9 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
     std::optional<NodeId> out = state.nodeOut;
     const auto point = [&] {
         view.votersForecast.push_back(
-            down.empty() ? procedure::ForecastPoint{at, plan.voters - (out ? 1 : 0), out}
-                         : procedure::ForecastPoint{at, std::max(plan.voters - int(down.size()), 0),
-                                                    std::nullopt});
+            down.empty()
+                ? procedure::ForecastPoint{at, out ? plan.readyWithout({*out}) : plan.voters, out}
+                : procedure::ForecastPoint{at, plan.readyWithout(down), std::nullopt});
     };
     point();
     for (int index = std::max(state.current, 0); index < static_cast<int>(plan.steps.size());
@@ -401,7 +410,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.isNodeOverdue = state.isNodeOverdue;
     view.obligations = state.obligations;
     view.votersSeen = state.votersSeen;
-    view.majority = nodesNeeded(plan.cluster.rules, plan.voters);
+    view.majority = plan.majority();
     view.acceptedWarnings = state.acceptedWarnings;
     view.stepNumber = isEnded(state.phase) && state.phase == RunPhase::Succeeded
                           ? static_cast<int>(plan.steps.size())

@@ -77,7 +77,8 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         answer.node = node.id;
         answer.cluster = seen;
         self.name = node.id.value;
-        self.voter = true;
+        self.voter = kindOf(m_cluster.plan().kinds, node.id).isVoter;
+        answer.cluster.kinds = m_cluster.plan().kinds;
         self.diskTotalBytes = kDiskTotal;
         self.stagedPackages = m_cluster.staged();
         self.facts = factsFor(m_cluster.plan());
@@ -120,6 +121,11 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.state = node.serves() ? NodeState::Ready : NodeState::NotReady;
         self.version = node.state == NodeState::NotReady ? Version{} : node.version;
         self.roles = ModelRules(m_cluster).rolesOf(node);
+        if (m_cluster.plan().unlistedVoters > 0) {
+            const AvailabilityRule rule = votersRule(m_cluster.plan().cluster.rules);
+            answer.cluster.voters = ModelRules(m_cluster).sizeOf(rule);
+            answer.cluster.votersReady = ModelRules(m_cluster).holdersOf(rule);
+        }
         self.updatesAvailable = true;
         self.verification.clear();
         return;

@@ -63,6 +63,7 @@ ModelCluster::ModelCluster(const procedure::Plan& plan, TimePoint start, quint64
     m_majority = static_cast<int>(m_nodes.size()) / 2 + 1;
     if (!plan.order.empty()) {
         m_leader = plan.order.back();
+        electLeader(); // in case its kind cannot lead
     }
     m_marginLowest = ModelRules(*this).margin();
 }

@@ -20,16 +20,57 @@ bool hasOwner(const procedure::Plan& plan)
 
 } // namespace
 
+bool ModelRules::isAbout(const ModelNode& node, const AvailabilityRule& rule) const
+{
+    const NodeKind& kind = kindOf(m_plan.kinds, node.id);
+    return rule.kinds.isEmpty() ? kind.isVoter : rule.kinds.contains(kind.id);
+}
+
+bool ModelRules::mayOwn(const ModelNode& node) const
+{
+    const AvailabilityRule* owner = ownerRule(m_plan.cluster.rules);
+    const NodeKind& kind = kindOf(m_plan.kinds, node.id);
+    return kind.isUpgraded && (owner != nullptr ? isAbout(node, *owner) : kind.isVoter);
+}
+
+bool ModelRules::isAlone() const
+{
+    return m_nodes.size() < 2 || (m_plan.voters == 1 && !m_plan.kinds.empty());
+}
+
+/// Voters that are not listed never fail in the model.
+int ModelRules::unlistedFor(const AvailabilityRule& rule) const
+{
+    return m_plan.unlistedVoters > 0 && rule == votersRule(m_plan.cluster.rules)
+               ? m_plan.unlistedVoters
+               : 0;
+}
+
+int ModelRules::sizeOf(const AvailabilityRule& rule) const
+{
+    return unlistedFor(rule) + int(std::ranges::count_if(m_nodes, [&](const ModelNode& node) {
+               return isAbout(node, rule);
+           }));
+}
+
+int ModelRules::holdersOf(const AvailabilityRule& rule) const
+{
+    return unlistedFor(rule) + int(std::ranges::count_if(m_nodes, [&](const ModelNode& node) {
+               return counts(node, rule);
+           }));
+}
+
 bool ModelRules::canLead(const ModelNode& node) const
 {
-    return m_cluster.hasDefinition() ? node.serves()
+    return m_cluster.hasDefinition() ? node.serves() && mayOwn(node)
                                      : node.answersPeers() && node.state == NodeState::Ready;
 }
 
 const ModelNode* ModelRules::standbyFor(const ModelNode& leaving) const
 {
-    const auto found = std::ranges::find_if(
-        m_nodes, [&](const ModelNode& other) { return &other != &leaving && other.serves(); });
+    const auto found = std::ranges::find_if(m_nodes, [&](const ModelNode& other) {
+        return &other != &leaving && other.serves() && mayOwn(other);
+    });
     return found == m_nodes.end() ? nullptr : &*found;
 }
 
@@ -37,12 +78,17 @@ const ModelNode* ModelRules::standbyFor(const ModelNode& leaving) const
 /// replicas, and a majority counts a separate service on every host.
 bool ModelRules::counts(const ModelNode& node, const AvailabilityRule& rule) const
 {
+    if (rule.kind == RuleKind::ExactlyOne ? !mayOwn(node) : !isAbout(node, rule)) {
+        return false;
+    }
     if (rule.kind == RuleKind::ExactlyOne || rule.role.isEmpty()) {
         return node.serves();
     }
     if (hasOwner(m_plan)) {
-        return rule.kind == RuleKind::Majority ? node.answersPeers()
-                                               : node.serves() && m_leader != node.id;
+        return rule.kind == RuleKind::Majority
+                   ? node.answersPeers()
+                   : node.serves() && m_leader != node.id
+                         && (!rule.kinds.isEmpty() || kindOf(m_plan.kinds, node.id).isUpgraded);
     }
     const auto planned = m_plan.roles.find(node.id);
     return node.serves() && planned != m_plan.roles.end() && planned->second.contains(rule.role);
@@ -62,10 +108,11 @@ QStringList ModelRules::rolesOf(const ModelNode& node) const
 /// How many of the nodes that count for the rule may fail.
 int ModelRules::spare(const AvailabilityRule& rule) const
 {
-    const auto counted =
-        std::ranges::count_if(m_nodes, [&](const ModelNode& node) { return counts(node, rule); });
-    return static_cast<int>(counted)
-           - (rule.kind == RuleKind::Majority ? m_cluster.majority() : rule.count);
+    const int size = sizeOf(rule);
+    if (size < rule.hostsMin || (size == 0 && !rule.kinds.isEmpty())) {
+        return static_cast<int>(m_nodes.size()); // the rule is void
+    }
+    return holdersOf(rule) - (rule.kind == RuleKind::Majority ? size / 2 + 1 : rule.count);
 }
 
 int ModelRules::margin() const
@@ -81,7 +128,7 @@ int ModelRules::margin() const
 void ModelRules::checkLeaving(const ModelNode& leaving, std::vector<QString>& violations) const
 {
     static const AvailabilityRules majorityOnly(1);
-    if (m_nodes.size() < 2) {
+    if (isAlone()) {
         return; // the plan announces the outage
     }
     const bool owns = hasOwner(m_plan) && m_leader == leaving.id;
@@ -91,8 +138,8 @@ void ModelRules::checkLeaving(const ModelNode& leaving, std::vector<QString>& vi
     for (const AvailabilityRule& rule :
          m_cluster.hasDefinition() ? m_plan.cluster.rules : majorityOnly) {
         // When the owner leaves, one of its replicas is promoted.
-        if (rule.kind != RuleKind::ExactlyOne && (owns || counts(leaving, rule))
-            && spare(rule) < 1) {
+        if (rule.kind != RuleKind::ExactlyOne
+            && ((owns && isAbout(leaving, rule)) || counts(leaving, rule)) && spare(rule) < 1) {
             violations.push_back(rule.kind == RuleKind::Majority ? QStringLiteral("below-majority")
                                                                  : QStringLiteral("below-minimum"));
         }
@@ -101,7 +148,7 @@ void ModelRules::checkLeaving(const ModelNode& leaving, std::vector<QString>& vi
 
 void ModelRules::checkHandover(const ModelOperation& job, std::vector<QString>& violations) const
 {
-    if (job.step == nullptr || m_leader != job.own->id || m_nodes.size() < 2) {
+    if (job.step == nullptr || m_leader != job.own->id || isAlone()) {
         return;
     }
     bool isDue = false;

@@ -16,6 +16,9 @@ public:
     [[nodiscard]] bool canLead(const ModelNode& node) const;
     [[nodiscard]] const ModelNode* standbyFor(const ModelNode& leaving) const;
     [[nodiscard]] QStringList rolesOf(const ModelNode& node) const;
+    /// How many nodes the rule is about, and how many of those count for it now.
+    [[nodiscard]] int sizeOf(const AvailabilityRule& rule) const;
+    [[nodiscard]] int holdersOf(const AvailabilityRule& rule) const;
     /// How many nodes may fail before the tightest rule is broken.
     [[nodiscard]] int margin() const;
 
@@ -26,6 +29,10 @@ public:
     [[nodiscard]] std::vector<QString> checkSuccess() const;
 
 private:
+    [[nodiscard]] bool isAbout(const ModelNode& node, const AvailabilityRule& rule) const;
+    [[nodiscard]] int unlistedFor(const AvailabilityRule& rule) const;
+    [[nodiscard]] bool mayOwn(const ModelNode& node) const;
+    [[nodiscard]] bool isAlone() const;
     [[nodiscard]] bool counts(const ModelNode& node, const AvailabilityRule& rule) const;
     [[nodiscard]] int spare(const AvailabilityRule& rule) const;
 

@@ -49,8 +49,8 @@ void ModelSteps::judgeLeaving(const ModelNode& leaving, const procedure::PlanSte
     }
     const auto isStillToLeave = [&](const procedure::PlanStep& planned) {
         return planned.node && planned.node != leaving.id && planned.span == Span::None
-               && planned.act && takesVoterAway(*planned.act)
-               && !m_cluster.node(*planned.node)->hasLeft;
+               && (step == nullptr || planned.group == step->group) && planned.act
+               && takesVoterAway(*planned.act) && !m_cluster.node(*planned.node)->hasLeft;
     };
     if (!leaving.hasLeft && std::ranges::any_of(m_cluster.m_plan->steps, isStillToLeave)) {
         m_cluster.m_violations.push_back(QStringLiteral("leader-early"));

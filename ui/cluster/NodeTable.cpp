@@ -45,6 +45,9 @@ QString rolesText(const NodeRecord& record, bool isLeader, const AvailabilityRul
 {
     const NodeSelf& self = record.last->self;
     QStringList roles;
+    if (!self.kind.isEmpty()) {
+        roles.append(self.kind);
+    }
     if (countsVoters(rules)) {
         roles.append(self.learner ? QObject::tr("learner")
                      : self.voter ? QObject::tr("voter")

@@ -96,8 +96,14 @@ std::vector<KeyValueItem> factsOf(const service::ClusterStatus& status, const No
     const NodeSelf& self = record.last->self;
     items.push_back({NodesPane::tr("Last response"),
                      NodesPane::tr("%1 ago").arg(durationText(now - record.last->observedAt))});
-    items.push_back({NodesPane::tr("Version"),
-                     self.version.isNull() ? NodesPane::tr("unknown") : self.version.toString()});
+    if (!self.kind.isEmpty()) {
+        items.push_back({NodesPane::tr("Kind"), self.kind});
+    }
+    if (kindOf(status.assessment.kinds, record.id).isUpgraded) {
+        items.push_back({NodesPane::tr("Version"), self.version.isNull()
+                                                       ? NodesPane::tr("unknown")
+                                                       : self.version.toString()});
+    }
     if (!self.roles.isEmpty() && record.isReachable()) {
         items.push_back({NodesPane::tr("Roles"), self.roles.join(QStringLiteral(", "))});
     }

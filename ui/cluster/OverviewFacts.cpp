@@ -44,6 +44,13 @@ void addConnection(std::vector<AttentionItem>& items, const service::ClusterStat
                  QObject::tr("Reconnect…")));
         return;
     }
+    if (std::ranges::any_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
+        items.push_back(
+            item("edit-connection", {Glyph::Ring, Tone::Unknown, {}},
+                 QObject::tr("Quorate needs a setting, tool or permission to query the service."),
+                 QObject::tr("Edit connection…")));
+        return;
+    }
     switch (status.connection) {
     case ConnectionState::NeedsPassword:
         items.push_back(item("sign-in", bad,
@@ -124,7 +131,7 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
     int reachable = 0;
     Version running;
     for (const NodeRecord& record : status.snapshot->nodes) {
-        if (!record.isReachable()) {
+        if (!record.isReachable() || !kindOf(status.assessment.kinds, record.id).isUpgraded) {
             continue;
         }
         ++reachable;
@@ -166,7 +173,8 @@ QString ruleText(const quorum::RuleCount& count)
     const QString role = roleText(count);
     if (count.rule.kind != AvailabilityRule::Kind::ExactlyOne) {
         return QObject::tr("%1: %2 (%3 needed)")
-            .arg(role, QString::number(count.holders.size()), QString::number(count.needed));
+            .arg(role, QString::number(std::ssize(count.holders) + count.unlistedReady),
+                 QString::number(count.needed));
     }
     QStringList names;
     std::ranges::transform(count.holders, std::back_inserter(names), &NodeId::value);
@@ -202,8 +210,10 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
         const StateMark mark = markOf(record, status.assessment.verdictOf(record.id), standing);
         const bool learner = record.last && record.last->self.learner;
         isMember.push_back(standing == quorum::Standing::Member);
-        data.nodes.push_back({record.id.value, record.name, mark.word, mark.tone, mark.glyph,
-                              status.assessment.leader == record.id, isMember.back() && !learner});
+        data.nodes.push_back(
+            {record.id.value, record.name, mark.word, mark.tone, mark.glyph,
+             status.assessment.leader == record.id,
+             isMember.back() && !learner && kindOf(status.assessment.kinds, record.id).isVoter});
     }
     if (const AvailabilityRule* owner = ownerRule(status.identity.rules)) {
         data.leaderRole = owner->role;
@@ -231,7 +241,8 @@ QString ringCaption(const service::ClusterStatus& status)
     if (!assessment.rules.empty()) {
         QStringList lines;
         for (const quorum::RuleCount& count : assessment.rules) {
-            const bool isUnknown = count.holders.empty() && assessment.unknown > 0;
+            const bool isUnknown =
+                count.holders.empty() && count.unlistedReady == 0 && assessment.unknown > 0;
             lines.append(isUnknown ? QObject::tr("%1: unknown").arg(roleText(count))
                                    : ruleText(count));
         }

@@ -58,6 +58,9 @@ StateMark markOf(quorum::ClusterState state)
 StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
 {
     using quorum::VoterReason;
+    if (record.cannotBeAsked()) {
+        return ownState(NodeState::Unrecognised, {});
+    }
     if (verdict == nullptr) {
         return record.isReachable()
                    ? ownState(record.last->self.state, record.last->self.stateText)
@@ -152,7 +155,8 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
                                                : QObject::tr("rule broken");
     case quorum::ClusterState::Unknown: break;
     }
-    if (status.nodesReachable > 0) {
+    if (status.nodesReachable > 0
+        || std::ranges::any_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
         return QObject::tr("unknown");
     }
     const auto newest = status.snapshot->newestAnswer();

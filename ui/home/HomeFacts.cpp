@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomeFacts.h"
 
+#include "core/service/alert/IncidentStates.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -50,7 +51,11 @@ StateMark standing(const service::ClusterStatus& status)
     case service::ConnectionState::NeedsTrust:
         mark.word = QObject::tr("Certificate not trusted");
         break;
-    case service::ConnectionState::Disconnected: mark.word = QObject::tr("Unreachable"); break;
+    case service::ConnectionState::Disconnected:
+        if (std::ranges::none_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
+            mark.word = QObject::tr("Unreachable");
+        }
+        break;
     case service::ConnectionState::Connected:
     case service::ConnectionState::Partly: break;
     }
@@ -167,10 +172,10 @@ Tone toneOf(const service::Outage& outage)
 {
     const bool isLost =
         outage.state == QLatin1String("lost") || outage.state == QLatin1String("rule broken");
-    return !outage.plannedBy.isEmpty()                     ? Tone::Accent
-           : outage.isOfCluster() && isLost                ? Tone::Bad
-           : outage.state == QLatin1String("out of reach") ? Tone::Unknown
-                                                           : Tone::Warn;
+    return !outage.plannedBy.isEmpty()                  ? Tone::Accent
+           : outage.isOfCluster() && isLost             ? Tone::Bad
+           : service::states::isUncertain(outage.state) ? Tone::Unknown
+                                                        : Tone::Warn;
 }
 
 /// Only monitored periods are known to have been healthy.

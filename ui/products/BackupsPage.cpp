@@ -170,7 +170,7 @@ void BackupsPage::take()
 {
     const auto status = cluster()->status();
     for (const NodeRecord& node : status->snapshot->nodes) {
-        if (node.isReachable()) { // all hold the same data; one is enough
+        if (node.isReachable() && service::holdsAllData(*status, node.id)) { // one is enough
             carryOut(service::takeBackups(*status, {node.id}, folderOf(*cluster(), m_context.home)),
                      tr("Create backup"));
             return;

@@ -158,7 +158,7 @@ LaneChartData lanesOf(const procedure::Plan& plan, const std::optional<NodeId>& 
     for (const auto& point : procedure::forecast(plan)) {
         data.voters.forecast.push_back({start + point.at, point.ready});
     }
-    data.voters.majority = nodesNeeded(plan.cluster.rules, plan.voters);
+    data.voters.majority = plan.majority();
     data.voters.countsVoters = countsVoters(plan.cluster.rules);
     data.voters.voters = plan.voters;
     data.voters.start = data.start;

@@ -231,6 +231,10 @@ void StartPage::refresh()
                                                        : tr("Click Maintain nodes… to plan one."));
     std::vector<KeyValueItem> items;
     for (const NodeRecord& record : status->snapshot->nodes) {
+        if (const NodeKind& kind = kindOf(status->assessment.kinds, record.id); !kind.isUpgraded) {
+            items.push_back({record.name, tr("Needs no package (%1)").arg(kind.id)});
+            continue;
+        }
         if (!record.last) {
             items.push_back({record.name, tr("Unknown"), TextStyle::Body, Tone::Unknown});
             continue;

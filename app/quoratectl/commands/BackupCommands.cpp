@@ -80,7 +80,9 @@ void takeBackup(Session& session)
         const QString wanted = session.arguments().positional(0);
         std::vector<NodeId> nodes;
         for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
-            const bool isMeant = wanted.isEmpty() || node.name == wanted || node.id.value == wanted;
+            const bool isMeant = wanted.isEmpty()
+                                     ? service::holdsAllData(*cluster.status(), node.id)
+                                     : node.name == wanted || node.id.value == wanted;
             if (isMeant && node.isReachable()) {
                 nodes.push_back(node.id);
             }

@@ -57,20 +57,26 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
     } else if (!record.attemptedAt) {
         state = Text::tr("Not polled yet");
     }
-    Text role = verdict ? Text::tr("voter") : Text::layout("-");
-    if (assessment.leader == record.id) {
-        role = Text::tr("leader");
-    }
+    TextList roles;
     if (!assessment.rules.empty()) {
         const AvailabilityRule* owner = ownerRule(status.identity.rules);
-        TextList roles = record.isReachable() ? verbatim(record.last->self.roles) : TextList();
+        roles = record.isReachable() ? verbatim(record.last->self.roles) : TextList();
         if (record.isReachable() && record.last->self.leader) {
             const Text leading = owner != nullptr ? Text(owner->role) : Text::tr("leader");
             roles.removeAll(leading);
             roles.prepend(leading);
         }
-        role = roles.isEmpty() ? Text::layout("-") : Text::join(roles, ", ");
+    } else if (assessment.leader == record.id) {
+        roles.append(Text::tr("leader"));
+    } else if (verdict != nullptr && verdict->isCounted) {
+        roles.append(Text::tr("voter"));
     }
+    if (assessment.kinds.contains(record.id)) {
+        const Text kind(assessment.kinds.at(record.id).id);
+        roles.removeAll(kind);
+        roles.prepend(kind);
+    }
+    Text role = roles.isEmpty() ? Text::layout("-") : Text::join(roles, ", ");
     Text note = noteOf(record, verdict);
     const quorum::Standing standing = quorum::standingOf(*status.snapshot, assessment, record);
     if (standing == quorum::Standing::NotMember) {
@@ -144,7 +150,7 @@ void printStatus(Session& session, const service::ClusterStatus& status)
         printNote(one.text);
     }
     for (const auto& error : {status.connectionError, status.etcdError}) {
-        if (error) {
+        if (error && error->code != kCannotAsk) { // that is among the reasons
             printNote(describe(*error));
         }
     }

@@ -13,6 +13,10 @@ struct CheckInput {
     const quorum::Assessment& assessment;
 
     [[nodiscard]] bool isDone(const NodeId& node) const;
+    [[nodiscard]] bool isUpgraded(const NodeId& node) const
+    {
+        return kindOf(assessment.kinds, node).isUpgraded;
+    }
     /// An integer parameter of the spec; 0 if absent.
     [[nodiscard]] qint64 number(const char* key) const;
     [[nodiscard]] QString nameOf(const NodeId& node) const;

@@ -85,10 +85,18 @@ Findings checkMargin(const CheckInput& in)
             "The cluster has only one node and is unavailable while that node is offline"))};
     }
     if (!a.rules.empty()) {
-        if (a.margin > in.context.policy.reserve) {
+        // Most procedures leave a host such as a witness alone, so it counts only in its own turn.
+        const auto mayLeave = [&](const NodeId& node) {
+            return node == in.context.nextNode || kindOf(a.kinds, node).isUpgraded;
+        };
+        const auto marginAfter = [&](const quorum::RuleCount& count) {
+            return count.margin
+                   - (count.margin < 0 || std::ranges::any_of(count.holders, mayLeave) ? 1 : 0);
+        };
+        const auto tightest = std::ranges::min(a.rules, {}, marginAfter);
+        if (marginAfter(tightest) >= in.context.policy.reserve) {
             return {passed(Text::tr("The availability rules are still met with one node offline"))};
         }
-        const auto tightest = std::ranges::min(a.rules, {}, &quorum::RuleCount::margin);
         const Text text = Text::tr("Taking a node offline would leave too few for the rule \"%1\"")
                               .arg(tightest.rule.toString());
         return {a.unknown > 0 ? unknown(text) : failed(text)};
@@ -155,7 +163,18 @@ Findings checkForeignWork(const CheckInput& in)
 
 Findings checkOddVoters(const CheckInput& in)
 {
-    const int voters = in.assessment.voters;
+    const quorum::Assessment& a = in.assessment;
+    int voters = a.voters;
+    const auto namesKinds = [](const AvailabilityRule& rule) { return !rule.kinds.isEmpty(); };
+    if (!a.rules.empty()
+        && (!a.kinds.empty() || a.unlistedVoters > 0
+            || std::ranges::any_of(in.snapshot.identity.rules, namesKinds))) {
+        const AvailabilityRule rule = votersRule(in.snapshot.identity.rules);
+        if (std::ranges::count(a.rules, rule, &quorum::RuleCount::rule) == 0) {
+            return {passed(Text::tr("No availability rule depends on a majority"))};
+        }
+        voters = rule.counted(a.voters, a.kinds) + a.unlistedVoters;
+    }
     if (voters == 0) {
         return {unknown(Text::tr("No voters are known"))};
     }

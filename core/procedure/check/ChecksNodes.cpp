@@ -19,8 +19,10 @@ Findings eachNode(const CheckInput& in, const Text& good, Judge judge)
             continue;
         }
         if (!node.last) {
-            out.push_back(
-                unknown(Text::tr("%1 has not responded yet").arg(in.nameOf(node.id)), node.id));
+            out.push_back(unknown((node.cannotBeAsked() ? Text::tr("%1 is in an unknown state")
+                                                        : Text::tr("%1 has not responded yet"))
+                                      .arg(in.nameOf(node.id)),
+                                  node.id));
         } else if (std::optional<Finding> finding = judge(node, node.last->self)) {
             finding->node = node.id;
             out.push_back(std::move(*finding));
@@ -131,6 +133,9 @@ Findings checkVersions(const CheckInput& in)
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             const QString name = in.nameOf(node.id);
             const QString runs = self.version.toString();
+            if (!in.isUpgraded(node.id)) {
+                return std::nullopt;
+            }
             if (self.version.isNull()) {
                 return unknown(Text::tr("%1 does not report its version").arg(name));
             }
@@ -160,7 +165,7 @@ Findings checkStaged(const CheckInput& in)
         return {unknown(Text::tr("No package is selected"))};
     }
     const auto isNeeded = [&in](const NodeRecord& node) {
-        return node.last && !in.isWorker(node) && !in.isDone(node.id)
+        return node.last && !in.isWorker(node) && !in.isDone(node.id) && in.isUpgraded(node.id)
                && node.last->self.version != in.context.targetVersion;
     };
     const bool isAnyNeeded = std::ranges::any_of(in.snapshot.nodes, isNeeded);
@@ -185,7 +190,7 @@ Findings checkDisk(const CheckInput& in)
     return eachNode(
         in, Text::tr("Every node has at least %1 free").arg(toBytesText(base)),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
-            if (in.isDone(node.id)) {
+            if (in.isDone(node.id) || (in.context.package && !in.isUpgraded(node.id))) {
                 return std::nullopt;
             }
             if (!self.diskFreeBytes) {

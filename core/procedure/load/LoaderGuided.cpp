@@ -112,7 +112,7 @@ void GuidedReader::readGuide(yaml::MapReader& in, StepTemplate& step) const
     guide = {optionalText(in, "link"), in.proseOrEmpty(word("look-for")),
              optionalFlag(in, "installs"), in.flagOr(word("restarts"), false)};
     if (!guide.link.isEmpty() && !guide.link.startsWith(word("https://"))
-        && !guide.link.startsWith(word("http://"))) {
+        && !guide.link.startsWith(word("http://")) && !guide.link.startsWith(word("{scheme}://"))) {
         in.reject(word("link"), Text::tr("must start with https:// or http://"));
     }
     if (guide.installs.value_or(false) && !m_head.needsPackage && m_head.targetFrom.isEmpty()) {

@@ -64,8 +64,17 @@ Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan
 {
     std::vector<NodeId> all = plan.order;
     for (const auto& [node, version] : plan.sourceVersions) {
-        if (std::ranges::count(plan.order, node) == 0) {
+        if (std::ranges::count(plan.order, node) == 0
+            && (kindOf(plan.kinds, node).isUpgraded || !choice.kinds.isEmpty())) {
             all.push_back(node);
+        }
+    }
+    if (!choice.kinds.isEmpty()) {
+        std::erase_if(all, [&](const NodeId& node) {
+            return !choice.kinds.contains(kindOf(plan.kinds, node).id);
+        });
+        if (all.empty()) {
+            return all; // a cluster need not have every kind
         }
     }
     std::vector<NodeId> nodes;
@@ -163,6 +172,73 @@ Result<std::vector<NodeId>> chooseNodes(const NodeChoice& choice, const Plan& pl
         nodes->erase(nodes->begin());
     }
     return nodes;
+}
+
+bool isSelective(const Block& block)
+{
+    return block.kind == BlockKind::EachNode
+           && (!block.nodes.kinds.isEmpty() || !block.nodes.role.isEmpty());
+}
+
+Result<std::vector<NodeId>> nodesOfEach(const Block& block, const Plan& plan,
+                                        const ClusterSnapshot& snapshot)
+{
+    if (!isSelective(block)) {
+        return plan.order;
+    }
+    auto nodes = qualified(block.nodes, plan, snapshot);
+    if (nodes) {
+        std::erase_if(*nodes, [&plan](const NodeId& node) {
+            return std::ranges::count(plan.order, node) == 0;
+        });
+    }
+    return nodes;
+}
+
+Result<void> narrowOrder(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
+                         const std::vector<NodeId>& wanted)
+{
+    if (std::ranges::none_of(procedure.blocks, isSelective)) {
+        return {};
+    }
+    std::set<NodeId> covered;
+    for (const Block& block : procedure.blocks) {
+        if (block.kind == BlockKind::Once || block.kind == BlockKind::OnOneNode) {
+            continue;
+        }
+        const auto nodes = nodesOfEach(block, plan, snapshot);
+        if (!nodes) {
+            return fail(nodes.error());
+        }
+        covered.insert(nodes->begin(), nodes->end());
+    }
+    const auto isLeftOut = [&covered](const NodeId& node) { return !covered.contains(node); };
+    QStringList names;
+    for (const NodeId& node : covered.empty() ? plan.order : wanted) {
+        if (isLeftOut(node)) {
+            names.append(node.value);
+        }
+    }
+    if (!names.isEmpty()) {
+        return refuse("wrong-cluster",
+                      Text::tr("\"%1\" does not apply to the kind or role of %2")
+                          .arg(procedure.title, Text::list(names)),
+                      Text::tr("Choose other nodes or another procedure"));
+    }
+    // An upgrade keeps them, so that the operator is told which nodes stay on the old version.
+    if (!procedure.needsPackage && procedure.targetFrom.isEmpty()) {
+        std::erase_if(plan.order, isLeftOut);
+    }
+    return {};
+}
+
+std::map<NodeId, Version> upgradedVersions(const Plan& plan)
+{
+    std::map<NodeId, Version> versions = plan.sourceVersions;
+    std::erase_if(versions, [&plan](const auto& entry) {
+        return !kindOf(plan.kinds, entry.first).isUpgraded;
+    });
+    return versions;
 }
 
 Result<void> judgeRequirements(const Procedure& procedure, const ClusterSnapshot& snapshot)

@@ -16,4 +16,17 @@ namespace quorate::procedure::detail {
 [[nodiscard]] Result<void> judgeRequirements(const Procedure& procedure,
                                              const ClusterSnapshot& snapshot);
 
+/// Whether it is an `each` block for only some kinds or one role.
+[[nodiscard]] bool isSelective(const Block& block);
+/// The nodes of an `each` block, in the plan's order. Fails like chooseNodes.
+[[nodiscard]] Result<std::vector<NodeId>> nodesOfEach(const Block& block, const Plan& plan,
+                                                      const ClusterSnapshot& snapshot);
+/// Removes from the order the nodes that no block is for. Precondition error "wrong-cluster" if
+/// that is all of them, or one of `wanted`.
+[[nodiscard]] Result<void> narrowOrder(Plan& plan, const Procedure& procedure,
+                                       const ClusterSnapshot& snapshot,
+                                       const std::vector<NodeId>& wanted);
+/// The source versions, without the hosts whose kind is not upgraded.
+[[nodiscard]] std::map<NodeId, Version> upgradedVersions(const Plan& plan);
+
 } // namespace quorate::procedure::detail

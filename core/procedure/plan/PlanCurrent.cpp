@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlanFields.h"
 #include "core/procedure/plan/PlannerJudge.h"
 #include "core/procedure/plan/Unroll.h"
@@ -197,7 +198,8 @@ void takeHistory(Plan& now, const Plan& saved)
         }
     });
     if (std::ranges::all_of(now.warnings, [&saved](const PlanWarning& warning) {
-            return std::ranges::find(saved.warnings, warning) != saved.warnings.end();
+            return detail::isNotice(warning)
+                   || std::ranges::find(saved.warnings, warning) != saved.warnings.end();
         })) {
         now.warnings = saved.warnings;
     }

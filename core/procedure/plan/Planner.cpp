@@ -5,6 +5,8 @@
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/NodeChoices.h"
+#include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlannerJudge.h"
 #include "core/procedure/plan/Scale.h"
 #include "core/procedure/plan/Unroll.h"
@@ -16,6 +18,22 @@ namespace {
 
 using detail::refuse;
 
+/// What to do about a node whose version is unknown.
+Text versionAdvice(const ClusterSnapshot& snapshot, const NodeRecord& node)
+{
+    if (node.cannotBeAsked()) {
+        return node.error->message;
+    }
+    if (!snapshot.identity.rules.empty() && node.address.isEmpty() && !node.last) {
+        return Text::tr("Add every member to the connection, including any witness or arbiter");
+    }
+    if (!snapshot.identity.rules.empty() && node.isReachable()
+        && node.last->self.state == NodeState::Ready) {
+        return Text::tr("Check the settings from which the system definition reads the version");
+    }
+    return {};
+}
+
 /// The nodes' current versions; each node must have reported its own. Without a package only voters
 /// matter, since workers are not queried directly. `assumed` is for ready nodes that report none.
 Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
@@ -24,16 +42,20 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
 {
     std::map<NodeId, Version> versions;
     QStringList silent;
+    Text advice;
     for (const NodeRecord& node : snapshot.nodes) {
         if (votersOnly && assessment.verdictOf(node.id) == nullptr) {
             continue;
         }
-        if (node.last && !node.last->self.version.isNull()) {
+        if (node.last
+            && (!node.last->self.version.isNull()
+                || !kindOf(assessment.kinds, node.id).isUpgraded)) {
             versions[node.id] = node.last->self.version;
         } else if (assumed && node.last && node.last->self.state == NodeState::Ready) {
             versions[node.id] = *assumed;
         } else {
             silent.append(node.name.isEmpty() ? node.id.value : node.name);
+            advice = advice.isEmpty() ? versionAdvice(snapshot, node) : advice;
         }
     }
     if (!silent.isEmpty() || versions.empty()) {
@@ -42,7 +64,10 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
             silent.isEmpty() ? Text::tr("No nodes are known in this cluster")
                              : Text::tr("The version of these nodes is unknown: %1")
                                    .arg(silent.join(QStringLiteral(", "))),
-            Text::tr("Return the nodes to service or remove obsolete members, then plan again"));
+            !advice.isEmpty()
+                ? advice
+                : Text::tr(
+                    "Return the nodes to service or remove obsolete members, then plan again"));
     }
     return versions;
 }
@@ -146,9 +171,9 @@ Result<std::optional<Version>> assumedVersion(const Procedure& procedure,
                                               const ClusterSnapshot& snapshot,
                                               const ParameterValues& values)
 {
-    const auto reportsNone = [](const NodeRecord& node) {
+    const auto reportsNone = [kinds = snapshot.kinds()](const NodeRecord& node) {
         return node.last && node.last->self.state == NodeState::Ready
-               && node.last->self.version.isNull();
+               && node.last->self.version.isNull() && kindOf(kinds, node.id).isUpgraded;
     };
     if (procedure.sourceFrom.isEmpty() || std::ranges::none_of(snapshot.nodes, reportsNone)) {
         return std::optional<Version>();
@@ -178,7 +203,8 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
         return fail(versions.error());
     }
     plan.sourceVersions = std::move(*versions);
-    if (auto judged = detail::judgeVersions(procedure, package, plan.sourceVersions); !judged) {
+    if (auto judged = detail::judgeVersions(procedure, package, detail::upgradedVersions(plan));
+        !judged) {
         if (!detail::isOnlyAWarning(procedure, judged.error())) {
             return judged;
         }
@@ -186,6 +212,12 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
             {judged.error().code, Severity::Warning,
              Text::tr("The path to %1 is not listed as supported. Check the release notes. %2.")
                  .arg(package.manifest.version.toString(), judged.error().cure)});
+    }
+    if (procedure.paths.empty()) {
+        plan.warnings.push_back({word("path-unchecked"), Severity::Info,
+                                 Text::tr("The procedure lists no supported versions, so the path "
+                                          "to %1 was not checked. Check the release notes.")
+                                     .arg(package.manifest.version.toString())});
     }
     if (*assumed) {
         plan.warnings.push_back(
@@ -198,6 +230,8 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
     }
     plan.targetVersion = package.manifest.version;
     plan.order = orderOf(snapshot, assessment);
+    std::erase_if(plan.order,
+                  [&plan](const NodeId& node) { return !kindOf(plan.kinds, node).isUpgraded; });
     left = takeOnTarget(plan);
     return {};
 }
@@ -295,6 +329,8 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
         voters.push_back(verdict.node);
     }
     plan.voters = assessment.voters;
+    plan.kinds = assessment.kinds;
+    plan.unlistedVoters = assessment.unlistedVoters;
     std::vector<NodeId> left;
     const auto toTarget = [&](const Package& target) {
         return scopeByPackage(plan, procedure, snapshot, target, assessment, *values, left);
@@ -308,6 +344,9 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     copyRoles(plan, snapshot);
     if (!scoped) {
         return fail(scoped.error());
+    }
+    if (auto narrowed = detail::narrowOrder(plan, procedure, snapshot, options.nodes); !narrowed) {
+        return fail(std::move(narrowed).error());
     }
     if (std::ranges::is_permutation(plan.order, options.order)) {
         plan.order = options.order;
@@ -329,6 +368,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     std::ranges::move(detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
                                           !options.lacksLease),
                       std::back_inserter(plan.warnings));
+    detail::addNotices(plan, procedure, assessment.leader);
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
         plan.warnings.push_back(
             {QStringLiteral("voters-not-proved"), Severity::Info,

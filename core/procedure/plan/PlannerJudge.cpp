@@ -215,7 +215,9 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
         // Only a package in our own format says which versions it accepts.
         const bool isTaken = !procedure.definitionSha256.isEmpty()
                              || std::ranges::any_of(package.manifest.from, fits);
-        if (version != target && (!isTaken || !supportsPath(procedure.paths, version, target))) {
+        if (version != target
+            && (!isTaken
+                || (!procedure.paths.empty() && !supportsPath(procedure.paths, version, target)))) {
             unsupported.append(QStringLiteral("%1 (%2)").arg(node.value, version.toString()));
             oldest = std::min(oldest, version);
         }

@@ -27,16 +27,10 @@ public:
     {
         switch (block.kind) {
         case BlockKind::Once: inside(block, node, round); return;
-        case BlockKind::EachNode:
-            m_inEach = true;
-            for (const NodeId& each : m_plan.order) {
-                inside(block, each, round);
-            }
-            m_inEach = false;
-            return;
+        case BlockKind::EachNode: eachNode(block); return;
         case BlockKind::OnOneNode:
             if (!m_plan.order.empty()) {
-                inside(block, m_plan.order.front(), round);
+                inside(block, fullMember(), round);
             }
             return;
         case BlockKind::Repeat:
@@ -55,7 +49,11 @@ public:
 private:
     std::vector<NodeId> chosen(const NodeChoice& choice)
     {
-        auto nodes = chooseNodes(choice, m_plan, m_input.snapshot, m_input.parameters);
+        return noted(chooseNodes(choice, m_plan, m_input.snapshot, m_input.parameters));
+    }
+
+    std::vector<NodeId> noted(const Result<std::vector<NodeId>>& nodes)
+    {
         if (!nodes && !m_error) {
             m_error = nodes.error();
         }
@@ -67,6 +65,36 @@ private:
         const Span outer = std::exchange(m_span, span);
         inside(block, node, 1);
         m_span = outer;
+    }
+
+    void eachNode(const Block& block)
+    {
+        const std::size_t first = m_plan.steps.size();
+        m_inEach = true;
+        for (const NodeId& node : noted(nodesOfEach(block, m_plan, m_input.snapshot))) {
+            inside(block, node, 1);
+        }
+        m_inEach = false;
+        if (!m_plan.kinds.empty() || std::ranges::any_of(m_procedure.blocks, isSelective)) {
+            ++m_groups;
+            for (std::size_t at = first; at < m_plan.steps.size(); ++at) {
+                m_plan.steps[at].group = m_groups;
+            }
+        }
+    }
+
+    /// The node for `on-one`. A witness or learner cannot act for the cluster, as in a backup.
+    [[nodiscard]] NodeId fullMember() const
+    {
+        for (const std::vector<NodeId>* nodes : {&std::as_const(m_plan.order), &m_input.voters}) {
+            for (const NodeId& node : *nodes) {
+                if (const NodeKind& kind = kindOf(m_plan.kinds, node);
+                    kind.isVoter && kind.isUpgraded) {
+                    return node;
+                }
+            }
+        }
+        return firstNode();
     }
 
     void onNodes(const Block& block)
@@ -366,7 +394,8 @@ private:
     [[nodiscard]] Text readyText(const std::optional<NodeId>& node) const
     {
         const QString name = node ? nameOf(*node) : QString();
-        const bool votes = node && isVoter(*node) && countsVoters(m_plan.cluster.rules);
+        const bool votes = node && isVoter(*node) && kindOf(m_plan.kinds, *node).isVoter
+                           && countsVoters(m_plan.cluster.rules);
         if (m_plan.package || !m_procedure.targetFrom.isEmpty()) {
             return (votes ? Text::tr("%1 ready and voting on %2, stable for %3")
                           : Text::tr("%1 ready on %2, stable for %3"))
@@ -397,6 +426,7 @@ private:
     const UnrollInput& m_input;
     Scale m_scale;
     bool m_inEach = false; ///< or in `on-nodes`
+    int m_groups = 0;
     Span m_span = Span::None;
     std::optional<Error> m_error;
 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/Unroll.h"
 
 #include <algorithm>
@@ -18,11 +19,22 @@ Text nameList(const std::vector<NodeId>& nodes)
 
 std::optional<PlanWarning> aboutRules(const Plan& plan)
 {
-    int margin = plan.voters - 1 - nodesNeeded(plan.cluster.rules, plan.voters);
-    for (const AvailabilityRule& rule : plan.cluster.rules) {
-        const auto hasRole = [&](const auto& entry) { return entry.second.contains(rule.role); };
+    const AvailabilityRules& rules = plan.cluster.rules;
+    int margin = plan.voters;
+    for (const AvailabilityRule& rule :
+         rulesInForce(rules, plan.voters, plan.kinds, plan.unlistedVoters)) {
+        const auto isCounted = [&](const NodeId& node) {
+            return rule.counts(kindOf(plan.kinds, node));
+        };
+        const auto hasRole = [&](const auto& entry) {
+            return entry.second.contains(rule.role) && isCounted(entry.first);
+        };
         const auto holders = static_cast<int>(std::ranges::count_if(plan.roles, hasRole));
-        margin = holders == 0 ? margin : std::min(margin, holders - 1 - rule.needed(plan.voters));
+        const int listed = rule.counted(plan.voters, plan.kinds);
+        const int unlisted = rule == votersRule(rules) ? plan.unlistedVoters : 0;
+        const int leaving = std::ranges::any_of(plan.order, isCounted) ? 1 : 0;
+        margin = std::min(margin, (holders == 0 ? listed : holders) + unlisted - leaving
+                                      - rule.needed(listed + unlisted));
     }
     if (margin < plan.policy.reserve) {
         return PlanWarning{word("gate-will-refuse"), Severity::Warning,
@@ -138,9 +150,9 @@ void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
 
 bool hasMixedVersions(const Plan& plan)
 {
-    return std::any_of(
-        plan.sourceVersions.begin(), plan.sourceVersions.end(),
-        [&](const auto& entry) { return entry.second != plan.sourceVersions.begin()->second; });
+    const std::map<NodeId, Version> versions = upgradedVersions(plan);
+    return std::ranges::any_of(
+        versions, [&](const auto& entry) { return entry.second != versions.begin()->second; });
 }
 
 } // namespace

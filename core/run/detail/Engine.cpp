@@ -36,7 +36,7 @@ bool isCountKnown(const quorum::VoterCount& now)
 /// All unknown counts are treated as equal, whichever nodes answered.
 bool saysTheSame(const VotersPoint& left, const VotersPoint& right)
 {
-    return left.known == right.known
+    return left.known == right.known && left.isHandover == right.isHandover
            && (!left.known || (left.ready == right.ready && left.voters == right.voters));
 }
 
@@ -378,7 +378,9 @@ bool Engine::pausesForConnection()
 void Engine::countVoters()
 {
     const quorum::VoterCount now = quorum::countVoters(m_flow.reading());
-    const VotersPoint point{m_flow.now(), now.ready, now.voters, isCountKnown(now)};
+    const VotersPoint point{m_flow.now(), now.ready, now.voters, isCountKnown(now),
+                            now.ready < now.majority && isHandingOver(m_plan, m_state, m_flow.now())
+                                && quorum::fitsHandover(m_flow.reading())};
     std::vector<VotersPoint>& seen = m_state.votersSeen;
     if (seen.empty() || !saysTheSame(seen.back(), point)) {
         seen.push_back(point);

@@ -22,6 +22,7 @@ int firstOfTurn(const Plan& plan, int current, const NodeId& node)
 {
     int first = current;
     while (first > 0 && turnOf(stepAt(plan, first - 1)) == node
+           && stepAt(plan, first - 1).group == stepAt(plan, current).group
            && stepAt(plan, first - 1).kind != StepKind::WaitBack) {
         --first;
     }
@@ -45,7 +46,7 @@ int afterOnOne(const Plan& plan, EngineVersion engine, int first, int next)
 {
     // Earlier engines did this only for a system definition.
     if ((engine < EngineVersion::VerifiesTarget && plan.cluster.rules.empty())
-        || next >= std::ssize(plan.steps)) {
+        || stepAt(plan, first).group != 0 || next >= std::ssize(plan.steps)) {
         return first;
     }
     const auto countOwn = [&plan](int from) {
@@ -61,8 +62,9 @@ int afterOnOne(const Plan& plan, EngineVersion engine, int first, int next)
 int endOfTurns(const Plan& made, int from)
 {
     const auto size = static_cast<int>(made.steps.size());
-    const auto isLasts = [&made](int index) {
-        return turnOf(stepAt(made, index)) == made.order.back();
+    const auto isLasts = [&made, group = stepAt(made, from).group](int index) {
+        return group != 0 ? stepAt(made, index).group == group
+                          : turnOf(stepAt(made, index)) == made.order.back();
     };
     int end = from;
     while (end < size && !isLasts(end)) {

@@ -147,6 +147,45 @@ Millis probeLimit(const Plan& plan, const RunState& state)
 
 } // namespace
 
+bool isHandingOver(const Plan& plan, const RunState& state, TimePoint now)
+{
+    if (state.engine < EngineVersion::Settles || plan.cluster.rules.empty()) {
+        return false;
+    }
+    for (int index = state.current; index >= 0; --index) {
+        const StepProgress& progress = progressAt(state, index);
+        const act::Command* command = commandIn(stepAt(plan, index).act);
+        if (progress.attempts > 0 && command != nullptr && command->handsOver) {
+            return progress.state == StepState::Done
+                       ? now - progress.endedAt.value_or(now) < kSettleLimit
+                       : progress.state == StepState::Running && state.stage != Stage::Look
+                             && now - state.limitFrom < kLookLimit;
+        }
+        if (progress.attempts > 0 && takesAway(stepAt(plan, index))) {
+            break;
+        }
+    }
+    return false;
+}
+
+TextList changedKinds(const Plan& plan, const RunState& state)
+{
+    TextList texts;
+    if (state.engine < EngineVersion::Settles || plan.cluster.rules.empty()) {
+        return texts;
+    }
+    const NodeKinds kinds = state.live.snapshot->kinds();
+    for (const auto& [node, version] : plan.sourceVersions) {
+        const NodeKind& planned = kindOf(plan.kinds, node);
+        const NodeKind& found = kindOf(kinds, node);
+        if (found.id != planned.id && (planned.isVoter || found != NodeKind{})) {
+            texts.append(Text::tr("%1 now has the kind \"%2\" instead of \"%3\"")
+                             .arg(node.value, found.id, planned.id));
+        }
+    }
+    return texts;
+}
+
 std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state)
 {
     switch (state.stage) {
@@ -185,6 +224,7 @@ std::vector<NodeId> stillToLeave(const Plan& plan, const RunState& state, const 
     for (int index = state.current + 1; index < sizeOf(plan); ++index) {
         const PlanStep& later = stepAt(plan, index);
         if (takesAway(later) && *later.node != leaving
+            && later.group == stepAt(plan, state.current).group
             && std::ranges::find(nodes, *later.node) == nodes.end()) {
             nodes.push_back(*later.node);
         }
@@ -297,7 +337,8 @@ TextList leftOut(const Plan& plan, const RunState& state)
 std::optional<Version> expectedVersion(const Plan& plan, const RunState& state, const NodeId& node)
 {
     const std::vector<NodeId> done = doneNodes(plan, state);
-    if (std::ranges::find(done, node) == done.end() || plan.targetVersion.isNull()) {
+    if (std::ranges::find(done, node) == done.end() || plan.targetVersion.isNull()
+        || !kindOf(plan.kinds, node).isUpgraded) {
         return std::nullopt;
     }
     return plan.targetVersion;
@@ -320,6 +361,10 @@ bool isInService(const RunState& state, const NodeId& node)
 Wait whyNoStatus(const RunState& state, const NodeId& node)
 {
     const NodeRecord* record = state.live.snapshot->node(node);
+    if (record != nullptr && record->cannotBeAsked()) {
+        return {QLatin1String("unknown:") + node.value,
+                Text::layout("%1: %2").arg(node.value, record->error->message)};
+    }
     return record != nullptr && record->isReachable()
                ? Wait{kRefreshing, Text::tr("Refreshing the status of %1").arg(node.value)}
                : Wait{QLatin1String("silent:") + node.value,
@@ -447,8 +492,9 @@ std::vector<NodeId> targetNodes(const procedure::Plan& plan)
         const auto stops = [&node](const procedure::PlanStep& step) {
             return step.node == node && (step.takesVoterAway || detail::takesAway(step));
         };
-        return !installed.empty() && std::ranges::count(installed, node) == 0
-               && std::ranges::none_of(plan.steps, stops);
+        return !kindOf(plan.kinds, node).isUpgraded
+               || (!installed.empty() && std::ranges::count(installed, node) == 0
+                   && std::ranges::none_of(plan.steps, stops));
     });
     return nodes;
 }

@@ -46,6 +46,11 @@ bool isReboot(const procedure::PlanStep& step);
 bool hasCondition(const procedure::PlanStep& step);
 /// True if an earlier step of this node's turn was meant to move the leader's role away from it.
 bool followsHandover(const procedure::Plan& plan, int index);
+/// Whether a handover has just begun, or has just ended and no node has been taken away since.
+bool isHandingOver(const procedure::Plan& plan, const RunState& state, TimePoint now);
+/// The hosts whose kind is not the planned one. One that has lost a service may look like a healthy
+/// host of a lesser kind. A non-voter may be promoted.
+TextList changedKinds(const procedure::Plan& plan, const RunState& state);
 std::optional<TimePoint> deadlineOf(const procedure::Plan& plan, const RunState& state);
 std::vector<NodeId> stillToLeave(const procedure::Plan& plan, const RunState& state,
                                  const NodeId& leaving);

@@ -63,6 +63,18 @@ bool isOnlyForLeading(const quorum::GateVerdict& gate)
     });
 }
 
+/// Pauses the run, unless a handover has just ended and the problem may pass by itself.
+void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
+{
+    if (isHandingOver(flow.plan(), flow.state(), flow.now())) {
+        flow.waitFor(
+            {QStringLiteral("settling"),
+             Text::join({Text::tr("The cluster has not settled since the handover"), what}, ". ")});
+    } else {
+        flow.pause(code, what);
+    }
+}
+
 } // namespace
 
 /// The answer from the step's node if it was requested after this stage began, otherwise null.
@@ -188,7 +200,7 @@ void StepStart::judgeChecks()
         }
     }
     if (!blocking.isEmpty()) {
-        m_flow.pause(QStringLiteral("checks-failed"), Text::join(blocking, "; "));
+        pauseOnceSettled(m_flow, QStringLiteral("checks-failed"), Text::join(blocking, "; "));
     } else if (!unknown.code.isEmpty()) {
         m_flow.waitFor(unknown);
     } else if (!warnings.isEmpty()) {
@@ -264,6 +276,12 @@ bool StepStart::mayLeave(Text* sentence)
         m_flow.waitFor(polling());
         return false;
     }
+    // The node that is out may look different until it is back, and its wait checks that.
+    if (const TextList changed = m_state.nodeOut ? TextList() : changedKinds(m_plan, m_state);
+        !changed.isEmpty()) {
+        m_flow.waitFor({QStringLiteral("kind"), Text::join(changed, "; ")});
+        return false;
+    }
     quorum::GateRequest request;
     request.leaving = leaving;
     request.drainOnly = drainsOnly(m_plan, m_state.current);
@@ -296,7 +314,7 @@ bool StepStart::mayLeave(Text* sentence)
             letOthersGoFirst(m_flow);
             return false;
         }
-        m_flow.pause(QStringLiteral("gate-refused"), verdict.refusal);
+        pauseOnceSettled(m_flow, QStringLiteral("gate-refused"), verdict.refusal);
         return false;
     case quorum::Verdict::Unknown: m_flow.waitFor(undecided(verdict)); return false;
     }
@@ -377,7 +395,7 @@ void StepStart::prepareAct()
     if (takesAway(m_flow.step()) && own != nullptr && own->self.leader && m_plan.voters > 1
         && m_flow.guards().handover
         && (followsHandover(m_plan, m_state.current) || startsOnOwner)) {
-        m_flow.pause(QStringLiteral("still-leader"), {});
+        pauseOnceSettled(m_flow, QStringLiteral("still-leader"), {});
         return;
     }
     if (isInstall(m_flow.step()) && m_flow.step().kind == StepKind::Act && m_plan.package

@@ -29,6 +29,9 @@ constexpr Millis kPollMin = Millis(250);
 /// choice: three poll timeouts.
 constexpr Millis kHeldSilenceMax = Seconds(30);
 
+/// How long the other nodes may take to follow a new leader. Our own choice; below kLookLimit.
+constexpr Millis kSettleLimit = Seconds(30);
+
 /// A system definition's jobs often take under a second, and a held connection makes a poll cheap.
 constexpr Millis kPollOverSsh = Millis(500);
 

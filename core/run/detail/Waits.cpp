@@ -136,9 +136,13 @@ void Waits::judgeWaitBack()
     const bool fresh =
         record != nullptr && record->attemptedAt && *record->attemptedAt >= m_state.stageSince;
     const bool answered = fresh && record->isReachable();
-    const quorum::BackReading back = m_flow.step().span == procedure::Span::Outage
-                                         ? readAlone(record, criteria)
-                                         : quorum::readBack(m_flow.reading(), criteria);
+    quorum::BackReading back = m_flow.step().span == procedure::Span::Outage
+                                   ? readAlone(record, criteria)
+                                   : quorum::readBack(m_flow.reading(), criteria);
+    if (const TextList changed = changedKinds(m_plan, m_state);
+        !changed.isEmpty() && m_flow.step().span != procedure::Span::Outage) {
+        back = {.missing = changed};
+    }
     m_flow.waitFor(fresh ? notBack(m_state, back) : whyNoStatus(m_state, node));
     if (!m_flow.guards().waitBack) {
         m_state.live.memory.back.greenCount = 1;
@@ -219,6 +223,7 @@ void Waits::judgeWaitReady()
                 Text::tr("The rule \"%1\" is not met").arg(count.rule.toString()));
         }
     }
+    reading.missing += changedKinds(m_plan, m_state);
     if (now.voters < m_plan.voters) {
         reading.missing.append(
             Text::tr("The cluster has only %1 of %2 voters").arg(now.voters, m_plan.voters));

@@ -32,6 +32,7 @@ bool isAlert(const Need& need)
     case Need::Kind::Certificate:
     case Need::Kind::Pool: return true;
     case Need::Kind::Access:
+        return need.target == QLatin1String("edit-connection"); // a state is unknown
     case Need::Kind::Obligation:
     case Need::Kind::Other: break;
     }

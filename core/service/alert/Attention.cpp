@@ -150,6 +150,7 @@ public:
             need.action = Text::tr("Review certificate…");
             need.target = QStringLiteral("trust");
         } else if (m_status.connection == ConnectionState::Disconnected && !m_isPlanned
+                   && std::ranges::none_of(m_status.snapshot->nodes, &NodeRecord::cannotBeAsked)
                    && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
                    && countsAsProduction(m_status.identity.environment)) {
             const auto heard = m_status.snapshot->newestAnswer();

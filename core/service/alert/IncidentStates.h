@@ -16,11 +16,15 @@ inline constexpr QLatin1String kLost("lost");
 /// Like kLost, where voters do not count.
 inline constexpr QLatin1String kRuleBroken("rule broken");
 inline constexpr QLatin1String kSilent("out of reach");
+/// It was reached, but could not be queried.
+inline constexpr QLatin1String kUnknown("unknown");
 /// Ends the outage of a learner or removed node.
 inline constexpr QLatin1String kNoVoter("non-voter");
 
 /// How precisely the last good time is known after a crash. Same interval as the margin history.
 inline constexpr Millis kKeepInterval = std::chrono::minutes(5);
+
+inline bool isUncertain(const QString& state) { return state == kSilent || state == kUnknown; }
 
 inline bool isGood(const QString& state)
 {

@@ -29,6 +29,31 @@ Need needFor(const ClusterStatus& status, const NodeId& node)
     return need;
 }
 
+/// One need for all nodes that cannot be queried, because they usually share the cause.
+void addUnknown(const ClusterStatus& status, const Timeline& timeline, TimePoint now,
+                std::vector<Need>& needs)
+{
+    Need need = needFor(status, {});
+    QStringList names;
+    for (const NodeRecord& node : status.snapshot->nodes) {
+        const Outage* outage =
+            node.cannotBeAsked() ? timeline.outageOf(status.identity.id, node.id) : nullptr;
+        if (outage != nullptr && outage->plannedBy.isEmpty() && now - outage->start >= kDownMax) {
+            names.append(outage->name);
+            need.text = Text::sentences({node.error->message});
+            need.since = outage->start;
+        }
+    }
+    if (!names.isEmpty()) {
+        need.id = status.identity.id.value + QStringLiteral("/unknown");
+        need.kind = Need::Kind::Access;
+        need.title = Text::tr("The state of %1 is unknown").arg(Text::list(names));
+        need.action = Text::tr("Edit connection…");
+        need.target = QStringLiteral("edit-connection");
+        needs.push_back(std::move(need));
+    }
+}
+
 } // namespace
 
 std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timeline, TimePoint now)
@@ -42,6 +67,7 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
             need.text = Text::sentences({quorum::failedJoinRemedy()});
         }
     }
+    addUnknown(status, timeline, now, needs);
     const bool serves = assessment.state == quorum::ClusterState::Quorate
                         || assessment.state == quorum::ClusterState::AtRisk;
     const bool countsRoles = !assessment.rules.empty();
@@ -49,6 +75,10 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
         return needs;
     }
     for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
+        if (const NodeRecord* node = status.snapshot->node(verdict.node);
+            !verdict.isCounted || (node != nullptr && node->cannotBeAsked())) {
+            continue;
+        }
         // The peers of a node with a system definition never say that it is down.
         const bool isSilent = !status.snapshot->identity.rules.empty()
                               && verdict.state == quorum::VoterState::Unknown;

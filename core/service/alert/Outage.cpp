@@ -13,7 +13,7 @@ int badness(const QString& state)
 {
     return state == states::kLost || state == states::kRuleBroken || state == states::kDown ? 3
            : state == states::kCutOff                                                       ? 2
-           : state == states::kSilent                                                       ? 0
+           : states::isUncertain(state)                                                     ? 0
                                                                                             : 1;
 }
 
@@ -32,6 +32,10 @@ Text nodeOutageText(const Outage& outage, bool lasts, const QString& duration)
     if (outage.state == states::kSilent) {
         return say(Text::tr("%1 has been unreachable for %2"),
                    Text::tr("%1 was unreachable for %2"));
+    }
+    if (outage.state == states::kUnknown) {
+        return say(Text::tr("The state of %1 has been unknown for %2"),
+                   Text::tr("The state of %1 was unknown for %2"));
     }
     if (outage.state == toString(NodeState::Restarting)) {
         return say(Text::tr("%1 has been restarting for %2"), Text::tr("%1 was restarting for %2"));
@@ -103,8 +107,9 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
 
 Text storedStateName(const QString& state)
 {
-    return state == states::kDown     ? Text::tr("Down")
-           : state == states::kCutOff ? Text::tr("Isolated")
+    return state == states::kDown      ? Text::tr("Down")
+           : state == states::kCutOff  ? Text::tr("Isolated")
+           : state == states::kUnknown ? Text::tr("Unknown")
            : state == states::kSilent
                ? Text::tr("Unreachable")
                : displayName(nodeStateFrom(QString(state).replace(u' ', u'-')));
@@ -122,6 +127,10 @@ Text textOf(const Outage& outage, TimePoint now)
     } else if (outage.state == states::kRuleBroken) {
         text = (lasts ? Text::tr("An availability rule has been broken for %1")
                       : Text::tr("An availability rule was broken for %1"))
+                   .arg(lasted);
+    } else if (outage.isOfCluster() && outage.state == states::kUnknown) {
+        text = (lasts ? Text::tr("The state of the cluster has been unknown for %1")
+                      : Text::tr("The state of the cluster was unknown for %1"))
                    .arg(lasted);
     } else if (outage.isOfCluster()) {
         text = (lasts ? Text::tr("All nodes have been unreachable for %1")

@@ -17,7 +17,7 @@ constexpr Millis kAfterOrder = Seconds(60);
 /// True if the state came from the node itself, not from what others say about a silent node.
 bool isAnswer(const QString& state)
 {
-    return state != states::kDown && state != states::kCutOff && state != states::kSilent
+    return state != states::kDown && state != states::kCutOff && !states::isUncertain(state)
            && state != states::kNoVoter;
 }
 
@@ -241,7 +241,7 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
     judgeOrder(key, states::isGood(seen.state));
     const bool isNew = known.last.state.isEmpty();
     if (seen.state != known.last.state) {
-        if (seen.state == states::kSilent && now - known.doubtSince.value_or(now) < kDoubtMax) {
+        if (states::isUncertain(seen.state) && now - known.doubtSince.value_or(now) < kDoubtMax) {
             known.doubtSince = known.doubtSince.value_or(now);
             return;
         }
@@ -309,6 +309,10 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
     case VoterReason::CannotReach:
     case VoterReason::Stale: break;
     }
+    if (record != nullptr && record->cannotBeAsked()) {
+        return Seen{states::kUnknown,
+                    Text::layout("%1: %2").arg(console(), record->error->message)};
+    }
     return isOurTrouble ? std::nullopt : std::optional(Seen{states::kSilent, console()});
 }
 
@@ -321,6 +325,9 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
         return Seen{status.assessment.rules.empty() ? states::kLost : states::kRuleBroken,
                     console()};
     case quorum::ClusterState::Unknown: break;
+    }
+    if (std::ranges::any_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
+        return Seen{states::kUnknown, console()};
     }
     return status.connection == ConnectionState::Disconnected
                ? std::optional(Seen{states::kSilent, console()})

@@ -68,6 +68,12 @@ product::BackupState backupState(const Backups& backups, const ClusterStatus& st
     return state;
 }
 
+bool holdsAllData(const ClusterStatus& status, const NodeId& node)
+{
+    const NodeKind& kind = kindOf(status.assessment.kinds, node);
+    return kind.isVoter && kind.isUpgraded;
+}
+
 Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,
                    const QString& folder)
 {

@@ -16,6 +16,8 @@ namespace quorate::service {
 [[nodiscard]] product::BackupState backupState(const std::vector<product::Backup>& backups,
                                                const ClusterStatus& status, const QString& folder,
                                                TimePoint now);
+/// False for a host such as a witness or learner, which may not have the cluster's data.
+[[nodiscard]] bool holdsAllData(const ClusterStatus& status, const NodeId& node);
 /// Takes a backup on each node and downloads it and its key into `folder`.
 [[nodiscard]] Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,
                                  const QString& folder);

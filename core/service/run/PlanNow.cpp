@@ -71,16 +71,11 @@ Result<std::vector<NodeId>> idsOf(std::vector<NodeId> nodes, const ClusterSnapsh
 Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& library,
                                 ClusterService& service, const PlanRequest& request)
 {
-    const procedure::Procedure* found = library.find(request.procedure);
-    if (!found) {
-        return fail(ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
-                    Text::tr("Procedure \"%1\" was not found").arg(request.procedure.value),
-                    Text::tr("Check the ID in the list of procedures"));
+    const auto usable = library.usable(request.procedure);
+    if (!usable) {
+        return fail(usable.error());
     }
-    if (const auto shared = library.shared.find(request.procedure);
-        shared != library.shared.end()) {
-        return fail(shared->second);
-    }
+    const procedure::Procedure* found = *usable;
     const StatusPtr status = service.status();
     procedure::PlanOptions options = optionsFor(context, service, request, *found);
     auto nodes = idsOf(request.nodes, *status->snapshot);
@@ -102,6 +97,10 @@ std::vector<procedure::Method> compareNow(const Context& context, const Procedur
             methods.push_back(
                 procedure::describeMethod(each, *status->snapshot, request.package,
                                           optionsFor(context, service, request, each)));
+            if (const auto usable = library.usable(each.id); !usable) {
+                methods.back().refusal = usable.error();
+                methods.back().needsInput = false;
+            }
         }
     }
     return methods;

@@ -96,7 +96,7 @@ void addProcedure(Result<procedure::Procedure> parsed, const QString& file,
             makeError(ErrorKind::Validation, QStringLiteral("procedure-id-taken"),
                       Text::tr("%1: the ID \"%2\" is already in use").arg(file, parsed->id.value),
                       Text::tr("Give each procedure a unique ID")));
-        library.shared.emplace(parsed->id, taken);
+        library.refused.emplace(parsed->id, taken);
     } else {
         library.procedures.push_back(*std::move(parsed));
     }
@@ -115,7 +115,11 @@ void addFolder(const QString& path, const procedure::SystemLookup& systems,
             library.errors.push_back(text.error());
             continue;
         }
-        addProcedure(procedure::parseProcedure(*text, file, systems), file, library);
+        auto parsed = procedure::parseProcedure(*text, file, systems);
+        if (!parsed) {
+            library.invalid.emplace(procedure::declaredId(*text, name), parsed.error());
+        }
+        addProcedure(std::move(parsed), file, library);
     }
 }
 
@@ -130,7 +134,7 @@ std::map<QString, systems::DefinitionPtr> addDefinitions(const QString& home,
             library.errors.push_back(definition.error());
         } else if ((*definition)->id == id) { // otherwise no cluster can use it
             definitions[id] = *definition;
-            for (auto& each : systems::readProcedures(**definition)) {
+            for (auto& each : systems::readProcedures(**definition, nullptr, &library.invalid)) {
                 addProcedure(std::move(each), folder, library);
             }
         }
@@ -165,6 +169,19 @@ ProcedureLibrary readProcedures(const Context& context)
         return found == definitions.end() ? nullptr : found->second.get();
     };
     addFolder(context.home + QStringLiteral("/procedures"), lookUp, library);
+    for (const procedure::Procedure& each : library.procedures) {
+        if (const auto* system = lookUp(each.system.id);
+            system != nullptr && system->isUnfinished) {
+            library.refused.emplace(
+                each.id,
+                makeError(
+                    ErrorKind::Precondition, QStringLiteral("system-unfinished"),
+                    Text::tr("The definition of %1 is marked as unfinished").arg(system->title),
+                    Text::tr("Complete the poll and the rules in %1, test them with \"quoratectl "
+                             "system test\", then remove \"unfinished: true\"")
+                        .arg(system->folder + QStringLiteral("/system.yaml"))));
+        }
+    }
     return library;
 }
 
@@ -180,6 +197,20 @@ const procedure::Procedure* ProcedureLibrary::find(const ProcedureId& id) const
 {
     const auto found = std::ranges::find(procedures, id, &procedure::Procedure::id);
     return found == procedures.end() ? nullptr : &*found;
+}
+
+Result<const procedure::Procedure*> ProcedureLibrary::usable(const ProcedureId& id) const
+{
+    const procedure::Procedure* found = find(id);
+    if (const auto& reasons = found != nullptr ? refused : invalid; reasons.contains(id)) {
+        return fail(reasons.at(id));
+    }
+    if (found == nullptr) {
+        return fail(ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
+                    Text::tr("Procedure \"%1\" was not found").arg(id.value),
+                    Text::tr("Check the ID in the list of procedures"));
+    }
+    return found;
 }
 
 std::vector<procedure::Procedure> UpgradeServiceImpl::procedures(SystemKind system) const
@@ -238,14 +269,11 @@ Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest
 {
     using Results = std::vector<procedure::CheckResult>;
     auto service = serviceOf(request.cluster);
-    const procedure::Procedure* found = library().find(request.procedure);
-    if (!service || !found) {
-        return ready<Results>(fail(
-            service
-                ? makeError(ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
-                            Text::tr("Procedure \"%1\" was not found").arg(request.procedure.value))
-                : service.error()));
+    const auto usable = library().usable(request.procedure);
+    if (!service || !usable) {
+        return ready<Results>(fail(service ? usable.error() : service.error()));
     }
+    const procedure::Procedure* found = *usable;
     return andThen((*service)->refresh(),
                    [request, specs = found->checks, pinned = pinnedVersion(*found, request),
                     clock = m_context.clock](const StatusPtr& status) -> Result<Results> {
@@ -350,6 +378,9 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
         !judged) {
         return ready<Staged>(fail(std::move(judged).error()));
     }
+    std::erase_if(nodes, [&status](const NodeId& node) {
+        return !kindOf(status->assessment.kinds, node).isUpgraded;
+    });
     const Text title = Text::tr("Stage %1 on %n nodes", "Stage %1 on %n node", nodes.size())
                            .arg(package.id().value);
     const QString sha = QString::fromLatin1(package.sha256.toHex());

@@ -13,10 +13,13 @@ namespace quorate::service {
 /// `<home>/procedures`.
 struct ProcedureLibrary {
     std::vector<procedure::Procedure> procedures{};
-    std::vector<Error> errors{};           ///< from files that were skipped
-    std::map<ProcedureId, Error> shared{}; ///< ambiguous ids, used by more than one file
+    std::vector<Error> errors{};            ///< from files that were skipped
+    std::map<ProcedureId, Error> refused{}; ///< its id is ambiguous, or its system unfinished
+    std::map<ProcedureId, Error> invalid{}; ///< by the id that the file was meant to have
 
     [[nodiscard]] const procedure::Procedure* find(const ProcedureId& id) const;
+    /// The procedure, or why nothing can be planned with it.
+    [[nodiscard]] Result<const procedure::Procedure*> usable(const ProcedureId& id) const;
 };
 [[nodiscard]] ProcedureLibrary readProcedures(const Context& context);
 
