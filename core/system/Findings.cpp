@@ -84,7 +84,21 @@ std::vector<FoundCertificate> foundCertificates(JsonReader& in)
     return all;
 }
 
+bool runsProduct(const Definition& definition, const Findings& findings)
+{
+    const auto named = findings.settings.find(kKindSetting);
+    const auto kind = named == findings.settings.end() ? definition.kinds.end()
+                                                       : definition.kinds.find(named->second);
+    return findings.isFound && (kind == definition.kinds.end() || kind->second.isUpgraded);
+}
+
 } // namespace
+
+bool supersedes(const Definition& definition, const Findings& found, const Findings& previous)
+{
+    // A member whose product has stopped can look like a witness.
+    return runsProduct(definition, previous) ? runsProduct(definition, found) : found.isFound;
+}
 
 Result<Findings> findingsFrom(const Definition& definition, const QJsonObject& output)
 {

@@ -33,6 +33,10 @@ struct Findings {
 [[nodiscard]] Result<Findings> findingsFrom(const Definition& definition,
                                             const QJsonObject& output);
 
+/// Whether `found` shows the running system, and so replaces the previous findings.
+[[nodiscard]] bool supersedes(const Definition& definition, const Findings& found,
+                              const Findings& previous);
+
 /// Validation error "bad-setting" unless the definition has this kind of host.
 [[nodiscard]] Result<void> checkKind(const Definition& definition, const QString& kind);
 

@@ -32,6 +32,35 @@ QString firstError(const QJsonObject& reply)
     return reply[QLatin1String("errors")][0].toString();
 }
 
+/// The errors in the program of `section`, each with its line in system.yaml.
+QStringList compileErrors(const Definition& definition, const QString& section,
+                          const QJsonObject& reply)
+{
+    static const QRegularExpression form(QStringLiteral(
+        R"(^(?:jq:\s)?(?:error:\s)?(.*?)(?:\s\(Unix[^)]*\))?\sat\s<top-level>,\sline\s(\d+))"));
+    int firstLine = definition.jqLine;
+    if (const procedure::yaml::Node* parent = definition.source.find(section)) {
+        if (const procedure::yaml::Node* program = parent->find(QStringLiteral("jq"))) {
+            firstLine = program->line + (program->text.contains(u'\n') ? 1 : 0);
+        }
+    }
+    QStringList errors;
+    for (const auto& error : reply[QLatin1String("errors")].toArray()) {
+        const QRegularExpressionMatch match = form.match(error.toString());
+        // Whatever follows a syntax error is a consequence of it.
+        if (errors.isEmpty() || match.captured(1).endsWith(QLatin1String("defined"))) {
+            errors.append(
+                QStringLiteral("%1/system.yaml:%2:1: %3.jq: %4")
+                    .arg(definition.folder,
+                         QString::number(firstLine + std::max(match.captured(2).toInt(), 1) - 1),
+                         section,
+                         (match.hasMatch() ? match.captured(1) : error.toString())
+                             .left(kJqMessageMax)));
+        }
+    }
+    return errors;
+}
+
 Result<QJsonObject> onlyObject(const QJsonObject& reply)
 {
     const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
@@ -128,25 +157,16 @@ Jq::~Jq()
 
 Async<bool> Jq::compile()
 {
-    return andThen(
-        send(m_definition->jq, QJsonValue()),
-        [definition = m_definition](const QJsonObject& reply) -> Result<bool> {
-            static const QRegularExpression form(
-                QStringLiteral("^(?:jq:\\s)?(?:error:\\s)?(.*?)(?:\\s\\(Unix[^)]*\\))?\\sat\\s<top-"
-                               "level>,\\sline\\s(\\d+)"));
-            const QString error = firstError(reply);
-            if (error.isEmpty()) {
-                return true;
-            }
-            const QRegularExpressionMatch match = form.match(error);
-            const int line = definition->jqLine + std::max(match.captured(2).toInt(), 1) - 1;
-            return fail(
-                ErrorKind::Validation, QStringLiteral("bad-system"),
-                Text::layout("%1/system.yaml:%2:1: poll.jq: %3")
-                    .arg(definition->folder, QString::number(line),
-                         (match.hasMatch() ? match.captured(1) : error).left(kJqMessageMax)),
-                Text::tr("Correct the file and try again"));
-        });
+    return andThen(send(m_definition->jq, {}),
+                   [definition = m_definition](const QJsonObject& reply) -> Result<bool> {
+                       const QStringList errors =
+                           compileErrors(*definition, QStringLiteral("poll"), reply);
+                       if (errors.isEmpty()) {
+                           return true;
+                       }
+                       return fail(ErrorKind::Validation, QStringLiteral("bad-system"),
+                                   errors.first(), Text::tr("Correct the file and try again"));
+                   });
 }
 
 Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
@@ -193,22 +213,36 @@ Async<QStringList> Jq::checkExpressions()
     }
     const auto anyName = [](const QString&) { return true; };
     Async<QStringList> problems = ready<QStringList>(QStringList());
+    const auto add = [&problems](const Async<QJsonObject>& reply,
+                                 const std::function<QStringList(const QJsonObject&)>& errorsIn) {
+        problems = andThen(problems, [reply, errorsIn](const QStringList& earlier) {
+            return andThen(reply, [earlier, errorsIn](const QJsonObject& of) {
+                return Result<QStringList>(earlier + errorsIn(of));
+            });
+        });
+    };
+    for (const auto& [section, program] :
+         {std::pair{QStringLiteral("discover"), m_definition->discover.jq},
+          {QStringLiteral("poll"), m_definition->jq}}) {
+        if (!program.isEmpty()) {
+            add(send(program, {}),
+                [definition = m_definition, name = section](const QJsonObject& reply) {
+                    return compileErrors(*definition, name, reply);
+                });
+        }
+    }
     for (const auto& [path, expressions] : fields) {
         const QString place = m_definition->folder + QLatin1String("/system.yaml: ") + path;
         for (const QString& expression : expressions) {
             if (expression.isEmpty()) {
                 continue;
             }
-            const auto reply = enqueue(withVariables(expression, anyName), {}, kPollReplyBytesMax);
-            problems = andThen(problems, [reply, place](const QStringList& earlier) {
-                return andThen(reply, [earlier, place](const QJsonObject& of) {
-                    const QString error = firstError(of).section(u'\n', 0, 0);
-                    return Result<QStringList>(
-                        error.isEmpty()
-                            ? earlier
-                            : earlier + QStringList{place + QLatin1String(": ") + error});
+            add(enqueue(withVariables(expression, anyName), {}, kPollReplyBytesMax),
+                [place](const QJsonObject& reply) {
+                    const QString error = firstError(reply).section(u'\n', 0, 0);
+                    return error.isEmpty() ? QStringList()
+                                           : QStringList{place + QLatin1String(": ") + error};
                 });
-            });
         }
     }
     return problems;

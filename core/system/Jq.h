@@ -35,7 +35,7 @@ public:
     /// variables by name. Protocol error "bad-expression".
     [[nodiscard]] Async<QJsonValue> evaluate(const QString& expression, const QJsonObject& input,
                                              const Variables& variables);
-    /// Compiles every expression outside `poll.jq`. Returns one sentence for each error.
+    /// Compiles every program and expression. Returns one sentence for each error.
     [[nodiscard]] Async<QStringList> checkExpressions();
 
 private:

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
 #include "app/quoratectl/Output.h"
+#include "app/quoratectl/commands/HostRecording.h"
 #include "app/quoratectl/commands/HostTrial.h"
 #include "app/quoratectl/commands/SystemCommands.h"
 #include "core/base/Log.h"
 #include "core/service/cluster/Systems.h"
 #include "core/system/Folders.h"
-#include "core/system/Jq.h"
+#include "core/system/check/Check.h"
 #include <QFileInfo>
 #include <QJsonArray>
 
@@ -14,6 +16,8 @@ namespace quorate::ctl {
 namespace {
 
 constexpr int kRepeatsMax = 1000;
+
+QString folderOfDefinition(const systems::DefinitionPtr& definition) { return definition->folder; }
 
 /// Accepts a folder, its system.yaml, or the id of a system.
 Result<systems::DefinitionPtr> definitionAt(Session& session, const QString& place)
@@ -25,62 +29,65 @@ Result<systems::DefinitionPtr> definitionAt(Session& session, const QString& pla
     return systems::readDefinition(info.isFile() ? info.path() : place);
 }
 
-/// What the local shell finds wrong with the scripts, without running them.
-QStringList syntaxErrors(const systems::Definition& definition)
+/// The same, for a definition that may be invalid.
+Result<QString> folderAt(Session& session, const QString& place)
 {
-    QStringList errors;
-    const auto check = [&](const QString& field, const Instruction& script) {
-        if (script.isEmpty() || script.isRequest || definition.shell != systems::Shell::Posix) {
-            return;
-        }
-        QProcess shell;
-        shell.start(QStringLiteral("sh"),
-                    {QStringLiteral("-n"), QStringLiteral("-c"), script.text});
-        if (shell.waitForFinished() && shell.exitCode() != 0) {
-            errors.append(QStringLiteral("%1/system.yaml: %2: %3")
-                              .arg(definition.folder, field,
-                                   QString::fromUtf8(shell.readAllStandardError()).simplified()));
-        }
-    };
-    for (const auto& [path, instruction] : systems::instructionsOf(definition)) {
-        check(path, instruction);
+    const QFileInfo info(place);
+    if (info.exists() || !anySystemFrom(place)) {
+        return info.isFile() ? info.path() : place;
     }
-    check(QStringLiteral("package.check"), {definition.package.check});
-    check(QStringLiteral("package.verify"), {definition.package.verify});
-    check(QStringLiteral("logs"), {definition.logs});
-    return errors;
+    const auto folders = systems::definitionFolders(session.services().home());
+    return folders.contains(place) ? folders.at(place)
+                                   : definitionAt(session, place).map(folderOfDefinition);
 }
 
-void reportCheck(Session& session, const systems::Definition& definition,
-                 const Result<QStringList>& ofJq)
+void printValid(const systems::check::Outcome& outcome)
 {
-    TextList problems = ofJq ? verbatim(*ofJq) : TextList{describe(ofJq.error())};
-    problems += verbatim(syntaxErrors(definition));
-    QStringList procedures;
-    for (const auto& read : systems::readProcedures(definition)) {
-        if (!read) {
-            log::failure(read.error());
-            problems.append(describe(read.error()));
-        } else if (procedures.contains(read->id.value)) {
-            problems.append(Text::tr("Two procedures have the ID \"%1\"").arg(read->id.value));
-        } else {
-            procedures.append(read->id.value);
-        }
+    const QString& id = outcome.definition->id;
+    print(outcome.procedures.isEmpty()
+              ? Text::tr("The definition of %1 is valid. It has no procedures yet.").arg(id)
+              : Text::tr("The definition of %1 and its procedures are valid: %2")
+                    .arg(id, outcome.procedures.join(QStringLiteral(", "))));
+    if (outcome.recordings > 0) {
+        print(Text::tr("%n recordings give the expected results.",
+                       "%n recording gives the expected result.", outcome.recordings));
+    }
+}
+
+void reportCheck(Session& session, const systems::check::Outcome& outcome)
+{
+    const systems::Definition definition =
+        outcome.definition ? *outcome.definition : systems::Definition();
+    TextList problems = outcome.errors;
+    TextList warnings;
+    (definition.format > 1 || session.arguments().has("--strict") ? problems : warnings) +=
+        outcome.mistakes;
+    if (definition.isUnfinished) {
+        warnings.append(Text::tr("Nothing can be planned until you complete the definition and "
+                                 "remove \"unfinished: true\"."));
+    }
+    QJsonObject json;
+    if (outcome.invalid) {
+        log::failure(*outcome.invalid);
+        problems.prepend(describe(*outcome.invalid));
+        json[QLatin1String("error")] = toJson(*outcome.invalid);
     }
     for (const Text& problem : problems) {
         printError(problem);
     }
+    for (const Text& warning : warnings) {
+        printError(Text::tr("Warning: %1").arg(warning));
+    }
     if (session.arguments().json()) {
-        printJson({{QStringLiteral("id"), definition.id},
-                   {QStringLiteral("sha256"), QString::fromLatin1(definition.sha256.toHex())},
-                   {QStringLiteral("procedures"), QJsonArray::fromStringList(procedures)},
-                   {QStringLiteral("problems"), QJsonArray::fromStringList(english(problems))}});
+        json[QLatin1String("id")] = definition.id;
+        json[QLatin1String("sha256")] = QString::fromLatin1(definition.sha256.toHex());
+        json[QLatin1String("procedures")] = QJsonArray::fromStringList(outcome.procedures);
+        json[QLatin1String("problems")] = QJsonArray::fromStringList(english(problems));
+        json[QLatin1String("warnings")] = QJsonArray::fromStringList(english(warnings));
+        json[QLatin1String("recordings")] = outcome.recordings;
+        printJson(json);
     } else if (problems.isEmpty()) {
-        print(procedures.isEmpty()
-                  ? Text::tr("The definition of %1 is valid. It has no procedures yet.")
-                        .arg(definition.id)
-                  : Text::tr("The definition of %1 and its procedures are valid: %2")
-                        .arg(definition.id, procedures.join(QStringLiteral(", "))));
+        printValid(outcome);
     }
     session.end(problems.isEmpty() ? kDone : kRefused);
 }
@@ -140,12 +147,9 @@ void listSystems(Session& session)
 void newSystem(Session& session)
 {
     const Arguments& arguments = session.arguments();
-    const auto folderOf = [](const systems::DefinitionPtr& definition) {
-        return definition->folder;
-    };
     const auto from =
         arguments.has("--copy")
-            ? session.services().systems().find(arguments.value("--copy")).map(folderOf)
+            ? session.services().systems().find(arguments.value("--copy")).map(folderOfDefinition)
             : QString();
     const auto folder = from.and_then([&](const QString& source) {
         return systems::createDefinition(session.services().home(), arguments.positional(0),
@@ -168,17 +172,28 @@ void newSystem(Session& session)
 
 void checkSystem(Session& session)
 {
-    const auto definition = definitionAt(session, session.arguments().positional(0));
-    if (!definition) {
-        session.endWith(definition.error());
+    const Arguments& arguments = session.arguments();
+    const auto folder = folderAt(session, arguments.positional(0));
+    if (!folder) {
+        session.endWith(folder.error());
         return;
     }
-    auto* jq = new systems::Jq(*definition, &session);
-    const auto compiled = (*definition)->jq.isEmpty() ? ready<bool>(true) : jq->compile();
-    deliver(andThen(compiled, [jq](bool) { return jq->checkExpressions(); }), &session,
-            [&session, definition](const Result<QStringList>& problems) {
-                reportCheck(session, **definition, problems);
-            });
+    const QString recordings =
+        arguments.value("--recordings", systems::check::recordingsFolder(*folder));
+    if (arguments.has("--recordings") && !QFileInfo(recordings).isDir()) {
+        session.endWith(usage(Text::tr("%1 is not a folder").arg(recordings)));
+        return;
+    }
+    session.whenReady<systems::check::Outcome>(
+        systems::check::checkFolder(*folder, recordings, &session),
+        [&session](systems::check::Outcome outcome) {
+            // A definition that is named by its ID must also be in the folder of that name.
+            if (const auto named = definitionAt(session, session.arguments().positional(0));
+                !named && !outcome.invalid) {
+                outcome.invalid = named.error();
+            }
+            reportCheck(session, outcome);
+        });
 }
 
 void trySystem(Session& session)
@@ -194,27 +209,27 @@ void trySystem(Session& session)
     const auto file = definition.and_then([&](const systems::DefinitionPtr& of) {
         return clusterOf(arguments, *of, {arguments.positional(1)});
     });
-    const auto reviewed =
-        file.and_then([&](const ClusterFile&) { return reviewSystem(session, **definition); });
-    if (!reviewed) {
-        session.endWith(reviewed.error());
+    auto request = file.and_then([&](const ClusterFile& of) {
+        return checkRecordOptions(arguments, **definition)
+            .and_then([&] { return reviewSystem(session, **definition); })
+            .and_then([&] { return requestForHosts(session, **definition, of); });
+    });
+    if (!request) {
+        session.endWith(request.error());
         return;
     }
-    const NodeId node = file->nodes.front().id;
+    const TriedHost host{*definition, *request, repeats};
     service::Systems& all = session.services().systems();
     if (!(*definition)->https) {
         auto platform = all.open(*definition, *file);
-        platform ? tryHost(session, *std::move(platform), node, repeats)
-                 : session.endWith(platform.error());
+        platform ? tryHost(session, *std::move(platform), host) : session.endWith(platform.error());
         return;
     }
-    auto request = requestForHosts(session, **definition, *file);
     session.whenReady<service::Tryout>(
-        request ? all.openWithTrust(*definition, *std::move(request), &session)
-                : ready<service::Tryout>(fail(request.error())),
-        [&session, node, repeats](const service::Tryout& tryout) {
+        all.openWithTrust(*definition, *std::move(request), &session),
+        [&session, host](const service::Tryout& tryout) {
             if (!session.endIfNeedsInput(tryout.outcome)) {
-                tryHost(session, tryout.platform, node, repeats);
+                tryHost(session, tryout.platform, host);
             }
         });
 }
@@ -233,7 +248,9 @@ Commands systemCommands()
         {"system check",
          "DIR",
          Text::tr("Validate a system definition and its procedures"),
-         {},
+         {{"--strict", "", Text::tr("treat likely mistakes as errors, as format 2 always does")},
+          {"--recordings", "DIR",
+           Text::tr("replay the recordings in this folder instead of the definition's own")}},
          inSession(checkSystem)},
         {"system try",
          "DIR HOST",
@@ -241,6 +258,13 @@ Commands systemCommands()
          {kSshConfigOption,
           kSettingOption,
           kHostsCaOption,
+          {"--record", "",
+           Text::tr("save the redacted responses and the verdict, for system check to replay")},
+          {"--name", "NAME",
+           Text::tr("the name of the recording; default: the host and the verdict")},
+          {"-o", "FILE",
+           Text::tr("save the recording here instead of in the definition's tests folder"),
+           Value::OutputFile},
           {"--repeat", "N", Text::tr("poll N more times and print the median time")}},
          inSession(trySystem)},
     };

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/HostTrial.h"
 
+#include "app/quoratectl/commands/HostRecording.h"
 #include "core/platform/feature/Metering.h"
 #include "core/platform/feature/Trials.h"
+#include "core/service/cluster/HostReport.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -28,9 +30,20 @@ Text verdictOf(const Observation& observation)
     return Text::join(parts, "; ");
 }
 
-void printTrial(const platform::Trial& trial)
+Text verdictOf(const platform::Trial& trial, const NodeId& node)
 {
-    for (auto it = trial.answers.begin(); it != trial.answers.end(); ++it) {
+    if (trial.observation) {
+        return verdictOf(*trial.observation);
+    }
+    const Error& error = trial.observation.error();
+    return error.code == kCannotAsk
+               ? Text::tr("The state of %1 is unknown: %2").arg(node.value, error.message)
+               : error.message;
+}
+
+void printAnswers(const QJsonObject& answers)
+{
+    for (auto it = answers.begin(); it != answers.end(); ++it) {
         const QJsonValue answer = *it;
         if (answer[QLatin1String("ok")].isUndefined()) { // from the platform that `observe` names
             printHead(Text::tr("Response %1").arg(it.key()));
@@ -48,12 +61,40 @@ void printTrial(const platform::Trial& trial)
             }
         }
     }
+}
+
+void printDiscovery(const TriedHost& host, const platform::Discovered& discovered)
+{
+    const systems::Findings& findings = discovered.findings;
+    const ClusterFile& file = host.request.file;
+    printAnswers(discovered.answers);
+    printHead(discovered.isRunning
+                  ? Text::tr("Discovery found %1").arg(host.definition->title)
+                  : Text::tr("Discovery did not find %1 running").arg(host.definition->title));
+    std::vector<TextList> rows;
+    for (const auto& [id, value, source] : systems::hostSettings(
+             *host.definition, findings, file.settings, file.nodes.front().settings)) {
+        rows.push_back({id, service::sourceName(source), value});
+    }
+    printTable({Text::tr("SETTING"), Text::tr("SOURCE"), Text::tr("VALUE")}, rows);
+    for (const systems::FoundCertificate& each : findings.certificates) {
+        print(Text::tr("Certificate (%1): %2")
+                  .arg(each.use, each.file.isEmpty() ? each.endpoint : each.file));
+    }
+    for (const Text& problem : service::hostProblems(findings)) {
+        print(Text::tr("Warning: %1").arg(problem));
+    }
+}
+
+void printTrial(const platform::Trial& trial, const NodeId& node)
+{
+    printAnswers(trial.answers);
     if (!trial.output.isEmpty()) {
         printHead(Text::tr("jq result"));
         printLines(QString::fromUtf8(QJsonDocument(trial.output).toJson()).trimmed());
     }
     printHead(Text::tr("Verdict"));
-    print(trial.observation ? verdictOf(*trial.observation) : trial.observation.error().message);
+    print(verdictOf(trial, node));
 }
 
 QJsonArray sessionsJson(const std::vector<platform::LiveSession>& sessions)
@@ -72,14 +113,34 @@ QJsonArray sessionsJson(const std::vector<platform::LiveSession>& sessions)
 /// Polls one host once, or several times over the same connection.
 class HostTrial final : public QObject {
 public:
-    HostTrial(Session& session, std::shared_ptr<platform::Platform> platform, NodeId node,
-              int repeats)
+    HostTrial(Session& session, std::shared_ptr<platform::Platform> platform, TriedHost host)
         : QObject(&session)
         , m_session(session)
         , m_platform(std::move(platform))
-        , m_node(std::move(node))
-        , m_left(repeats)
+        , m_host(std::move(host))
+        , m_node(m_host.request.file.nodes.front().id)
+        , m_left(m_host.repeats)
     {}
+
+    void start()
+    {
+        if (m_host.definition->discover.jq.isEmpty()) {
+            poll();
+            return;
+        }
+        const auto ask = [this](platform::Discovery& discovery) {
+            return discovery.examine(m_node);
+        };
+        m_session.whenReady<platform::Discovered>(
+            platform::askOffered<platform::Discovery>(*m_platform, ask),
+            [this](platform::Discovered discovered) {
+                m_discovered = std::move(discovered);
+                m_discovered.error ? record({.observation = fail(*m_discovered.error)}) : poll();
+            });
+    }
+
+private:
+    using Sessions = Result<std::vector<platform::LiveSession>>;
 
     void poll()
     {
@@ -88,12 +149,25 @@ public:
             platform::askOffered<platform::Trials>(*m_platform, ask),
             [this, since = m_session.now()](const platform::Trial& trial) {
                 m_times.push_back(m_session.now() - since);
-                m_left-- > 0 ? poll() : askSessions(trial);
+                m_left-- > 0 ? poll() : record(trial);
             });
     }
 
-private:
-    using Sessions = Result<std::vector<platform::LiveSession>>;
+    void record(const platform::Trial& trial)
+    {
+        if (!m_session.arguments().has("--record")) {
+            askSessions(trial);
+            return;
+        }
+        const auto save = [&](const platform::Trials& trials) {
+            return recordHost(m_session, m_host, trials, m_discovered, trial);
+        };
+        m_session.whenReady<QString>(platform::askOffered<platform::Trials>(*m_platform, save),
+                                     [this, trial](QString path) {
+                                         m_recording = std::move(path);
+                                         askSessions(trial);
+                                     });
+    }
 
     /// No other command reaches a definition's `sessions`.
     void askSessions(const platform::Trial& trial)
@@ -109,7 +183,9 @@ private:
 
     void finish(const platform::Trial& trial, const std::optional<Sessions>& sessions)
     {
-        m_times.erase(m_times.begin()); // it includes the login
+        if (!m_times.empty()) {
+            m_times.erase(m_times.begin()); // it includes the login
+        }
         std::ranges::sort(m_times);
         const QJsonValue median = m_times.empty()
                                       ? QJsonValue()
@@ -119,16 +195,29 @@ private:
             printJson(
                 {{QStringLiteral("answers"), trial.answers},
                  {QStringLiteral("output"), trial.output},
-                 {QStringLiteral("valid"), trial.observation.has_value()},
+                 {QStringLiteral("valid"),
+                  trial.observation || trial.observation.error().code == kCannotAsk},
                  {QStringLiteral("ready"), isReady},
-                 {QStringLiteral("verdict"), (trial.observation ? verdictOf(*trial.observation)
-                                                                : trial.observation.error().message)
-                                                 .english()},
+                 {QStringLiteral("verdict"), verdictOf(trial, m_node).english()},
+                 {QStringLiteral("discovery"),
+                  QJsonObject{{QStringLiteral("answers"), m_discovered.answers},
+                              {QStringLiteral("output"), m_discovered.output}}},
+                 {QStringLiteral("recording"), m_recording.isEmpty() ? QJsonValue() : m_recording},
                  {QStringLiteral("sessions"),
                   sessions && *sessions ? QJsonValue(sessionsJson(**sessions)) : QJsonValue()},
                  {QStringLiteral("medianPollMs"), median}});
         } else {
-            printTrial(trial);
+            if (m_discovered.error) {
+                printAnswers(m_discovered.answers);
+            } else if (!m_discovered.answers.isEmpty()) {
+                printDiscovery(m_host, m_discovered);
+            }
+            printTrial(trial, m_node);
+            if (!m_recording.isEmpty()) {
+                print(Text::tr("Saved %1. Confirm its verdict, and check it for secrets before you "
+                               "share it.")
+                          .arg(m_recording));
+            }
             if (sessions && *sessions) {
                 print(Text::tr("Active sessions: %1").arg((*sessions)->size()));
             }
@@ -145,6 +234,9 @@ private:
 
     Session& m_session;
     std::shared_ptr<platform::Platform> m_platform;
+    TriedHost m_host;
+    platform::Discovered m_discovered;
+    QString m_recording; ///< its path
     NodeId m_node;
     int m_left;
     std::vector<Millis> m_times;
@@ -152,10 +244,9 @@ private:
 
 } // namespace
 
-void tryHost(Session& session, std::shared_ptr<platform::Platform> platform, const NodeId& node,
-             int repeats)
+void tryHost(Session& session, std::shared_ptr<platform::Platform> platform, const TriedHost& host)
 {
-    (new HostTrial(session, std::move(platform), node, repeats))->poll();
+    (new HostTrial(session, std::move(platform), host))->start();
 }
 
 } // namespace quorate::ctl

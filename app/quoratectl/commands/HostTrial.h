@@ -5,9 +5,14 @@
 
 namespace quorate::ctl {
 
-/// Polls the host `repeats` + 1 times, prints the last raw answers and the verdict, and ends the
-/// session.
-void tryHost(Session& session, std::shared_ptr<platform::Platform> platform, const NodeId& node,
-             int repeats);
+struct TriedHost {
+    systems::DefinitionPtr definition{};
+    service::ConnectRequest request{}; ///< the host is its first node
+    int repeats = 0;
+};
+
+/// Runs discovery, polls the host `repeats` + 1 times, prints the last raw answers and the verdict,
+/// and ends the session.
+void tryHost(Session& session, std::shared_ptr<platform::Platform> platform, const TriedHost& host);
 
 } // namespace quorate::ctl

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/Answers.h"
 
-#include "core/base/Json.h"
-#include "core/base/VisibleText.h"
 #include "core/system/Jq.h"
 
 #include <QRegularExpression>
@@ -11,18 +9,6 @@
 
 namespace quorate::platform::described {
 namespace {
-
-constexpr qsizetype kSentenceMax = 300;
-constexpr qsizetype kListMax = 100; ///< roles, services, warnings and errors of one node
-
-QString sentence(const QString& text) { return visibleText(text.simplified().left(kSentenceMax)); }
-
-/// Without a full stop, because it becomes part of longer sentences.
-QString clause(const QString& text)
-{
-    const QString whole = sentence(text);
-    return whole.chopped(whole.endsWith(u'.') ? 1 : 0);
-}
 
 Answer answerOf(const QByteArray& section, const QByteArray& marker)
 {
@@ -47,8 +33,9 @@ void readDisk(const QByteArray& table, HostFacts& facts)
 
 void readStaged(const QByteArray& lines, HostFacts& facts)
 {
-    for (const QString& line : QString::fromUtf8(lines).split(u'\n').mid(0, kListMax)) {
-        const QString name = sentence(line.section(u' ', 3));
+    for (const QString& line :
+         QString::fromUtf8(lines).split(u'\n').mid(0, systems::kPolledListMax)) {
+        const QString name = systems::polledText(line.section(u' ', 3));
         if (const auto version = Version::parseVendor(line.section(u' ', 2, 2));
             version && !name.isEmpty()) {
             facts.staged.push_back(
@@ -58,147 +45,6 @@ void readStaged(const QByteArray& lines, HostFacts& facts)
                  .sizeBytes = line.section(u' ', 1, 1).toLongLong(),
                  .sha256 = QByteArray::fromHex(line.section(u' ', 0, 0).toLatin1()),
                  .verified = true});
-        }
-    }
-}
-
-Error badOutput(const Text& why)
-{
-    return makeError(ErrorKind::Protocol, QStringLiteral("bad-observation"),
-                     Text::tr("The output of the jq program is not valid: %1").arg(why),
-                     Text::tr("Test the definition against this host to see the raw responses"));
-}
-
-/// Removes nulls, and turns numeric ids into text.
-Result<void> normalise(QJsonObject& output)
-{
-    static const QStringList ids{QStringLiteral("instance"), QStringLiteral("cluster"),
-                                 QStringLiteral("member")};
-    static const QStringList known =
-        ids
-        + QStringLiteral(
-              "ready,reason,version,leader,roles,voters,services,warnings,errors,"
-              "rebootNeeded,updatesAvailable,facts,unknown,kind,members,votersReady,owns")
-              .split(u',');
-    for (const QString& key : output.keys()) {
-        if (!known.contains(key)) {
-            return fail(badOutput(Text::tr("\"%1\" is not a known field. The fields are %2")
-                                      .arg(sentence(key), known.join(QStringLiteral(", ")))));
-        }
-        if (output.value(key).isNull()) {
-            output.remove(key);
-        } else if (ids.contains(key) && output.value(key).isDouble()) {
-            output[key] = output.value(key).toVariant().toString();
-        }
-    }
-    return {};
-}
-
-void readLists(JsonReader& in, NodeSelf& self)
-{
-    for (const QString& role : in.strings("roles").mid(0, kListMax)) {
-        self.roles.append(sentence(role));
-    }
-    for (const QString& owned : in.strings("owns").mid(0, kListMax)) {
-        self.owns.append(sentence(owned));
-    }
-    for (JsonReader& service : in.objects("services")) {
-        const QString id = sentence(service.string("id"));
-        const bool running = service.boolean("running");
-        in.absorb(service);
-        if (std::ssize(self.services) < kListMax) {
-            self.services.push_back({id, id, running});
-        }
-    }
-    for (const auto& [key, severity] :
-         {std::pair("errors", Severity::Error), std::pair("warnings", Severity::Warning)}) {
-        for (const QString& text : in.strings(key).mid(0, kListMax)) {
-            self.conditions.push_back({QStringLiteral("reported"), severity, sentence(text)});
-        }
-    }
-}
-
-void readFacts(JsonReader& in, NodeSelf& self)
-{
-    const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
-    for (auto it = facts.begin(); it != facts.end(); ++it) {
-        if (it->isArray() || it->isObject() || facts.size() > kListMax) {
-            in.reject("facts", Text::tr("at most %1 booleans, numbers or strings").arg(kListMax));
-        } else if (!it->isNull()) {
-            self.facts[sentence(it.key())] = sentence(it->toVariant().toString());
-        }
-    }
-}
-
-void readState(JsonReader& in, NodeSelf& self, bool needsVersion)
-{
-    const bool isReady = in.boolean("ready");
-    self.state = isReady ? NodeState::Ready : NodeState::NotReady;
-    self.stateText = toString(self.state);
-    if (const QString reason = clause(in.stringOr("reason", {})); !isReady && !reason.isEmpty()) {
-        self.conditions.push_back({QStringLiteral("not-ready"), Severity::Warning, reason});
-    }
-    const auto version = Version::parseVendor(in.stringOr("version", {}).trimmed());
-    if (isReady && needsVersion && !version) {
-        in.reject("version", Text::tr("a version such as 3.5.16, because the node is ready"));
-    }
-    self.version = version.value_or(Version{});
-    self.leader = in.booleanOr("leader", false);
-    for (const auto& [key, fact] : {std::pair("rebootNeeded", &self.rebootNeeded),
-                                    std::pair("updatesAvailable", &self.updatesAvailable)}) {
-        *fact = in.has(key) ? std::optional(in.boolean(key)) : std::nullopt;
-    }
-}
-
-void setKind(NodeKinds& kinds, const NodeId& node, const QString& id, const HostKinds& known)
-{
-    if (const auto found = known.find(id); found != known.end() && id != kOrdinaryKind) {
-        kinds[node] = {id, found->second.isVoter, found->second.isUpgraded};
-    }
-}
-
-NodeKinds readKinds(JsonReader& in, const NodeId& node, const std::vector<ClusterFileNode>& hosts,
-                    const HostKinds& known)
-{
-    NodeKinds kinds;
-    for (const ClusterFileNode& host : hosts) {
-        const auto setting = host.settings.find(kKindSetting);
-        QString id = known.empty() || setting == host.settings.end() ? QString() : setting->second;
-        if (host.id == node) {
-            id = in.stringOr("kind", id);
-            if (!id.isEmpty() && id != kOrdinaryKind && !known.contains(id)) {
-                in.reject("kind",
-                          Text::tr("one of the definition's kinds, not \"%1\"").arg(sentence(id)));
-            }
-        }
-        setKind(kinds, host.id, id, known);
-    }
-    return kinds;
-}
-
-/// The members are the hosts that the operator listed, plus any voters beyond their number. All are
-/// marked as voters, so that all are judged; their kinds decide which of them are counted.
-void listMembers(ClusterView& view, const std::vector<ClusterFileNode>& hosts,
-                 const systems::Definition& definition)
-{
-    for (const ClusterFileNode& host : hosts) {
-        view.members.push_back({.id = host.id, .name = host.name, .voter = true});
-    }
-    const AvailabilityRule rule = votersRule(definition.rules);
-    if (view.votersReady && !countsVoters(definition.rules)
-        && std::ranges::count(definition.rules, rule) > 0) {
-        return;
-    }
-    view.votersReady.reset();
-    const int listed = rule.counted(int(hosts.size()), view.kinds);
-    if (listed == 0 && !rule.kinds.isEmpty()) {
-        view.voters.reset(); // the rule is void
-    }
-    for (int number = 1; listed + number <= view.voters.value_or(0); ++number) {
-        const QString name = QStringLiteral("unlisted-%1").arg(number);
-        view.members.push_back({.id = NodeId{name}, .name = name, .voter = true});
-        if (!rule.counts({})) {
-            setKind(view.kinds, NodeId{name}, rule.kinds.first(), definition.kinds);
         }
     }
 }
@@ -226,9 +72,9 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
         const QString name = QString::fromLatin1(section.left(lineEnd));
         const QByteArray body = section.mid(lineEnd + 1);
         if (name == QLatin1String(".boot")) {
-            poll.facts.bootId = sentence(QString::fromUtf8(body));
+            poll.facts.bootId = systems::polledText(QString::fromUtf8(body));
         } else if (name == QLatin1String(".host")) {
-            poll.facts.hostName = sentence(QString::fromUtf8(body));
+            poll.facts.hostName = systems::polledText(QString::fromUtf8(body));
         } else if (name == QLatin1String(".load")) {
             const double load = body.toDouble();
             poll.facts.load =
@@ -251,58 +97,6 @@ QByteArray stagedRecord(const StagedPackage& package)
 {
     return package.sha256.toHex() + ' ' + QByteArray::number(package.sizeBytes) + ' '
            + package.version.toString().toUtf8() + ' ' + package.name.toUtf8();
-}
-
-Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, const NodeId& node,
-                                    const std::vector<ClusterFileNode>& hosts,
-                                    const systems::Definition& definition)
-{
-    if (const auto known = normalise(output); !known) {
-        return fail(known.error());
-    }
-    JsonReader in(output);
-    if (const QString why = clause(in.stringOr("unknown", {})); !why.isEmpty()) {
-        return fail(ErrorKind::Protocol, kCannotAsk, why);
-    }
-    in.strings("members"); // only validated: proposals read them from the output
-    Observation observation{.node = node};
-    NodeSelf& self = observation.self;
-    observation.cluster.kinds = readKinds(in, node, hosts, definition.kinds);
-    const NodeKind kind = kindOf(observation.cluster.kinds, node);
-    readState(in, self, definition.format == 1 && definition.needsVersion);
-    if (!kind.isUpgraded) {
-        self.version = {}; // it would be that of another program
-    }
-    readFacts(in, self);
-    readLists(in, self);
-    self.name = node.value;
-    self.voter = kind.isVoter;
-    self.kind = kind.id == kOrdinaryKind ? QString() : kind.id;
-    self.bootId = facts.bootId + sentence(in.stringOr("instance", {}));
-    self.memberKey = sentence(in.stringOr("member", {}));
-    if (self.memberKey.isEmpty()) {
-        self.memberKey = facts.bootId + facts.hostName;
-    }
-    self.diskFreeBytes = facts.diskFreeBytes;
-    self.diskTotalBytes = facts.diskTotalBytes;
-    self.stagedPackages = facts.staged;
-    self.load = facts.load;
-    observation.cluster.clusterKey = sentence(in.stringOr("cluster", {}));
-    observation.cluster.voters = in.optionalInteger("voters");
-    if (const qint64 voters = observation.cluster.voters.value_or(1);
-        voters < 1 || voters > ClusterFile::kNodesMax) {
-        in.reject("voters", Text::tr("1 to %1, or null if unknown").arg(ClusterFile::kNodesMax));
-    }
-    observation.cluster.votersReady = in.optionalInteger("votersReady");
-    if (const auto ready = observation.cluster.votersReady;
-        ready && (ready < 0 || ready > observation.cluster.voters)) {
-        in.reject("votersReady", Text::tr("a number from 0 to the value of \"voters\""));
-    }
-    if (in.error()) {
-        return fail(badOutput(in.error()->message));
-    }
-    listMembers(observation.cluster, hosts, definition);
-    return observation;
 }
 
 } // namespace quorate::platform::described

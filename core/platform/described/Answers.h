@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/domain/ClusterFile.h"
-#include "core/domain/Observation.h"
-#include "core/system/Definition.h"
-
-#include <QJsonObject>
+#include "core/system/PollResult.h"
 
 namespace quorate::platform::described {
 
@@ -24,15 +20,8 @@ struct Answer {
     [[nodiscard]] QJsonObject toJson() const;
 };
 
-/// What Quorate itself reads on a host that has a shell.
-struct HostFacts {
-    QString bootId{};
-    QString hostName{};
-    std::optional<qint64> diskFreeBytes{};
-    std::optional<qint64> diskTotalBytes{};
-    std::vector<StagedPackage> staged{};
-    std::optional<double> load{};
-};
+using systems::HostFacts;
+using systems::observationFrom;
 
 struct PollOutput {
     std::map<QString, Answer> answers{};
@@ -44,21 +33,5 @@ struct PollOutput {
 
 /// The line by which a node lists a staged package.
 [[nodiscard]] QByteArray stagedRecord(const StagedPackage& package);
-
-/// Validates the output of a jq program. Protocol error "bad-observation" names the field;
-/// kCannotAsk has the sentence of `unknown`. Each of `hosts` has its kind in its settings.
-[[nodiscard]] Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts,
-                                                  const NodeId& node,
-                                                  const std::vector<ClusterFileNode>& hosts,
-                                                  const systems::Definition& definition = {});
-[[nodiscard]] inline Result<Observation> observationFrom(const QJsonObject& output,
-                                                         const HostFacts& facts, const NodeId& node,
-                                                         const std::vector<ClusterFileNode>& hosts,
-                                                         bool needsVersion)
-{
-    systems::Definition definition;
-    definition.needsVersion = needsVersion;
-    return observationFrom(output, facts, node, hosts, definition);
-}
 
 } // namespace quorate::platform::described

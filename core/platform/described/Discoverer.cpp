@@ -14,14 +14,6 @@ constexpr Millis kDiscoveryTimeout = Seconds(30);
 constexpr Millis kRediscoverAfter = Seconds(30); ///< while a node is not ready
 constexpr Millis kKindsWait = Seconds(5);
 
-bool runsProduct(const systems::Definition& definition, const systems::Findings& findings)
-{
-    const auto named = findings.settings.find(kKindSetting);
-    const auto kind = named == findings.settings.end() ? definition.kinds.end()
-                                                       : definition.kinds.find(named->second);
-    return findings.isFound && (kind == definition.kinds.end() || kind->second.isUpgraded);
-}
-
 } // namespace
 
 Discoverer::Discoverer(Hosts& hosts, const PlatformRequest& request)
@@ -75,10 +67,7 @@ Result<Discovered> Discoverer::take(const NodeId& node, const QJsonObject& answe
     const systems::Definition& definition = *m_hosts.definition();
     return systems::findingsFrom(definition, output).map([&](const systems::Findings& found) {
         Known& known = m_known[node];
-        // A member whose product has stopped can look like a witness.
-        const bool isRunning = runsProduct(definition, known.findings)
-                                   ? runsProduct(definition, found)
-                                   : found.isFound;
+        const bool isRunning = systems::supersedes(definition, found, known.findings);
         if (isRunning || !known.findings.isFound) {
             known.output = output;
             known.findings = found;

@@ -3,4 +3,4 @@ file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 quorate_test(NAME system_unit LABEL unit
   SOURCES ${sources}
   LINKS quorate::platform_described
-  PROGRAMS quorate-helper)
+  PROGRAMS quorate-helper quoratectl)

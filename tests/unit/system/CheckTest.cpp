@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/check/Check.h"
+#include "core/system/Folders.h"
+#include "tests/unit/system/LocalHosts.h"
+
+namespace quorate::systems::check {
+namespace {
+
+constexpr const char* kQueue = R"yaml(format: 2
+id: queue
+title: Queue
+service: queued
+package: {kind: deb}
+settings: [{id: data-dir, default: /srv/queue}]
+poll:
+  answers:
+    state: {run: queuectl state, as: pairs}
+  jq: |
+    .state.pairs
+    | {ready: (.mode != null), version, leader: (.mode == "head"),
+       roles: [select(.mode == "tail") | "follower"], reason: $settings.data_dir}
+rules: [{exactly-one: head}, {at-least: 1, role: follower}]
+actions:
+  hand-over: {run: queuectl resign}
+  clean:
+    takes-node-away: false
+    run: |
+      cd "$data_dir"
+      SCRIPT
+)yaml";
+
+using Edits = std::vector<std::pair<const char*, const char*>>;
+
+class SystemCheck : public testing::Test {
+protected:
+    /// Everything that the check reports, one line each.
+    std::string report(const QString& of, const QString& recordings)
+    {
+        QObject owner;
+        outcome =
+            test::waitFor(checkFolder(of, recordings, &owner), std::chrono::minutes(1)).value();
+        const TextList all =
+            TextList{outcome.invalid.value_or(Error{}).message} + outcome.errors + outcome.mistakes;
+        return Text::join(all, "\n").english().remove(folder.path() + u'/').toStdString();
+    }
+
+    std::string reportWith(const Edits& edits)
+    {
+        QByteArray yaml = kQueue;
+        for (const auto& [from, to] : edits) {
+            EXPECT_TRUE(yaml.contains(from)) << from;
+            yaml.replace(from, to);
+        }
+        folder.write(u"system.yaml"_qs, yaml);
+        return report(folder.path(), folder.path(u"tests"_qs));
+    }
+
+    void expectReported(const Edits& edits, std::initializer_list<const char*> messages)
+    {
+        const std::string found = reportWith(edits);
+        for (const char* message : messages) {
+            EXPECT_THAT(found, testing::HasSubstr(message));
+        }
+    }
+
+    test::TempDir folder;
+    Outcome outcome;
+};
+
+TEST_F(SystemCheck, ShippedDefinitionsHaveNoMistakesAndMatchTheirRecordings)
+{
+    const QDir recordings(test::sourcePath(u"tests/recordings"_qs));
+    QStringList replayed;
+    for (const auto& [id, shipped] : definitionFolders(folder.path())) {
+        EXPECT_EQ(report(shipped, recordings.filePath(id)), "");
+        if (outcome.recordings > 0) {
+            replayed.append(id);
+        }
+    }
+    EXPECT_THAT(replayed, testing::Contains(u"etcd"_qs));
+    EXPECT_EQ(replayed, recordings.entryList(QDir::Dirs | QDir::NoDotAndDotDot));
+}
+
+TEST_F(SystemCheck, TheTemplateHasNoMistakes)
+{
+    EXPECT_EQ(report(createDefinition(folder.path(), u"own"_qs, {}).value(), folder.path()), "");
+}
+
+TEST_F(SystemCheck, LookAlikesAreNotMistakes)
+{
+    EXPECT_EQ(reportWith({{".state.pairs",
+                           "(.state.json | .header.status) as $x # .stat.ok\n    | .state.pairs"},
+                          {"SCRIPT", R"sh(awk '{ print $field }' "$HOME/list" # it's not $here
+      while read -r first rest; do echo "$first-$rest \$price $$x [[ a ]]"; done
+      for each in a b; do size="$(case $each in a) echo '$one' ;; esac)"; done
+      grep [[:space:]] "${optional:-$size}" "$node-old"
+      cat <<'END'
+      don't $expand
+      END
+      cat <<END
+      reboot
+      END
+      echo "systemctl stop queued; reboot now"
+      test -e /run/reboot-required
+      bash -c '[[ $a == b ]]'
+      systemctl restart queued-exporter)sh"}}),
+              "");
+}
+
+TEST_F(SystemCheck, ReportsTheErrorsOfAllFilesAtOnce)
+{
+    folder.write(u"a.yaml"_qs, "format: 1\nid: a\nsystem: queue\ncolour: red\n");
+    expectReported({{"title:", "name:"},
+                    {"as: pairs", "as: pears"},
+                    {"select(", "choose("},
+                    {"SCRIPT", "if true"},
+                    {"rules:", "discover: {answers: {a: {run: id}}, jq: '{found'}\nrules:"}},
+                   {"name: unknown field", "title: missing", "pears",
+                    "system.yaml:13:1: poll.jq: choose/1 is not defined",
+                    "system.yaml:14:1: discover.jq: syntax error",
+                    "actions.clean.run: ", "a.yaml:4:1: colour", "steps: missing"});
+}
+
+TEST_F(SystemCheck, FindsMistakesInScripts)
+{
+    folder.write(u"functions.sh"_qs, "purge() {\n  rm -r \"$spool\"/*\n}\n");
+    expectReported(
+        {{"SCRIPT",
+          R"(echo "it's $data_dri" $data-dir $UNIT $backup ${node//a/b}; [[ a ]]; [ a == b ]; purge)"},
+         {"queuectl state", "cat $package"},
+         {"run: queuectl resign", "request: {url: 'http://$adress/'}"}},
+        {"system.yaml:21:1: actions.clean.run: $data_dri", "Did you mean \"data_dir\"?",
+         "write $data_dir", "$UNIT is", "$backup is", "\"${node//a/b}\" requires bash", "\"[[\"",
+         "\"==\"", "functions.sh:2:1: $spool", "state.run: $package is", "$adress is"});
+}
+
+TEST_F(SystemCheck, FindsMistakesInPrograms)
+{
+    expectReported({{".state.pairs", "(.stat.ok // .state.stdout // .state.pairs)"},
+                    {", as: pairs", ""},
+                    {"settings.data_dir", "settings.folder"},
+                    {"version,", "verison,"},
+                    {"leader:", "member:"},
+                    {"role: follower", "role: standby"}},
+                   {"no answer named \"stat\"", "no field \"stdout\"", "needs \"as: pairs\"",
+                    "no field \"folder\"", "\"verison\" is not a field",
+                    "installs: requires the poll to report \"version\"",
+                    "rules: requires the poll to report \"leader\"", "the role \"standby\""});
+}
+
+TEST_F(SystemCheck, RunsTheProgramsWithEveryAnswerFailed)
+{
+    expectReported({{".mode != null", ".mode != \"off\""},
+                    {".mode == \"head\"", ".id == .head"},
+                    {"rules:", "discover: {answers: {a: {run: id}}, jq: '{found: true}'}\nrules:"}},
+                   {"\"ready\" is true", "\"leader\" is true", "\"found\" is true"});
+    expectReported({{"version,", "version: (.version | split(\"-\")[0]),"}},
+                   {"poll.jq: when every answer fails"});
+}
+
+TEST_F(SystemCheck, ComparesFlagsWithCommands)
+{
+    for (const char* script : {"systemctl -q stop queued.service", "service_restart"}) {
+        expectReported({{"SCRIPT", script}}, {"actions.clean.takes-node-away: must be true"});
+    }
+    expectReported({{"SCRIPT", "sync && sudo -n shutdown -r now"},
+                    {"service: queued\npackage: {kind: deb}\n", ""},
+                    {"actions:", "actions:\n  bounce: {run: queuectl bounce, restarts: service}"}},
+                   {"actions.clean: reboots the host",
+                    "bounce.restarts: requires the poll to report \"instance\""});
+}
+
+TEST_F(SystemCheck, FindsMistakesInProcedures)
+{
+    folder.write(u"a.yaml"_qs, R"(format: 1
+id: a
+title: A
+system: queue
+source: {document: A, section: B}
+versions: [{from: ">=1.0.0 <2.0.0", to: ">=1.0.0 <2.0.0"}]
+users: {cut-off: false, impact: None}
+undo: None
+checks: []
+steps:
+  - each:
+      steps:
+        - {do: gate, title: Gate, limit: 1 min}
+        - {do: run, action: restart, title: "Reread {data_dir}", limit: 1 min}
+        - {do: wait-back, title: Wait, limit: 1 min}
+)");
+    expectReported({{"hand-over:", "resign:"}},
+                   {"a.yaml:9:9: checks: the list", "\"installs: true\"", "write {data-dir}",
+                    "steps: the head goes offline", "procedures.restart: the head goes offline"});
+}
+
+TEST_F(SystemCheck, ReplaysRecordings)
+{
+    folder.write(u"tests/head.yaml"_qs, R"(discover:
+  answers: {process: {text: unit=found}}
+  expect: {settings: {unit: found}, problems: []}
+poll:
+  answers: {state: {text: "mode=head\nversion=3.10"}, service: {text: ActiveState=active}}
+  expect: {verdict: ready, version: 3.10, roles: [], services: [{id: found}]}
+)");
+    folder.write(u"tests/stopped.yaml"_qs, R"(like: head
+settings: {unit: given}
+poll:
+  answers: {service: {text: ActiveState=failed}}
+  expect: {verdict: not-ready, version: 3.10, services: [{id: given}]}
+)");
+    EXPECT_EQ(reportWith({}), "");
+    EXPECT_EQ(outcome.recordings, 2);
+
+    folder.write(u"tests/loop.yaml"_qs, "like: loop");
+    folder.write(u"tests/idle.yaml"_qs, "like: head");
+    folder.write(u"tests/field.yaml"_qs, "poll: {expect: {erors: []}}");
+    folder.write(u"tests/answer.yaml"_qs,
+                 "poll: {answers: {old: {}}, expect: {verdict: not-ready}}");
+    expectReported(
+        {{".mode != null", "false"}, {"\"tail\"", "\"head\""}},
+        {R"(head.yaml:6:21: poll.expect.verdict: expected "ready", but found "not-ready")",
+         "poll.expect.roles: expected", "forms a loop", "idle.yaml:1:1: poll: needs",
+         "erors: unknown field", "old: unknown field"});
+}
+
+} // namespace
+} // namespace quorate::systems::check

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/check/Redaction.h"
+#include "tests/support/ChildProcess.h"
+#include "tests/unit/system/LocalHosts.h"
+
+namespace quorate::platform::described {
+namespace {
+
+TEST(Recording, RedactsSecretsAndNothingElse)
+{
+    for (const char* form :
+         {R"({"api_token": "%1", "n": 1})", R"({"a":"{\"password\":\"%1\"}"})",
+          "  password: %1\nport: 1", "wsrep_sst_auth\t%1\n", "MYSQL_PWD=%1",
+          "host=a password=%1 port=1", R"(["--password=%1","-v"])", "--root-password\n%1\n-v",
+          "  auth_pass %1", "postgres://me:%1@db/x", "Authorization: Bearer %1", "curl -u me:%1 x",
+          "-----BEGIN EC PRIVATE KEY-----%1-----END EC PRIVATE KEY-----\nport=1",
+          "0::/system.slice/postgresql@15-main.service", "denied (using password: YES)",
+          R"({"token":null})", "password=\nport=1", "key-file=/etc/a.key",
+          "gcomm://a:4567,b?pc.wait_prim=no"}) {
+        EXPECT_EQ(systems::check::redactedText(test::text(form).replace(u"%1"_qs, u"swordfish"_qs)),
+                  test::text(form).replace(u"%1"_qs, u"[redacted]"_qs));
+    }
+}
+
+TEST(Recording, KeepsEveryCharacterOfAnAnswer)
+{
+    const test::TempDir folder;
+    for (const char* text : {"a\tb\n", "a\n\n", " a\nb", "a\r\nb\r\n", "a\n  ", "a\n \n",
+                             "a\n\n\t# b\n---\n", "{\"ä\": 1}", "\x1b[0m\n", "null", "\n"}) {
+        const QJsonObject answers{{u"a"_qs, QJsonObject{{u"text"_qs, QString::fromUtf8(text)},
+                                                        {u"status"_qs, QJsonValue()}}}};
+        const QByteArray saved =
+            systems::check::recordingText({.poll = {answers, {{u"ready"_qs, true}}}}).value();
+        const auto read = systems::check::readRecording(*definitionOf(definitionText()),
+                                                        folder.write(u"a.yaml"_qs, saved));
+        EXPECT_TRUE(read && read->poll.answers == answers) << saved.toStdString();
+    }
+}
+
+class SystemCommands : public LocalHosts {
+protected:
+    std::string ctl(const QString& words, int exitCode)
+    {
+        const auto outcome =
+            test::runProgram(test::buildPath(u"bin/quoratectl"_qs),
+                             QStringList{u"--home"_qs, path("home")} + words.split(u' '));
+        std::string printed = outcome.output.toStdString() + outcome.errors.toStdString();
+        EXPECT_EQ(outcome.exitCode, exitCode) << printed;
+        return printed;
+    }
+};
+
+TEST_F(SystemCommands, MistakesInFormat1AreWarningsUnlessStrict)
+{
+    QByteArray yaml = definitionText("logs: cat $file");
+    write("home/systems/x/system.yaml", yaml);
+    EXPECT_THAT(ctl(u"system check x"_qs, 0),
+                testing::ContainsRegex("Warning: .*file is not provided"));
+    ctl(u"system check x --strict"_qs, 1);
+    write("home/systems/x/system.yaml", yaml.replace("format: 1", "format: 2"));
+    ctl(u"system check x"_qs, 1);
+}
+
+TEST_F(SystemCommands, RecordsAHostWithoutItsSecretsAndReplaysIt)
+{
+    QByteArray yaml =
+        definitionText(
+            R"(settings: [{id: port}, {id: zone}, {id: pin, secret: true}]
+discover:
+  answers: {b: {run: echo port=71, as: pairs}}
+  jq: '{found: .b.ok, settings: .b.pairs}')",
+            R"({ready: (.a.ok and $settings.port + $settings.zone == "71east"), warnings: [.a.text]})",
+            R"(a: {run: 'echo "$pin"; echo token=herring'})")
+            .replace("format: 1", "format: 2");
+    write("home/systems/x/system.yaml", yaml);
+    write("pin", "swordfish");
+    QFile::setPermissions(path("pin"), QFile::ReadOwner);
+    const QString record =
+        u"system test x a --accept-system --record --setting zone=east --secret pin="_qs
+        + path("pin");
+    EXPECT_THAT(ctl(record, 0), testing::ContainsRegex("port +[dD]iscovered +71"));
+    const std::string saved = read("home/systems/x/tests/a-ready.yaml").toStdString();
+    EXPECT_THAT(saved, testing::HasSubstr("verdict: ready"));
+    EXPECT_THAT(saved, testing::Not(testing::ContainsRegex("swordfish|herring")));
+    ctl(record, 0);
+    EXPECT_THAT(ctl(u"system check x"_qs, 0), testing::HasSubstr("2 recordings"));
+
+    write("home/systems/x/system.yaml", yaml.replace(".b.pairs", "(.b.pairs | map_values(. + 1))"));
+    EXPECT_THAT(ctl(u"system check x"_qs, 1), testing::HasSubstr("a-ready.yaml"));
+    EXPECT_THAT(ctl(record, 1), testing::HasSubstr("Response b: status 0\nport=71"));
+}
+
+} // namespace
+} // namespace quorate::platform::described
