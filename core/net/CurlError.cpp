@@ -16,9 +16,17 @@ Error transport(const QString& name, const Text& text, const Text& cure = {})
 }
 
 /// `reason` is OpenSSL's error text, which names the peer's alert.
-Error handshake(const QString& reason)
+Error handshake(const QString& reason, const QString& obsoleteVersion = {})
 {
     const auto says = [&reason](const char* word) { return reason.contains(QLatin1String(word)); };
+    if (!obsoleteVersion.isEmpty() || says("alert protocol version")) {
+        return makeError(
+            ErrorKind::Tls, QStringLiteral("tls-handshake-failed"),
+            obsoleteVersion.isEmpty()
+                ? Text::tr("The server supports only TLS 1.1 or older, which is obsolete")
+                : Text::tr("The server uses %1, which is obsolete").arg(obsoleteVersion),
+            Text::tr("Enable TLS 1.2 or later on the server. Quorate does not use older versions"));
+    }
     if (says("alert") && (says("certificate") || says("unknown ca"))) {
         return makeError(
             ErrorKind::Tls, QStringLiteral("client-certificate-refused"),
@@ -80,7 +88,7 @@ Error explain(const FailedTransfer& failed)
     case CURLE_SSL_CONNECT_ERROR:
     case CURLE_SSL_CIPHER:
     case CURLE_SSL_CERTPROBLEM:
-    case CURLE_SSL_CLIENTCERT: return handshake(reason);
+    case CURLE_SSL_CLIENTCERT: return handshake(reason, failed.trust.obsoleteVersion());
     case CURLE_OPERATION_TIMEDOUT:
         return timeoutError(QStringLiteral("connect-timeout"),
                             Text::tr("The connection timed out after %1 s"), failed.limits.connect);

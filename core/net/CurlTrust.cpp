@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QSslConfiguration>
 #include <QThread>
+#include <QtEndian>
 
 #include <curl/curl.h>
 
@@ -168,6 +169,7 @@ struct CurlTrust::State {
     bool pinned = false;
     TimePoint now;
     std::optional<TrustVerdict> verdict; ///< of the last handshake
+    int serverVersion = 0;               ///< from its ServerHello
     X509Ptr leaf{nullptr, &X509_free};
 
     [[nodiscard]] TrustVerdict judged(const QList<QSslError>& errors) const
@@ -212,6 +214,19 @@ struct CurlTrust::Hooks {
         return trusted ? 1 : 0;
     }
 
+    /// OpenSSL forgets a version that it rejects, so it is read from the message.
+    static void noteVersion(int isSent, int, int type, const void* message, std::size_t size,
+                            SSL* ssl, void*)
+    {
+        const auto* bytes = static_cast<const unsigned char*>(message);
+        if (isSent == 0 && type == SSL3_RT_HANDSHAKE && size >= SSL3_HM_HEADER_LENGTH + 2
+            && bytes[0] == SSL3_MT_SERVER_HELLO) {
+            const auto& state =
+                *static_cast<Shared*>(SSL_CTX_get_ex_data(SSL_get_SSL_CTX(ssl), slot()));
+            state->serverVersion = qFromBigEndian<quint16>(bytes + SSL3_HM_HEADER_LENGTH);
+        }
+    }
+
     static bool showIdentity(SSL_CTX* context, const TlsPolicy::Material& material)
     {
         for (const X509Ptr& certificate : material.chain) {
@@ -236,6 +251,7 @@ struct CurlTrust::Hooks {
         SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION);
         SSL_CTX_set_ex_data(context, slot(), new Shared(state));
         SSL_CTX_set_cert_verify_callback(context, &Hooks::verify, state.get());
+        SSL_CTX_set_msg_callback(context, &Hooks::noteVersion);
         return showIdentity(context, material) ? CURLE_OK : CURLE_SSL_CERTPROBLEM;
     }
 };
@@ -277,6 +293,16 @@ void CurlTrust::apply(CURL* handle) const
 bool CurlTrust::hasRefused() const
 {
     return m_state->verdict && m_state->verdict->decision != TrustDecision::Trusted;
+}
+
+QString CurlTrust::obsoleteVersion() const
+{
+    switch (m_state->serverVersion) {
+    case SSL3_VERSION: return QStringLiteral("SSL 3.0");
+    case TLS1_VERSION: return QStringLiteral("TLS 1.0");
+    case TLS1_1_VERSION: return QStringLiteral("TLS 1.1");
+    default: return {};
+    }
 }
 
 Error CurlTrust::refusal(const QString& endpoint) const

@@ -51,6 +51,8 @@ public:
     [[nodiscard]] bool hasRefused() const;
     /// Why the last handshake was refused; for CURLE_PEER_FAILED_VERIFICATION.
     [[nodiscard]] Error refusal(const QString& endpoint) const;
+    /// The version that the server chose, such as "TLS 1.0", if it is older than TLS 1.2.
+    [[nodiscard]] QString obsoleteVersion() const;
 
 private:
     struct State;

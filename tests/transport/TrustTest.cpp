@@ -210,6 +210,30 @@ TEST(Trust, PlainHttpIsRefusedBeforeAnythingIsSent)
     EXPECT_EQ(result.error().code, QStringLiteral("not-https"));
 }
 
+TEST(Trust, AnObsoleteTlsVersionIsNamedAndNotUsed)
+{
+    const std::map<QByteArray, const char*> replies{
+        // A ServerHello, and the alert protocol_version.
+        {"160301002a020000260301" + QByteArray(64, '1') + "00002f00", "TLS 1.0, which is obsolete"},
+        {"160302002a020000260302" + QByteArray(64, '1') + "00002f00", "TLS 1.1, which is obsolete"},
+        {"15030100020246", "TLS 1.1 or older"}};
+    for (const auto& reply : replies) {
+        QTcpServer server;
+        ASSERT_TRUE(server.listen(QHostAddress::LocalHost));
+        QObject::connect(&server, &QTcpServer::newConnection, &server, [&] {
+            server.nextPendingConnection()->write(QByteArray::fromHex(reply.first));
+        });
+        HttpClient client({}, std::make_shared<SystemClock>());
+        HttpRequest request;
+        request.url = QUrl(QStringLiteral("https://127.0.0.1:%1/").arg(server.serverPort()));
+        const auto result = waitFor(client.send(request, {}));
+        ASSERT_FALSE(result.has_value());
+        EXPECT_EQ(result.error().code, QStringLiteral("tls-handshake-failed"));
+        const QString message = result.error().message.english();
+        EXPECT_TRUE(message.contains(QLatin1String(reply.second))) << message.toStdString();
+    }
+}
+
 TEST(Trust, ServerWithoutTlsIsTold)
 {
     QTcpServer server;
