@@ -96,6 +96,8 @@ TEST(Planner, APackageThatNoProcedureCouldInstallIsRefusedForItself)
     EXPECT_EQ(judgedPackage(world), key("wrong-system"));
     world = Planning();
     world.procedure.paths.clear();
+    EXPECT_EQ(judgedPackage(world), key("fits")) << "it lists no versions";
+    world.procedure.paths.resize(1); // one that contains no version
     EXPECT_EQ(judgedPackage(world), key("unsupported-path"));
     world.procedure.needsPackage = false;
     EXPECT_EQ(judgedPackage(world), key("fits")) << "nobody knows better";

@@ -6,6 +6,7 @@
 #include "core/service/run/RunServiceImpl.h"
 #include "core/service/run/Runner.h"
 #include "core/service/run/UpgradeServiceImpl.h"
+#include "core/system/Folders.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
@@ -422,6 +423,20 @@ TEST_F(Runs, ProceduresOfTheOperatorStandBesideOurs)
     ASSERT_EQ(upgrades.procedureErrors().size(), 1U);
     EXPECT_TRUE(upgrades.procedureErrors().front().message.english().contains(text("broken.yaml")))
         << upgrades.procedureErrors().front().message.english().toStdString();
+}
+
+TEST_F(Runs, AProcedureThatCannotBeUsedSaysWhy)
+{
+    addProcedure("any.yaml", "id: mine\nsteps: [\n");
+    ASSERT_TRUE(systems::createDefinition(context->home, text("fresh"), {}));
+    const ProcedureLibrary library = readProcedures(*context);
+    for (const auto& [id, code] :
+         {std::pair("mine", "bad-procedure"), std::pair("other", "procedure-unknown"),
+          std::pair("fresh-restart", "system-unfinished")}) {
+        const auto found = library.usable({text(id)});
+        ASSERT_FALSE(found) << id;
+        EXPECT_EQ(found.error().code, text(code));
+    }
 }
 
 #ifdef Q_OS_UNIX
