@@ -44,9 +44,11 @@ void checkRequest(yaml::MapReader& in, const Request& request)
         in.reject(word("url"), Text::tr("must start with /, http://, https:// or a variable, "
                                         "and contain no spaces"));
     }
-    if (!request.until.isEmpty() && (!reads || in.has(word("expect")))) {
-        in.reject(word("until"), Text::tr("repeats the request, so it requires GET or HEAD and "
-                                          "cannot be combined with \"expect\""));
+    if (!request.until.isEmpty()
+        && ((!reads && !in.has(word("timeout"))) || in.has(word("expect")))) {
+        in.reject(word("until"),
+                  Text::tr("repeats the request, so it requires GET, HEAD or a \"timeout\", and "
+                           "cannot be combined with \"expect\""));
     }
     if (in.has(word("timeout")) && request.until.isEmpty()) {
         in.reject(word("timeout"), Text::tr("requires \"until\""));

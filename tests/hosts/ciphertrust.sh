@@ -215,7 +215,7 @@ case_rebuild_cancelled() {
 
 case_panes() {
   start_managers 2 $v10
-  run_ctl system try "$source_dir/resources/systems/ciphertrust" host-1 --ssh-config lab/ssh_config \
+  run_ctl system try ciphertrust host-1 --ssh-config lab/ssh_config \
     --ca lab/ca.crt --user admin --password-stdin <lab/password >"$output"
   expect_output '2\.10\.0\+7973'
   ctl service list
@@ -237,6 +237,12 @@ case_panes() {
   expect_json '.nodes[1].reason | test("code q")' status
   refused gate-refused node reboot host-1 --yes
   expect_output host-2
+
+  note "monitoring needs no SSH"
+  stand_in 2 '{"code": "r"}' >/dev/null
+  on_each "$hosts" 'systemctl stop ssh'
+  expect_json '[.nodes[].state] == ["ready", "ready"]' status
+  expect_output 'need SSH, which is unavailable'
 }
 
 run_case "$@"

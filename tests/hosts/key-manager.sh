@@ -98,6 +98,20 @@ case_script_fails() {
   expect_serving 7.0.0
 }
 
+# Missing prerequisites stop the run before the outage.
+case_prerequisites() {
+  start_key_manager second-sshd
+  on 1 'rm /usr/local/bin/ssh-mgr-client'
+  on 2 'cp -a /opt/sshmgr /var/tmp; mount -t tmpfs -o size=10m small /opt/sshmgr; cp -a /var/tmp/sshmgr /opt'
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  expect_stop operation-failed '/opt/sshmgr needs 200 MB'
+  on 2 'umount -l /opt/sshmgr'
+  exits 1 operate operator run retry
+  expect_stop operation-failed 'cannot run ssh-mgr-client'
+  expect_nothing_owed
+  on_each '2 3' 'systemctl -q is-active ssh-server-g3'
+}
+
 # Without a second way in, nothing is stopped. With only a console, the run says what to do when its connection is lost.
 case_no_second_way() {
   start_key_manager console-access

@@ -73,6 +73,14 @@ case_installer_fails() {
   expect_replicating 12.4.0
 }
 
+case_http() {
+  start_lab 2 mss-legacy
+  ctl connect --system mss-legacy --environment test --setting={master=$master,scheme=http,port=80} 10.78.0.1{1,2}
+  await_healthy
+  plan_upgrade 12.4.1
+  grep -q "http://$master:80/mss/" plan.yaml || fail "the links do not use HTTP"
+}
+
 # The operator forgets one certificate, so a test fails.
 case_replicate() {
   start_legacy 3 standalone

@@ -56,6 +56,9 @@ expect_upgraded() { # event
 
 case_linux_upgrade() {
   start_mss linux 3
+  home=$folder/second-console connect mss-linux --setting version-file=/etc/hostname
+  home=$folder/second-console ctl status
+  expect_output 'check the setting version-file'
   plan_installer
   operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_upgraded install

@@ -49,14 +49,38 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
                    });
 }
 
+/// Makes a failure of SSH the answer to each command. After one, polls do not wait for SSH until it
+/// works again, because a filtered port would delay them all.
+Async<PollOutput> tolerated(Hosts& hosts, const Async<PollOutput>& asked,
+                            const Questions& questions, const ShellFailure& failure)
+{
+    const auto unanswered = [questions, failure] {
+        PollOutput poll;
+        for (const auto& [name, question] : questions) {
+            if (!question.isRequest) {
+                poll.answers[name].error = *failure;
+            }
+        }
+        return poll;
+    };
+    const auto settled = hosts.then<PollOutput>(
+        asked, [failure, unanswered](const Result<PollOutput>& result) -> Result<PollOutput> {
+            *failure = result ? Text() : result.error().message;
+            return result ? *result : unanswered();
+        });
+    return failure->isEmpty() ? settled : ready<PollOutput>(unanswered());
+}
+
 } // namespace
 
 Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node, const Questions& questions,
-                                 const Variables& variables, Millis timeout)
+                                 const Variables& variables, Millis timeout,
+                                 const ShellFailure& failure)
 {
     std::vector<Async<PollOutput>> parts;
     if (hosts.keepsShell()) {
-        parts.push_back(askShell(hosts, node, questions, variables, timeout));
+        const auto asked = askShell(hosts, node, questions, variables, timeout);
+        parts.push_back(failure ? tolerated(hosts, asked, questions, failure) : asked);
     }
     for (const auto& entry : questions) {
         const bool isRequest = entry.second.isRequest;

@@ -6,10 +6,14 @@
 namespace quorate::platform::described {
 
 using Questions = std::map<QString, Instruction>;
+/// Why SSH to a node last failed; empty while it works.
+using ShellFailure = std::shared_ptr<Text>;
 
-/// Runs all commands in one round trip, and the requests alongside.
+/// Runs all commands in one round trip, and the requests alongside. With `failure`, SSH is
+/// optional.
 [[nodiscard]] Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node,
                                                const Questions& questions,
-                                               const Variables& variables, Millis timeout);
+                                               const Variables& variables, Millis timeout,
+                                               const ShellFailure& failure = {});
 
 } // namespace quorate::platform::described

@@ -53,7 +53,8 @@ void Poller::startPoll(const NodeId& node)
 Async<QJsonObject> Poller::inputFor(const NodeId& node, const PollOutput& poll)
 {
     QJsonObject answers;
-    bool hasResponded = m_hosts.keepsShell() || poll.answers.empty();
+    bool hasResponded =
+        (m_hosts.keepsShell() && !m_hosts.definition()->isSshOptional) || poll.answers.empty();
     Text silence;
     for (const auto& [name, answer] : poll.answers) {
         answers[name] = answer.toJson();
@@ -97,8 +98,9 @@ Async<Trial> Poller::trial(NodeId node)
 
 Async<Trial> Poller::poll(const NodeId& node)
 {
-    Async<PollOutput> collected = collectAnswers(m_hosts, node, m_hosts.definition()->answers,
-                                                 m_hosts.variables(node), kPollTimeout);
+    Async<PollOutput> collected = collectAnswers(
+        m_hosts, node, m_hosts.definition()->answers, m_hosts.variables(node), kPollTimeout,
+        m_hosts.definition()->isSshOptional ? m_waiting[node].shellFailure : nullptr);
     const bool usesJq =
         m_hosts.definition()->observe.isEmpty() || !m_hosts.definition()->jq.isEmpty();
     if (usesJq && !m_hosts.problem() && !std::exchange(m_isCompiled, true)) {

@@ -28,6 +28,7 @@ private:
     struct Waiting {
         std::vector<Resolver<Observation>> current;
         std::vector<Resolver<Observation>> next;
+        std::shared_ptr<Text> shellFailure = std::make_shared<Text>(); ///< for collectAnswers
     };
 
     void startPoll(const NodeId& node);

@@ -21,6 +21,7 @@ Registration registration(const Surroundings& around)
         net::HttpRequest anything;
         anything.url = request.address;
         anything.anyStatus = true;
+        anything.plainHttp = true; // if the definition asks for it; nothing secret is sent
         const Resolver<bool> reached;
         deliver(client->send(anything, {}), client,
                 [client, reached](const Result<net::HttpResponse>& response) {

@@ -3,6 +3,7 @@
 
 #include "core/base/Refusal.h"
 #include "core/platform/described/PartFile.h"
+#include "core/platform/described/Secrets.h"
 #include "core/platform/described/Substitution.h"
 #include "core/platform/described/WebClient.h"
 
@@ -12,6 +13,7 @@
 namespace quorate::platform::described {
 namespace {
 
+constexpr Millis kRefusedPause = Seconds(10); ///< before a refused change is sent again
 constexpr Millis kUntilPause = Seconds(1);
 constexpr int kPagesMax = 500;
 constexpr qint64 kPagesBytesMax = 16LL * 1024 * 1024;
@@ -44,7 +46,7 @@ public:
         for (const systems::Request& each : m_requests) {
             certain += each.when.isEmpty() ? each.templates() + u'\n' : QString();
         }
-        after(m_hosts.web().withSecrets(certain, {}), [this](const Variables&) {
+        after(m_hosts.secrets().with(certain, {}), [this](const Variables&) {
             after(m_hosts.address(m_call.node), [this](const QString& address) {
                 m_call.variables[QStringLiteral("address")] = address;
                 begin();
@@ -55,6 +57,15 @@ public:
 
 private:
     [[nodiscard]] const systems::Request& request() const { return m_requests[m_index]; }
+
+    /// Whether the request only reads until something is true. A change is repeated only after an
+    /// error response.
+    [[nodiscard]] bool isWatching() const
+    {
+        return !request().until.isEmpty()
+               && (request().isPoll || request().method == QLatin1String("GET")
+                   || request().method == QLatin1String("HEAD"));
+    }
 
     template <typename T, typename Next>
     void after(const QFuture<Result<T>>& work, Next next)
@@ -133,7 +144,7 @@ private:
             finish(fail(net::stoodStillError()));
             return;
         }
-        const bool repeats = !request().until.isEmpty();
+        const bool repeats = isWatching();
         WebCall call{.node = node,
                      .request = request(),
                      .variables = m_call.variables,
@@ -184,7 +195,7 @@ private:
     {
         const bool repeats = !request().until.isEmpty();
         if (!answer
-            && (!repeats || isRefusal(answer.error()) || answer.error().kind == ErrorKind::Tls
+            && (!isWatching() || isRefusal(answer.error()) || answer.error().kind == ErrorKind::Tls
                 || m_call.stop.stop_requested())) {
             finish(fail(answer.error()));
             return;
@@ -198,10 +209,11 @@ private:
                  [this, repeats](const QJsonValue& verdict) {
                      if (isTrue(verdict)) {
                          keep(request().set.begin());
-                     } else if (!repeats) {
+                     } else if (!repeats || (!isWatching() && m_answer.ok)) {
                          reject(Text::tr("The response is not as expected"));
                      } else if (m_hosts.now() < m_deadline) {
-                         QTimer::singleShot(kUntilPause, this, &Sequence::attempt);
+                         QTimer::singleShot(isWatching() ? kUntilPause : kRefusedPause, this,
+                                            &Sequence::attempt);
                      } else {
                          reject(Text::tr("The expected response did not arrive within %1")
                                     .arg(toDurationText(request().timeout)));

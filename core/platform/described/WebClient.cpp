@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/WebClient.h"
 
+#include "core/base/Retry.h"
+#include "core/platform/described/Secrets.h"
 #include "core/platform/described/Substitution.h"
 
 namespace quorate::platform::described {
@@ -11,10 +13,19 @@ constexpr qint64 kDownloadBytesMax = 64LL * 1024 * 1024 * 1024;
 constexpr Millis kDownloadIdle = std::chrono::minutes(5); ///< an export may be slow to begin
 constexpr Millis kSignInTimeout = Seconds(7);
 constexpr Millis kRenewAhead = Seconds(30);
+/// A node that has just joined may refuse a valid password for half an hour.
+constexpr RetryPolicy kSignInRetry{
+    .attemptsMax = 7, .delayFirst = Seconds(30), .delayMax = std::chrono::minutes(16)};
 constexpr double kLifetimeSecondsMax = 24 * 60 * 60;
 constexpr int kUnauthorized = 401;
 constexpr int kForbidden = 403;
 constexpr int kNotFound = 404;
+
+bool sendsSecrets(const systems::Definition& definition)
+{
+    return definition.signsIn() || !definition.replaceCertificate.isEmpty()
+           || std::ranges::any_of(definition.settings, &systems::Setting::isSecret);
+}
 
 } // namespace
 
@@ -33,7 +44,14 @@ Async<QUrl> WebClient::origin(const NodeId& node)
         const auto listed = std::ranges::find(m_request.file.nodes, node, &ClusterFileNode::id);
         const int port = m_hosts.httpsPort(*listed);
         QUrl url;
-        url.setScheme(QStringLiteral("https"));
+        const QString scheme = filled(m_https.scheme, m_hosts.variables(node));
+        if (scheme != QLatin1String("https")
+            && (scheme != QLatin1String("http") || sendsSecrets(*m_hosts.definition()))) {
+            return fail(ErrorKind::Validation, QStringLiteral("bad-url"),
+                        Text::tr("The scheme \"%1\" cannot be used for %2").arg(scheme, node.value),
+                        Text::tr("Use https, or http for a system without passwords or keys"));
+        }
+        url.setScheme(scheme);
         url.setHost(address);
         if (port < 0 || !url.isValid()) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-url"),
@@ -78,54 +96,12 @@ Async<ssh::SecretPtr> WebClient::ask(const Prompt& prompt)
     return out.future();
 }
 
-Async<ssh::SecretPtr> WebClient::secret(const systems::Setting& setting)
-{
-    if (m_secrets.contains(setting.id)) {
-        return ready<ssh::SecretPtr>(m_secrets.at(setting.id));
-    }
-    const Resolver<ssh::SecretPtr> out;
-    const auto keep = [this, out, id = setting.id](const Result<ssh::SecretPtr>& value) {
-        if (value) {
-            m_secrets[id] = *value;
-        }
-        out.resolve(value);
-    };
-    // A prompt without a host is Quorate's own.
-    const Prompt prompt{.text = Text::layout("%1 (%2):").arg(setting.title, setting.id)};
-    deliver(m_request.findSecret ? m_request.findSecret(setting.id)
-                                 : ready<ssh::SecretPtr>(ssh::SecretPtr()),
-            this, [this, keep, prompt](const Result<ssh::SecretPtr>& found) {
-                deliver(found && *found ? ready<ssh::SecretPtr>(found) : ask(prompt), this, keep);
-            });
-    return out.future();
-}
-
-Async<Variables> WebClient::withSecrets(const QString& text, Variables variables)
-{
-    Async<Variables> all = ready<Variables>(std::move(variables));
-    for (const systems::Setting& setting : m_hosts.definition()->settings) {
-        const QString name = variableName(setting.id);
-        if (!setting.isSecret || !mentionsVariable(text, name)) {
-            continue;
-        }
-        all = andThen(all, [this, setting, name](const Variables& known) {
-            return andThen(secret(setting), [known, name](const ssh::SecretPtr& value) {
-                Variables more = known;
-                more[name] = QString::fromUtf8(value->reveal());
-                return Result<Variables>(more);
-            });
-        });
-    }
-    return all;
-}
-
 /// A server may quote the request in its error, which ends up in the evidence.
 QByteArray WebClient::withoutSecrets(QByteArray text, const Variables& variables) const
 {
-    QStringList names{QStringLiteral("password"), QStringLiteral("token"), QStringLiteral("key")};
-    for (const auto& [id, value] : m_secrets) {
-        names.append(variableName(id));
-    }
+    text = m_hosts.secrets().redacted(std::move(text));
+    const QStringList names{QStringLiteral("password"), QStringLiteral("token"),
+                            QStringLiteral("key")};
     for (const QString& name : names) {
         const auto found = variables.find(name);
         if (found != variables.end() && !found->second.isEmpty()) {
@@ -149,6 +125,7 @@ Async<Answer> WebClient::transmit(const WebCall& call)
                          .total = call.timeout,
                          .idle = call.sink ? kDownloadIdle : Millis(0),
                          .bodyBytesMax = call.sink ? kDownloadBytesMax : kBodyBytesMax};
+        built->plainHttp = built->plainHttp || base.scheme() == QLatin1String("http");
         built->sink = call.sink;
         built->isPoll = call.readsOnly;
         return andThen(m_http.send(*std::move(built), call.stop),
@@ -162,13 +139,11 @@ Async<Answer> WebClient::transmit(const WebCall& call)
 
 Async<Answer> WebClient::send(const WebCall& call)
 {
-    if (!call.request.isRelative()) {
-        return transmit(call);
-    }
-    return andThen(withSecrets(call.request.templates(), call.variables),
+    return andThen(m_hosts.secrets().with(call.request.templates(), call.variables),
                    [this, whole = call](const Variables& variables) mutable {
                        whole.variables = variables;
-                       return whole.request.signsIn && !m_signIns.empty()
+                       return whole.request.isRelative() && whole.request.signsIn
+                                      && !m_signIns.empty()
                                   ? sendSignedIn(whole, /*mayRenew=*/true)
                                   : transmit(whole);
                    });
@@ -209,12 +184,50 @@ Async<WebClient::Grant> WebClient::grantFor(const NodeId& node)
     if (!held.token.isEmpty() && (!held.renewAt || m_hosts.now() < *held.renewAt)) {
         return ready<Grant>(held);
     }
+    if (const auto refusal = heldBack(node)) {
+        return ready<Grant>(fail(*refusal));
+    }
     Async<Grant> grant = session.waiting.emplace_back().future();
     if (session.waiting.size() == 1) {
         m_queue.push_back(node);
         signInNext();
     }
     return grant;
+}
+
+std::optional<Error> WebClient::heldBack(const NodeId& node)
+{
+    if (!m_refusals.contains(node)) {
+        return std::nullopt;
+    }
+    const Refusal& refusal = m_refusals.at(node);
+    if (refusal.count >= kSignInRetry.attemptsMax || m_hosts.now() < refusal.retryAt) {
+        return refusal.error;
+    }
+    if (refusal.isAcceptedSince) {
+        return std::nullopt;
+    }
+    for (auto& [other, session] : m_sessions) { // their next sign-in shows if it is still valid
+        session.grant.renewAt = m_hosts.now();
+    }
+    return refusal.error;
+}
+
+void WebClient::noteSignIn(const NodeId& node, const Result<Grant>& grant)
+{
+    const bool isRefused = !grant && grant.error().kind == ErrorKind::Unauthorized;
+    if (isRefused && !m_isAccepted) {
+        m_refusal = grant.error();
+    } else if (isRefused) {
+        const int count = m_refusals[node].count + 1;
+        m_refusals[node] = {grant.error(), count, m_hosts.now() + retryDelay(kSignInRetry, count)};
+    } else if (grant && !grant->token.isEmpty()) {
+        m_isAccepted = true;
+        m_refusals.erase(node);
+        for (auto& [other, refusal] : m_refusals) {
+            refusal.isAcceptedSince = true;
+        }
+    }
 }
 
 void WebClient::signInNext()
@@ -238,10 +251,7 @@ void WebClient::signInNext()
         });
         deliver(granted, this, [this, node](const Result<Grant>& grant) {
             --m_signingIn;
-            if (!grant && grant.error().kind == ErrorKind::Unauthorized) {
-                m_refusal = grant.error();
-            }
-            m_isAccepted = m_isAccepted || (grant && !grant->token.isEmpty());
+            noteSignIn(node, grant);
             const Session ended = std::exchange(m_sessions[node], {grant.value_or(Grant{})});
             signInNext();
             for (const Resolver<Grant>& caller : ended.waiting) {
@@ -267,11 +277,14 @@ Async<WebClient::Grant> WebClient::grantFrom(const NodeId& node, const Answer& r
 {
     const int status = response.status.value_or(0);
     if (status == kUnauthorized || status == kForbidden) {
-        return ready<Grant>(
-            fail(ErrorKind::Unauthorized, QStringLiteral("sign-in-refused"),
-                 Text::tr("%1 denied the sign-in for %2").arg(node.value, m_request.user),
-                 Text::tr("Check the account, then reconnect. Quorate will not send the password "
-                          "again until you do")));
+        return ready<Grant>(fail(
+            ErrorKind::Unauthorized, QStringLiteral("sign-in-refused"),
+            Text::tr("%1 denied the sign-in for %2").arg(node.value, m_request.user),
+            m_isAccepted
+                ? Text::tr("Check the account on this node. If other nodes still accept the "
+                           "password, Quorate retries for 30 minutes. Otherwise, reconnect")
+                : Text::tr("Check the account, then reconnect. Quorate will not send the password "
+                           "again until you do")));
     }
     if (!response.ok) {
         return ready<Grant>(Grant{.response = response});

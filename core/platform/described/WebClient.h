@@ -21,15 +21,14 @@ struct WebCall {
 };
 
 /// Sends the requests of one cluster. Only those with a relative URL, which go to a node's own
-/// HTTPS port, get a token or a secret. Once the password has been refused, it is never sent again.
+/// HTTPS port, get a token. A refused password is sent again only after another node has accepted
+/// it, so that a changed one cannot lock the account.
 class WebClient final : public QObject, public WebOrigins {
 public:
     WebClient(Hosts& hosts, const PlatformRequest& request);
 
     /// Any status is an answer. Unauthorized error "sign-in-refused".
     [[nodiscard]] Async<Answer> send(const WebCall& call);
-    /// Adds the secret settings that `text` mentions to `variables`. May ask the operator.
-    [[nodiscard]] Async<Variables> withSecrets(const QString& text, Variables variables);
     [[nodiscard]] Async<std::vector<QUrl>> origins() override;
     [[nodiscard]] Async<QUrl> origin(const NodeId& node);
     [[nodiscard]] systems::Jq& jq() { return m_jq; }
@@ -47,7 +46,16 @@ private:
         Grant grant{};
         std::vector<Resolver<Grant>> waiting{};
     };
+    struct Refusal {
+        Error error{};
+        int count = 0; ///< in a row
+        TimePoint retryAt{};
+        bool isAcceptedSince = false; ///< by another node
+    };
 
+    /// Why the password must not be sent to this node now.
+    [[nodiscard]] std::optional<Error> heldBack(const NodeId& node);
+    void noteSignIn(const NodeId& node, const Result<Grant>& grant);
     [[nodiscard]] Async<Answer> transmit(const WebCall& call);
     [[nodiscard]] Async<Answer> sendSignedIn(const WebCall& call, bool mayRenew);
     [[nodiscard]] Async<Grant> grantFor(const NodeId& node);
@@ -55,7 +63,6 @@ private:
     [[nodiscard]] Async<Grant> signIn(const WebCall& call, std::size_t alternative);
     [[nodiscard]] Async<Grant> grantFrom(const NodeId& node, const Answer& response);
     [[nodiscard]] Async<ssh::SecretPtr> ask(const Prompt& prompt);
-    [[nodiscard]] Async<ssh::SecretPtr> secret(const systems::Setting& setting);
     [[nodiscard]] QByteArray withoutSecrets(QByteArray text, const Variables& variables) const;
 
     Hosts& m_hosts;
@@ -64,13 +71,13 @@ private:
     systems::Requests m_signIns;
     systems::Jq m_jq;
     net::HttpClient m_http;
-    std::map<QString, ssh::SecretPtr> m_secrets; ///< by id
     std::map<NodeId, Session> m_sessions;
     std::deque<NodeId> m_queue; ///< until one node has accepted the password, they take turns
     int m_signingIn = 0;
     int m_questions = 0;
     bool m_isAccepted = false;
-    std::optional<Error> m_refusal;
+    std::optional<Error> m_refusal; ///< before any node has accepted the password; it is final
+    std::map<NodeId, Refusal> m_refusals; ///< after that
 };
 
 } // namespace quorate::platform::described

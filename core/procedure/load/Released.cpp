@@ -20,32 +20,11 @@ constexpr ReleasedFile kProceduresById[] = {
 };
 
 constexpr ReleasedFile kDefinitionsByDigest[] = {
-    // ciphertrust
-    {"668ff5427ac6813f3ac1ed965f942e091da35ba517beefa55327e173806d618b",
-     "798271b711220a61f3c5a0e8859e2966aa160e88f2abbfa4e9182900080ee395"},
-    // etcd
-    {"cc1fa33e5e7544c92481132a1b341ad1c0cba580de336ecd35baaf326f1cca77",
-     "d410acf818b7e0a2f706998e294ac82e9b85ec2e8e520da9c16bde28c91a17b7"},
-    // keepalived
-    {"aa4797c04729c9a47ecb41ef3075064b126d76ef936deede4ed99b778f697a0a",
-     "3b86e5e343b04a0b4db51e7f03b0d7cbf3d87bc128e8226485143839c74a2a4b"},
-    // key-manager
-    {"d4507487b875a2bf508fe90a8e1c2ad9ec3a075c66571f29ac55d9e0c0d353d0",
-     "2b3143bb9f57d42e0d6009f902a10956beb53a91fc8d5d9d4d0150f796389225"},
-    // mss-legacy
-    {"dab38d1c930a98048d06b9f07ebbe025dd73442506223c54a05efdba820fa9cc",
+    // mss-legacy, whose new setting "scheme" defaults to what it used before
+    {"96b43ee865cb51ffa59ca2650b9c52aba0307f527b8a7c3c9add5c90145f669d",
      "745ef7379cdeefa559a237b82797adbca7751eb41966400ea3447b59877bfb7c"},
-    // mss-linux
-    {"0b58a48327477ef8316d09fdf42482eda2982e67aa2faeac4ab9f00c39583435",
-     "ab84585ddea5212426845f4da245a761d8ff80506a26057ac6e4e3973cb3b728"},
-    // mss-vm
-    {"a00cca29eb0a8bf9b262928bada685d08c56127fb2b03c0b1c10fa09df964473",
-     "c355b0bd7735d473511cb334a98c065b1bcef4a225018a6919ac2dc5ba818c6f"},
-    // patroni
-    {"d25c83173a65a184e9999e6cb605b3de406c4a994e492993858b2543f77752e6",
-     "10058ccfdc6a9e2f8a205ea470433872b73fae31cfc73b8f7d6f806f9b49e953"},
     // pulse-secure
-    {"1697ebb8fa64ad604bb7e2ed96d4bef225fd7ea8ffc649de2e4f73faf53cd7a6",
+    {"edc2d7d2e1b46c6f91d8f058c44279238c5df9543a97c92d74a6d50f8a781e75",
      "46002bdd1ddd13244005c48a21feda02991f4b29b6ed411d3b335df00ee3e2a4"},
 };
 

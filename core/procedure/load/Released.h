@@ -12,7 +12,8 @@ namespace quorate::procedure {
 /// The procedure's file in 0.1.0, whose manual steps and advice were worded differently.
 [[nodiscard]] QByteArrayList releasedProcedures(const ProcedureId& id);
 
-/// The definition of 0.3.3 that has this digest. The plans of that release do not carry one.
+/// The definition of 0.3.3 that executes the same as the one with this digest. The plans of that
+/// release do not carry one.
 [[nodiscard]] QByteArrayList releasedDefinitions(const QByteArray& digest);
 
 } // namespace quorate::procedure

@@ -19,13 +19,14 @@ QString port(yaml::MapReader& in, const char* key, const QString& fallback)
 
 void readSsh(const Reading& file, yaml::MapReader& parent)
 {
-    yaml::MapReader in =
-        section(file, parent, "ssh", fields({"shell", "sudo", "user", "on-demand", "hold"}));
+    yaml::MapReader in = section(
+        file, parent, "ssh", fields({"shell", "sudo", "user", "on-demand", "optional", "hold"}));
     const QStringList shells = fields({"sh", "bare", "none"});
     file.out.shell = Shell(
         std::max<qsizetype>(shells.indexOf(in.choiceOr(word("shell"), shells, shells.first())), 0));
     file.out.sudo = in.flagOr(word("sudo"), false);
     file.out.isSshOnDemand = in.flagOr(word("on-demand"), false);
+    file.out.isSshOptional = in.flagOr(word("optional"), false);
     file.out.sshUser = in.textOr(word("user"), {});
     if (!matches(R"((\w[\w.@-]*)?)", file.out.sshUser)) {
         in.reject(word("user"), Text::tr("must be a user name"));
@@ -45,8 +46,12 @@ void readHttps(const Reading& file, yaml::MapReader& parent)
     if (!parent.has(word("https"))) {
         return;
     }
-    yaml::MapReader outer = section(file, parent, "https", fields({"port", "sign-in"}));
+    yaml::MapReader outer = section(file, parent, "https", fields({"port", "scheme", "sign-in"}));
     Https& https = file.out.https.emplace(Https{.port = port(outer, "port", word("443"))});
+    https.scheme = outer.textOr(word("scheme"), https.scheme);
+    if (!matches(R"(https?|\$\w+)", https.scheme)) {
+        outer.reject(word("scheme"), Text::tr("must be https, http or a variable"));
+    }
     if (!outer.has(word("sign-in"))) {
         return;
     }

@@ -30,32 +30,6 @@ parameters:
     title: How long a node must stay healthy before the run continues (at least 10 s)
     default: 2 min
 
-checks:
-  - id: all-nodes-ready
-    severity: error
-    title: The node is ready
-    cure: Repair the node before you continue.
-  - id: no-foreign-work
-    severity: error
-    title: No other maintenance is in progress
-    cure: Wait until the other maintenance has finished.
-  - id: node-conditions
-    severity: error
-    title: No node reports an error
-    cure: Correct the error that the node reports.
-  - id: versions-supported
-    severity: error
-    title: The upgrade path is supported
-    cure: Upgrade to an intermediate version first.
-  - id: package-staged-everywhere
-    severity: error
-    title: The package is staged on every node
-    cure: Stage the package on every node.
-  - id: backup-recent
-    severity: error
-    title: A backup and its key are downloaded before the first change
-    cure: Create a new backup.
-
 steps:
   - on-one:
       steps:

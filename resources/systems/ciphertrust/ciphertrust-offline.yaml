@@ -41,40 +41,13 @@ obligations:
   - {id: clients, title: The clients of the cluster are stopped}
 
 checks:
-  - id: all-nodes-ready
-    severity: error
-    title: Every node is ready
-    cure: Repair or rejoin the nodes that are not ready, and remove obsolete members.
-  - id: no-disagreements
-    severity: error
-    title: The nodes agree on the state of the cluster
-    cure: Check the network between the nodes, and that you listed every member once.
-  - id: no-foreign-work
-    severity: error
-    title: No other maintenance is in progress
-    cure: Wait until the other maintenance has finished.
-  - id: node-conditions
-    severity: error
-    title: No node reports an error
-    cure: Correct the error that the node reports.
-  - id: versions-supported
-    severity: error
-    title: The upgrade path is supported
-    cure: Upgrade to an intermediate version first.
+  - {id: all-nodes-ready, cure: "Repair or rejoin the nodes that are not ready, and remove obsolete members."}
+  - standard
   - id: disk-free
-    severity: error
     title: Every node has 12 GB free in addition to the archive
     cure: Delete old archives and backups from the node.
     parameters: {bytes-min: 12000000000}
-  - id: backup-recent
-    severity: error
-    title: A backup and its key are downloaded before the first change
-    cure: Create a new backup.
-  - id: mixed-versions
-    severity: error
-    title: All nodes run the same version
-    cure: Bring all nodes to one version with the online or the rebuild method first.
-    before-each-node: false
+  - {id: mixed-versions, severity: error, cure: Bring all nodes to one version with the online or the rebuild method first.}
 
 steps:
   - on-one:

@@ -35,48 +35,12 @@ parameters:
     default: 2 min
 
 checks:
-  - id: all-nodes-ready
-    severity: error
-    title: Every node is ready
-    cure: Repair or rejoin the nodes that are not ready, and remove obsolete members.
-  - id: quorum-margin
-    severity: error
-    title: The cluster stays available without one node
-    cure: Restore the unavailable nodes, or lower the reserve.
-  - id: no-disagreements
-    severity: error
-    title: The nodes agree on the state of the cluster
-    cure: Check the network between the nodes, and that you listed every member once.
-  - id: no-foreign-work
-    severity: error
-    title: No other maintenance is in progress
-    cure: Wait until the other maintenance has finished.
-  - id: node-conditions
-    severity: error
-    title: No node reports an error
-    cure: Correct the error that the node reports.
-  - id: versions-supported
-    severity: error
-    title: The upgrade path is supported
-    cure: Upgrade to an intermediate version first.
-  - id: package-staged-everywhere
-    severity: error
-    title: The package is staged on every node
-    cure: Stage the package on every node.
+  - {id: all-nodes-ready, cure: "Repair or rejoin the nodes that are not ready, and remove obsolete members."}
+  - standard
   - id: disk-free
-    severity: error
     title: Every node has 12 GB free in addition to the archive
     cure: Delete old archives and backups from the node.
     parameters: {bytes-min: 12000000000}
-  - id: backup-recent
-    severity: error
-    title: A backup and its key are downloaded before the first change
-    cure: Create a new backup.
-  - id: mixed-versions
-    severity: warning
-    title: All nodes run the same version
-    cure: This is expected when you continue an interrupted upgrade.
-    before-each-node: false
 
 steps:
   - on-one:

@@ -33,35 +33,11 @@ parameters:
     default: 2 min
 
 checks:
-  - id: all-nodes-ready
-    severity: error
-    title: The node is ready
-    cure: Repair the node before you continue.
-  - id: no-foreign-work
-    severity: error
-    title: No other maintenance is in progress
-    cure: Wait until the other maintenance has finished.
-  - id: node-conditions
-    severity: error
-    title: No node reports an error
-    cure: Correct the error that the node reports.
-  - id: versions-supported
-    severity: error
-    title: The upgrade path is supported
-    cure: Upgrade to an intermediate version first.
-  - id: package-staged-everywhere
-    severity: error
-    title: The package is staged on every node
-    cure: Stage the package on every node.
+  - standard
   - id: disk-free
-    severity: error
     title: Every node has 12 GB free in addition to the archive
     cure: Delete old archives and backups from the node.
     parameters: {bytes-min: 12000000000}
-  - id: backup-recent
-    severity: error
-    title: A backup and its key are downloaded before the first change
-    cure: Create a new backup.
 
 steps:
   - on-one:

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Thales CipherTrust Manager: the REST API of every node, and SSH as ksadmin.
 # docs/systems/ciphertrust.md says which requests are confirmed and which are inferred.
-format: 1
+format: 2
 id: ciphertrust
 title: CipherTrust Manager
 tested: stand-ins
 ssh:
   user: ksadmin
+  optional: true # the REST API is enough for monitoring
 
 settings:
   - {id: port, title: HTTPS port, default: "443"}
@@ -44,7 +45,7 @@ poll:
     (.services | body) as $services | (.info | body) as $info | (.cluster | body) as $cluster
     | ($cluster.status.description // "unknown" | ascii_downcase | gsub("^\\s+|\\s+$"; "")) as $state
     | ($state == "not clustered") as $alone
-    | (.host.text | test("reboot=needed")) as $reboot
+    | (.host | if .status then .text | test("reboot=needed") else null end) as $reboot
     | (if $services.status == null then "The REST API does not respond: \(.services | problem)"
        elif $services.status != "started" then "The status of the services is \"\($services.status)\"."
        elif $info.version == null then "The version cannot be read: \(.info | problem)"
@@ -59,9 +60,10 @@ poll:
        member: ($cluster.nodeID | select(. != "") // null),
        voters: (if $alone then 1 else ($cluster.nodeCount | tonumber? | select(. > 0)) // null end),
        facts: (if $cluster.status then {clustered: ($alone | not)} else {} end),
-       services: ([{id: "keysecure", running: (.host.text | test("unit=active")), version: ($info.version // "")}]
+       services: ([select(.host.status) | {id: "keysecure", running: (.host.text | test("unit=active")), version: ($info.version // "")}]
          + [$services.services[]? | select(.status != "disabled") | {id: .name, running: (.status == "started")}]),
        warnings: ([select($reboot) | "The upgrade is not complete until the node has been rebooted."]
+         + [.host | select(.status == null) | "Upgrades and reboots need SSH, which is unavailable: \(.error)"]
          + [.alarms | body | .resources[]? | select(.severity | IN("info", "notice") | not)
             | "The alarm \"\(.name)\" is on (\(.severity), from \(.source))."]),
        rebootNeeded: $reboot}
@@ -92,6 +94,8 @@ licences:
 certificate:
   requests:
     - {method: PUT, url: /api/v1/configs/interfaces/web/certificate, body: '{"certificate":"$key$certificate","format":"PEM"}'}
+
+procedures: {upgrade: ~} # the standard steps are not the vendor's
 
 actions:
   take-backup:
@@ -125,16 +129,8 @@ actions:
   enough-space:
     check: |
       minor=$(echo "$target_version" | cut -d . -f 2)
-      need=$((12000000000 / 1024))
-      if [ "$minor" -ge 17 ]; then
-        fivefold=$((5 * $(wc -c <"$package") / 1024))
-        [ "$fivefold" -le "$need" ] || need=$fivefold
-      elif [ "$minor" -ge 14 ]; then
-        need=$((35000000000 / 1024))
-      fi
-      free=$(df -Pk / | awk 'NR == 2 { print $4 }')
-      [ "$free" -ge "$need" ] ||
-        { echo "Version $target_version needs $(((need + 1) * 1024 / 1000000)) MB of free space, and / has $((free * 1024 / 1000000)) MB."; exit 1; }
+      case $minor in 14 | 15 | 16) require_space / 35000000000 ;; *) require_space / 12000000000 ;; esac
+      [ "$minor" -lt 17 ] || require_space / $((5 * $(wc -c <"$package")))
     check-timeout: 2 s
 
   # The script's exit status is not documented, so its last lines must report the success too. It writes a log to the
@@ -146,7 +142,7 @@ actions:
       { sudo -n /opt/keysecure/ks_upgrade.sh -f "$package" 2>&1 || echo "ks_upgrade.sh failed with exit status $?."; } | tee "$said"
       if grep -q '^ks_upgrade.sh failed' "$said"; then exit 1; fi
       grep -F "$target_version" "$said" | grep -qi succeeded ||
-        { echo "ks_upgrade.sh did not report that the upgrade to $target_version succeeded."; exit 1; }
+        die "ks_upgrade.sh did not report that the upgrade to $target_version succeeded."
       cat /proc/sys/kernel/random/boot_id >"$QUORATE_DIR/upgraded-in-boot"
     installs: true
 
@@ -159,10 +155,8 @@ actions:
 
   reboot:
     run: |
-      if pgrep -f '/opt/keysecure/ks_(up|down)grade\.sh' >/dev/null; then
-        echo "An upgrade is running. A reboot before it ends can keep the services from starting."
-        exit 1
-      fi
+      ! pgrep -f '/opt/keysecure/ks_(up|down)grade\.sh' >/dev/null ||
+        die "An upgrade is running. A reboot before it ends can keep the services from starting."
       sudo -n reboot
     restarts: host
 
@@ -189,7 +183,7 @@ actions:
   archive-uploaded:
     check: |
       ls "$HOME"/*[_v]"$target_version"[+_.]*gz.gpg 2>/dev/null ||
-        { echo "$HOME has no archive of version $target_version. Run cmupdate prepare again."; exit 1; }
+        die "$HOME has no archive of version $target_version. Run cmupdate prepare again."
     check-timeout: 2 s
 
   # ---- Removing and rebuilding the cluster. Each action skips what is done already, so it can be repeated.
@@ -270,8 +264,10 @@ actions:
         url: /api/v1/nodes
         body: '{"csr":"$csr","newNodeHost":"$own_host","publicAddress":"$own_url","shared_hsm_partition":$shared_hsm_partition}'
         when: $id == ""
-        expect: |
-          .ok or error("\($first_node) did not admit the node: \(.json.message? // .status)")
+        until: | # after its members have changed, the first node refuses until they agree again
+          .ok or if .text | test("consensus is down"; "i") then false
+            else error("\($first_node) did not admit the node: \(.json.message? // .status)") end
+        timeout: 30 min
         set: {cert: .json.cert, chain: .json.cachain, blob: .json.mkek_blob}
       - method: POST
         url: /api/v1/cluster/join

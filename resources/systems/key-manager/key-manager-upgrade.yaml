@@ -25,6 +25,7 @@ parameters:
     type: flag
     title: The back ends have no second SSH server; I have their console or an open terminal instead
     default: false
+  - {id: cancel-jobs-manually, type: flag, title: I will cancel the remaining jobs myself, default: false}
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
 
 values:
@@ -45,23 +46,18 @@ obligations:
   - {id: versions, title: The servers and the database may differ in version}
 
 checks:
-  - {id: all-nodes-ready, severity: error, title: Every server is ready, cure: Repair the servers that are not ready.}
-  - {id: no-disagreements, severity: error, title: Every server is listed once, cure: Connect again and list each server once.}
-  - {id: no-foreign-work, severity: error, title: No other maintenance is in progress, cure: Wait until it has finished.}
-  - {id: versions-supported, severity: error, title: The upgrade path is supported, cure: Use the package of version 7.0.}
-  - {id: package-staged-everywhere, severity: error, title: The package is staged on every server, cure: Stage the package.}
-  - id: disk-free
-    severity: error
-    title: Every server has room to unpack the package
-    cure: Free some disk space on the server.
-    parameters: {bytes-min: 200000000, package-copies: 2}
-  - id: mixed-versions
-    severity: warning
-    title: All servers run the same version
-    cure: Find out why they differ before you continue.
-    before-each-node: false
+  - all-nodes-ready
+  - {id: no-disagreements, title: Every server is listed once, cure: Connect again and list each server once.}
+  - no-foreign-work
+  - versions-supported
+  - package-staged-everywhere
+  - {id: disk-free, parameters: {bytes-min: 200000000, package-copies: 2}}
+  - {id: mixed-versions, cure: Find out why they differ before you continue.}
 
 steps:
+  - on-nodes:
+      steps:
+        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
   - once:
       steps:
         - do: manual
@@ -77,6 +73,7 @@ steps:
       role: front end
       nodes: first
       steps:
+        - {do: run, action: client-installed, title: Check that ssh-mgr-client is installed, only-without: cancel-jobs-manually, limit: 2 min}
         - do: manual
           title: Remove all hotfixes
           instructions: Remove every hotfix from every server. For version 2, the vendor's support has to tell you how.
@@ -162,7 +159,7 @@ steps:
             role: front end
             nodes: first
             steps:
-              - {do: run, action: cancel-jobs, title: Cancel the queued and pending jobs, expected: 10 s, limit: 10 min}
+              - {do: run, action: cancel-jobs, title: Cancel the queued and pending jobs, only-without: cancel-jobs-manually, expected: 10 s, limit: 10 min}
               - do: manual
                 title: Verify that no job is left
                 instructions: >-

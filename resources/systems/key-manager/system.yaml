@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# PrivX Key Manager on Red Hat or Rocky Linux 8 and 9. docs/systems/key-manager.md says which lines are inferred.
-format: 1
+# PrivX Key Manager on Red Hat or Rocky Linux 8 and 9, or Amazon Linux 2023. docs/systems/key-manager.md says which lines are inferred.
+format: 2
 id: key-manager
 title: PrivX Key Manager
 tested: stand-ins
@@ -15,6 +15,7 @@ settings:
   - {id: front-ends, title: "Front ends, separated by spaces (default: the hosts whose supervisord has the group frontend)", default: ""}
   - {id: back-ends, title: "Back ends, separated by spaces (default: the hosts whose supervisord has the group backend)", default: ""}
   - {id: port, title: HTTPS port of the front ends, default: "443"}
+  - {id: client-user, title: The account that runs ssh-mgr-client on the front end, default: root}
   - {id: backup-paths, title: "Further files and folders to back up, separated by spaces", default: ""}
 
 poll:
@@ -37,8 +38,7 @@ poll:
         | {id: $group, state: (if . == [] then "missing" else map(.state | select(. != "RUNNING"))[0] end)}),
        (select($back) | {id: "ssh-server-g3", state: ($tectia | if . == "active" then null else . // "unknown" end)}),
        (select($front) | {id: "nginx", state: ($nginx | if . == "active" then null else . // "unknown" end)})] as $services
-    | (if .version.ok | not then "The version of the package sshmgr cannot be read: \((.version.text + .version.error)[:150])"
-       elif $programs == [] then "supervisord lists no programs: \((.programs.text + .programs.error)[:150])"
+    | (if $programs == [] then "supervisord lists no programs: \((.programs.text + .programs.error)[:150])"
        elif $groups == [] then "This host is neither a front end nor a back end."
        elif any($services[]; .state) then "Not running: \([$services[] | select(.state) | "\(.id) (\(.state))"] | join(", "))"
        elif $front and (.gui.text | test("^([23]..|40[13])$") | not) then "The web interface does not respond (HTTP status \(.gui.text))."
@@ -47,6 +47,7 @@ poll:
     | {ready: ($reason == null),
        reason: $reason,
        version: $version,
+       warnings: [.version | select(.ok | not) | "The version of the package sshmgr cannot be read: \((.text + .error)[:150])"],
        roles: [select($reason == null) | (select($front) | "front end"), (select($back) | "back end")],
        services: [$services[] | {id, running: (.state == null), version: (if .id | endswith("end") then $version else null end)}]}
 
@@ -58,11 +59,11 @@ package:
   file-name: '^sshmgr-(?<version>[0-9]+\.[0-9]+\.[0-9]+)-.*\.x86_64\.tar$'
   check: |
     . /etc/os-release
-    [ "$(uname -m)" = x86_64 ] || { echo "The package is for x86_64, but this server is $(uname -m)."; exit 1; }
+    [ "$(uname -m)" = x86_64 ] || die "The package is for x86_64, but this server is $(uname -m)."
     files=$(tar -tf "$package")
-    for pattern in 'sshmgr-[^/]*' "os-support/rhel${VERSION_ID%%.*}/[^/]*" 'ssh-tectia-server/ssh-tectia-server-[^/]*'; do
+    for pattern in 'sshmgr-[^/]*' "$(support_folder)/[^/]*" 'ssh-tectia-server/ssh-tectia-server-[^/]*'; do
       echo "$files" | grep -q "^[^/]*/$pattern\\.rpm\$" ||
-        { echo "The package is not for $ID $VERSION_ID, or is incomplete: no file matches $pattern.rpm."; exit 1; }
+        die "The package is not for $ID $VERSION_ID, or is incomplete: no file matches $pattern.rpm."
     done
 
 console: https://$address:$port/
@@ -74,6 +75,8 @@ licences:
     | ($said | contains("No valid licenses found")) as $missing
     | if $missing or .ok then [{name: "PrivX Key Manager", valid: ($missing | not), note: $said[:200]}]
       else error("The licence check failed: \($said[:200])") end
+
+procedures: {upgrade: ~} # the standard steps are not the vendor's
 
 actions:
   verify-fallback-port:
@@ -88,8 +91,18 @@ actions:
     check: |
       su -s /bin/sh sshmgr -c 'cat /opt/sshmgr/.runtime/lib/oracore/zoneinfo/*.dat' >/dev/null
       others=$(find /opt/sshmgr/.runtime/lib/oracore ! -user sshmgr -o ! -group tectia)
-      [ -z "$others" ] || { echo "These must belong to sshmgr:tectia: $others"; exit 1; }
+      [ -z "$others" ] || die "These must belong to sshmgr:tectia: $others"
     check-timeout: 5 s
+
+  client-installed:
+    check: |
+      run_as "$client_user" sh -c 'command -v ssh-mgr-client' ||
+        die "$client_user cannot run ssh-mgr-client. Install it, or plan again with the parameter cancel-jobs-manually."
+    check-timeout: 2 s
+
+  enough-space:
+    check: require_space /opt/sshmgr $((200000000 + 2 * $(wc -c <"$package")))
+    check-timeout: 2 s
 
   stop-tectia:
     run: service ssh-server-g3 stop
@@ -104,12 +117,11 @@ actions:
 
   stop-back-end:
     run: "supervisorctl stop backend:"
-    check: |
-      supervisorctl status backend: | awk '{ print } $2 !~ /^(STOPPED|EXITED|FATAL)$/ { bad = 1 } END { exit bad || !NR }'
+    check: "programs_are 'STOPPED|EXITED|FATAL' backend:"
     repeatable: true
 
   cancel-jobs:
-    run: ssh-mgr-client cancel-jobs
+    run: run_as "$client_user" ssh-mgr-client cancel-jobs
     takes-node-away: false
     repeatable: true
 
@@ -120,8 +132,7 @@ actions:
 
   stop-all:
     run: supervisorctl stop all
-    check: |
-      supervisorctl status | awk '{ print } $2 !~ /^(STOPPED|EXITED|FATAL)$/ { bad = 1 } END { exit bad || !NR }'
+    check: "programs_are 'STOPPED|EXITED|FATAL'"
     repeatable: true
 
   # The pattern also matches unrelated commands, such as a pager on a log file, so other users' processes are only listed.
@@ -133,7 +144,7 @@ actions:
       pkill -KILL -u sshmgr -f 'celery|redis|gunicorn' || true
     check: |
       left=$(pgrep -af 'celery|redis|gunicorn') || [ $? = 1 ]
-      [ -z "$left" ] || { echo "End these processes, then retry: $left"; exit 1; }
+      [ -z "$left" ] || die "End these processes, then retry: $left"
     check-timeout: 10 s
     takes-node-away: false
     repeatable: true
@@ -160,17 +171,16 @@ actions:
 
   install-support-packages:
     run: |
-      . /etc/os-release
       cd "$package_dir"/unpacked/sshmgr-*/
-      yum -y install "os-support/rhel${VERSION_ID%%.*}"/*.rpm || { echo "If packages conflict, remove them, then retry."; exit 1; }
+      install_rpms "$(support_folder)"/*.rpm
     takes-node-away: false
     repeatable: true
 
   install-tectia:
     run: |
       cd "$package_dir"/unpacked/sshmgr-*/
-      yum -y install ssh-tectia-server/ssh-tectia-common-*.rpm && yum -y install ssh-tectia-server/ssh-tectia-server-*.rpm ||
-        { echo "If packages conflict, remove them, then retry."; exit 1; }
+      install_rpms ssh-tectia-server/ssh-tectia-common-*.rpm
+      install_rpms ssh-tectia-server/ssh-tectia-server-*.rpm
     takes-node-away: false
     repeatable: true
 
@@ -220,12 +230,12 @@ actions:
     run: |
       supervisorctl start backend: || true
       supervisorctl start redis || true
-      if /opt/sshmgr/bin/ssh-mgr-controller --check-license 2>&1 | grep 'No valid licenses found'; then
+      if lacks_licence; then
         echo licence-missing=yes
         exit 0
       fi
       for _ in $(seq 60); do supervisorctl status backend: redis | grep -q STARTING || break; sleep 0.5; done
-      supervisorctl status backend: redis | awk '{ print } $2 != "RUNNING" { bad = 1 } END { exit bad || !NR }'
+      programs_are RUNNING backend: redis
       echo licence-missing=no
     takes-node-away: false
     repeatable: true
@@ -234,8 +244,7 @@ actions:
     run: |
       for name in frontend: graphupdate redis; do supervisorctl start $name || true; done
       service nginx start
-    check: |
-      supervisorctl status frontend: graphupdate redis | awk '{ print } $2 != "RUNNING" { bad = 1 } END { exit bad || !NR }'
+    check: "programs_are RUNNING frontend: graphupdate redis"
     takes-node-away: false
     repeatable: true
 
@@ -246,9 +255,8 @@ actions:
 
   start-licensed-back-end:
     run: |
-      ! /opt/sshmgr/bin/ssh-mgr-controller --check-license 2>&1 | grep 'No valid licenses found' || exit 1
+      ! lacks_licence || exit 1
       supervisorctl start backend: || true
-    check: |
-      supervisorctl status backend: | awk '{ print } $2 != "RUNNING" { bad = 1 } END { exit bad || !NR }'
+    check: "programs_are RUNNING backend:"
     takes-node-away: false
     repeatable: true

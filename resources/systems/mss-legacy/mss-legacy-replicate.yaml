@@ -19,8 +19,8 @@ parameters:
   - {id: http, type: flag, title: "The servers replicate over unencrypted HTTP, so they exchange no certificates", default: false}
 
 checks:
-  - {id: all-nodes-ready, severity: error, title: Every server responds, cure: Start the servers that do not respond.}
-  - {id: no-disagreements, severity: error, title: Every server is listed once, cure: Connect again and list each server once.}
+  - {id: all-nodes-ready, title: Every server responds, cure: Start the servers that do not respond.}
+  - {id: no-disagreements, title: Every server is listed once, cure: Connect again and list each server once.}
 
 steps:
   - on-nodes:
@@ -34,7 +34,7 @@ steps:
             certificate, verify that CA's expiry date, subject and issuer. Otherwise, save the slave's certificate as a .crt file with
             Quorate's trust matrix or a browser, and copy it to MSSData/certificates on {node}. Click Import, enter the file name, its
             password if it has one, and a friendly name, and click Submit.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The list has the certificate or the CA of every slave.
           question: Does {node} trust every slave?
           expected: 10 min
@@ -48,7 +48,7 @@ steps:
           instructions: >-
             Open Security Setup > Certificates and view the trusted certificate list. Unless it has the valid CA that issued the
             certificate of {master}, copy that certificate as a .crt file to MSSData/certificates on {node} and import it.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The list has the certificate or the CA of {master}.
           question: Does {node} trust the master?
           expected: 5 min
@@ -62,7 +62,7 @@ steps:
             In the Administrative WebStation, open Settings > Replication, select the role Master, change the concurrency lock
             timeout if 180 seconds does not suit you, and click Save Settings. Then choose the transport, keep the default passphrase
             or enter your own, and save again. Use HTTPS if the Security tab sets it as the access protocol.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The page shows the transport settings. From version 12.5, wait until Database Status is Up.
           question: Is {node} saved as the master?
           expected: 3 min
@@ -77,7 +77,7 @@ steps:
             select the role Slave, set the lock timeout, and click Save Settings. Choose the master's transport and passphrase, and
             save again. Under Add Replication Master Server, enter the host name of {master}, its port and its servlet context, then
             click Add and Test.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The Test Result column says Pass. From version 12.5, Database Status is Up.
           question: Did the test from {node} to the master pass?
           point-of-no-return: true
@@ -91,7 +91,7 @@ steps:
           instructions: >-
             Open Settings > Replication. For each slave, enter its host name, port and servlet context under Add Replication Slave
             Server and click Add to Table. Then select it and click Test.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The Test Result column says Pass for every slave, and there is no error at the top of the page.
           question: Did the test pass for every slave?
           expected: 5 min
@@ -106,7 +106,7 @@ steps:
             copy the master's there. Repeat that whenever the packages change. To test it, sign in to {node} as a user who gets a
             package, from a client that has it neither installed nor in its Temp\AttachmatePkgs folder. The tabs Certificates,
             Security Proxy, Secure Shell and Credential Store are not replicated either, so configure them on {node} itself.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           question: Does {node} have the master's packages and its own security settings?
           expected: 5 min
           limit: 24 h

@@ -33,13 +33,9 @@ obligations:
   - {id: slave-list, title: The master may have lost its list of slaves}
 
 checks:
-  - {id: all-nodes-ready, severity: error, title: Every server responds, cure: Start the servers that do not respond.}
-  - {id: no-disagreements, severity: error, title: Every server is listed once, cure: Connect again and list each server once.}
-  - id: snapshot-taken
-    severity: warning
-    title: Snapshots or backups of the servers were taken
-    cure: Take a snapshot of every server, or copy its MSSData folder.
-    before-each-node: false
+  - {id: all-nodes-ready, title: Every server responds, cure: Start the servers that do not respond.}
+  - {id: no-disagreements, title: Every server is listed once, cure: Connect again and list each server once.}
+  - {id: snapshot-taken, title: Snapshots or backups of the servers were taken, cure: "Take a snapshot of every server, or copy its MSSData folder."}
 
 steps:
   - on-nodes:
@@ -50,7 +46,7 @@ steps:
           instructions: >-
             In the Administrative WebStation, open Settings > Replication and verify that {node} is the master. Note the lock timeout,
             the transport and the table of slaves, and make sure that you know the passphrase. You will need them after the upgrade.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           question: Is {node} the master, and have you noted its settings?
           expected: 2 min
           limit: 24 h
@@ -60,7 +56,7 @@ steps:
         - do: manual
           title: Disable replication on the slave {node}
           instructions: Open Settings > Replication, select the role Standalone, and click Save Settings.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           question: Is {node} saved as standalone?
           opens: slave
           expected: 1 min
@@ -71,7 +67,7 @@ steps:
         - do: manual
           title: Disable replication on the master {node}
           instructions: Open Settings > Replication, select the role Standalone, and click Save Settings.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           question: Is {node} saved as standalone?
           opens: master
           expected: 1 min
@@ -86,7 +82,7 @@ steps:
           instructions: >-
             Run the vendor's installer on {node}, as the Installation Guide of version {version} describes. Quorate cannot read the
             version, so verify it yourself.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The Administrative WebStation opens and shows version {version}.
           question: Does {node} run version {version}?
           takes-node-away: true
@@ -105,7 +101,7 @@ steps:
             In the Administrative WebStation, open Settings > Replication, select the role Master, change the concurrency lock
             timeout if 180 seconds does not suit you, and click Save Settings. Then choose the transport, keep the default passphrase
             or enter your own, and save again. Use HTTPS if the Security tab sets it as the access protocol.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The page shows the transport settings. From version 12.5, wait until Database Status is Up.
           question: Is {node} saved as the master?
           closes: master
@@ -121,7 +117,7 @@ steps:
             select the role Slave, set the lock timeout, and click Save Settings. Choose the master's transport and passphrase, and
             save again. Under Add Replication Master Server, enter the host name of {master}, its port and its servlet context, then
             click Add and Test.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The Test Result column says Pass. From version 12.5, Database Status is Up.
           question: Did the test from {node} to the master pass?
           closes: slave
@@ -135,7 +131,7 @@ steps:
           instructions: >-
             Open Settings > Replication. For each slave, enter its host name, port and servlet context under Add Replication Slave
             Server and click Add to Table. Then select it and click Test.
-          link: "https://{address}:{port}/{context}/"
+          link: "{scheme}://{address}:{port}/{context}/"
           look-for: The Test Result column says Pass for every slave, and there is no error at the top of the page.
           question: Did the test pass for every slave?
           closes: slave-list

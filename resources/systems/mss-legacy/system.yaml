@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Management and Security Server 12.2 to 12.6 with replication. It has no machine interface, so Quorate only probes its web
 # server. docs/systems/mss-legacy.md says which lines are inferred.
-format: 1
+format: 2
 id: mss-legacy
 title: Management and Security Server before 14
 tested: stand-ins
@@ -11,10 +11,12 @@ ssh:
 settings:
   - {id: master, title: "The master, named as in the list of hosts"}
   - {id: port, title: HTTPS port, default: "443"}
+  - {id: scheme, title: "https, or http for servers without TLS (also set the port)", default: https}
   - {id: context, title: Servlet context, default: mss}
 
 https:
   port: $port
+  scheme: $scheme
 
 poll:
   needs-version: false

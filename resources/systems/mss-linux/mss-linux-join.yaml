@@ -17,13 +17,7 @@ undo: You can remove the node again under Cluster Management > Nodes, but its fo
 parameters:
   - {id: new-node, type: text, title: Host name of the node that joins}
 
-checks:
-  - {id: all-nodes-ready, severity: error, title: Every node is ready, cure: Repair the nodes that are not ready.}
-  - id: no-disagreements
-    severity: error
-    title: The nodes agree on the state of the cluster
-    cure: Check the network between the nodes, and that you listed every member once.
-  - {id: no-foreign-work, severity: error, title: No other maintenance is in progress, cure: Wait until it has finished.}
+checks: [all-nodes-ready, no-disagreements, no-foreign-work]
 
 steps:
   - on-one:

@@ -21,31 +21,15 @@ parameters:
   - {id: stabilisation, type: duration, title: How long a node must stay healthy before the next one starts (at least 10 s), default: 2 min}
 
 checks:
-  - {id: all-nodes-ready, severity: error, title: Every node is ready, cure: Repair the nodes that are not ready.}
-  - id: no-disagreements
-    severity: error
-    title: The nodes agree on the state of the cluster
-    cure: Check the network between the nodes, and that you listed every member once.
-  - {id: no-foreign-work, severity: error, title: No other maintenance is in progress, cure: Wait until it has finished.}
-  - id: quorum-margin
-    severity: error
-    title: The cluster keeps its quorum without one node
-    cure: Restore the unavailable nodes, or lower the reserve.
-  - {id: odd-voters, severity: warning, title: The number of nodes is odd, cure: Add or remove a node afterwards., before-each-node: false}
-  - {id: versions-supported, severity: error, title: The upgrade path is supported, cure: Use an installer of version 14.}
-  - {id: package-staged-everywhere, severity: error, title: The installer is staged on every node, cure: Stage the installer.}
-  - id: disk-free
-    severity: error
-    title: Every node has room to unpack the installer
-    cure: Free some disk space on the node.
-    parameters: {bytes-min: 200000000, package-copies: 2}
-  - id: mixed-versions
-    severity: warning
-    title: All nodes run the same version
-    cure: This is expected when you continue an interrupted upgrade.
-    before-each-node: false
+  - standard
+  - quorum-margin
+  - odd-voters
+  - {id: disk-free, parameters: {bytes-min: 200000000, package-copies: 2}}
 
 steps:
+  - on-nodes:
+      steps:
+        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
   - once:
       steps:
         - do: manual

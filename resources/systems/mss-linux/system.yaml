@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Management and Security Server 14, installed with the Linux installer. docs/systems/mss-linux.md says which lines are inferred.
-format: 1
+format: 2
 id: mss-linux
 title: Management and Security Server 14 on Linux
 tested: stand-ins
@@ -15,12 +15,8 @@ observe: kubernetes
 poll:
   answers:
     # The node list calls a dead node Ready for a while, so the node's own API server is asked as well.
-    api:
-      run: |
-        cd /opt/opentext/csp/bin && timeout 6 bash -c '. ./env.sh >/dev/null; kubectl get --raw /readyz'
-    nodes:
-      run: |
-        cd /opt/opentext/csp/bin && timeout 6 bash -c '. ./env.sh >/dev/null; kubectl get --raw /api/v1/nodes'
+    api: {run: api_get /readyz}
+    nodes: {run: api_get /api/v1/nodes}
     boot: {run: cat /proc/sys/kernel/random/boot_id}
     version: {run: 'timeout 6 rpm -q --queryformat "%{VERSION}" -f "$version_file"'}
     ping: {run: 'curl -ks -m 3 --noproxy "*" -o /dev/null -w "%{http_code}" "https://$(uname -n)/ping"'}
@@ -35,7 +31,6 @@ poll:
        elif $self == null then "The node has not reported to its cluster since it booted."
        elif $ready.status != "True" then "Kubernetes does not list the node as Ready. \($ready.message // "")"
        elif $self.spec.unschedulable then "The node is cordoned."
-       elif .version.ok | not then "The version cannot be read; check the setting version-file: \(.version | said)"
        elif .kubernetes != null and (.kubernetes.ready | not) then .kubernetes.reason
        else null end) as $reason
     | {ready: ($reason == null),
@@ -46,7 +41,8 @@ poll:
        cluster: ($nodes | min_by([.metadata.creationTimestamp, .metadata.uid]) | .metadata.uid),
        voters: (if $nodes == [] then null else $nodes | length end),
        # Users are cut off for the whole upgrade, so /ping must not decide whether a node is back.
-       warnings: [select(.ping.text | startswith("2") | not) | "The node does not serve users: /ping gave HTTP status \(.ping.text)."]}
+       warnings: [(.ping.text | select(startswith("2") | not) | "The node does not serve users: /ping gave HTTP status \(.)."),
+         (.version | select(.ok | not) | "The version cannot be read; check the setting version-file: \(said)")]}
 
 rules:
   - majority: voters
@@ -54,7 +50,7 @@ rules:
 package:
   file-name: '^install.*?(?<version>[0-9]+\.[0-9]+\.[0-9]+).*\.sh$'
   check: |
-    [ "$(head -c 2 "$package")" = '#!' ] || { echo "This file is not an installer script."; exit 1; }
+    [ "$(head -c 2 "$package")" = '#!' ] || die "This file is not an installer script."
 
 console: https://$address/adminconsole
 tls-endpoints: ["$address:443"]
@@ -64,26 +60,29 @@ certificate:
     - Import certificate.pem in the Certificate panel and key.pem in the Private Key panel, then click Apply.
     - Wait a few minutes until every node serves the new certificate.
 
+procedures: {upgrade: ~} # the standard steps are not the vendor's
+
 actions:
   # The installer gets no input: whether to trust a new PGP key is for a person to decide. Its exit status after a failed
   # verification is not documented, so the verification is repeated if Kubernetes does not come up.
   install:
     run: |
       PATH=$PATH:/opt/opentext/csp/bin
+      installer=$package copy=/opt/opentext/quorate-installer
       chmod 744 "$package"
-      cd "$package_dir"
-      "$package" || { echo "The installer failed. If it asked a question, run $package in a terminal, then confirm this step."; exit 1; }
-      cd /opt/opentext/csp/bin
-      for _ in 1 2 3 4 5; do
-        ! timeout 10 bash -c '. ./env.sh; kubectl get --raw /version' >/dev/null 2>&1 || exit 0
-        sleep 2
-      done
-      cspctl verify || {
-        echo "The verification failed. If zgrep was denied permission, check its AppArmor profile."
-        echo "Repeat 'cspctl verify' until it succeeds, run 'cspctl start' and 'cspctl enable', then confirm this step."
-        exit 1
-      }
+      # On a noexec mount, neither the installer nor what it unpacks beside itself could run.
+      [ -x "$package" ] || { installer=$copy/${package##*/}; install -D -m 744 "$package" "$installer"; }
+      (cd "${installer%/*}" && "$installer") ||
+        die "The installer failed. If it asked a question, run $installer in a terminal, then confirm this step."
+      rm -rf "$copy"
+      for _ in 1 2 3 4 5; do ! api_get /version >/dev/null 2>&1 || exit 0; sleep 2; done
+      cspctl verify || die "The verification failed. If zgrep was denied permission, check its AppArmor profile." \
+        "Repeat 'cspctl verify' until it succeeds, run 'cspctl start' and 'cspctl enable', then confirm this step."
     installs: true
+
+  enough-space:
+    check: for folder in /opt/opentext /var/opt/opentext/csp; do require_space $folder $((200000000 + 2 * $(wc -c <"$package"))); done
+    check-timeout: 2 s
 
   scale:
     run: PATH=$PATH:/opt/opentext/csp/bin cspctl cluster scale

@@ -25,23 +25,7 @@ values:
 obligations:
   - {id: ssh, title: SSH was started on an appliance}
 
-checks:
-  - {id: all-nodes-ready, severity: error, title: Every node is ready, cure: Repair the nodes that are not ready.}
-  - id: no-disagreements
-    severity: error
-    title: The nodes agree on the state of the cluster
-    cure: Check the network between the nodes, and that you listed every member once.
-  - {id: no-foreign-work, severity: error, title: No other maintenance is in progress, cure: Wait until it has finished.}
-  - id: quorum-margin
-    severity: error
-    title: The cluster keeps its quorum without one node
-    cure: Restore the unavailable nodes, or lower the reserve.
-  - {id: odd-voters, severity: warning, title: The number of nodes is odd, cure: Add or remove a node afterwards., before-each-node: false}
-  - id: snapshot-taken
-    severity: warning
-    title: Snapshots of the appliances were taken
-    cure: Take a snapshot of every appliance. It is the only way to roll back.
-    before-each-node: false
+checks: [all-nodes-ready, no-disagreements, no-foreign-work, quorum-margin, odd-voters, snapshot-taken]
 
 steps:
   - once:

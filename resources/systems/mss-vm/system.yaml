@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Management and Security Server 14 as a virtual appliance. docs/systems/mss-vm.md says which lines are inferred.
-format: 1
+format: 2
 id: mss-vm
 title: Management and Security Server 14 appliance
 tested: stand-ins

@@ -71,31 +71,8 @@ parameters:
     default: false
 
 checks:
-  - id: all-nodes-ready
-    severity: error
-    title: Every node is ready
-    cure: Repair or enable the members that are not ready.
-  - id: quorum-margin
-    severity: error
-    title: The cluster stays available without one node
-    cure: Restore the unavailable nodes, or lower the reserve.
-  - id: no-disagreements
-    severity: error
-    title: The nodes agree on the state of the cluster
-    cure: Check the network between the nodes, and that you listed every member once.
-  - id: no-foreign-work
-    severity: error
-    title: No other maintenance is in progress
-    cure: Wait until the other maintenance has finished.
-  - id: node-conditions
-    severity: error
-    title: No node reports an error
-    cure: Correct the error that the node reports.
-  - id: mixed-versions
-    severity: warning
-    title: All nodes run the same version
-    cure: This is expected when you continue an interrupted upgrade.
-    before-each-node: false
+  - {id: all-nodes-ready, cure: Repair or enable the members that are not ready.}
+  - standard
 
 steps:
   - once:

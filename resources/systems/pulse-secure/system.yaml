@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Pulse Secure, now Ivanti Connect Secure: the REST API where it exists, otherwise the health check page.
 # docs/systems/pulse-secure.md says which requests are confirmed and which are inferred.
-format: 1
+format: 2
 id: pulse-secure
 title: Pulse Secure (Ivanti Connect Secure)
 tested: stand-ins

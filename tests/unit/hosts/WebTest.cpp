@@ -54,8 +54,10 @@ protected:
             (node++)->address = QUrl(u"ssh://127.0.0.1:%1"_qs.arg(server->port()));
             opening.trust.pins[net::hostPortText(u"127.0.0.1"_qs, server->port())] =
                 net::certificateSha256(identity.certificate);
-            server->onRequest([this](const test::FakeRequest& request, QSslSocket* socket) {
-                const Reply reply = replyTo(request);
+            server->onRequest([this, server](const test::FakeRequest& request, QSslSocket* socket) {
+                const bool refuses = refusing.contains(server);
+                refusedSignIns += refuses && request.path == "/new-auth" ? 1 : 0;
+                const Reply reply = refuses ? Reply{401, "{}"} : replyTo(request);
                 test::FakeServer::answer(socket, reply.first, reply.second);
             });
         }
@@ -94,11 +96,26 @@ protected:
         return seen && seen->self.state == NodeState::Ready;
     }
 
+    /// Polls both nodes after each pause. Returns how many polls succeeded.
+    int pollBoth(Platform& platform, int times, Millis pause)
+    {
+        int answered = 0;
+        for (int round = 0; round < times; ++round) {
+            clock->advance(pause);
+            for (const NodeId& node : {a, b}) {
+                answered += waitFor(platform.observe(node, {})) ? 1 : 0;
+            }
+        }
+        return answered;
+    }
+
     test::Identity identity = test::selfSigned();
     test::FakeServer first{identity};
     test::FakeServer second{identity};
     QByteArray token = "token-1";
     int signIns = 0;
+    QList<const test::FakeServer*> refusing;
+    int refusedSignIns = 0;
     QHash<QByteArray, QList<Reply>> script;
 };
 
@@ -130,6 +147,69 @@ TEST_F(WebHosts, SendARefusedPasswordOnceForTheWholeCluster)
         EXPECT_EQ(waitFor(ofA).error().code, u"sign-in-refused"_qs);
     }
     EXPECT_EQ(signIns, 1);
+}
+
+TEST_F(WebHosts, KeepMonitoringTheOthersWhileOneNodeRefusesThePassword)
+{
+    const auto platform = openAppliance();
+    ASSERT_EQ(pollBoth(*platform, 1, {}), 2);
+    refusing = {&second};
+    EXPECT_EQ(pollBoth(*platform, 3, Seconds(10)), 3);
+    EXPECT_EQ(refusedSignIns, 1);
+    refusing.clear();
+    EXPECT_EQ(pollBoth(*platform, 2, Seconds(10)), 3); // "a" confirms the password first
+
+    refusing = {&second};
+    refusedSignIns = 0;
+    EXPECT_EQ(pollBoth(*platform, 10, std::chrono::minutes(20)), 10);
+    EXPECT_EQ(refusedSignIns, 7);
+}
+
+TEST_F(WebHosts, SendAPasswordThatWasChangedEverywhereOnceToEachNode)
+{
+    const auto platform = openAppliance();
+    ASSERT_EQ(pollBoth(*platform, 1, {}), 2);
+    refusing = {&first, &second};
+    EXPECT_EQ(pollBoth(*platform, 5, std::chrono::minutes(20)), 0);
+    EXPECT_EQ(refusedSignIns, 2);
+}
+
+TEST_F(WebHosts, SendASecretButNoTokenToTheServerThatItIsFor)
+{
+    replies = {"s3cret"};
+    const QByteArray server = "https://127.0.0.1:" + QByteArray::number(second.port());
+    QByteArray text = definitionText(kAppliance, "{ready: .a.ok}", "a: {request: {url: /info}}");
+    text.replace("format: 1", "format: 2")
+        .replace("secret: true", "secret: true, send-to: '" + server + "'");
+    const auto platform =
+        open(text + "  mute: {request: {method: POST, body: $pin, url: '" + server + "/mute'}}\n");
+    carryOut(*platform, platform->capabilities().definition->actions.at(u"mute"_qs));
+    ASSERT_EQ(second.requests().size(), 1U);
+    EXPECT_EQ(second.requests().back().body, "s3cret");
+    EXPECT_FALSE(second.requests().back().headers.contains("authorization"));
+}
+
+TEST_F(WebHosts, SendNoPasswordOverPlainHttp)
+{
+    QByteArray text = definitionText(kAppliance, "{ready: .a.ok}", "a: {request: {url: /info}}");
+    const auto seen = waitFor(
+        open(text.replace("format: 1", "format: 2").replace("https:\n", "https:\n  scheme: http\n"))
+            ->observe(a, {}));
+    ASSERT_FALSE(seen);
+    EXPECT_EQ(seen.error().message.english(), u"The scheme \"http\" cannot be used for a"_qs);
+    EXPECT_EQ(first.connections(), 0);
+}
+
+TEST_F(WebHosts, NeverRepeatAChangeThatWasAccepted)
+{
+    const auto platform = open(definitionText(
+        QByteArray(kAppliance)
+            + "  add: {request: {method: POST, url: /add, until: 'false', timeout: 1 h}}\n",
+        "{ready: false}", "a: {request: {url: /info}}"));
+    EXPECT_EQ(
+        codeOf(carryOut(*platform, platform->capabilities().definition->actions.at(u"add"_qs))),
+        u"command-failed"_qs);
+    EXPECT_EQ(first.received().count("POST /add"), 1);
 }
 
 TEST_F(WebHosts, AskOnceForAPasswordThatIsNotInTheKeychain)

@@ -2,6 +2,8 @@
 // A saved plan is identified by what it executes, not by the bytes of its procedure and definition.
 #include "core/procedure/plan/Planner.h"
 #include "core/system/Folders.h"
+#include "core/system/StandardProcedures.h"
+#include "tests/support/Environment.h"
 #include "tests/support/Test.h"
 
 #include <QFile>
@@ -22,7 +24,7 @@ QByteArray sourceBytes(const char* path)
     return file.readAll();
 }
 
-/// The shipped etcd upgrade, on the cluster for which 0.3.3 wrote `released`.
+/// The etcd upgrade of 0.3.3, in format 1, on the cluster for which that release wrote `released`.
 class SavedPlan : public testing::Test {
 protected:
     void SetUp() override
@@ -92,12 +94,17 @@ protected:
         ASSERT_NE(file.replace(before, after), original) << before;
         openCluster();
         EXPECT_THAT(verdictOn(current), testing::StartsWith(verdict)) << after;
-        EXPECT_THAT(verdictOn(released), testing::StartsWith(verdict)) << after;
+        // A plan of 0.3.3 knows its definition only by the hash of the file.
+        const bool isUnknown =
+            &file == &system && !system.contains(released.cluster.definitionSha256.toHex());
+        EXPECT_THAT(verdictOn(released),
+                    testing::StartsWith(isUnknown ? "plan-outdated The definition of" : verdict))
+            << after;
         file = original;
     }
 
-    QByteArray system = sourceBytes("resources/systems/etcd/system.yaml");
-    QByteArray upgrade = sourceBytes("resources/systems/etcd/etcd-upgrade.yaml");
+    QByteArray system = sourceBytes("tests/golden/released-etcd/system.yaml");
+    QByteArray upgrade = sourceBytes("tests/golden/released-etcd/etcd-upgrade.yaml");
     Plan released = procedure::planFromYaml(
                         sourceBytes("tests/golden/procedure/released/etcd-upgrade-3.plan.yaml"), {})
                         .value();
@@ -170,15 +177,27 @@ TEST_F(SavedPlan, AFormerHashVouchesForARewordedScript)
 {
     const QByteArray former = "former-sha256: [" + current.cluster.definitionSha256.toHex() + ", "
                               + released.cluster.definitionSha256.toHex() + "]\n";
-    system += former;
+    system.replace("former-sha256:", former + '#');
     expectAfter(system, "is still catching up", "is behind", "accepted");
+}
+
+TEST_F(SavedPlan, OfTheReleaseIsOutOfDateWithTheShippedDefinition)
+{
+    const DefinitionPtr shipped = readDefinition(u":/quorate/systems/etcd"_qs).value();
+    snapshot.identity.definitionSha256 = shipped->sha256;
+    options.definitionDigest = shipped->digest;
+    const procedure::Procedure now = standardProcedures(*shipped).at(released.procedure).value();
+    const auto judged = judgePlan(released, &now, snapshot, package, options);
+    ASSERT_FALSE(judged);
+    EXPECT_EQ(judged.error().code, u"plan-outdated"_qs);
+    EXPECT_THAT(judged.error().cure.english().toStdString(),
+                testing::StartsWith("Create a new plan"));
 }
 
 /// A definition that comes to execute something else leaves this list and load/Released.cpp.
 TEST(ReleasedDefinitions, StillExecuteWhatTheirPlansExpect)
 {
-    for (const char* id : {"ciphertrust", "etcd", "keepalived", "key-manager", "mss-legacy",
-                           "mss-linux", "mss-vm", "patroni", "pulse-secure"}) {
+    for (const char* id : {"mss-legacy", "pulse-secure"}) {
         const auto definition = readDefinition(u":/quorate/systems/"_qs + QLatin1String(id));
         EXPECT_EQ(definition.value()->formerSha256.size(), 1) << id;
     }

@@ -260,9 +260,11 @@ def admit_node(request: Request) -> Reply:
         raise refuse(400, "InvalidParamValue", "this node is in no cluster, or the request is another host's")
     if has_fault("admit"):
         raise refuse(403, "InsufficientPermissions", "the account may not add nodes")
-    # The first attempt after a change of the members fails.
+    # The first attempts after a change of the members fail.
     if state.get("settled") != state["members"]:
-        update(settled=state["members"])
+        update(settled=state["members"], refusals_left=6 if len(state["members"]) == 1 else 1)
+    if state["refusals_left"] > 0:
+        update(refusals_left=state["refusals_left"] - 1)
         raise refuse(500, "InternalServerError", "consensus is down")
     return 201, {"cert": f"certificate\n{request.body['newNodeHost']}\n", "cachain": state["id"], "mkek_blob": "master-key-blob"}
 

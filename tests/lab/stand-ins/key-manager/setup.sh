@@ -2,6 +2,7 @@
 # A stand-in for PrivX Key Manager 6.2 on three hosts, under real supervisord, nginx, Redis, PostgreSQL and rpm.
 # host-1 is a front end and holds the database, host-2 is a back end, and host-3 is both. On the back ends, an sshd named
 # ssh-server-g3 plays the Tectia SSH Server. With the argument `second-sshd`, they also run OpenSSH on port 2222.
+# host-3 claims to run Amazon Linux 2023, and the others Rocky Linux 9.
 # The upgrade package is left in DIR/sshmgr-7.0.0-118.x86_64.tar.
 # shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
 
@@ -124,6 +125,7 @@ SCRIPT
 setup_stand_in() { # [second-sshd]
   ((hosts == 3)) || die "the stand-in for Key Manager needs 3 hosts"
   on_all_hosts prepare_host
+  printf 'ID="amzn"\nVERSION_ID="2023"\n' | write_file 3 /etc/os-release
   build_packages
   start_database
   on_all_hosts start_server "$@"

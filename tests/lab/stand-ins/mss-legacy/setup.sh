@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A stand-in for Management and Security Server 12.4: nginx serves /mss/ over HTTPS, and the command `webstation` plays the
+# A stand-in for Management and Security Server 12.4: nginx serves /mss/ over HTTP and HTTPS, and the command `webstation` plays the
 # pages on which an administrator clicks. There is no SSH. host-1 is the master and the others are its slaves; with the
 # argument `standalone`, replication is not set up and no server trusts another.
 # shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
@@ -9,6 +9,7 @@ start_server() { # host
   verb_put "$1" /usr/local/bin "$stand_in/webstation"
   write_file "$1" /etc/nginx/sites-available/default <<'CONFIG'
 server {
+  listen 80;
   listen 443 ssl;
   ssl_certificate server.crt;
   ssl_certificate_key server.key;

@@ -11,6 +11,7 @@ if [[ ! -e /etc/csp/vendor-key ]]; then
   { read -r answer && [[ $answer == y ]]; } || refuse "The key was not imported."
   touch /etc/csp/vendor-key
 fi
+{ cp /bin/true unpacked && ./unpacked; } || refuse "The unpacked files cannot be executed."
 begin_change install
 systemctl disable -q --now csp csp-etcd
 sed '1,/^exit$/d' "$0" | base64 -d >/var/tmp/upgrade.rpm

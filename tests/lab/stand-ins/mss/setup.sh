@@ -134,6 +134,8 @@ setup_stand_in() { # linux|vm [members]
   [[ $1 == linux ]] || sed -i 's/^  User admin$/  User root/' "$dir/ssh_config"
   openssl ecparam -genkey -name prime256v1 -noout -out "$dir/accounts.key"
   build_packages
+  # The first node is hardened.
+  verb_run 1 sh -ec 'mkdir -m 700 /var/lib/quorate; mount -o bind,noexec /var/lib/quorate /var/lib/quorate'
   on_all_hosts start_node "$1"
   for i in $(all_hosts); do await 180 "MSS on host-$i" test -e "$dir/host-$i/upper/var/tmp/has-been-ready"; done
 }
