@@ -12,6 +12,7 @@ namespace quorate::ctl {
 
 // One for each file in commands/ that declares commands.
 [[nodiscard]] Commands clusterCommands();
+[[nodiscard]] Commands hostCommands();
 [[nodiscard]] Commands voterCommands();
 [[nodiscard]] Commands systemCommands();
 [[nodiscard]] Commands statusCommands();

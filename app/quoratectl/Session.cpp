@@ -276,8 +276,13 @@ void Session::connectFile(const ClusterFile& file, std::function<void(const Clus
         endWith(made.error());
         return;
     }
-    service::ConnectRequest request = *std::move(made);
-    request.known = std::move(known);
+    made->known = std::move(known);
+    connectWith(*std::move(made), std::move(use));
+}
+
+void Session::connectWith(service::ConnectRequest request,
+                          std::function<void(const ClusterId&)> use)
+{
     whenReady<service::ConnectOutcome>(
         m_services.clusters().connectCluster(std::move(request)),
         [this, use = std::move(use)](const service::ConnectOutcome& outcome) {
@@ -294,6 +299,7 @@ void Session::onOutcome(const service::ConnectOutcome& outcome,
     if (outcome.reason) {
         reportError(*outcome.reason, Text::tr("quoratectl: Connected with a warning: "));
     }
+    m_hostReports = outcome.hosts;
     use(*outcome.cluster);
 }
 
@@ -419,11 +425,7 @@ void Session::connectAccess(const platform::Registration& access,
     connect.acceptedBy = m_services.userName();
     connect.leaseNamespace = leaseNamespace;
     connect.etcd = std::move(opened->etcd);
-    whenReady<service::ConnectOutcome>(
-        m_services.clusters().connectCluster(std::move(connect)),
-        [this, use = std::move(use)](const service::ConnectOutcome& outcome) {
-            onOutcome(outcome, use);
-        });
+    connectWith(std::move(connect), std::move(use));
 }
 
 /// Uses a known cluster, changing only its lease namespace if requested.

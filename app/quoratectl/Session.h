@@ -39,6 +39,13 @@ public:
     /// Connects to `reference`, a cluster file or an address. If it is empty, uses the access
     /// options on the command line.
     void connectReference(const QString& reference, std::function<void(const ClusterId&)> use);
+    /// Sends a finished request, and prints what it needs or warns of.
+    void connectWith(service::ConnectRequest request, std::function<void(const ClusterId&)> use);
+    /// What connecting over SSH has just found.
+    [[nodiscard]] const std::vector<service::HostReport>& hostReports() const
+    {
+        return m_hostReports;
+    }
     /// Ends the session with what the outcome needs. Returns false if it needs nothing.
     bool endIfNeedsInput(const service::ConnectOutcome& outcome);
     [[nodiscard]] std::vector<QByteArray> acceptedFingerprints() const;
@@ -77,6 +84,7 @@ private:
     Arguments m_arguments;
     service::Services& m_services;
     std::optional<ClusterId> m_used; ///< set by `withCluster`
+    std::vector<service::HostReport> m_hostReports;
     bool m_ended = false;
 };
 

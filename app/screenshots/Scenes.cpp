@@ -5,12 +5,14 @@
 #include "core/procedure/load/Loader.h"
 #include "core/service/run/ReportGlue.h"
 #include "ui/connect/ConnectDialog.h"
+#include "ui/connect/HostsPage.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
 #include <QAction>
 #include <QApplication>
+#include <QComboBox>
 #include <QDialog>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -298,11 +300,55 @@ QWidget* hostsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return dialog;
 }
 
+service::HostReport etcdReport(int number)
+{
+    Observation seen;
+    seen.self.state = NodeState::Ready;
+    seen.self.version = Version{3, 5, 16, 0};
+    seen.self.leader = number == 2;
+    const QString host = QStringLiteral("etcd-%1").arg(number);
+    const Variables settings{
+        {QStringLiteral("unit"), QStringLiteral("etcd.service")},
+        {QStringLiteral("program"), QStringLiteral("/usr/local/bin/etcd")},
+        {QStringLiteral("installed-by"), QStringLiteral("tarball")},
+        {QStringLiteral("endpoint"), QStringLiteral("https://10.20.0.1%1:2379").arg(number)},
+        {QStringLiteral("ca-file"), QStringLiteral("/etc/etcd/ca.pem")},
+        {QStringLiteral("cert-file"), QStringLiteral("/etc/etcd/%1.pem").arg(host)},
+        {QStringLiteral("key-file"), QStringLiteral("/etc/etcd/%1-key.pem").arg(host)}};
+    return {NodeId{host}, seen, {.isFound = true, .settings = settings}};
+}
+
+QWidget* discoveryDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool showsSettings)
+{
+    auto* dialog = static_cast<ui::ConnectDialog*>(connectDialog(stage, theme, false));
+    const auto etcd =
+        stage->services ? stage->services->systems().find(QStringLiteral("etcd")).value_or(nullptr)
+                        : nullptr;
+    if (!etcd) {
+        return nullptr;
+    }
+    const QStringList hosts{QStringLiteral("etcd-1"), QStringLiteral("etcd-2"),
+                            QStringLiteral("etcd-3")};
+    dialog->controller().showSurvey(service::HostSurvey{
+        .host = {.name = hosts.first()}, .found = {{etcd, etcdReport(1), hosts.mid(1)}}});
+    if (showsSettings) {
+        auto* page = dialog->findChild<ui::HostsPage*>();
+        page->fill(etcd->id, {.hosts = hosts});
+        page->showTests({etcdReport(1), etcdReport(2), etcdReport(3)});
+        page->findChild<QComboBox*>(QStringLiteral("settingsScope"))->setCurrentIndex(2);
+    }
+    return dialog;
+}
+
 std::vector<Scene> sshScenes()
 {
     return {runScene("run-output", fixtures::runWithFailedCommand,
                      [] { return fixtures::proxyPair(true); }),
-            {QStringLiteral("connect-hosts"), hostsDialog}};
+            {QStringLiteral("connect-product"), hostsDialog},
+            {QStringLiteral("connect-found"),
+             [](auto& stage, auto& theme) { return discoveryDialog(stage, theme, false); }},
+            {QStringLiteral("connect-hosts"),
+             [](auto& stage, auto& theme) { return discoveryDialog(stage, theme, true); }}};
 }
 
 } // namespace

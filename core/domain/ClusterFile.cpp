@@ -68,10 +68,25 @@ bool isSshAddress(const QUrl& address)
 {
     static const QRegularExpression name(
         QRegularExpression::anchoredPattern(QStringLiteral("[A-Za-z0-9_:][A-Za-z0-9_.:@-]*")));
+    static const QRegularExpression domain(QStringLiteral(R"(^\w[\w.-]*\\(?=\w))")); // CORP\adm
+    const QString user = address.userName().remove(domain);
     return address.isValid() && address.scheme() == QLatin1String("ssh")
            && name.match(address.host()).hasMatch() && address.password().isEmpty()
-           && (address.userName().isEmpty() || name.match(address.userName()).hasMatch())
-           && address.path().isEmpty() && !address.hasQuery() && !address.hasFragment();
+           && (user.isEmpty() || name.match(user).hasMatch()) && address.path().isEmpty()
+           && !address.hasQuery() && !address.hasFragment();
+}
+
+Variables readGivenSettings(JsonReader& in)
+{
+    Variables given;
+    const QJsonObject settings = in.optionalObject("settings").value_or(QJsonObject());
+    for (auto it = settings.begin(); it != settings.end(); ++it) {
+        if (!it->isString()) {
+            in.reject("settings", Text::tr("an object with string values"));
+        }
+        given[it.key()] = it->toString().trimmed();
+    }
+    return given;
 }
 
 void readSystem(JsonReader& in, ClusterFile& file)
@@ -87,13 +102,7 @@ void readSystem(JsonReader& in, ClusterFile& file)
         return;
     }
     file.sshConfig = in.stringOr("sshConfig", {});
-    const QJsonObject settings = in.optionalObject("settings").value_or(QJsonObject());
-    for (auto it = settings.begin(); it != settings.end(); ++it) {
-        if (!it->isString()) {
-            in.reject("settings", Text::tr("an object with string values"));
-        }
-        file.settings[it.key()] = it->toString().trimmed();
-    }
+    file.settings = readGivenSettings(in);
 }
 
 std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
@@ -104,6 +113,9 @@ std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
         node.id = NodeId{entry.string("id").trimmed()};
         node.name = entry.stringOr("name", node.id.value).trimmed();
         node.address = QUrl(entry.string("address").trimmed(), QUrl::StrictMode);
+        if (factsOf(file.platform).usesSsh) {
+            node.settings = readGivenSettings(entry);
+        }
         in.absorb(entry);
         if (in.error()) {
             return std::nullopt;

@@ -3,7 +3,6 @@
 
 #include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
-#include "core/service/cluster/Account.h"
 #include "core/service/cluster/Systems.h"
 
 #include <algorithm>
@@ -56,14 +55,12 @@ void usePlatforms(Context& context, QObject* root)
             && request.definition == systems::DefinitionPtr()) {
             request.definition = Systems(context).findAccepted(request.file.system.id);
         }
-        request.findSecret = [&context, file = request.file](const QString& id) {
-            return context.givenSecrets.contains(id)
-                       ? ready<secret::SecretPtr>(context.givenSecrets.at(id))
-                       : context.secrets.read(settingKeyOf(file, id));
-        };
+        if (!request.findSecret) {
+            request.findSecret = secretFinder(context, request.file);
+        }
         const auto keyOf = [file = request.file](const ClusterFileNode& host) {
             return QStringLiteral("system/%1/found/%2/%3")
-                .arg(file.system.id, host.address.authority(), file.sshConfig);
+                .arg(file.system.id, addressText(host.address), file.sshConfig);
         };
         request.loadFindings = [&context, keyOf](const ClusterFileNode& host) {
             return context.store.setting(keyOf(host), {}).value_or(QString()).toUtf8();

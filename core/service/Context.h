@@ -37,11 +37,14 @@ struct Context {
     std::function<void(const Text& what)> sayWaiting{};
     /// Whether the cluster has an unfinished run. Set by the run service.
     std::function<bool(const ClusterId&)> hasActiveRun{};
+    /// Whether a process drives that run, and it is not paused. Set by the run service.
+    std::function<bool(const ClusterId&)> isRunMoving{};
     /// The node that comes back if the cluster's run is cancelled. Called only while `hasActiveRun`
     /// is true. Set by the run service.
     std::function<std::optional<NodeId>(const ClusterId&)> backByCancel{};
     Prompter prompter{}; ///< empty: nobody can be asked
-    /// Values of secret settings, by id, that take precedence over the keychain.
+    /// Values of secret settings, by id or by keychain entry, that take precedence over the
+    /// keychain.
     std::map<QString, secret::SecretPtr> givenSecrets{};
 
     [[nodiscard]] QString actor() const { return userName + QLatin1Char('@') + hostName; }

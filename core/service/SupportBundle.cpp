@@ -101,10 +101,13 @@ QJsonObject bundledCluster(const store::ClusterProfile& profile)
 {
     const ClusterFile& file = profile.file;
     QJsonObject nodes;
+    QJsonArray settings;
     for (const ClusterFileNode& node : file.nodes) {
         nodes[node.id.value] = originOf(node.address.toString());
+        for (const auto& [name, value] : node.settings) {
+            settings.append(QString(node.id.value + u':' + log::redacted(name + u'=' + value)));
+        }
     }
-    QJsonArray settings;
     for (const auto& [name, value] : file.settings) {
         settings.append(log::redacted(name + u'=' + value));
     }

@@ -10,6 +10,17 @@
 namespace quorate::store {
 namespace {
 
+void addSettings(QJsonObject& object, const Variables& given)
+{
+    QJsonObject settings;
+    for (const auto& [id, value] : given) {
+        settings.insert(id, value);
+    }
+    if (!settings.isEmpty()) {
+        object.insert(QStringLiteral("settings"), settings);
+    }
+}
+
 /// In the form that ClusterFile::parse reads, so that a stored cluster passes the same checks as a
 /// file.
 QByteArray toText(const ClusterFile& file)
@@ -19,10 +30,11 @@ QByteArray toText(const ClusterFile& file)
     const Environment environment = file.practice ? Environment::Practice : file.environment;
     QJsonArray nodes;
     for (const ClusterFileNode& node : file.nodes) {
-        nodes.append(
-            QJsonObject{{QStringLiteral("id"), node.id.value},
-                        {QStringLiteral("name"), node.name},
-                        {QStringLiteral("address"), node.address.toString(QUrl::FullyEncoded)}});
+        QJsonObject entry{{QStringLiteral("id"), node.id.value},
+                          {QStringLiteral("name"), node.name},
+                          {QStringLiteral("address"), node.address.toString(QUrl::FullyEncoded)}};
+        addSettings(entry, node.settings);
+        nodes.append(entry);
     }
     QJsonObject object{{QStringLiteral("format"), QStringLiteral("quorate-cluster/1")},
                        {QStringLiteral("name"), file.name},
@@ -42,13 +54,7 @@ QByteArray toText(const ClusterFile& file)
     if (!file.sshConfig.isEmpty()) {
         object.insert(QStringLiteral("sshConfig"), file.sshConfig);
     }
-    if (!file.settings.empty()) {
-        QJsonObject settings;
-        for (const auto& [id, value] : file.settings) {
-            settings.insert(id, value);
-        }
-        object.insert(QStringLiteral("settings"), settings);
-    }
+    addSettings(object, file.settings);
     if (file.practice) {
         QJsonObject practice{{QStringLiteral("speed"), file.practice->speed}};
         if (!file.practice->credentialsFile.isEmpty()) {

@@ -180,6 +180,37 @@ void ConnectController::useAddress(const QString& address)
     tryConnect();
 }
 
+void ConnectController::discover(const service::HostList& list)
+{
+    begin();
+    m_request.file.name = service::nodeOfHost(list.hosts.first()).value_or(ClusterFileNode()).name;
+    setState(State::Working);
+    deliver(service::surveyHost(*m_context.systems, list, this), this,
+            std::bind_front(&ConnectController::showSurvey, this));
+}
+
+void ConnectController::showSurvey(const Result<service::HostSurvey>& survey)
+{
+    m_survey = survey.value_or(service::HostSurvey());
+    if (!survey) {
+        setState(State::Source, survey.error());
+    } else if (survey->found.empty()) {
+        m_warnings = survey->remarks();
+        m_warnings.append(Text::tr("Try another member, or choose the product yourself."));
+        setState(State::Source);
+    } else {
+        setState(State::Found);
+    }
+}
+
+void ConnectController::edit(service::ClusterService& cluster)
+{
+    m_edited = cluster.status()->identity.id;
+    m_request.file = cluster.clusterFile();
+    m_tests = service::hostReports(cluster);
+    setState(State::Hosts);
+}
+
 void ConnectController::chooseHosts()
 {
     ++m_testRound;
@@ -217,6 +248,7 @@ void ConnectController::beginHosts(Origin origin, const QString& system,
     }
     m_request.user = list.apiUser.isEmpty() ? m_request.user : list.apiUser;
     m_request.secrets = list.secrets;
+    m_request.known = m_edited;
     m_origin = origin;
     m_request.file = *std::move(file);
     tryConnect();
@@ -269,7 +301,8 @@ void ConnectController::retry()
 void ConnectController::startTests()
 {
     if (!m_definition->https) {
-        auto opened = m_context.systems->open(m_definition, m_request.file);
+        auto opened =
+            m_context.systems->open(m_definition, m_request.file, m_request.secrets, m_edited);
         opened ? pollHosts(*std::move(opened)) : setState(State::Hosts, opened.error());
         return;
     }
@@ -291,15 +324,11 @@ void ConnectController::pollHosts(std::shared_ptr<platform::Platform> opened)
     m_tests.clear();
     for (const ClusterFileNode& node : m_request.file.nodes) {
         const size_t index = m_tests.size();
-        m_tests.push_back({node.id.value});
-        const auto ask = [id = node.id](platform::Trials& trials) { return trials.trial(id); };
-        deliver(platform::askOffered<platform::Trials>(*m_tested, ask), this,
-                [this, round, index](const Result<platform::Trial>& trial) {
-                    if (round == m_testRound) {
-                        m_tests[index].result = trial.and_then(
-                            [](const platform::Trial& of) { return of.observation; });
-                        m_tests[index].answers = trial ? trial->answers : QJsonObject();
-                        m_tests[index].output = trial ? trial->output : QJsonObject();
+        m_tests.push_back({node.id});
+        deliver(service::examineHost(m_tested, node.id, this), this,
+                [this, round, index](const Result<service::HostReport>& report) {
+                    if (report && round == m_testRound) {
+                        m_tests[index] = *report;
                         Q_EMIT changed();
                     }
                 });
@@ -356,6 +385,20 @@ void ConnectController::onOutcome(Result<service::ConnectOutcome> outcome)
                            Text::tr("The connection succeeded, but no cluster was found")));
         return;
     }
+    ++m_testRound;
+    m_tests = m_outcome.hosts;
+    const bool hasProblems = std::ranges::any_of(m_tests, [](const service::HostReport& report) {
+        return !*report.result || !service::hostProblems(report.findings).isEmpty();
+    });
+    if (m_definition && (hasProblems || (isEditing() && m_outcome.reason))) {
+        setState(State::Problems);
+    } else {
+        acceptProblems();
+    }
+}
+
+void ConnectController::acceptProblems()
+{
     const auto* cluster = m_context.clusters.service(*m_outcome.cluster);
     if (cluster != nullptr && cluster->status()->identity.environment == Environment::Untagged) {
         setState(State::Environment);
@@ -423,9 +466,10 @@ void ConnectController::givePassword(const QString& user, Secret password, bool 
 
 bool ConnectController::canGoBack() const
 {
-    const bool isBusyOrDone =
-        m_state == State::Working || m_state == State::Environment || m_state == State::Connected;
-    return m_state != State::Source && !isBusyOrDone && stateAfterFailure() != State::Failed;
+    const bool isBusyOrDone = m_state == State::Working || m_state == State::Environment
+                              || m_state == State::Connected || m_state == State::Problems;
+    return m_state != (isEditing() ? State::Hosts : State::Source) && !isBusyOrDone
+           && stateAfterFailure() != State::Failed;
 }
 
 void ConnectController::goBack()

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/platform/Registration.h"
-#include "core/service/cluster/Systems.h"
+#include "core/service/cluster/HostSurvey.h"
 #include "ui/context/UiContext.h"
 
 #include <QObject>
@@ -10,18 +10,10 @@
 
 namespace quorate::ui {
 
-/// One host of a test before connecting.
-struct HostTest {
-    QString host;
-    std::optional<Result<Observation>> result{}; ///< nullopt: not answered yet
-    QJsonObject answers{};                       ///< as in platform::Trial
-    QJsonObject output{};
-};
-
 /// The steps of connecting, without widgets: source → (context → (program), for access data) →
 /// (trust) → (password) → (environment) → connected. Nothing is stored before the last two. Each
-/// response from the registry leads to exactly one state. Over SSH, the steps are hosts →
-/// (commands) → (trust) → (password) → (environment) → connected.
+/// response from the registry leads to exactly one state. Over SSH, the steps are (found) → hosts →
+/// (commands) → (trust) → (password) → (problems) → (environment) → connected.
 class ConnectController final : public QObject {
     Q_OBJECT
 
@@ -35,7 +27,9 @@ public:
         Password,
         Environment,
         Connected,
+        Found, ///< the systems on one host, and the members that it reports
         Hosts,
+        Problems, ///< connected, but `tests` has something to read first
         Commands, ///< a system definition must be accepted before anything runs
         Failed    ///< a known cluster could not be reconnected over SSH
     };
@@ -68,7 +62,9 @@ public:
     [[nodiscard]] QString user() const { return m_request.user; }
     /// In state Commands: the definition to review.
     [[nodiscard]] const systems::Definition& definition() const { return *m_definition; }
-    [[nodiscard]] const std::vector<HostTest>& tests() const { return m_tests; }
+    [[nodiscard]] const std::vector<service::HostReport>& tests() const { return m_tests; }
+    [[nodiscard]] const service::HostSurvey& survey() const { return m_survey; }
+    [[nodiscard]] bool isEditing() const { return m_edited.has_value(); }
     [[nodiscard]] bool canGoBack() const;
 
     /// Opens a cluster file or an access data file.
@@ -90,6 +86,12 @@ public:
     void giveEnvironment(std::optional<Environment> environment);
     void backToSource();
     void goBack();
+    /// Looks for systems on the list's only host, and contacts no other.
+    void discover(const service::HostList& list);
+    void showSurvey(const Result<service::HostSurvey>& survey); ///< the result of `discover`
+    /// Enters state Hosts. From then on, `useHosts` changes this cluster.
+    void edit(service::ClusterService& cluster);
+    void acceptProblems(); ///< in state Problems
     /// Enters state Hosts, and discards the last test.
     void chooseHosts();
     /// Polls each host once and returns to state Hosts. Nothing is stored.
@@ -134,7 +136,9 @@ private:
     Origin m_origin = Origin::Source;
     systems::DefinitionPtr m_definition;
     std::shared_ptr<platform::Platform> m_tested;
-    std::vector<HostTest> m_tests;
+    std::vector<service::HostReport> m_tests;
+    service::HostSurvey m_survey;
+    std::optional<ClusterId> m_edited;
     int m_testRound = 0; ///< used to drop the answers of an earlier test
 };
 

@@ -3,14 +3,16 @@
 
 #include "core/service/cluster/Environments.h"
 #include "ui/common/TypedPath.h"
-#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/connect/AccessPage.h"
 #include "ui/connect/CommandsPage.h"
 #include "ui/connect/FingerprintPage.h"
+#include "ui/connect/FoundPage.h"
+#include "ui/connect/HostLines.h"
 #include "ui/connect/HostsPage.h"
+#include "ui/connect/SourcePage.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
@@ -38,18 +40,6 @@ constexpr int kHostsPage = 7;
 constexpr int kCommandsPage = 8;
 constexpr int kEmptyPage = 9;
 
-/// Describes what can be opened besides cluster files, one sentence each.
-QString accessTexts()
-{
-    QStringList texts;
-    for (const platform::Registration& each : platform::accessRegistrations()) {
-        if (!each.texts.source.isEmpty()) {
-            texts.append(each.texts.source.translated());
-        }
-    }
-    return texts.join(QLatin1Char(' '));
-}
-
 } // namespace
 
 ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
@@ -61,7 +51,7 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setAcceptDrops(true);
     const Theme& theme = context.theme;
-    resize(QSize(theme.px(600), theme.px(460)).boundedTo(screen()->availableSize()));
+    resize(QSize(theme.px(600), theme.px(500)).boundedTo(screen()->availableSize()));
     m_controller = new ConnectController(context, this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
@@ -73,7 +63,8 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     m_notice->setObjectName(QStringLiteral("connectNotice"));
     column->addWidget(m_notice);
     m_pages = new PageStack(this);
-    m_pages->addWidget(makeSourcePage());
+    m_start = new SourcePage(context, m_pages);
+    m_pages->addWidget(m_start);
     m_pages->addWidget(makeWorkingPage());
     m_trust = new FingerprintPage(context, *m_controller, m_pages);
     m_pages->addWidget(m_trust);
@@ -87,10 +78,16 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     m_commands = new CommandsPage(theme, m_pages);
     m_pages->addWidget(m_commands);
     m_pages->addWidget(new QWidget(m_pages));
+    m_found = new FoundPage(theme, m_pages);
+    m_pages->addWidget(m_found);
+    m_pages->addWidget(makeProblemsPage());
     column->addWidget(new PageScroll(m_pages, this), 1);
 
     column->addLayout(makeButtons());
 
+    connect(m_start, &SourcePage::changed, this, &ConnectDialog::refresh);
+    connect(m_start, &SourcePage::productWanted, this, &ConnectDialog::chooseProduct);
+    connect(m_found, &FoundPage::changed, this, &ConnectDialog::refresh);
     connect(m_back, &QPushButton::clicked, m_controller, &ConnectController::goBack);
     connect(m_test, &QPushButton::clicked, this,
             [this] { m_controller->testHosts(m_hosts->system(), m_hosts->hostList()); });
@@ -107,6 +104,7 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
         accept();
     });
     refresh();
+    m_start->setFocus();
 }
 
 QLayout* ConnectDialog::makeButtons()
@@ -131,66 +129,20 @@ QLayout* ConnectDialog::makeButtons()
     return buttons;
 }
 
-QWidget* ConnectDialog::makeSourcePage()
+QWidget* ConnectDialog::makeProblemsPage()
 {
-    const Theme& theme = m_context.theme;
     auto* page = new QWidget(this);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
-    auto* label = new TextLabel(theme, TextStyle::Body,
-                                tr("Cluster file, kubeconfig file, or address of one node"), page);
-    auto* row = new QHBoxLayout;
-    m_source = new QLineEdit(page);
-    m_source->setObjectName(QStringLiteral("sourceEdit"));
-    m_source->setAccessibleName(label->text());
-    m_source->setPlaceholderText(tr("cluster.json, or gateway.example.com:9443"));
-    auto* browse = new QPushButton(tr("Choose file…"), page);
-    browse->setObjectName(QStringLiteral("browseButton"));
-    row->addWidget(m_source, 1);
-    row->addWidget(browse);
+    m_problems = new KeyValueList(m_context.theme, page);
+    m_problems->setObjectName(QStringLiteral("hostProblems"));
     auto* hint = new TextLabel(
-        theme, TextStyle::Body,
-        tr("A cluster file lists the nodes and their CA, and never contains a password. %1 If you "
-           "enter an address, Quorate shows that node's certificate and then discovers the other "
-           "nodes. You can also drop a file here.")
-            .arg(accessTexts()),
-        page, Tone::Muted);
+        m_context.theme, TextStyle::Body,
+        tr("To correct a host or a setting, choose Cluster > Edit connection."), page, Tone::Muted);
     hint->setWordWrap(true);
-    column->addWidget(label);
-    column->addLayout(row);
+    column->addWidget(m_problems);
     column->addWidget(hint);
-    auto* hosts = new QPushButton(tr("Choose a product…"), page);
-    hosts->setObjectName(QStringLiteral("hostsButton"));
-    auto* hostsHint =
-        new TextLabel(theme, TextStyle::Body,
-                      tr("For MSS, Key Manager, CipherTrust Manager, Pulse Secure (Ivanti Connect "
-                         "Secure), etcd, keepalived, Patroni and your own systems. Quorate "
-                         "connects over SSH or HTTPS, depending on the product."),
-                      page, Tone::Muted);
-    hostsHint->setWordWrap(true);
-    hosts->setVisible(m_context.systems != nullptr);
-    hostsHint->setVisible(m_context.systems != nullptr);
-    column->addSpacing(theme.px(16));
-    column->addWidget(hosts, 0, Qt::AlignLeft);
-    column->addWidget(hostsHint);
-    connect(hosts, &QPushButton::clicked, this, [this] {
-        m_hosts->loadSystems();
-        m_controller->chooseHosts();
-    });
     column->addStretch(1);
-    connect(m_source, &QLineEdit::textChanged, this, &ConnectDialog::refresh);
-    connect(browse, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.askOpenFile(
-            {.title = tr("Choose a cluster file or a kubeconfig"),
-             .fileName = {},
-             .filters = {tr("Clusters (*.json *.yaml *.yml *.conf config kubeconfig*)"),
-                         tr("All files (*)")}},
-            [this](const QString& path) {
-                if (!path.isEmpty()) {
-                    m_source->setText(path);
-                }
-            });
-    });
     return page;
 }
 
@@ -292,7 +244,7 @@ void ConnectDialog::cancel()
 
 void ConnectDialog::setClusterFile(const QString& path)
 {
-    m_source->setText(path);
+    m_start->source().setText(path);
     m_controller->useFile(path);
 }
 
@@ -302,17 +254,53 @@ void ConnectDialog::setKnown(const ClusterFile& file, const QString& user,
     m_controller->useKnown(file, user, id);
 }
 
+void ConnectDialog::edit(service::ClusterService& cluster)
+{
+    const ClusterFile file = cluster.clusterFile();
+    service::HostList list = service::hostListOf(file);
+    list.apiUser = cluster.status()->user;
+    setWindowTitle(tr("Edit connection"));
+    m_hosts->fill(file.system.id, list);
+    m_controller->edit(cluster);
+}
+
+void ConnectDialog::chooseProduct()
+{
+    if (m_hosts->hostList().hosts.isEmpty()) {
+        m_hosts->fill(m_hosts->system(), m_start->hostList());
+    } else {
+        m_hosts->loadSystems();
+    }
+    m_controller->chooseHosts();
+}
+
+void ConnectDialog::useSource()
+{
+    const QLineEdit& source = m_start->source();
+    if (const service::HostList list = m_start->hostList(); !list.hosts.isEmpty()) {
+        m_controller->discover(list);
+    } else if (QFileInfo(typedPath(source)).isFile()
+               || source.text().endsWith(QStringLiteral(".json"))) {
+        m_controller->useFile(typedPath(source));
+    } else {
+        m_controller->useAddress(source.text());
+    }
+}
+
+void ConnectDialog::useFound()
+{
+    service::HostList list = m_start->hostList();
+    list.hosts += m_found->members();
+    m_hosts->fill(m_found->system(), list);
+    m_controller->testHosts(m_found->system(), list);
+}
+
 void ConnectDialog::goOn()
 {
     switch (m_controller->state()) {
-    case State::Source:
-        if (QFileInfo(typedPath(*m_source)).isFile()
-            || m_source->text().endsWith(QStringLiteral(".json"))) {
-            m_controller->useFile(typedPath(*m_source));
-        } else {
-            m_controller->useAddress(m_source->text());
-        }
-        break;
+    case State::Source: useSource(); break;
+    case State::Found: useFound(); break;
+    case State::Problems: m_controller->acceptProblems(); break;
     case State::Context:
         m_controller->useContext(m_access->entry(), m_access->leaseNamespace(), m_access->files());
         break;
@@ -342,6 +330,7 @@ void ConnectDialog::refresh()
     const State state = m_controller->state();
     m_back->setVisible(m_controller->canGoBack());
     m_test->setVisible(state == State::Hosts);
+    m_cancel->setVisible(state != State::Problems);
     m_cancel->setText(state == State::Environment ? tr("Decide later") : tr("Cancel"));
     if (m_controller->problem()) {
         m_notice->setError(*m_controller->problem());
@@ -350,12 +339,9 @@ void ConnectDialog::refresh()
                             translated(m_controller->warnings()).join(QLatin1Char('\n')));
     }
     switch (state) {
-    case State::Source:
-        m_title->setText(tr("Choose a cluster"));
-        m_pages->setCurrentIndex(0);
-        m_next->setText(tr("Connect"));
-        m_next->setEnabled(!m_source->text().trimmed().isEmpty());
-        break;
+    case State::Source: showSource(); break;
+    case State::Found: showFound(); break;
+    case State::Problems: showProblems(); break;
     case State::Working:
     case State::Connected:
         m_title->setText(tr("Connecting to %1…").arg(m_controller->clusterName()));
@@ -404,6 +390,44 @@ void ConnectDialog::refresh()
     }
 }
 
+void ConnectDialog::showSource()
+{
+    const bool hasSource = !m_start->source().text().trimmed().isEmpty();
+    m_title->setText(tr("Choose a cluster"));
+    m_pages->setCurrentWidget(m_start);
+    m_next->setText(hasSource || m_context.systems == nullptr ? tr("Connect") : tr("Discover"));
+    m_next->setEnabled(hasSource || !m_start->hostList().hosts.isEmpty());
+}
+
+void ConnectDialog::showFound()
+{
+    const service::HostSurvey& survey = m_controller->survey();
+    m_title->setText(
+        survey.found.size() == 1
+            ? tr("%1 runs %2").arg(survey.host.name, survey.found.front().definition->title)
+            : tr("%1 runs several systems. Which one do you want to connect?")
+                  .arg(survey.host.name));
+    if (m_pages->currentWidget() != m_found) {
+        m_found->showSurvey(survey);
+        m_pages->setCurrentWidget(m_found);
+        m_found->setFocus();
+    }
+    const qsizetype count = m_found->members().size();
+    m_next->setText(
+        count == 0 ? tr("Continue")
+                   : Text::tr("Contact %n more hosts", "Contact %n more host", count).translated());
+    m_next->setEnabled(true);
+}
+
+void ConnectDialog::showProblems()
+{
+    m_title->setText(tr("Connected to %1, with problems").arg(m_controller->clusterName()));
+    m_problems->setItems(hostLines(m_controller->definition(), m_controller->tests()));
+    m_pages->setCurrentWidget(m_problems->parentWidget());
+    m_next->setText(tr("Continue"));
+    m_next->setEnabled(true);
+}
+
 void ConnectDialog::showProgram()
 {
     const platform::Question& question = m_controller->question();
@@ -418,7 +442,7 @@ void ConnectDialog::showProgram()
 void ConnectDialog::makeRoom()
 {
     const QSize before = size();
-    const QSize roomy(m_context.theme.px(720), m_context.theme.px(640));
+    const QSize roomy(m_context.theme.px(800), m_context.theme.px(640));
     resize(before.expandedTo(roomy).boundedTo(screen()->availableSize()));
     if (isVisible()) { // keep it centred
         move(x() - (width() - before.width()) / 2,
@@ -428,14 +452,18 @@ void ConnectDialog::makeRoom()
 
 void ConnectDialog::showHosts()
 {
-    m_title->setText(tr("Choose the product and enter its hosts"));
+    const bool isEditing = m_controller->isEditing();
+    m_title->setText(isEditing ? tr("Edit the connection to %1").arg(m_controller->clusterName())
+                     : m_controller->survey().found.empty()
+                         ? tr("Choose the product and enter its hosts")
+                         : tr("Check the hosts and their settings"));
     m_hosts->showTests(m_controller->tests());
     if (m_pages->currentIndex() != kHostsPage) {
         m_pages->setCurrentIndex(kHostsPage);
         m_hosts->setFocus();
         makeRoom();
     }
-    m_next->setText(tr("Connect"));
+    m_next->setText(isEditing ? tr("Save") : tr("Connect"));
     m_next->setEnabled(m_hosts->isComplete());
     m_test->setEnabled(m_hosts->isComplete());
 }

@@ -14,7 +14,10 @@ namespace quorate::ui {
 
 class AccessPage;
 class CommandsPage;
+class FoundPage;
 class HostsPage;
+class KeyValueList;
+class SourcePage;
 class NoticeBar;
 class PageStack;
 class TextLabel;
@@ -30,6 +33,8 @@ public:
     /// Continues immediately with an already connected cluster (ConnectController::useKnown).
     void setKnown(const ClusterFile& file, const QString& user,
                   const std::optional<ClusterId>& id = std::nullopt);
+    /// Opens with the hosts and settings of a cluster whose system definition is valid.
+    void edit(service::ClusterService& cluster);
     [[nodiscard]] ConnectController& controller() { return *m_controller; }
 
 Q_SIGNALS:
@@ -40,7 +45,7 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
-    QWidget* makeSourcePage();
+    QWidget* makeProblemsPage();
     QWidget* makeWorkingPage();
     QWidget* makePasswordPage();
     QWidget* makeProgramPage();
@@ -48,11 +53,17 @@ private:
     QLayout* makeButtons();
     void cancel();
     void refresh();
+    void showSource();
+    void showFound();
+    void showProblems();
     void showProgram();
     void showTrust();
     void makeRoom();
     void showHosts();
     void showCommands();
+    void chooseProduct();
+    void useSource();
+    void useFound();
     void goOn();
 
     const UiContext& m_context;
@@ -60,7 +71,9 @@ private:
     TextLabel* m_title = nullptr;
     NoticeBar* m_notice = nullptr;
     PageStack* m_pages = nullptr;
-    QLineEdit* m_source = nullptr;
+    SourcePage* m_start = nullptr;
+    FoundPage* m_found = nullptr;
+    KeyValueList* m_problems = nullptr;
     FingerprintPage* m_trust = nullptr;
     QLineEdit* m_user = nullptr;
     QLineEdit* m_password = nullptr;

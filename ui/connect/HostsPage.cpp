@@ -3,11 +3,13 @@
 
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
-#include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/connect/FileRow.h"
+#include "ui/connect/HostLines.h"
+#include "ui/connect/SettingsForm.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -19,34 +21,6 @@
 namespace quorate::ui {
 namespace {
 
-KeyValueItem itemOfTest(const HostTest& test, const QString& leaderRole)
-{
-    if (!test.result) {
-        return {test.host, HostsPage::tr("Testing…"), TextStyle::Body, Tone::Muted, Glyph::Turning};
-    }
-    if (!*test.result) {
-        const Error& error = test.result->error();
-        return {test.host, Text::sentences({error.message, error.cure}).translated(),
-                TextStyle::Body, Tone::Bad, Glyph::Cross};
-    }
-    const NodeSelf& self = (*test.result)->self;
-    const bool isReady = self.state == NodeState::Ready;
-    QStringList parts{isReady ? HostsPage::tr("Ready") : HostsPage::tr("Not ready")};
-    if (!self.version.isNull()) {
-        parts.append(HostsPage::tr("version %1").arg(self.version.toString()));
-    }
-    if (self.leader) {
-        parts.append(leaderRole);
-    }
-    parts.append(self.roles);
-    for (const Condition& condition : self.conditions) {
-        parts.append(condition.text.translated());
-    }
-    const bool isWell = isReady && self.conditions.empty();
-    return {test.host, dotted(parts), TextStyle::Body, isWell ? Tone::Ok : Tone::Warn,
-            isWell ? Glyph::Check : Glyph::Triangle};
-}
-
 constexpr int kAnswerLines = 12;
 constexpr qsizetype kAnswerTextMax = 16LL * 1024;
 
@@ -55,17 +29,17 @@ QString indentedJson(const QJsonObject& object)
     return QString::fromUtf8(QJsonDocument(object).toJson());
 }
 
-QString rawAnswersOf(const std::vector<HostTest>& tests)
+QString rawAnswersOf(const std::vector<service::HostReport>& tests)
 {
     QStringList parts;
-    for (const HostTest& test : tests) {
+    for (const service::HostReport& test : tests) {
         for (auto it = test.answers.begin(); it != test.answers.end(); ++it) {
             const QJsonObject answer = it->toObject();
             const QJsonValue status = answer[QLatin1String("status")];
             parts.append(status.isDouble()
                              ? HostsPage::tr("%1, response %2, status %3:")
-                                   .arg(test.host, it.key(), QString::number(status.toInt()))
-                             : HostsPage::tr("%1, response %2:").arg(test.host, it.key()));
+                                   .arg(test.host.value, it.key(), QString::number(status.toInt()))
+                             : HostsPage::tr("%1, response %2:").arg(test.host.value, it.key()));
             const QString text = status.isUndefined()
                                      ? indentedJson(answer)
                                      : answer[QLatin1String("text")].toString()
@@ -73,7 +47,8 @@ QString rawAnswersOf(const std::vector<HostTest>& tests)
             parts.append(text.trimmed().left(kAnswerTextMax) + u'\n');
         }
         if (!test.output.isEmpty()) {
-            parts << HostsPage::tr("%1, jq output:").arg(test.host) << indentedJson(test.output);
+            parts << HostsPage::tr("%1, jq output:").arg(test.host.value)
+                  << indentedJson(test.output);
         }
     }
     return parts.join(u'\n');
@@ -127,8 +102,9 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     m_name->setPlaceholderText(tr("Optional"));
     m_config = makeField(tr("SSH configuration"), QStringLiteral("sshConfigEdit"));
     m_config->setPlaceholderText(tr("Optional; used instead of your own"));
-    form->addRow(tr("SSH configuration"), makeFileRow(m_config, QStringLiteral("sshConfigButton"),
-                                                      tr("Choose an SSH configuration")));
+    form->addRow(tr("SSH configuration"),
+                 makeFileRow(m_context, m_config, QStringLiteral("sshConfigButton"),
+                             tr("Choose an SSH configuration")));
     m_tests = new KeyValueList(theme, this);
     m_tests->setObjectName(QStringLiteral("hostTests"));
     column->addWidget(m_tests);
@@ -149,8 +125,8 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     column->addLayout(m_settingsForm);
     column->addStretch(1);
     setFocusProxy(m_system);
-    connect(m_system, &QComboBox::currentIndexChanged, this, &HostsPage::showSystem);
-    connect(m_hosts, &CodeView::textChanged, this, &HostsPage::changed);
+    connect(m_system, &QComboBox::currentIndexChanged, this, [this] { showSystem({}); });
+    connect(m_hosts, &CodeView::textChanged, this, &HostsPage::showHosts);
 }
 
 QLineEdit* HostsPage::makeField(const QString& label, const QString& name)
@@ -161,27 +137,6 @@ QLineEdit* HostsPage::makeField(const QString& label, const QString& name)
 
     connect(field, &QLineEdit::textChanged, this, &HostsPage::changed);
     return field;
-}
-
-QWidget* HostsPage::makeFileRow(QLineEdit* field, const QString& buttonName, const QString& title)
-{
-    auto* part = new QWidget(this);
-    auto* row = new QHBoxLayout(part);
-    row->setContentsMargins(0, 0, 0, 0);
-    auto* browse = new QPushButton(tr("Choose…"), part);
-    browse->setObjectName(buttonName);
-    browse->setAutoDefault(false);
-    row->addWidget(field, 1);
-    row->addWidget(browse);
-
-    connect(browse, &QPushButton::clicked, this, [this, title, target = QPointer(field)] {
-        m_context.dialogs.askOpenFile({.title = title}, [target](const QString& path) {
-            if (target && !path.isEmpty()) {
-                target->setText(path);
-            }
-        });
-    });
-    return part;
 }
 
 void HostsPage::addSetting(const QString& title, QWidget* field)
@@ -204,48 +159,59 @@ void HostsPage::addFields(const systems::Definition& chosen)
         const QString title = tr("CA that signed the hosts' HTTPS certificates");
         m_caFile = makeField(title, QStringLiteral("caFileEdit"));
         m_caFile->setPlaceholderText(tr("Optional; otherwise you verify each fingerprint"));
-        addSetting(title, makeFileRow(m_caFile, QStringLiteral("caFileButton"),
+        addSetting(title, makeFileRow(m_context, m_caFile, QStringLiteral("caFileButton"),
                                       tr("Choose a CA certificate")));
-    }
-    for (const systems::Setting& setting : chosen.settings) {
-        const QString title = setting.title.translated();
-        QLineEdit* field = makeField(title, QStringLiteral("setting-%1").arg(setting.id));
-        field->setEchoMode(setting.isSecret ? QLineEdit::Password : QLineEdit::Normal);
-        field->setPlaceholderText(
-            setting.isSecret ? tr("Saved if there is a keychain. If empty, Quorate prompts for it")
-                             : visibleText(setting.defaultValue));
-        addSetting(title, field);
-        (setting.isSecret ? m_secrets : m_settings)[setting.id] = field;
     }
 }
 
 void HostsPage::loadSystems()
 {
-    QString chosen = system();
-    m_entries = m_context.systems->list();
-    {
-        const QSignalBlocker quiet(m_system);
-        m_system->clear();
-        for (const auto& [id, folder, read] : m_entries) {
-            chosen = chosen.isEmpty() && read ? id : chosen;
-            m_system->addItem(
-                visibleText(read ? (*read)->title : tr("%1 (invalid definition)").arg(id)), id);
-        }
-        m_system->setCurrentIndex(std::max(0, m_system->findData(chosen)));
+    listSystems(system());
+    showSystem(hostList());
+}
+
+void HostsPage::fill(const QString& system, const service::HostList& list)
+{
+    listSystems(system);
+    m_hosts->setPlainText(list.hosts.join(u'\n'));
+    m_name->setText(list.name);
+    m_config->setText(list.sshConfig);
+    m_system->setEnabled(list.before.empty());
+    m_name->setEnabled(list.before.empty());
+    setFocusProxy(list.before.empty() ? static_cast<QWidget*>(m_system) : m_config);
+    showSystem(list);
+    if (m_apiUser) {
+        m_apiUser->setText(list.apiUser);
     }
-    const Variables entered = hostList().settings;
-    showSystem();
-    for (const auto& [id, value] : entered) {
-        if (m_settings.contains(id)) {
-            m_settings[id]->setText(value);
-        }
+    if (m_caFile && !list.before.empty()) {
+        m_caFile->setPlaceholderText(tr("Unchanged"));
     }
 }
 
-void HostsPage::showSystem()
+void HostsPage::listSystems(QString chosen)
 {
-    m_settings.clear();
-    m_secrets.clear();
+    m_entries = m_context.systems->list();
+    const QSignalBlocker quiet(m_system);
+    m_system->clear();
+    for (const auto& [id, folder, read] : m_entries) {
+        chosen = chosen.isEmpty() && read ? id : chosen;
+        m_system->addItem(
+            visibleText(read ? (*read)->title : tr("%1 (invalid definition)").arg(id)), id);
+    }
+    m_system->setCurrentIndex(std::max(0, m_system->findData(chosen)));
+}
+
+void HostsPage::showHosts()
+{
+    if (const systems::DefinitionPtr chosen = definition(); chosen && m_settings) {
+        m_settings->setHosts(
+            service::nodesOfHosts(*chosen, hostList()).value_or(std::vector<ClusterFileNode>()));
+    }
+    Q_EMIT changed();
+}
+
+void HostsPage::showSystem(const service::HostList& given)
+{
     while (m_settingsForm->rowCount() > 0) {
         m_settingsForm->removeRow(0);
     }
@@ -257,7 +223,11 @@ void HostsPage::showSystem()
     m_invalid->setNotice(Glyph::None, Tone::Plain, {});
     if (const systems::DefinitionPtr chosen = definition()) {
         addFields(*chosen);
-        if (chosen->isTestedOnStandIns) {
+        m_settings = new SettingsForm(m_context.theme, chosen, given, this);
+        m_settingsForm->addRow(m_settings);
+        m_settings->setVisible(!chosen->settings.empty());
+        connect(m_settings, &SettingsForm::changed, this, &HostsPage::changed);
+        if (chosen->isTestedOnStandIns && given.before.empty()) {
             m_invalid->setNotice(
                 Glyph::Triangle, Tone::Warn,
                 tr("This definition was tested only against a simulation, not against the real "
@@ -273,17 +243,15 @@ void HostsPage::showSystem()
     }
     reinsertRow(*m_form, m_invalid);
     reinsertRow(*m_form, m_config->parentWidget());
-    Q_EMIT changed();
+    showHosts();
 }
 
-void HostsPage::showTests(const std::vector<HostTest>& tests)
+void HostsPage::showTests(const std::vector<service::HostReport>& tests)
 {
     const systems::DefinitionPtr chosen = definition();
-    const AvailabilityRule* owner = chosen ? ownerRule(chosen->rules) : nullptr;
-    std::vector<KeyValueItem> items;
-    items.reserve(tests.size());
-    for (const HostTest& test : tests) {
-        items.push_back(itemOfTest(test, owner != nullptr ? owner->role : tr("leader")));
+    const auto items = chosen ? hostLines(*chosen, tests) : std::vector<KeyValueItem>();
+    if (m_settings) {
+        m_settings->showFindings(tests);
     }
     m_tests->setItems(items);
     m_tests->setVisible(!items.empty());
@@ -310,19 +278,10 @@ QString HostsPage::system() const { return m_system->currentData().toString(); }
 service::HostList HostsPage::hostList() const
 {
     static const QRegularExpression separator(QStringLiteral("(?:[\\s,;]|#.*)+"));
-    service::HostList list{.name = m_name->text().trimmed(),
-                           .hosts = m_hosts->toPlainText().split(separator, Qt::SkipEmptyParts),
-                           .sshConfig = hasSsh() ? typedPath(*m_config) : QString()};
-    for (const auto& [id, field] : m_settings) {
-        if (const QString value = field->text().trimmed(); !value.isEmpty()) {
-            list.settings[id] = value;
-        }
-    }
-    for (const auto& [id, field] : m_secrets) {
-        if (!field->text().isEmpty()) {
-            list.secrets[id] = std::make_shared<const Secret>(field->text().toUtf8());
-        }
-    }
+    service::HostList list = m_settings ? m_settings->given() : service::HostList();
+    list.name = m_name->text().trimmed();
+    list.hosts = m_hosts->toPlainText().split(separator, Qt::SkipEmptyParts);
+    list.sshConfig = hasSsh() ? typedPath(*m_config) : QString();
     list.caFile = m_caFile ? typedPath(*m_caFile) : QString();
     list.apiUser = m_apiUser ? m_apiUser->text().trimmed() : QString();
     return list;

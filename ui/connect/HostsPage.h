@@ -16,6 +16,7 @@ namespace quorate::ui {
 class CodeView;
 class KeyValueList;
 class NoticeBar;
+class SettingsForm;
 
 /// Asks for a system and its hosts, and shows what a test of them found.
 class HostsPage final : public QWidget {
@@ -25,7 +26,9 @@ public:
     HostsPage(const UiContext& context, QWidget* parent);
     /// Reads the definitions again; keeps what was entered.
     void loadSystems();
-    void showTests(const std::vector<HostTest>& tests);
+    /// Replaces what was entered. With HostList::before, the system and the name are fixed.
+    void fill(const QString& system, const service::HostList& list);
+    void showTests(const std::vector<service::HostReport>& tests);
     [[nodiscard]] QString system() const; ///< its id
     [[nodiscard]] service::HostList hostList() const;
     [[nodiscard]] bool isComplete() const;
@@ -35,10 +38,11 @@ Q_SIGNALS:
 
 private:
     QLineEdit* makeField(const QString& label, const QString& name);
-    QWidget* makeFileRow(QLineEdit* field, const QString& buttonName, const QString& title);
     void addSetting(const QString& title, QWidget* field);
     void addFields(const systems::Definition& chosen);
-    void showSystem();
+    void listSystems(QString chosen);
+    void showSystem(const service::HostList& given);
+    void showHosts();
     [[nodiscard]] systems::DefinitionPtr definition() const; ///< null if it is invalid
     [[nodiscard]] bool hasSsh() const;
 
@@ -52,10 +56,9 @@ private:
     QLineEdit* m_name = nullptr;
     QLineEdit* m_config = nullptr;
     QFormLayout* m_settingsForm = nullptr;
-    std::map<QString, QLineEdit*> m_settings; ///< by id
-    std::map<QString, QLineEdit*> m_secrets;  ///< by id
-    QPointer<QLineEdit> m_apiUser;            ///< null if the system has no account
-    QPointer<QLineEdit> m_caFile;             ///< null if it has no HTTPS
+    QPointer<SettingsForm> m_settings; ///< null if the definition is invalid
+    QPointer<QLineEdit> m_apiUser;     ///< null if the system has no account
+    QPointer<QLineEdit> m_caFile;      ///< null if it has no HTTPS
     QPushButton* m_showAnswers = nullptr;
     CodeView* m_answers = nullptr;
 };

@@ -47,6 +47,21 @@ void ClusterActions::decideTrust()
     dialog.open();
 }
 
+void ClusterActions::editConnection()
+{
+    auto* service = cluster();
+    if (service == nullptr || m_context.systems == nullptr) {
+        return;
+    }
+    if (const auto found = m_context.systems->find(service->clusterFile().system.id); !found) {
+        m_context.dialogs.showError(found.error(), {});
+        return;
+    }
+    ConnectDialog& dialog = makeConnectDialog();
+    dialog.edit(*service);
+    dialog.open();
+}
+
 void ClusterActions::askPassword()
 {
     auto* service = cluster();

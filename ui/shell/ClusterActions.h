@@ -30,6 +30,7 @@ public:
     void openConnectDialog(const QString& clusterFile);
     /// Reconnects, and asks about any certificate or system definition that is not trusted.
     void decideTrust();
+    void editConnection(); ///< of a cluster with a system definition
     void askPassword();
     void removeCluster();
     void rename();

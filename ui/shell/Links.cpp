@@ -28,6 +28,8 @@ void Links::followLink(const QString& target)
         m_actions.askPassword();
     } else if (target == QLatin1String("trust")) {
         m_actions.decideTrust();
+    } else if (target == QLatin1String("edit-connection")) {
+        m_actions.editConnection();
     } else if (target == QLatin1String("voters")) {
         m_actions.confirmVoters();
     } else if (target == QLatin1String("refresh")) {

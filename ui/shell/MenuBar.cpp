@@ -98,6 +98,8 @@ void MenuBar::makeClusterMenu()
             [this] { m_window.links().followLink(QStringLiteral("refresh")); });
     connect(add(menu, tr("&Sign in…"), QStringLiteral("signInAction")), &QAction::triggered,
             &m_actions, &ClusterActions::askPassword);
+    connect(add(menu, tr("Edit connection…"), QStringLiteral("editConnectionAction")),
+            &QAction::triggered, &m_actions, &ClusterActions::editConnection);
     m_readOnlyAction = add(menu, tr("Rea&d-only"), QStringLiteral("readOnlyAction"));
     m_readOnlyAction->setCheckable(true);
     connect(m_readOnlyAction, &QAction::triggered, &m_actions, &ClusterActions::changeReadOnly);
@@ -155,6 +157,7 @@ void MenuBar::onOtherCluster()
                                           || m_panes.entry(number).worksAlone);
     }
     const bool reconnects = isCluster && usesSsh(m_actions.cluster()->status()->identity);
+    findChild<QAction*>(QStringLiteral("editConnectionAction"))->setVisible(reconnects);
     findChild<QAction*>(QStringLiteral("signInAction"))
         ->setText(reconnects ? tr("Reco&nnect…") : tr("&Sign in…"));
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/HostText.h"
 #include "app/quoratectl/commands/SystemCommands.h"
 #include "app/quoratectl/commands/VoterCommands.h"
 
@@ -189,13 +190,23 @@ void leaseNamespace(Session& session)
 
 void sayConnected(Session& session, const ClusterIdentity& identity)
 {
+    service::ClusterService& cluster = *session.services().clusters().service(identity.id);
+    const std::vector<service::HostReport>& hosts = session.hostReports();
+    const systems::DefinitionPtr definition =
+        hosts.empty() ? nullptr : cluster.platform().capabilities().definition;
     if (session.arguments().json()) {
-        printJson({{QStringLiteral("cluster"),
+        printJson({{QStringLiteral("hosts"),
+                    definition ? hostReportsJson(*definition, cluster.clusterFile(), hosts)
+                               : QJsonArray()},
+                   {QStringLiteral("cluster"),
                     QJsonObject{{QStringLiteral("id"), identity.id.value},
                                 {QStringLiteral("name"), identity.name},
                                 {QStringLiteral("environment"), toString(identity.environment)}}}});
     } else {
         print(Text::tr("Connected to %1 (%2)").arg(identity.name, identity.id.value));
+        if (definition) {
+            printHostReports(*definition, cluster.clusterFile(), hosts, DefaultSettings::Hidden);
+        }
         if (const Text hint = environmentHint(identity); !hint.isEmpty()) {
             print(hint);
         }
@@ -239,12 +250,13 @@ Commands clusterCommands()
         {"connect",
          "[FILE|ADDRESS|HOST...]",
          Text::tr("Connect to a cluster and save it. Specify a cluster file, a node address or, "
-                  "with --system, SSH hosts"),
+                  "with --system, SSH hosts as [KIND=][USER@]HOST[:PORT]"),
          {{"--environment", "NAME",
            Text::tr("the environment: production, staging, test or practice")},
           {"--voters", "NODE,...",
            Text::tr("confirm that these are all the voters (see: cluster voters)")},
-          {"--system", "ID", Text::tr("the system that the hosts run (see: system list)")},
+          {"--system", "ID",
+           Text::tr("the system that the hosts run (see: discover, system list)")},
           kSshConfigOption,
           kSettingOption,
           kHostsCaOption,

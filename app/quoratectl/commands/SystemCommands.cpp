@@ -4,7 +4,7 @@
 #include "app/quoratectl/Output.h"
 #include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
-#include "core/service/cluster/Account.h"
+#include "core/service/cluster/KnownClusters.h"
 #include "core/service/cluster/Systems.h"
 
 #include <QFileInfo>
@@ -14,7 +14,7 @@ namespace {
 
 constexpr qint64 kSecretBytesMax = 4096;
 
-using SecretSettings = std::map<QString, std::shared_ptr<const Secret>>;
+using service::SecretSettings;
 
 Result<SecretSettings> secretsIn(const Arguments& arguments)
 {
@@ -59,25 +59,46 @@ Result<void> reviewSystem(Session& session, const systems::Definition& definitio
                 Text::tr("Review the commands above, then try again with --accept-system"));
 }
 
-Result<ClusterFile> clusterOf(const Arguments& arguments, const systems::Definition& definition,
-                              const QStringList& hosts)
+std::pair<QString, QString> hostAndSetting(const QString& name)
 {
-    service::HostList list{.name = arguments.value("--name"),
-                           .sshConfig = arguments.value("--ssh-config"),
-                           .caFile = arguments.value("--ca"),
-                           .secrets = secretsIn(arguments).value_or(SecretSettings())};
-    for (const QString& host : hosts.join(u',').split(u',', Qt::SkipEmptyParts)) {
-        list.hosts.append(arguments.has("--user") && !definition.signsIn() && !host.contains(u'@')
-                              ? arguments.value("--user") + u'@' + host
-                              : host);
+    const qsizetype colon = name.lastIndexOf(u':');
+    return colon < 1 ? std::pair(QString(), name)
+                     : std::pair(name.left(colon), name.mid(colon + 1));
+}
+
+Result<ClusterFile> clusterOfList(const Arguments& arguments, const systems::Definition& definition,
+                                  service::HostList list)
+{
+    list.name = arguments.value("--name", list.name);
+    list.sshConfig = arguments.value("--ssh-config", list.sshConfig);
+    list.caFile = arguments.value("--ca");
+    list.secrets = secretsIn(arguments).value_or(SecretSettings());
+    list.sshUser = definition.signsIn() ? QString() : arguments.value("--user");
+    const auto nodes = service::nodesOfHosts(definition, list);
+    if (!nodes) {
+        return fail(nodes.error());
     }
     for (const QString& given : arguments.values("--setting")) {
         if (given.indexOf(u'=') < 1) {
             return fail(usage(Text::tr("--setting needs ID=VALUE, not \"%1\"").arg(given)));
         }
-        list.settings[given.section(u'=', 0, 0)] = given.section(u'=', 1);
+        const auto [host, id] = hostAndSetting(given.section(u'=', 0, 0));
+        if (host.isEmpty()) {
+            list.settings[id] = given.section(u'=', 1);
+        } else if (const auto index = service::findHost(*nodes, host)) {
+            list.hostSettings[(*nodes)[*index].id.value][id] = given.section(u'=', 1);
+        } else {
+            return fail(index.error());
+        }
     }
     return service::clusterOfHosts(definition, list);
+}
+
+Result<ClusterFile> clusterOf(const Arguments& arguments, const systems::Definition& definition,
+                              const QStringList& hosts)
+{
+    return clusterOfList(arguments, definition,
+                         {.hosts = hosts.join(u',').split(u',', Qt::SkipEmptyParts)});
 }
 
 Result<void> readSecrets(Session& session)
@@ -93,7 +114,8 @@ Result<service::ConnectRequest>
 requestForHosts(Session& session, const systems::Definition& definition, const ClusterFile& file)
 {
     const Arguments& arguments = session.arguments();
-    const auto known = session.known(service::clusterIdOf(file).value).value_or(std::nullopt);
+    const auto profiles = session.services().store().clusters().profiles();
+    const auto* known = profiles ? service::meantBy(*profiles, {.file = file}) : nullptr;
     // Without an account of the definition's own, the password answers a prompt of SSH or sudo.
     const auto password =
         definition.signsIn() ? readPassword(arguments) : std::shared_ptr<Secret>();
@@ -139,7 +161,7 @@ Result<ClusterFile> clusterOfArguments(Session& session)
     if (!arguments.has("--system") || arguments.positionals().isEmpty()) {
         return fail(
             usage(Text::tr("To connect to hosts over SSH, specify --system ID and every HOST"),
-                  Text::tr("See quoratectl system list")));
+                  Text::tr("To find the system and its hosts, run: quoratectl discover HOST")));
     }
     return session.services()
         .systems()
@@ -161,8 +183,8 @@ Result<void> acceptKnownSystem(Session& session)
 {
     const Arguments& arguments = session.arguments();
     const QString command = arguments.command();
-    const bool isLocal =
-        command == QLatin1String("connect") || command.startsWith(QLatin1String("system"));
+    const bool isLocal = command == QLatin1String("connect") || command == QLatin1String("discover")
+                         || command.startsWith(QLatin1String("system"));
     const bool needsIt = command == QLatin1String("status") || command == QLatin1String("plan")
                          || command == QLatin1String("upgrade")
                          || command == QLatin1String("run resume")

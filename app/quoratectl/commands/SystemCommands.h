@@ -2,13 +2,15 @@
 #pragma once
 
 #include "app/quoratectl/Session.h"
+#include "core/service/cluster/HostList.h"
 
 namespace quorate::ctl {
 
 inline const OptionSpec kSshConfigOption{
     "--ssh-config", "FILE", Text::tr("use this SSH configuration instead of your own")};
 inline const OptionSpec kSettingOption{
-    "--setting", "ID=VALUE", Text::tr("a setting of the system definition (may be repeated)")};
+    "--setting", "[HOST:]ID=VALUE",
+    Text::tr("override a setting, for all hosts or for one (may be repeated)")};
 inline const OptionSpec kHostsCaOption{
     "--ca", "FILE", Text::tr("the CA that signed the hosts' HTTPS certificates")};
 
@@ -23,6 +25,12 @@ void sayIfUntested(Session& session, const service::ClusterService& cluster);
 /// Whether the arguments of `connect` are meant as hosts over SSH.
 [[nodiscard]] bool namesHosts(const Arguments& arguments);
 [[nodiscard]] Result<ClusterFile> clusterOfArguments(Session& session);
+/// Splits "[HOST:]ID". The host is empty if there is none.
+[[nodiscard]] std::pair<QString, QString> hostAndSetting(const QString& name);
+/// Applies the options of the command line to `list`, and validates it.
+[[nodiscard]] Result<ClusterFile> clusterOfList(const Arguments& arguments,
+                                                const systems::Definition& definition,
+                                                service::HostList list);
 /// The cluster of `hosts`, with the options of the command line.
 [[nodiscard]] Result<ClusterFile> clusterOf(const Arguments& arguments,
                                             const systems::Definition& definition,

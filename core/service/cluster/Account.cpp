@@ -54,11 +54,6 @@ QString secretKeyOf(const ClusterId& id)
 
 QString etcdKeyOf(const ClusterId& id) { return QStringLiteral("cluster/%1/etcd").arg(id.value); }
 
-QString settingKeyOf(const ClusterFile& file, const QString& setting)
-{
-    return QStringLiteral("cluster/%1/setting/%2").arg(clusterIdOf(file).value, setting);
-}
-
 Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file)
 {
     const QString path = file.practice ? file.practice->credentialsFile : QString();

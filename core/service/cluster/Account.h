@@ -24,8 +24,6 @@ ClusterId clusterIdOf(const ClusterFile& file);
 QString secretKeyOf(const ClusterId& id);
 /// The keychain entry for a cluster's etcd certificate and key.
 QString etcdKeyOf(const ClusterId& id);
-/// The keychain entry for a secret setting of the cluster's system definition.
-QString settingKeyOf(const ClusterFile& file, const QString& setting);
 
 /// The file that a practice cluster writes for its owner: {"user": …, "password": …, "authority":
 /// …, "publisher": …}. The last two are SHA-256 fingerprints of certificates.

@@ -2,6 +2,7 @@
 #include "core/service/cluster/ClusterLink.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/service/cluster/ConnectionEdit.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/NodeChanges.h"
@@ -164,7 +165,8 @@ void ClusterLink::adoptLeaseNamespace()
     Q_EMIT changed();
 }
 
-/// Another process may have changed the cluster's name, environment, read-only mode or trust.
+/// Another process may have changed the cluster's name, environment, read-only mode, trust or
+/// hosts.
 void ClusterLink::adoptSettings()
 {
     const auto stored = m_context.store.clusters().profile(m_profile.id);
@@ -182,6 +184,7 @@ void ClusterLink::adoptSettings()
         Q_EMIT changed();
     }
     followTrust(stored->file);
+    followHosts(stored->file);
 }
 
 /// Edits the stored profile, not our cached copy: another process may have changed other fields,
@@ -377,6 +380,23 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
     m_polls->start();
     askRightsLater();
     return true;
+}
+
+/// Work in progress keeps the hosts and settings it started with.
+void ClusterLink::followHosts(const ClusterFile& stored)
+{
+    ClusterFile& known = m_profile.file;
+    if (!factsOf(known.platform).usesSsh || connectionChanges(known, stored).isEmpty()
+        || m_isAtWork() || (m_context.isRunMoving && m_context.isRunMoving(m_profile.id))) {
+        return;
+    }
+    known.nodes = stored.nodes;
+    known.settings = stored.settings;
+    known.sshConfig = stored.sshConfig;
+    makePolls();
+    if (!m_lookingForAccount) {
+        setAccount(Account(m_account));
+    }
 }
 
 /// Work in progress keeps the trust it started with.

@@ -69,6 +69,7 @@ private:
     void makePolls();
     [[nodiscard]] bool shouldSearchNodes();
     [[nodiscard]] bool adoptNodes(std::vector<ClusterFileNode> nodes);
+    void followHosts(const ClusterFile& stored);
     void followTrust(const ClusterFile& stored);
     void learnOwnId();
     void askRightsLater();

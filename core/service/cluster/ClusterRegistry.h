@@ -3,6 +3,8 @@
 
 #include "core/net/TrustStore.h"
 #include "core/service/cluster/ClusterService.h"
+#include "core/service/cluster/HostReport.h"
+#include "core/service/cluster/SecretSettings.h"
 
 namespace quorate::service {
 
@@ -17,6 +19,7 @@ struct ConnectOutcome {
     std::vector<Text> hostPorts{}; ///< parallel to certificates; from a file: "CA of lab"
     /// Why input is needed. Also set if connecting succeeded but the password could not be saved.
     std::optional<Error> reason{};
+    std::vector<HostReport> hosts{}; ///< when connected over SSH; in the order of the file
 };
 
 struct ConnectRequest {
@@ -30,10 +33,10 @@ struct ConnectRequest {
         acceptFingerprints; ///< SHA-256 of certificates that the person has just accepted
     QString acceptedBy;
     QString leaseNamespace{}; ///< empty: unchanged, or the platform's default for a new cluster
-    std::shared_ptr<Secret> etcd{};   ///< sealed (platform::Opening); null: unchanged
-    std::optional<ClusterId> known{}; ///< the cluster to reconnect; `file` is its cluster file
-    /// Secret settings of the system definition, by id, for the keychain.
-    std::map<QString, std::shared_ptr<const Secret>> secrets{};
+    std::shared_ptr<Secret> etcd{}; ///< sealed (platform::Opening); null: unchanged
+    /// The cluster to reconnect; `file` is its cluster file. Over SSH, that may have been edited.
+    std::optional<ClusterId> known{};
+    SecretSettings secrets{}; ///< for the keychain
 };
 
 /// All clusters of this installation.

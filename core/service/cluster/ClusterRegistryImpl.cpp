@@ -4,6 +4,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/ClusterServiceImpl.h"
 #include "core/service/cluster/ConnectFlow.h"
+#include "core/service/cluster/ConnectionEdit.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/KnownClusters.h"
 #include "core/service/cluster/StatusWords.h"
@@ -92,13 +93,42 @@ Async<ConnectOutcome> ClusterRegistryImpl::connectCluster(ConnectRequest request
             return ready<ConnectOutcome>(fail(std::move(checked).error()));
         }
     }
+    if (const auto checked = checkHosts(request); !checked) {
+        return ready<ConnectOutcome>(fail(checked.error()));
+    }
     Resolver<ConnectOutcome> out;
     auto* flow = new ConnectFlow(m_context, request, accountInUse(request), this);
     deliver(flow->start(), flow, [this, flow, request, out](Result<ConnectOutcome> outcome) {
-        onFlowEnded(*flow, request, out, std::move(outcome));
+        // A run may have started meanwhile.
+        onFlowEnded(*flow, request, out,
+                    checkHosts(request).and_then([&outcome] { return outcome; }));
         flow->deleteLater();
     });
     return out.future();
+}
+
+/// Whether the request may replace the hosts and settings of a known cluster.
+Result<void> ClusterRegistryImpl::checkHosts(const ConnectRequest& request) const
+{
+    if (!factsOf(request.file.platform).usesSsh) {
+        return {};
+    }
+    const std::vector<store::ClusterProfile> all = profiles();
+    const store::ClusterProfile* same = meantBy(all, {.file = request.file});
+    const store::ClusterProfile* before = request.known ? profile(*request.known) : same;
+    if (before == nullptr
+        || (connectionChanges(before->file, request.file).isEmpty()
+            && (!request.known || request.secrets.empty()))) {
+        return {};
+    }
+    if (same != nullptr && same->id != before->id) {
+        return fail(ErrorKind::Precondition, QStringLiteral("cluster-exists"),
+                    Text::tr("These hosts are already connected as %1").arg(same->file.name),
+                    Text::tr("Use that cluster, or remove it from Quorate first"));
+    }
+    const auto running = m_services.find(before->id);
+    return checkEdit(m_context, *before, request.file,
+                     running != m_services.end() && running->second->isAtWork());
 }
 
 /// This user's account in the cluster's running service; empty if there is none.
@@ -137,7 +167,7 @@ const store::ClusterProfile* ClusterRegistryImpl::knownAs(const ConnectRequest& 
 {
     if (const auto* again = request.known ? profile(*request.known) : nullptr) {
         found.server = again->server;
-        if (service::knownAs({*again}, found)) {
+        if (factsOf(again->file.platform).usesSsh || service::knownAs({*again}, found)) {
             return again;
         }
     }
@@ -196,6 +226,8 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
     } else {
         *std::ranges::find(m_profiles, profile.id, &store::ClusterProfile::id) = profile;
     }
+    const Async<bool> saved = saveSecrets(
+        m_context, profile.id, request.remember ? request.secrets : SecretSettings(), this);
     const auto running = m_services.find(profile.id);
     if (running != m_services.end()) {
         running->second->reconnect(profile, flow.connected().account);
@@ -203,30 +235,33 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
         made->reconnect(profile, flow.connected().account);
     }
     Q_EMIT clustersChanged();
-    finish(request, flow.connected(), *outcome, out);
+    finish(request, flow.connected(), *outcome, out, saved);
 }
 
 /// Saves the secrets, moves the lease if requested, and reports any problem with either.
 void ClusterRegistryImpl::finish(const ConnectRequest& request, const Connected& connected,
-                                 const ConnectOutcome& outcome, const Resolver<ConnectOutcome>& out)
+                                 const ConnectOutcome& outcome, const Resolver<ConnectOutcome>& out,
+                                 const Async<bool>& saved)
 {
     const ClusterId id = *outcome.cluster;
-    deliver(keptInTime(keepSecrets(id, request, connected), this), this,
-            [this, request, outcome, out, id](const Result<bool>& written) {
-                ConnectOutcome told = outcome;
-                if (!written) {
-                    told.reason = written.error(); // still connected; we prompt again next time
-                }
-                ClusterService* cluster = service(id);
-                if (request.leaseNamespace.isEmpty() || cluster == nullptr) {
-                    out.resolve(std::move(told));
-                    return;
-                }
-                deliver(cluster->setLeaseNamespace(request.leaseNamespace), this,
-                        [out, told](const Result<bool>& moved) {
-                            out.resolve(moved ? Result<ConnectOutcome>(told) : fail(moved.error()));
-                        });
-            });
+    deliver(
+        keptInTime(andThen(keepSecrets(id, request, connected), [saved](bool) { return saved; }),
+                   this),
+        this, [this, request, outcome, out, id](const Result<bool>& written) {
+            ConnectOutcome told = outcome;
+            if (!written) {
+                told.reason = written.error(); // still connected; we prompt again next time
+            }
+            ClusterService* cluster = service(id);
+            if (request.leaseNamespace.isEmpty() || cluster == nullptr) {
+                out.resolve(std::move(told));
+                return;
+            }
+            deliver(cluster->setLeaseNamespace(request.leaseNamespace), this,
+                    [out, told](const Result<bool>& moved) {
+                        out.resolve(moved ? Result<ConnectOutcome>(told) : fail(moved.error()));
+                    });
+        });
 }
 
 Async<bool> ClusterRegistryImpl::keepSecrets(const ClusterId& id, const ConnectRequest& request,
@@ -242,11 +277,6 @@ Async<bool> ClusterRegistryImpl::keepSecrets(const ClusterId& id, const ConnectR
     auto password = isNew ? m_context.secrets.write(
                         secretKeyOf(id), sealPassword(connected.trustMark, *account.password))
                           : ready<bool>(true);
-    for (const auto& [setting, value] : request.secrets) {
-        password = andThen(
-            password, [&secrets = m_context.secrets, key = settingKeyOf(connected.file, setting),
-                       kept = value](bool) { return secrets.write(key, kept->clone()); });
-    }
     if (!request.etcd || !account.password) {
         return password;
     }
@@ -305,7 +335,13 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
     if (auto kept = m_context.store.clusters().saveProfile(profile); !kept) {
         return kept;
     }
-    if (this->profile(profile.id)) {
+    if (const store::ClusterProfile* before = this->profile(profile.id)) {
+        const TextList changes = connectionChanges(before->file, profile.file);
+        if (factsOf(profile.file.platform).usesSsh && !changes.isEmpty()) {
+            return m_context.store.log().addActivity(
+                m_context.actor(), profile.id, QStringLiteral("setting"),
+                Text::tr("Connection changed: %1").arg(Text::join(changes, "; ")));
+        }
         return m_context.store.clusters().setLeaseNamespace(profile.id, profile.leaseNamespace);
     }
     return m_context.store.log().addActivity(
@@ -373,8 +409,7 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     for (const systems::Setting& setting :
          system ? system->settings : std::vector<systems::Setting>()) {
         if (setting.isSecret) {
-            deliver(m_context.secrets.remove(settingKeyOf(profile.file, setting.id)), this,
-                    [](const Result<bool>&) {});
+            static_cast<void>(saveSecrets(m_context, id, {{setting.id, nullptr}}, this));
         }
     }
     if (profile.keepsEtcd) {

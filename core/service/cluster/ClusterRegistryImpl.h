@@ -37,11 +37,13 @@ private:
     [[nodiscard]] const store::ClusterProfile* knownAs(const ConnectRequest& request,
                                                        store::ClusterProfile& found) const;
     [[nodiscard]] Account accountInUse(const ConnectRequest& request) const;
+    [[nodiscard]] Result<void> checkHosts(const ConnectRequest& request) const;
     void onFlowEnded(ConnectFlow& flow, const ConnectRequest& request,
                      const Resolver<ConnectOutcome>& out, Result<ConnectOutcome> outcome);
     [[nodiscard]] Result<void> keep(const ConnectFlow& flow, store::ClusterProfile& profile);
     void finish(const ConnectRequest& request, const Connected& connected,
-                const ConnectOutcome& outcome, const Resolver<ConnectOutcome>& out);
+                const ConnectOutcome& outcome, const Resolver<ConnectOutcome>& out,
+                const Async<bool>& saved);
     [[nodiscard]] Async<bool> keepSecrets(const ClusterId& id, const ConnectRequest& request,
                                           const Connected& connected);
     [[nodiscard]] Async<bool> keepEtcd(const ClusterId& id, const Secret& etcd);

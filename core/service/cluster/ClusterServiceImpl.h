@@ -66,6 +66,7 @@ public:
     {
         m_link.reconnect(std::move(profile), account);
     }
+    [[nodiscard]] bool isAtWork() const { return m_acts.isAtWork(); }
     void etcdIsKept() { m_link.etcdIsKept(); } ///< the etcd secret is now in the keychain
 
 private:

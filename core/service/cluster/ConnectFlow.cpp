@@ -137,6 +137,9 @@ bool ConnectFlow::mayTrust()
     if (known == nullptr) {
         return true;
     }
+    if (factsOf(known->file.platform).usesSsh) {
+        m_before = *known;
+    }
     if (auto question = trustQuestion(known->file)) {
         finish(*std::move(question));
         return false;
@@ -331,7 +334,8 @@ void ConnectFlow::findAccount()
         useAccount(known);
         return;
     }
-    const ClusterId id = m_request.known.value_or(clusterIdOf(m_connected.file));
+    const ClusterId id =
+        m_request.known.value_or(m_before ? m_before->id : clusterIdOf(m_connected.file));
     deliver(service::findAccount(m_context, id, m_connected.file, m_trustBefore, m_request.user),
             this, [this, known](Result<Account> account) {
                 if (account && !account->password && known.password) {
@@ -369,7 +373,9 @@ PlatformRequest ConnectFlow::platformRequest() const
             .password = m_connected.account.password,
             .etcd = etcd(),
             .leaseNamespace = m_request.leaseNamespace,
-            .definition = m_isTrial ? m_connected.definition : nullptr};
+            .definition = m_isTrial ? m_connected.definition : nullptr,
+            .findSecret =
+                secretFinder(m_context, m_connected.file, m_request.secrets, m_request.known)};
 }
 
 void ConnectFlow::lookUp()
@@ -411,20 +417,29 @@ void ConnectFlow::signIn()
     }
     m_open = nodes.size();
     for (const NodeId& node : nodes) {
-        deliver(m_platform->observe(node, m_stop.get_token()), this,
-                [this](Result<Observation> answer) { onObserved(std::move(answer)); });
+        const auto observe = [this, node](bool) {
+            return m_platform->observe(node, m_stop.get_token());
+        };
+        deliver(andThen(refreshFindings(*m_platform, node), observe), this,
+                [this, node](Result<Observation> answer) { onObserved(node, std::move(answer)); });
     }
 }
 
-void ConnectFlow::onObserved(Result<Observation> answer)
+void ConnectFlow::onObserved(const NodeId& node, Result<Observation> answer)
 {
+    m_observed[node] = answer;
+    const bool wasListed =
+        m_request.known && m_before
+        && std::ranges::count(m_before->file.nodes, node, &ClusterFileNode::id) > 0;
     // A host that is down may be connected, but a name that does not exist is a typing error.
-    if (!answer && answer.error().code == QLatin1String("ssh-unknown-host") && !m_request.known) {
+    if (!answer && answer.error().code == QLatin1String("ssh-unknown-host") && !wasListed) {
         finish(fail(answer.error()));
     }
     m_isSandbox = m_isSandbox && (!answer || answer->self.sandbox);
-    // If the server began listing its nodes (maybe thousands), the sign-in worked.
-    if (answer || answer.error().code == QLatin1String("no-node-list")) {
+    // If the server began listing its nodes (maybe thousands), the sign-in worked. So it did on a
+    // host whose service cannot be asked.
+    if (answer || answer.error().code == QLatin1String("no-node-list")
+        || answer.error().code == kCannotAsk) {
         m_signedIn = true;
     } else if (!m_error
                || (answer.error().kind == ErrorKind::Unauthorized && !isSignInRefused(*m_error))) {
@@ -454,8 +469,15 @@ void ConnectFlow::askWhoItIs()
 {
     deliver(m_platform->prepare(m_stop.get_token()), this, [this](const Result<bool>&) {
         m_connected.ownId = m_platform->capabilities().clusterId;
-        finish(ConnectOutcome{.reason = factsOf(m_connected.file.platform).usesSsh ? m_error
-                                                                                   : std::nullopt});
+        ConnectOutcome outcome;
+        if (factsOf(m_connected.file.platform).usesSsh) {
+            outcome.reason = m_error;
+            for (const ClusterFileNode& node : m_connected.file.nodes) {
+                outcome.hosts.push_back(
+                    {node.id, m_observed.at(node.id), findingsOf(*m_platform, node.id)});
+            }
+        }
+        finish(std::move(outcome));
     });
 }
 

@@ -70,7 +70,7 @@ private:
     void lookUp();
     void signIn();
     void askWhoItIs();
-    void onObserved(Result<Observation> answer);
+    void onObserved(const NodeId& node, Result<Observation> answer);
     void finish(Result<ConnectOutcome> outcome);
     void needPassword(std::optional<Error> reason);
     [[nodiscard]] bool isAddressOnly() const;
@@ -83,8 +83,10 @@ private:
     /// Like m_trust, but keeps the pins that newly accepted ones replace. A password saved under
     /// the old pins thus stays usable when a node's certificate is renewed.
     net::TrustPolicy m_trustBefore;
-    std::vector<Reached> m_reached; ///< parallel to the nodes of the file
-    std::vector<QUrl> m_addresses;  ///< likewise; where each serves HTTPS
+    std::vector<Reached> m_reached;                ///< parallel to the nodes of the file
+    std::vector<QUrl> m_addresses;                 ///< likewise; where each serves HTTPS
+    std::optional<store::ClusterProfile> m_before; ///< over SSH: the cluster as it is stored
+    std::map<NodeId, Result<Observation>> m_observed;
     bool m_isTrial = false;
     ConnectOutcome m_needsTrust;
     std::size_t m_open = 0; ///< pending responses

@@ -35,7 +35,10 @@ bool sharesNode(const ClusterProfile& one, const ClusterProfile& other)
 /// version has no `server`. It is matched by its node addresses, which another site may also use.
 bool isAtSamePlace(const ClusterProfile& known, const ClusterProfile& found)
 {
-    const bool hasSameNodes = known.id == clusterIdOf(found.file);
+    // Hosts can be edited, and the id stays that of the first ones.
+    const bool hasSameNodes =
+        (factsOf(known.file.platform).usesSsh ? clusterIdOf(known.file) : known.id)
+        == clusterIdOf(found.file);
     if (known.file.platform != found.file.platform || !tellsItsId(known)) {
         return known.file.platform == found.file.platform && hasSameNodes;
     }

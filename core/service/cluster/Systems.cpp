@@ -1,17 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/Systems.h"
 
-#include "core/base/PlainFile.h"
-#include "core/base/TypedAddress.h"
-#include "core/domain/PlatformFacts.h"
 #include "core/service/Context.h"
 #include "core/service/cluster/ConnectFlow.h"
 #include "core/system/Folders.h"
-
-#include <QDir>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QRegularExpression>
 
 namespace quorate::service {
 namespace {
@@ -44,100 +36,7 @@ Result<systems::DefinitionPtr> readNamed(const QString& id, const QString& folde
     return definition;
 }
 
-/// The node is named after the host, in the spelling that was typed.
-Result<QJsonObject> nodeOfHost(const QString& typed)
-{
-    static const QRegularExpression form(QRegularExpression::anchoredPattern(QStringLiteral(
-        R"((?:ssh://)?(?:(\w[\w.@-]*)@)?(?|(\w[\w.-]*)(?::(\d{1,5}))?|\[([0-9A-Fa-f:.]+)\](?::(\d{1,5}))?|([0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*))/?)")));
-    const QRegularExpressionMatch match = form.match(typed.trimmed());
-    QUrl address;
-    address.setScheme(QStringLiteral("ssh"));
-    address.setHost(match.captured(2));
-    if (address.isValid() && !match.captured(1).isEmpty()) {
-        address.setUserName(match.captured(1));
-    }
-    if (address.isValid() && !match.captured(3).isEmpty()) {
-        address.setPort(match.captured(3).toInt());
-    }
-    if (!match.hasMatch() || !address.isValid() || address.host().isEmpty()
-        || address.port() == 0) {
-        return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
-                    Text::tr("\"%1\" is not a valid SSH host")
-                        .arg(quorate::withoutPassword(typed).left(80)),
-                    Text::tr("Use the form host, user@host or host:port"));
-    }
-    return QJsonObject{{QStringLiteral("id"), match.captured(2)},
-                       {QStringLiteral("address"), address.toString(QUrl::FullyEncoded)}};
-}
-
-/// The host of a console's address, as it is pasted from a browser. Its port is not that of SSH.
-QString withoutWebParts(const QString& typed, const systems::Definition& definition)
-{
-    const QUrl url(typed.trimmed());
-    const bool isWeb =
-        url.isValid() && url.scheme() == QLatin1String("https") && !typed.contains(u'@');
-    return !isWeb ? typed
-                  : url.adjusted(definition.shell == systems::Shell::None ? QUrl::None
-                                                                          : QUrl::RemovePort)
-                        .authority();
-}
-
-Result<QJsonArray> nodesOfHosts(const QStringList& hosts, const systems::Definition& definition)
-{
-    QJsonArray nodes;
-    QStringList names;
-    for (const QString& typed : hosts) {
-        const auto node = nodeOfHost(withoutWebParts(typed, definition));
-        if (!node) {
-            return fail(node.error());
-        }
-        const QString name = node->value(QLatin1String("id")).toString();
-        if (names.contains(name, Qt::CaseInsensitive)) {
-            return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
-                        Text::tr("%1 is listed twice").arg(name),
-                        Text::tr("List each host once. If hosts differ only by port, give them "
-                                 "aliases in your SSH configuration"));
-        }
-        names.append(name);
-        nodes.append(*node);
-    }
-    if (nodes.isEmpty()) {
-        return fail(ErrorKind::Validation, QStringLiteral("no-nodes"),
-                    Text::tr("No hosts are listed"), Text::tr("List every host of the cluster"));
-    }
-    return nodes;
-}
-
-Result<void> checkSecrets(const systems::Definition& definition, const HostList& list)
-{
-    for (const auto& [id, value] : list.secrets) {
-        const auto setting = std::ranges::find(definition.settings, id, &systems::Setting::id);
-        if (setting == definition.settings.end() || !setting->isSecret) {
-            return fail(ErrorKind::Validation, QStringLiteral("setting-unknown"),
-                        Text::tr("The system %1 has no secret \"%2\"").arg(definition.id, id),
-                        Text::tr("Connect without it"));
-        }
-    }
-    return {};
-}
-
 } // namespace
-
-Result<QByteArray> authoritiesIn(const QString& path)
-{
-    constexpr qint64 kCaBytesMax = 48LL * 1024;
-    const auto text = path.isEmpty() ? QByteArray() : readPlainFile(path, kCaBytesMax);
-    QByteArray pem;
-    for (const QSslCertificate& each : QSslCertificate::fromData(text.value_or(QByteArray()))) {
-        pem += each.toPem();
-    }
-    if (text && pem.isEmpty() && !path.isEmpty()) {
-        return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
-                    Text::tr("%1 contains no certificate").arg(path),
-                    Text::tr("Choose a PEM file that contains the CA certificate"));
-    }
-    return text.map([&pem](const QByteArray&) { return pem; });
-}
 
 Text standInNotice(const systems::Definition& definition)
 {
@@ -145,48 +44,6 @@ Text standInNotice(const systems::Definition& definition)
                                                     "a simulation, not against the real product.")
                                                .arg(definition.title)
                                          : Text();
-}
-
-Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const HostList& list)
-{
-    const auto nodes =
-        systems::settingVariables(definition, list.settings).and_then([&](const Variables&) {
-            return nodesOfHosts(list.hosts, definition);
-        });
-    if (!nodes) {
-        return fail(nodes.error());
-    }
-    if (!list.sshConfig.isEmpty() && !QFileInfo(list.sshConfig).isFile()) {
-        return fail(ErrorKind::Validation, QStringLiteral("ssh-config"),
-                    Text::tr("The SSH configuration %1 does not exist").arg(list.sshConfig),
-                    Text::tr("Check the path"));
-    }
-    const auto authorities =
-        checkSecrets(definition, list).and_then([&list] { return authoritiesIn(list.caFile); });
-    if (!authorities) {
-        return fail(authorities.error());
-    }
-    QJsonObject settings;
-    for (const auto& [id, value] : list.settings) {
-        settings[id] = value;
-    }
-    const QString name = list.name.trimmed().isEmpty()
-                             ? definition.id + u'@' + nodes->first()[QLatin1String("id")].toString()
-                             : list.name;
-    const QString platform = *std::ranges::find_if(
-        platformNames(), [](const QString& each) { return factsOf(each).usesSsh; });
-    // Through the parser, because the store will read it back with the same checks.
-    const QJsonObject file{
-        {QStringLiteral("format"), QStringLiteral("quorate-cluster/1")},
-        {QStringLiteral("name"), name},
-        {QStringLiteral("system"), definition.id},
-        {QStringLiteral("platform"), platform},
-        {QStringLiteral("nodes"), *nodes},
-        {QStringLiteral("settings"), settings},
-        {QStringLiteral("ca"), QString::fromLatin1(*authorities)},
-        {QStringLiteral("sshConfig"),
-         list.sshConfig.isEmpty() ? QString() : QFileInfo(list.sshConfig).absoluteFilePath()}};
-    return ClusterFile::parse(QJsonDocument(file).toJson(), QDir::rootPath());
 }
 
 std::vector<Systems::Entry> Systems::list() const
@@ -261,11 +118,15 @@ Result<void> Systems::accept(const systems::Definition& definition)
         });
 }
 
-Result<std::unique_ptr<platform::Platform>> Systems::open(const systems::DefinitionPtr& definition,
-                                                          const ClusterFile& file) const
+Result<std::unique_ptr<platform::Platform>>
+Systems::open(const systems::DefinitionPtr& definition, const ClusterFile& file,
+              const SecretSettings& secrets, const std::optional<ClusterId>& known) const
 {
     return checkAccepted(*definition).map([&] {
-        return m_context.makePlatform({.file = file, .definition = definition});
+        return m_context.makePlatform(
+            {.file = file,
+             .definition = definition,
+             .findSecret = secretFinder(m_context, file, secrets, known)});
     });
 }
 

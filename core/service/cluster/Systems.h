@@ -5,38 +5,21 @@
 #include "core/platform/Platform.h"
 #include "core/platform/feature/Trials.h"
 #include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/cluster/HostList.h"
 #include "core/system/Definition.h"
 
 namespace quorate::service {
 
 struct Context;
 
-/// What the operator enters to connect hosts over SSH.
-struct HostList {
-    QString name{};      ///< of the cluster; empty: the system and the first host
-    QStringList hosts{}; ///< "host", "user@host", "host:2222", "[::1]:22" or an ssh:// URL
-    QString sshConfig{}; ///< empty: the user's own
-    Variables settings{};
-    QString caFile{}; ///< PEM; who vouches for the nodes' HTTPS certificates
-    std::map<QString, std::shared_ptr<const Secret>> secrets{}; ///< secret settings, by id
-    QString apiUser{};                                          ///< for Definition::signsIn
-};
-
 /// What the Connect dialog and the command line say about Definition::isTestedOnStandIns.
 [[nodiscard]] Text standInNotice(const systems::Definition& definition);
-
-/// The certificates in the file, and nothing else of it. Empty without a file.
-[[nodiscard]] Result<QByteArray> authoritiesIn(const QString& path);
 
 /// The result of Systems::openWithTrust.
 struct Tryout {
     ConnectOutcome outcome{};
     std::shared_ptr<platform::Platform> platform{}; ///< null while the outcome needs something
 };
-
-/// Validates the list, and makes the file for ClusterRegistry::connectCluster from it.
-[[nodiscard]] Result<ClusterFile> clusterOfHosts(const systems::Definition& definition,
-                                                 const HostList& list);
 
 /// The system definitions of this installation, and which of them the operator has accepted. The
 /// files are read again on every call.
@@ -63,9 +46,11 @@ public:
     /// Call only after showing systems::commandsText. Recorded in the activity.
     [[nodiscard]] Result<void> accept(const systems::Definition& definition);
 
-    /// Returns a platform for trying the hosts of `file` with Trials; nothing is stored.
+    /// Returns a platform for trying the hosts of `file` with Trials; the cluster is not stored.
+    /// `secrets` and `known` are as in ConnectRequest.
     [[nodiscard]] Result<std::unique_ptr<platform::Platform>>
-    open(const systems::DefinitionPtr& definition, const ClusterFile& file) const;
+    open(const systems::DefinitionPtr& definition, const ClusterFile& file,
+         const SecretSettings& secrets = {}, const std::optional<ClusterId>& known = {}) const;
     /// The same for a definition with `https`, which may need certificates accepted and an account.
     /// Cancelled when `owner` is destroyed.
     [[nodiscard]] Async<Tryout> openWithTrust(const systems::DefinitionPtr& definition,

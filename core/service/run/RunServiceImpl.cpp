@@ -94,6 +94,14 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
     m_context.hasActiveRun = [this](const ClusterId& cluster) {
         return m_book.activeInStore(cluster).has_value();
     };
+    m_context.isRunMoving = [this](const ClusterId& cluster) {
+        const auto active = m_book.activeInStore(cluster);
+        if (!active || !(m_book.isOurs(*active) || m_book.isDrivenElsewhere(*active))) {
+            return false;
+        }
+        const RunViewPtr shown = m_book.view(*active);
+        return !shown || shown->phase != run::RunPhase::Paused;
+    };
     m_context.backByCancel = [this](const ClusterId& cluster) {
         const auto active = activeRun(cluster);
         return active ? service::backByCancel(view(*active)) : std::nullopt;
@@ -110,7 +118,11 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
     m_elsewhere.start();
 }
 
-RunServiceImpl::~RunServiceImpl() { m_context.hasActiveRun = {}; }
+RunServiceImpl::~RunServiceImpl()
+{
+    m_context.hasActiveRun = {};
+    m_context.isRunMoving = {};
+}
 
 Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
                                   const std::optional<QString>& value)

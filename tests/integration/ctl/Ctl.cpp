@@ -38,7 +38,8 @@ QString entryFor(const QStringList& arguments, const QJsonObject& entries)
     return {};
 }
 
-/// Fails the test if a line differs from docs/quoratectl.schema.json, or has a field that it lacks.
+} // namespace
+
 Said documented(Said said, const QStringList& arguments)
 {
     QFile file(test::sourcePath(QStringLiteral("docs/quoratectl.schema.json")));
@@ -56,8 +57,6 @@ Said documented(Said said, const QStringList& arguments)
     }
     return said;
 }
-
-} // namespace
 
 QString Said::error(const char* field) const
 {

@@ -72,6 +72,8 @@ private:
 };
 
 Said saidOf(const test::ProgramOutcome& outcome);
+/// Fails the test if a line differs from docs/quoratectl.schema.json, or has a field that it lacks.
+Said documented(Said said, const QStringList& arguments);
 /// The nodes' numbers in the order in which a plan takes them; which one leads, and so is last, is
 /// the cluster's choice.
 std::vector<int> orderOf(const QString& plan);

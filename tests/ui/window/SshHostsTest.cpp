@@ -336,7 +336,7 @@ TEST_F(SshHosts, F1OpensTheGuideOverTheDialog)
     enterHosts("a b");
     auto* system = find<QComboBox>("systemCombo");
     for (const auto& [id, title] :
-         {std::pair("etcd", u"Hosts over SSH"),
+         {std::pair("etcd", u"etcd"),
           std::pair("pulse-secure", u"Pulse Secure (Ivanti Connect Secure)")}) {
         system->setCurrentIndex(system->findData(QLatin1String(id)));
         QTest::keyClick(find<QWidget>("hostsEdit"), Qt::Key_F1);

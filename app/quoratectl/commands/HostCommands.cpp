@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/HostText.h"
+#include "app/quoratectl/commands/SystemCommands.h"
+#include "core/base/ShellQuote.h"
+#include "core/domain/PlatformFacts.h"
+#include "core/service/cluster/HostSurvey.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
+
+namespace quorate::ctl {
+namespace {
+
+QString connectCommandFor(const Arguments& arguments, const service::HostSurvey& survey,
+                          const service::FoundSystem& system)
+{
+    static const QRegularExpression special(QStringLiteral(R"([^\w@:./=-])"));
+    QStringList words{QStringLiteral("quoratectl"), QStringLiteral("connect"),
+                      QStringLiteral("--system"), system.definition->id};
+    for (const char* option : {"--home", "--ssh-config"}) {
+        if (arguments.has(option)) {
+            words << QLatin1String(option) << arguments.value(option);
+        }
+    }
+    words << service::hostText(survey.host) << system.members;
+    for (QString& word : words) {
+        word = word.contains(special) ? QString::fromUtf8(shellQuote(word)) : word;
+    }
+    return words.join(u' ');
+}
+
+void printSurvey(const Arguments& arguments, const service::HostSurvey& survey)
+{
+    for (const service::FoundSystem& system : survey.found) {
+        printHead(Text::tr("%1 runs %2").arg(survey.host.name, system.definition->title));
+        printHostReports(*system.definition, {.nodes = {survey.host}}, {system.report},
+                         DefaultSettings::Hidden);
+        if (!system.members.isEmpty()) {
+            print(Text::tr("Other members, not contacted: %1")
+                      .arg(system.members.join(QStringLiteral(", "))));
+        }
+        std::ranges::for_each(system.notes, print);
+        print(Text::tr("To connect, check the hosts and run:"));
+        printData(QLatin1String("  ") + connectCommandFor(arguments, survey, system));
+        print({});
+    }
+    std::ranges::for_each(survey.remarks(), print);
+    if (survey.found.empty()) {
+        print(Text::tr(
+            "Try another member, or specify the system: quoratectl connect --system ID HOST…"));
+    }
+}
+
+QJsonObject surveyJson(const service::HostSurvey& survey)
+{
+    QJsonArray found;
+    for (const service::FoundSystem& system : survey.found) {
+        found.append(QJsonObject{
+            {QStringLiteral("id"), system.definition->id},
+            {QStringLiteral("title"), system.definition->title},
+            {QStringLiteral("host"),
+             hostReportsJson(*system.definition, {.nodes = {survey.host}}, {system.report})
+                 .first()},
+            {QStringLiteral("members"), QJsonArray::fromStringList(system.members)},
+            {QStringLiteral("notes"), QJsonArray::fromStringList(english(system.notes))}});
+    }
+    QJsonArray unchecked;
+    for (const auto& [id, error] : survey.unchecked) {
+        unchecked.append(QJsonObject{{QStringLiteral("id"), id},
+                                     {QStringLiteral("code"), error.code},
+                                     {QStringLiteral("message"), error.message.english()}});
+    }
+    return {{QStringLiteral("host"), service::hostText(survey.host)},
+            {QStringLiteral("systems"), found},
+            {QStringLiteral("absent"), QJsonArray::fromStringList(survey.absent)},
+            {QStringLiteral("unchecked"), unchecked}};
+}
+
+void discoverHost(Session& session)
+{
+    const Arguments& arguments = session.arguments();
+    const service::HostList list{.hosts = {arguments.positional(0)},
+                                 .sshConfig = arguments.value("--ssh-config"),
+                                 .sshUser = arguments.value("--user")};
+    session.whenReady<service::HostSurvey>(
+        service::surveyHost(session.services().systems(), list, &session),
+        [&session](const service::HostSurvey& survey) {
+            session.arguments().json() ? printJson(surveyJson(survey))
+                                       : printSurvey(session.arguments(), survey);
+            session.end(!survey.found.empty()      ? kDone
+                        : survey.unchecked.empty() ? kRefused
+                                                   : kCouldNotTell);
+        });
+}
+
+Result<systems::DefinitionPtr> definitionOfHosts(Session& session, const ClusterFile& file)
+{
+    if (!factsOf(file.platform).usesSsh) {
+        return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                    Text::tr("%1 has no system definition, so it has no hosts or settings to edit")
+                        .arg(file.name),
+                    Text::tr("To change its connection, run quoratectl connect again"));
+    }
+    return acceptSystem(session, file.system.id).and_then([&] {
+        return session.services().systems().find(file.system.id);
+    });
+}
+
+void endWithHosts(Session& session, const ClusterFile& file,
+                  const std::vector<service::HostReport>& reports)
+{
+    const auto definition = definitionOfHosts(session, file);
+    if (!definition) {
+        session.endWith(definition.error());
+        return;
+    }
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("cluster"), file.name},
+                   {QStringLiteral("hosts"), hostReportsJson(**definition, file, reports)}});
+    } else {
+        printHostReports(**definition, file, reports, DefaultSettings::Shown);
+    }
+    session.end(kDone);
+}
+
+void showHostSettings(Session& session)
+{
+    session.withFreshStatus(
+        [&session](service::ClusterService& cluster, const service::StatusPtr&) {
+            endWithHosts(session, cluster.clusterFile(), service::hostReports(cluster));
+        });
+}
+
+/// Applies --unset, --remove and --add. Secrets that are unset become null.
+Result<service::HostList> editedHosts(const Arguments& arguments,
+                                      const systems::Definition& definition,
+                                      const ClusterFile& file)
+{
+    service::HostList list = service::hostListOf(file);
+    for (const QString& name : arguments.values("--unset")) {
+        const auto [host, id] = hostAndSetting(name);
+        const auto index = host.isEmpty() ? size_t(0) : service::findHost(file.nodes, host);
+        if (!index) {
+            return fail(index.error());
+        }
+        Variables& given =
+            host.isEmpty() ? list.settings : list.hostSettings[file.nodes[*index].id.value];
+        const auto setting = std::ranges::find(definition.settings, name, &systems::Setting::id);
+        if (setting != definition.settings.end() && setting->isSecret) {
+            list.secrets[name] = nullptr;
+        } else if (given.erase(id) == 0) {
+            return fail(
+                ErrorKind::Validation, QStringLiteral("setting-not-set"),
+                host.isEmpty() ? Text::tr("\"%1\" is not set for all hosts").arg(id)
+                               : Text::tr("\"%1\" is not set for %2").arg(id, host),
+                Text::tr("To see where each value comes from, run: quoratectl cluster settings"));
+        }
+    }
+    for (const QString& host : arguments.values("--remove")) {
+        const auto index = service::findHost(file.nodes, host);
+        if (!index) {
+            return fail(index.error());
+        }
+        list.hosts.removeOne(service::hostText(file.nodes[*index]));
+    }
+    list.hosts += arguments.values("--add");
+    return list;
+}
+
+Result<service::ConnectRequest> editRequest(Session& session, const systems::Definition& definition,
+                                            const ClusterFile& before)
+{
+    const auto list = editedHosts(session.arguments(), definition, before);
+    const auto file = list.and_then([&](const service::HostList& of) {
+        return clusterOfList(session.arguments(), definition, of);
+    });
+    auto request = file.and_then(
+        [&](const ClusterFile&) { return requestForHosts(session, definition, before); });
+    if (request) {
+        request->file = *file;
+        request->secrets.insert(list->secrets.begin(), list->secrets.end());
+    }
+    return request;
+}
+
+void editHosts(Session& session)
+{
+    session.withCluster([&session](service::ClusterService& cluster) {
+        const ClusterFile before = cluster.clusterFile();
+        auto request = definitionOfHosts(session, before)
+                           .and_then([&](const systems::DefinitionPtr& definition) {
+                               return editRequest(session, *definition, before);
+                           });
+        if (!request) {
+            session.endWith(request.error());
+            return;
+        }
+        request->known = cluster.status()->identity.id;
+        session.connectWith(*std::move(request), [&session, &cluster](const ClusterId& id) {
+            if (session.services().runs().activeRun(id)) {
+                printError(Text::tr("The actions of the unfinished run still use the settings in "
+                                    "its plan. To change those, cancel the run and plan again."));
+            }
+            endWithHosts(session, cluster.clusterFile(), session.hostReports());
+        });
+    });
+}
+
+} // namespace
+
+Commands hostCommands()
+{
+    return {
+        {"discover",
+         "HOST",
+         Text::tr("Find out which systems an SSH host runs, and their other members"),
+         {kSshConfigOption},
+         inSession(discoverHost)},
+        {"cluster settings",
+         "",
+         Text::tr("Show each host's settings and where they come from"),
+         {},
+         inSession(showHostSettings)},
+        {"cluster edit",
+         "",
+         Text::tr("Change the hosts, settings or secrets of a connected cluster"),
+         {kSettingOption,
+          {"--unset", "[HOST:]ID",
+           Text::tr("remove an override or a saved secret (may be repeated)")},
+          {"--add", "[KIND=]HOST", Text::tr("add a host to the connection (may be repeated)")},
+          {"--remove", "HOST", Text::tr("remove a host from the connection (may be repeated)")},
+          kSshConfigOption,
+          kHostsCaOption},
+         inSession(editHosts)},
+    };
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/cluster/HostSurvey.h"
+
+#include "core/base/Async.h"
+#include "core/platform/feature/Discovery.h"
+#include "core/service/cluster/SshAliases.h"
+
+#include <QHostAddress>
+#include <QJsonArray>
+#include <QRegularExpression>
+
+namespace quorate::service {
+namespace {
+
+constexpr qsizetype kProposedMembersMax = 64;
+
+using Sighting = std::optional<HostReport>; ///< nullopt: the system does not run there
+
+/// The bare name or address. Empty if there is none, or if it would lead to this computer or its
+/// link.
+QString memberAddress(QString reported)
+{
+    static const QRegularExpression scheme(QStringLiteral("^[a-z]+://"));
+    const QUrl url = nodeOfHost(reported.remove(scheme)).value_or(ClusterFileNode()).address;
+    const QHostAddress numeric(url.host());
+    const bool isRemote = numeric.isNull()
+                              ? !url.host().split(u'.').contains(QLatin1String("localhost"))
+                              : numeric.isGlobal();
+    return isRemote && url.userName().isEmpty() ? url.host() : QString();
+}
+
+void proposeMembers(FoundSystem& system, const ClusterFileNode& origin, const SshAliases& aliases)
+{
+    QStringList seen{aliases.hostName(origin.id.value)};
+    int dropped = 0;
+    for (const QJsonValue member : system.report.output.value(u"members").toArray()) {
+        const QString address = memberAddress(member.toString());
+        if (address.isEmpty() || system.members.size() == kProposedMembersMax) {
+            ++dropped;
+        } else if (const QString name = aliases.hostName(address); !seen.contains(name)) {
+            seen.append(name);
+            system.members.append(aliases.hostLike(origin, address));
+        }
+    }
+    system.members.sort();
+    if (dropped > 0) {
+        system.notes.append(Text::tr("%n more members have no usable address. Add them yourself.",
+                                     "%n more member has no usable address. Add it yourself.",
+                                     dropped));
+    } else if (system.members.isEmpty()) {
+        system.notes.append(
+            Text::tr("The host reports no other members. If there are any, add them yourself."));
+    }
+}
+
+/// A host that only helps, like a witness, is no evidence of the system.
+bool isFullMember(const systems::Definition& definition, const systems::Findings& findings)
+{
+    return std::ranges::none_of(systems::hostSettings(definition, findings, {}, {}),
+                                [&](const systems::HostSetting& setting) {
+                                    return setting.id == kKindSetting
+                                           && definition.kinds.contains(setting.value)
+                                           && !definition.kinds.at(setting.value).isUpgraded;
+                                });
+}
+
+/// Looking for a system must neither prompt for its secrets nor try its vendor's account.
+systems::DefinitionPtr forSurvey(systems::Definition definition)
+{
+    for (systems::Setting& setting : definition.settings) {
+        setting.isOptional = true;
+    }
+    definition.sshUser.clear();
+    definition.hold.reset();
+    return std::make_shared<const systems::Definition>(std::move(definition));
+}
+
+Async<Sighting> lookForSystem(const systems::DefinitionPtr& definition,
+                              const std::shared_ptr<platform::Platform>& platform,
+                              const NodeId& host, QObject* owner)
+{
+    const Resolver<Sighting> out;
+    const auto ask = [host](platform::Discovery& discovery) { return discovery.discover(host); };
+    deliver(platform::askOffered<platform::Discovery>(*platform, ask), owner,
+            [=](const Result<platform::Discovered>& seen) {
+                if (!seen || !seen->isRunning || !isFullMember(*definition, seen->findings)) {
+                    out.resolve(seen.map([](const platform::Discovered&) { return Sighting(); }));
+                    return;
+                }
+                deliver(pollHost(platform, host, owner), owner,
+                        [out](const Result<HostReport>& report) {
+                            out.resolve(
+                                report.map([](const HostReport& of) { return Sighting(of); }));
+                        });
+            });
+    return out.future();
+}
+
+Result<HostSurvey> withSightings(HostSurvey survey,
+                                 const std::vector<systems::DefinitionPtr>& sought,
+                                 const std::vector<Result<Sighting>>& sightings,
+                                 const SshAliases& aliases)
+{
+    for (size_t index = 0; index < sought.size(); ++index) {
+        const Result<Sighting>& sighting = sightings[index];
+        if (!sighting) {
+            survey.unchecked[sought[index]->id] = sighting.error();
+        } else if (*sighting) {
+            survey.found.push_back({sought[index], **sighting});
+            proposeMembers(survey.found.back(), survey.host, aliases);
+        } else {
+            survey.absent.append(sought[index]->id);
+        }
+    }
+    if (survey.found.empty() && survey.absent.isEmpty() && !sightings.empty()) {
+        return fail(sightings.front().error());
+    }
+    return survey;
+}
+
+} // namespace
+
+TextList HostSurvey::remarks() const
+{
+    TextList texts;
+    if (found.empty()) {
+        texts.append(Text::tr("None of these systems is running on %1: %2.")
+                         .arg(host.name, absent.join(QStringLiteral(", "))));
+    }
+    for (const auto& [id, error] : unchecked) {
+        texts.append(Text::sentences(
+            {Text::tr("Quorate could not look for %1").arg(id), error.message, error.cure}));
+    }
+    return texts;
+}
+
+Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list, QObject* owner)
+{
+    HostSurvey survey;
+    std::vector<systems::DefinitionPtr> sought;
+    for (const Systems::Entry& entry : systems.list()) {
+        const systems::DefinitionPtr definition = entry.definition.value_or(nullptr);
+        if (!definition) {
+            survey.unchecked[entry.id] = entry.definition.error();
+            continue;
+        }
+        if (definition->discover.jq.isEmpty() || definition->isUnfinished) {
+            continue;
+        }
+        const auto file = clusterOfHosts(*definition, list);
+        if (!file) {
+            return ready<HostSurvey>(fail(file.error()));
+        }
+        survey.host = file->nodes.front();
+        if (auto opened = systems.open(forSurvey(*definition), *file)) {
+            sought.push_back(definition);
+            survey.platforms.push_back(*std::move(opened));
+        } else {
+            survey.unchecked[entry.id] = opened.error();
+        }
+    }
+    std::vector<Async<Sighting>> looks;
+    looks.reserve(sought.size());
+    for (size_t index = 0; index < sought.size(); ++index) {
+        looks.push_back(
+            lookForSystem(sought[index], survey.platforms[index], survey.host.id, owner));
+    }
+    using Sightings = std::vector<Result<Sighting>>;
+    const auto wrap = [](const Sightings& sightings) { return Result<Sightings>(sightings); };
+    const Resolver<HostSurvey> out;
+    deliver(all<Sighting>(std::move(looks)).then(wrap), owner,
+            [out, survey, sought, config = list.sshConfig](const Result<Sightings>& sightings) {
+                out.resolve(sightings.and_then([&](const Sightings& of) {
+                    return withSightings(survey, sought, of, SshAliases(config));
+                }));
+            });
+    return out.future();
+}
+
+} // namespace quorate::service

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/cluster/Systems.h"
+
+namespace quorate::service {
+
+/// A known system that runs on the surveyed host.
+struct FoundSystem {
+    systems::DefinitionPtr definition{};
+    HostReport report{};
+    QStringList members{}; ///< the others that the host names, for HostList; not contacted
+    TextList notes{};      ///< about members that are not proposed
+};
+
+struct HostSurvey {
+    ClusterFileNode host{};
+    std::vector<FoundSystem> found{};
+    QStringList absent{};                 ///< ids of the systems that do not run there
+    std::map<QString, Error> unchecked{}; ///< by the system's id
+    /// They keep the login open for connecting.
+    std::vector<std::shared_ptr<platform::Platform>> platforms{};
+
+    /// Says that nothing was found, if so, and why systems are unchecked.
+    [[nodiscard]] TextList remarks() const;
+};
+
+/// Looks for every accepted system that has discovery on the first host of `list`, and contacts no
+/// other. Fails if no system could be checked. Cancelled when `owner` is destroyed.
+[[nodiscard]] Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list,
+                                           QObject* owner);
+
+} // namespace quorate::service

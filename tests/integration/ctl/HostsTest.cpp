@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Discovering, connecting and editing hosts, through the stand-in for ssh.
+#include "tests/support/StandInHosts.h"
+
+#include "core/service/Services.h"
+#include "core/service/cluster/Systems.h"
+#include "tests/integration/ctl/Ctl.h"
+
+#include <QJsonArray>
+
+namespace quorate::ctltest {
+namespace {
+
+class CtlHosts : public ::testing::Test {
+protected:
+    void SetUp() override
+    {
+        const auto services = openServices();
+        for (const char* id : {"demo", "other"}) {
+            const auto found = services->systems().find(test::text(id));
+            ASSERT_TRUE(found) << found.error().message.english().toStdString();
+            ASSERT_TRUE(services->systems().accept(**found));
+        }
+    }
+    std::unique_ptr<service::Services> openServices()
+    {
+        return service::Services::open({.home = hosts.path("home"), .useKeychain = false}).value();
+    }
+    /// "~/" is the test's folder.
+    QStringList wordsOf(const char* line)
+    {
+        return QStringList{u"--home"_qs, hosts.path("home")}
+               + test::text(line).split(u' ').replaceInStrings(u"~/"_qs,
+                                                               hosts.path("local") + u'/');
+    }
+    Said call(const char* line, int exitCode = 0)
+    {
+        const QStringList words = wordsOf(line) << u"--json"_qs;
+        Said said = documented(saidOf(test::runProgram(Ctl::program(), words)), words);
+        EXPECT_EQ(said.exitCode, exitCode) << line << '\n'
+                                           << (said.errors + said.output).toStdString();
+        return said;
+    }
+    std::string printed(const char* line)
+    {
+        return test::runProgram(Ctl::program(), wordsOf(line)).output.toStdString();
+    }
+    /// Each host's value and source of a setting.
+    std::string valuesAfter(const char* line, const char* id = "port")
+    {
+        QStringList parts;
+        for (const QJsonValue host : call(line).last().value(u"hosts").toArray()) {
+            for (const QJsonValue setting : host[u"settings"].toArray()) {
+                if (setting[u"id"] == test::text(id)) {
+                    parts << u"%1=%2 %3"_qs.arg(host[u"id"].toString(),
+                                                setting[u"value"].toString(),
+                                                setting[u"source"].toString());
+                }
+            }
+        }
+        return parts.join(u", ").toStdString();
+    }
+    std::string membersAfter(const char* line)
+    {
+        const QJsonValue found = call(line).last().value(u"systems");
+        return found[0][u"members"].toVariant().toStringList().join(u' ').toStdString();
+    }
+    QString idAfter(const char* line)
+    {
+        return call(line).last().value(u"cluster")[u"id"].toString();
+    }
+    static std::string usedBy(service::ClusterService& cluster)
+    {
+        QStringList roles;
+        const service::StatusPtr status = test::waitFor(cluster.refresh()).value();
+        for (const NodeRecord& node : status->snapshot->nodes) {
+            roles += node.last.value_or(Observation()).self.roles;
+        }
+        return roles.join(u' ').toStdString();
+    }
+
+    test::StandInHosts hosts;
+};
+
+TEST_F(CtlHosts, discoverSignsInOnceAndContactsNoMember)
+{
+    hosts.write("a/other", "{}");
+    EXPECT_EQ(call("discover a --ssh-config ~/config").last().value(u"systems").toArray().size(),
+              2);
+    EXPECT_EQ(hosts.logins("a"), 1);
+    EXPECT_THAT(printed(R"(discover CORP\adm@a --ssh-config ~/config)"),
+                testing::HasSubstr(R"(config 'CORP\adm@a' 'CORP\adm@b' 'CORP\adm@c')"));
+    EXPECT_EQ(hosts.logins("b") + hosts.logins("c"), 0);
+
+    hosts.write("b/refusal", "Permission denied (publickey).");
+    EXPECT_EQ(call("discover b --ssh-config ~/config", 1).error(), u"ssh-denied");
+    EXPECT_EQ(hosts.logins("b"), 1);
+}
+
+TEST_F(CtlHosts, discoverTellsAbsentFromUnchecked)
+{
+    hosts.write("a/demo", R"({"settings": {"kind": "witness"}})");
+    EXPECT_EQ(call("discover a --ssh-config ~/config", 1).last().value(u"absent").toArray().size(),
+              2);
+    hosts.write("home/systems/other/system.yaml",
+                "format: 2\nid: other\ntitle: X\nrules: [{at-least: 1}]\n"
+                "discover: {answers: {x: {run: 'true'}}, jq: '{found: true}'}\n"
+                "poll: {answers: {x: {run: 'true'}}, jq: '{ready: true}'}\n");
+    EXPECT_EQ(call("discover a --ssh-config ~/config", 3)
+                  .last()
+                  .value(u"unchecked")[0][u"code"]
+                  .toString(),
+              u"system-not-accepted");
+}
+
+TEST_F(CtlHosts, proposalsAreValidatedAndUseTheOperatorsNames)
+{
+    hosts.write("local/more.conf", "Host Two\n  hostname = 192.0.2.2 # second\n");
+    hosts.write("local/config", "Host far\n HostName 192.0.2.2\n ProxyJump gate\nHost *\nInclude "
+                                    + hosts.path("local/*conf*").toUtf8()
+                                    + "\nHost a\n HostName 192.0.2.1\n User ops\n Port 2200\nHost "
+                                      "db* !db9\n HostName %h.example\n");
+    hosts.write(
+        "a/members",
+        R"(["192.0.2.1", "https://192.0.2.2:2380", "192.0.2.2", "db3.example", "db9.example",
+        "[2001:db8::4]:4567", "-v", "x y", "x;y", "root@x", "witness=x", "localhost", "127.1", "0.0.0.0", ""])");
+    EXPECT_EQ(membersAfter("discover a --ssh-config ~/config"),
+              "Two db3 ops@db9.example:2200 ops@[2001:db8::4]:2200");
+    EXPECT_THAT(printed("discover me@a:22 --ssh-config ~/config"),
+                testing::AllOf(testing::HasSubstr("me@Two:22, me@db3:22, me@db9.example:22"),
+                               testing::HasSubstr("9 more members")));
+}
+
+TEST_F(CtlHosts, connectReportsProblemsAndHostsThatCannotBeAsked)
+{
+    hosts.write(
+        "b/demo",
+        R"({"problems": ["curl is missing"], "refuses": {"restart": "It runs in a container"}})");
+    const std::string text = printed("connect --system demo a b");
+    EXPECT_THAT(text, testing::ContainsRegex("port +a +discovered +1001"));
+    EXPECT_THAT(text, testing::HasSubstr("b: curl is missing"));
+    EXPECT_THAT(text,
+                testing::HasSubstr("b: The action restart cannot run: It runs in a container"));
+    hosts.write("b/demo", "{}");
+    EXPECT_THAT(printed("connect --system demo a b"), testing::Not(testing::HasSubstr("curl")));
+    EXPECT_EQ(call("connect --system demo a b --setting port=0")
+                  .last()
+                  .value(u"hosts")[0][u"summary"]
+                  .toString(),
+              u"State unknown: Check the setting port.");
+    EXPECT_EQ(hosts.logins("c"), 0);
+}
+
+TEST_F(CtlHosts, overridesWinUntilTheyAreUnset)
+{
+    EXPECT_EQ(
+        valuesAfter(R"(connect --system demo --user CORP\adm a witness=b --setting b:port=x:y=z)"),
+        "a=1001 discovered, b=x:y=z host");
+    EXPECT_EQ(valuesAfter("cluster edit --setting port=7"), "a=7 cluster, b=x:y=z host");
+    EXPECT_EQ(valuesAfter("cluster edit --unset port --unset b:port"),
+              "a=1001 discovered, b=1002 discovered");
+    EXPECT_EQ(valuesAfter("cluster settings", "kind"), "a=member default, b=witness host");
+    EXPECT_EQ(
+        openServices()->store().clusters().profiles()->front().file.nodes[1].address.userName(),
+        uR"(CORP\adm)");
+    for (const auto& [line, code] : {std::pair("cluster edit --setting c:port=1", u"host-unknown"),
+                                     {"cluster edit --setting a:prot=1", u"setting-unknown"},
+                                     {"cluster edit --setting a:pin=1", u"bad-setting"},
+                                     {"cluster edit --add witnes=c", u"bad-setting"},
+                                     {"cluster edit --unset a:port", u"setting-not-set"},
+                                     {R"(cluster edit --add CORP\@c)", u"bad-address"},
+                                     {"cluster edit --remove a --remove b", u"no-nodes"}}) {
+        EXPECT_EQ(call(line, 1).error(), code);
+    }
+}
+
+TEST_F(CtlHosts, anEditedClusterKeepsItsIdentity)
+{
+    hosts.write(
+        "local/cluster.json",
+        R"({"format": "quorate-cluster/1", "name": "mine", "system": "demo", "platform": "described",
+        "nodes": [{"id": "first", "address": "ssh://a", "settings": {"port": "5"}}, {"id": "b", "address": "ssh://b"}]})");
+    const QString id = idAfter("connect ~/cluster.json");
+    EXPECT_EQ(valuesAfter("cluster edit --remove b --add c"), "first=5 host, c=1003 discovered");
+    hosts.write("typo/refusal", "ssh: Could not resolve hostname typo: Name or service not known");
+    EXPECT_EQ(call("cluster edit --add typo", 3).error(), u"ssh-unknown-host");
+    EXPECT_NE(idAfter("connect --system demo a b"), id);
+    EXPECT_EQ(call("--cluster mine cluster edit --remove c --add b", 1).error(), u"cluster-exists");
+    EXPECT_EQ(idAfter("connect --system demo c a"), id);
+}
+
+TEST_F(CtlHosts, anEditReachesAnOpenWindowAndKeepsItsSecret)
+{
+    const ClusterId id{idAfter("connect --system demo a")};
+    const auto window = openServices();
+    service::ClusterService& cluster = *window->clusters().service(id);
+    const auto setPin = [&](const secret::SecretPtr& pin) {
+        service::ConnectRequest request;
+        request.file = cluster.clusterFile();
+        request.known = id;
+        request.secrets[u"pin"_qs] = pin;
+        EXPECT_TRUE(test::waitFor(window->clusters().connectCluster(request)));
+    };
+    setPin(std::make_shared<const Secret>(QByteArray("abcd")));
+    EXPECT_EQ(usedBy(cluster), "1001/4");
+    call("cluster edit --add b --setting a:port=7");
+    EXPECT_EQ(usedBy(cluster), "7/4 1002/4");
+    setPin(nullptr);
+    EXPECT_EQ(usedBy(cluster), "7/0 1002/0");
+}
+
+TEST_F(CtlHosts, aRunLimitsWhatCanBeEdited)
+{
+    call("connect --system demo a b --environment test");
+    call("plan --procedure demo-restart -o ~/plan.yaml");
+    test::ChildProcess driver;
+    ASSERT_TRUE(driver.start(Ctl::program(), wordsOf("upgrade --plan ~/plan.yaml --yes")));
+    ASSERT_TRUE(test::waitUntil([this] { return QFile::exists(hosts.path("busy")); }))
+        << (driver.output() + driver.errors()).toStdString();
+    EXPECT_EQ(call("cluster edit --setting port=7", 1).error(), u"run-active");
+    EXPECT_EQ(call("connect --system demo a b --setting port=7", 1).error(), u"run-active");
+
+    QFile::remove(hosts.path("busy"));
+    ASSERT_EQ(driver.waitForEnd(Seconds(60)), 1);
+    EXPECT_EQ(call("cluster edit --add c", 1).error(), u"run-active");
+    EXPECT_EQ(call("cluster edit --setting b:kind=witness", 1).error(), u"run-active");
+    EXPECT_EQ(valuesAfter("cluster edit --setting port=7"), "a=7 cluster, b=7 cluster");
+}
+
+} // namespace
+} // namespace quorate::ctltest

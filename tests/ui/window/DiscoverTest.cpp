@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/window/WindowFixture.h"
+
+#include "core/service/Services.h"
+#include "tests/support/StandInHosts.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/connect/ConnectDialog.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QPlainTextEdit>
+
+namespace quorate::ui {
+namespace {
+
+/// The window over the real registry, with hosts behind the stand-in for ssh.
+class DiscoverHosts : public WindowFixture {
+protected:
+    using Step = ConnectController::State;
+
+    void SetUp() override
+    {
+        services =
+            service::Services::open({.home = hosts.path("home"), .useKeychain = false}).value();
+        for (const char* id : {"demo", "other"}) {
+            ASSERT_TRUE(
+                services->systems().accept(*services->systems().find(test::text(id)).value()));
+        }
+        openUnpainted(fixtures::proxyPair());
+        window.reset();
+        context = std::make_unique<UiContext>(UiContext{.theme = theme,
+                                                        .dialogs = dialogs,
+                                                        .clock = clock,
+                                                        .clusters = services->clusters(),
+                                                        .upgrades = upgrades,
+                                                        .runs = runs,
+                                                        .activity = activity,
+                                                        .attention = *attention,
+                                                        .timeline = *timeline,
+                                                        .evidence = context->evidence,
+                                                        .userName = context->userName});
+        context->systems = &services->systems();
+        window = std::make_unique<MainWindow>(*context);
+        window->show();
+        window->openConnectDialog({});
+        type("discoverEdit", "a");
+        find<QLineEdit>("discoverConfigEdit")->setText(hosts.path("local/config"));
+    }
+    void type(const char* name, const char* text)
+    {
+        find<QLineEdit>(name)->setText(test::text(text));
+    }
+    bool goOnTo(Step step)
+    {
+        const QPointer steps = &find<ConnectDialog>("connectDialog")->controller();
+        const auto isAnswered = [](const service::HostReport& report) {
+            return report.result.has_value();
+        };
+        return press("nextButton") && test::waitUntil([&] {
+                   if (step == Step::Connected) {
+                       QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+                       return steps.isNull();
+                   }
+                   return steps && steps->state() == step
+                          && std::ranges::all_of(steps->tests(), isAnswered);
+               });
+    }
+    std::string portFor(const char* scope)
+    {
+        find<QComboBox>("settingsScope")->setCurrentText(test::text(scope));
+        const auto* field = find<QLineEdit>("setting-port");
+        return u"[%1] %2, %3"_qs
+            .arg(field->text(), field->placeholderText(), find<QLabel>("source-port")->text())
+            .toStdString();
+    }
+    std::vector<store::ClusterProfile> stored()
+    {
+        return services->store().clusters().profiles().value();
+    }
+
+    test::StandInHosts hosts;
+    std::unique_ptr<service::Services> services;
+};
+
+TEST_F(DiscoverHosts, OnlyConfirmedMembersAreContactedAndOnlyTypedValuesAreStored)
+{
+    ASSERT_TRUE(goOnTo(Step::Found));
+    EXPECT_EQ(hosts.logins("b"), 0);
+    ASSERT_TRUE(press("member-c") && goOnTo(Step::Hosts));
+    EXPECT_EQ(portFor("All hosts"), "[] a: 1001 · b: 1002, differs by host");
+    EXPECT_EQ(portFor("b"), "[] 1002, discovered");
+    type("setting-port", "7");
+    EXPECT_EQ(portFor("a"), "[] 1001, discovered");
+    ASSERT_TRUE(goOnTo(Step::Environment));
+
+    const ClusterFile file = stored().at(0).file;
+    ASSERT_EQ(file.nodes.size(), 2U);
+    EXPECT_TRUE(file.settings.empty() && file.nodes[0].settings.empty());
+    EXPECT_EQ(file.nodes[1].settings, (Variables{{u"port"_qs, u"7"_qs}}));
+    EXPECT_EQ(hosts.logins("a"), 1);
+    EXPECT_EQ(hosts.logins("c"), 0);
+}
+
+TEST_F(DiscoverHosts, AWrongSettingIsReportedAndCorrectedWithoutRetyping)
+{
+    ASSERT_TRUE(goOnTo(Step::Found) && press("member-c") && goOnTo(Step::Hosts));
+    type("setting-port", "0");
+    type("setting-pin", "abcd");
+    ASSERT_TRUE(goOnTo(Step::Problems));
+    EXPECT_TRUE(find<KeyValueList>("hostProblems")->items().at(0).value.contains(u"setting port"));
+    ASSERT_TRUE(goOnTo(Step::Environment) && press("connect-test") && goOnTo(Step::Connected));
+    const ClusterId id = stored().at(0).id;
+
+    ASSERT_TRUE(find<QAction>("editConnectionAction")->isVisible());
+    find<QAction>("editConnectionAction")->trigger();
+    EXPECT_EQ(portFor("b"), "[] 0, set for all hosts");
+    EXPECT_EQ(portFor("All hosts"), "[0] 0, set for all hosts");
+    type("setting-port", "");
+    find<QPlainTextEdit>("hostsEdit")->appendPlainText(u"c"_qs);
+    ASSERT_TRUE(goOnTo(Step::Connected));
+
+    EXPECT_EQ(stored().size(), 1U);
+    const auto status = test::waitFor(services->clusters().service(id)->refresh()).value();
+    EXPECT_EQ(status->snapshot->nodes.at(2).last.value().self.roles, QStringList{u"1003/4"_qs});
+    EXPECT_EQ(status->identity.environment, Environment::Test);
+}
+
+TEST_F(DiscoverHosts, AHostWithoutAKnownSystemIsKeptForChoosingTheProduct)
+{
+    QFile::remove(hosts.path("a/demo"));
+    ASSERT_TRUE(goOnTo(Step::Source));
+    EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(u"demo, other"));
+    ASSERT_TRUE(press("hostsButton"));
+    EXPECT_EQ(find<QPlainTextEdit>("hostsEdit")->toPlainText(), u"a");
+}
+
+} // namespace
+} // namespace quorate::ui

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/connect/FileRow.h"
+
+#include "ui/common/dialog/Dialogs.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPointer>
+#include <QPushButton>
+
+namespace quorate::ui {
+
+QWidget* makeFileRow(const UiContext& context, QLineEdit* field, const QString& buttonName,
+                     const QString& title)
+{
+    auto* part = new QWidget(field->parentWidget());
+    auto* row = new QHBoxLayout(part);
+    row->setContentsMargins(0, 0, 0, 0);
+    auto* browse = new QPushButton(QObject::tr("Choose…"), part);
+    browse->setObjectName(buttonName);
+    browse->setAutoDefault(false);
+    row->addWidget(field, 1);
+    row->addWidget(browse);
+
+    QObject::connect(
+        browse, &QPushButton::clicked, part, [&context, title, target = QPointer(field)] {
+            context.dialogs.askOpenFile({.title = title}, [target](const QString& path) {
+                if (target && !path.isEmpty()) {
+                    target->setText(path);
+                }
+            });
+        });
+    return part;
+}
+
+} // namespace quorate::ui

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/cluster/HostReport.h"
+#include "ui/common/widget/Lists.h"
+
+namespace quorate::ui {
+
+/// A line for each host's state, followed by one for each of its problems.
+[[nodiscard]] std::vector<KeyValueItem> hostLines(const systems::Definition& definition,
+                                                  const std::vector<service::HostReport>& reports);
+
+} // namespace quorate::ui
