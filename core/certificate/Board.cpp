@@ -59,7 +59,8 @@ void compare(std::vector<BoardRow>& rows)
 {
     QHash<QString, std::vector<BoardRow*>> groups;
     for (BoardRow& row : rows) {
-        if (!row.chain.empty()) {
+        // What was read on a host has a label. Each host may have an issuer of its own.
+        if (!row.chain.empty() && row.place.label.isEmpty()) {
             groups[groupOf(row)].push_back(&row);
         }
     }

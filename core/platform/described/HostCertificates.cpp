@@ -2,6 +2,7 @@
 #include "core/platform/described/HostCertificates.h"
 
 #include "core/net/Certificates.h"
+#include "core/platform/described/FoundCertificates.h"
 #include "core/platform/described/Jobs.h"
 #include "core/platform/described/Substitution.h"
 #include "core/platform/described/WebClient.h"
@@ -41,9 +42,26 @@ std::vector<CertificateSite> HostCertificates::sitesOf(const ClusterFileNode& no
     return sites;
 }
 
-Async<std::vector<CertificateSite>> HostCertificates::certificateSites(std::stop_token)
+Async<std::vector<CertificateSite>> HostCertificates::certificateSites(std::stop_token stop)
 {
-    return sites(-1);
+    using Sites = std::vector<CertificateSite>;
+    std::vector<Async<Sites>> parts{sites(-1)};
+    if (!m_hosts.definition()->discover.jq.isEmpty()) {
+        for (const ClusterFileNode& node : m_hosts.file().nodes) {
+            parts.push_back(foundSites(m_hosts, node.id, stop));
+        }
+    }
+    return m_hosts.thenAll<Sites>(std::move(parts),
+                                  [](const std::vector<Result<Sites>>& results) -> Result<Sites> {
+                                      Sites all;
+                                      for (const Result<Sites>& part : results) {
+                                          if (!part) {
+                                              return part;
+                                          }
+                                          all.insert(all.end(), part->begin(), part->end());
+                                      }
+                                      return all;
+                                  });
 }
 
 Async<std::vector<CertificateSite>> HostCertificates::sites(qsizetype count)
@@ -70,12 +88,24 @@ Async<std::vector<CertificateSite>> HostCertificates::sites(qsizetype count)
         });
 }
 
+bool HostCertificates::servesHttps() const
+{
+    const auto isHttps = [](const systems::FoundCertificate& found) {
+        const auto endpoint = net::parseEndpoint(found.endpoint);
+        return endpoint && endpoint->port == net::TlsEndpoint{}.port;
+    };
+    return std::ranges::any_of(m_hosts.file().nodes, [&](const ClusterFileNode& node) {
+        return std::ranges::any_of(m_hosts.findings(node.id).certificates, isHttps);
+    });
+}
+
 Async<std::vector<CertificatePair>> HostCertificates::certificatePairs(std::stop_token)
 {
     using Pairs = std::vector<CertificatePair>;
     const systems::DefinitionPtr& definition = m_hosts.definition();
     if (definition->replaceCertificate.isEmpty() && definition->certificateSteps.isEmpty()) {
-        return ready<Pairs>(Pairs());
+        // Without an offer, the operator is guided through a replacement on port 443.
+        return servesHttps() ? ready<Pairs>(fail(notReplaceable())) : ready<Pairs>(Pairs());
     }
     return andThen(
         sites(1), [this, definition](const std::vector<CertificateSite>& served) -> Result<Pairs> {

@@ -6,8 +6,8 @@
 
 namespace quorate::platform::described {
 
-/// A definition's HTTPS port and `tls-endpoints` on every node, and its way to replace the
-/// certificate.
+/// A definition's HTTPS port and `tls-endpoints` on every node, the certificates that it
+/// discovers, and its way to replace the certificate.
 class HostCertificates final : public Certificates {
 public:
     explicit HostCertificates(Hosts& hosts)
@@ -30,6 +30,8 @@ public:
 
 private:
     [[nodiscard]] static Error notReplaceable();
+    /// Whether discovery has found an endpoint on the standard port.
+    [[nodiscard]] bool servesHttps() const;
     /// The first `count` endpoints of each node. The HTTPS port comes before the others.
     [[nodiscard]] Async<std::vector<CertificateSite>> sites(qsizetype count);
     [[nodiscard]] std::vector<CertificateSite>

@@ -11,9 +11,10 @@ namespace quorate::platform {
 struct CertificateSite {
     certificate::Place place{}; ///< the caller fills in its cluster
     net::TlsEndpoint endpoint{};
-    QString address{};      ///< connect here instead of resolving the endpoint's host
-    QByteArray known{};     ///< PEM or DER certificates that no handshake would show
-    bool mayBeShut = false; ///< often behind a firewall, which the advice mentions
+    QString address{};              ///< connect here instead of resolving the endpoint's host
+    QByteArray known{};             ///< PEM or DER certificates that no handshake would show
+    bool mayBeShut = false;         ///< often behind a firewall, which the advice mentions
+    std::optional<Error> failure{}; ///< why `known` could not be read
 };
 
 /// A replaceable certificate and key that a cluster serves.

@@ -17,6 +17,12 @@ Text rejectionTitle(const QString& code)
                                                            : Text::tr("Certificate not trusted");
 }
 
+Text withPlace(const QString& name, const certificate::Place& place)
+{
+    return place.label.isEmpty() ? Text::tr("%1, served by %2.").arg(name, place.endpoint)
+                                 : Text::tr("%1, at %2.").arg(name, place.label);
+}
+
 Text withLastSeen(const Text& text, const certificate::BoardRow& row)
 {
     const certificate::Problem* mark = certificate::lastKnownOf(row);
@@ -47,7 +53,7 @@ void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>
         need.text =
             code == QLatin1String("wrong-host")
                 ? Text::tr("The certificate %1 does not cover %2.").arg(name, row.place.host)
-                : Text::tr("%1, served by %2.").arg(name, row.place.endpoint);
+                : withPlace(name, row.place);
         need.text = withLastSeen(need.text, row);
         need.action = Text::tr("Show certificates");
         need.target = QStringLiteral("certificates");
@@ -85,7 +91,7 @@ std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
                                    : Text::tr("Certificate expires in %n days",
                                               "Certificate expires in %n day", days);
         need.text = row.endsFirst.isEmpty()
-                        ? Text::tr("%1, served by %2.").arg(own.name, row.place.endpoint)
+                        ? withPlace(own.name, row.place)
                         : Text::tr("%1, the CA of %2.").arg(row.endsFirst, own.name);
         need.text = withLastSeen(need.text, row);
         need.action = Text::tr("Show certificates");

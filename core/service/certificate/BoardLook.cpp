@@ -9,6 +9,8 @@ namespace {
 
 /// Timeout for a cluster to list its certificate endpoints; its nodes are known anyway.
 constexpr Millis kSitesMax = Seconds(5);
+/// Longer than a login and a command may take, so that a dead host does not hide the others.
+constexpr Millis kSitesOverSshMax = Seconds(120);
 constexpr Millis kMembersMax =
     Seconds(2);                   ///< our own choice: a hung node must not hold up the list
 constexpr Millis kPartEvery{250}; ///< our own choice: four times a second looks alive
@@ -166,10 +168,11 @@ void BoardLook::listSites(const ClusterId& id)
     const ClusterFile file = service->clusterFile();
     learn(*service);
     const Resolver<Sites> sites;
-    QTimer::singleShot(kSitesMax, this, [sites, file] {
-        sites.resolve(
-            withGap(file, Text::tr("Timed out while listing the endpoints of the cluster")));
-    });
+    QTimer::singleShot(
+        factsOf(file.platform).usesSsh ? kSitesOverSshMax : kSitesMax, this, [sites, file] {
+            sites.resolve(
+                withGap(file, Text::tr("Timed out while listing the endpoints of the cluster")));
+        });
     deliver(service->platform().prepare(m_stop.get_token()), this,
             [this, id, sites, file](const Result<bool>&) {
                 ClusterService* ready = m_registry.service(id);
@@ -217,8 +220,10 @@ void BoardLook::visitNext()
             m_rows.push_back(certificate::uncheckedRow(site.place, site.place.unlisted));
             continue;
         }
-        if (!site.known.isEmpty()) {
-            add({.place = site.place, .shown = certificate::readBundle(site.known)});
+        if (!site.known.isEmpty() || site.failure) {
+            add({.place = site.place,
+                 .shown = certificate::readBundle(site.known),
+                 .error = site.failure});
             continue;
         }
         ++m_visiting;

@@ -3,6 +3,7 @@
 
 #include "core/certificate/Read.h"
 #include "core/certificate/Request.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/service/certificate/BoardLook.h"
 #include "core/service/certificate/ByHand.h"
@@ -45,6 +46,21 @@ std::vector<platform::CertificateSite> allOf(const CertificatePair& pair)
     return sites;
 }
 
+/// For hosts whose definition cannot replace a certificate. No port is guessed.
+Result<std::vector<CertificatePair>> pairsAtTyped(ClusterFile file,
+                                                  const std::vector<net::TlsEndpoint>& typed)
+{
+    std::erase_if(file.nodes, [&typed](const ClusterFileNode& node) {
+        return std::ranges::count(typed, node.address.host(), &net::TlsEndpoint::host) == 0;
+    });
+    if (file.nodes.empty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("which-pair"),
+                    Text::tr("Quorate cannot replace certificates on this system"),
+                    Text::tr("Replace the files on each host, then restart one node at a time"));
+    }
+    return std::vector{pairByHand(file, typed)};
+}
+
 } // namespace
 
 ExchangeServiceImpl::ExchangeServiceImpl(Context& context, ClusterRegistry& clusters,
@@ -83,6 +99,9 @@ Async<std::vector<CertificatePair>> ExchangeServiceImpl::pairs(ClusterId cluster
                 if (!pairs && pairs.error().code == QLatin1String("not-offered")
                     && service != nullptr) {
                     out.resolve(Pairs{pairByHand(service->clusterFile(), typedEndpoints())});
+                } else if (pairs && pairs->empty() && service != nullptr
+                           && factsOf(service->clusterFile().platform).usesSsh) {
+                    out.resolve(pairsAtTyped(service->clusterFile(), typedEndpoints()));
                 } else {
                     out.resolve(std::move(pairs));
                 }

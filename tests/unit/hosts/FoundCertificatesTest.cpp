@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/certificate/Read.h"
+#include "core/platform/feature/Certificates.h"
+#include "tests/transport/FakeServer.h"
+#include "tests/unit/system/LocalHosts.h"
+
+namespace quorate::platform::described {
+namespace {
+
+/// Each host discovers its file `tls.pem`, and the endpoint in its file `url`.
+constexpr const char* kWithCertificates = R"yaml(format: 2
+id: x
+title: X
+rules: [{at-least: 1}]
+poll: {answers: {a: {run: 'true'}}, jq: '{ready: .a.ok}'}
+discover:
+  answers: {folder: {run: 'printf %s "$HOST"'}, url: {run: 'cat "$HOST/url"'}}
+  jq: |
+    {found: true, certificates: [{use: ("server", "peer"), file: "\(.folder.text)/tls.pem"},
+                                 (.url | select(.ok) | {use: "server", endpoint: .text})]}
+)yaml";
+
+class FoundCertificates : public LocalHosts {
+protected:
+    std::vector<CertificateSite> sites()
+    {
+        const auto platform = open(kWithCertificates);
+        return test::waitFor(
+                   askOffered<Certificates>(
+                       *platform, [](Certificates& of) { return of.certificateSites({}); }))
+            .value();
+    }
+
+    static QString failureOf(const CertificateSite& site)
+    {
+        return site.failure.value_or(Error{}).message.english();
+    }
+
+    test::TestAuthority authority{u"Private CA"_qs};
+    test::Identity identity = authority.issue({.fromDays = -363, .toDays = 2});
+};
+
+TEST_F(FoundCertificates, LeaveTheKeyOnTheHost)
+{
+    const QByteArray pem = identity.certificate.toPem();
+    write("a/tls.pem",
+          QByteArray(identity.key.toPem() + pem + identity.key.toPem()).replace("\n", "\r\n"));
+    write("b/tls.pem", pem.left(pem.indexOf("-----END")) + identity.key.toPem() + pem);
+    const auto found = sites();
+    ASSERT_EQ(found.size(), 2U);
+    EXPECT_EQ(found[0].known, pem);
+    EXPECT_EQ(found[0].place.endpoint, path("a/tls.pem") + u" on a"_qs);
+    EXPECT_EQ(found[0].place.role.english(), u"server, peer"_qs);
+    EXPECT_EQ(failureOf(found[1]), u"The file is damaged or contains no PEM certificate"_qs);
+}
+
+TEST_F(FoundCertificates, OfPrivateIssuersAreJudgedByExpiryAlone)
+{
+    write("a/tls.pem", identity.certificate.toPem());
+    write("b/tls.pem", test::selfSigned({.toDays = 300}).certificate.toPem());
+    std::vector<certificate::BoardRow> rows;
+    for (const CertificateSite& site : sites()) {
+        rows.push_back(certificate::boardRow(
+            {.place = site.place, .shown = certificate::readBundle(site.known)}, {},
+            SystemClock().now()));
+    }
+    rows = certificate::arranged(rows);
+    ASSERT_EQ(rows.size(), 2U);
+    EXPECT_EQ(rows[0].urgency, certificate::Urgency::Soon);
+    EXPECT_EQ(rows[1].urgency, certificate::Urgency::Fine);
+    EXPECT_EQ(rows[0].problems.size() + rows[1].problems.size(), 0U);
+}
+
+TEST_F(FoundCertificates, ThatCannotBeReadDoNotHideTheOthers)
+{
+    const test::FakeServer server(identity);
+    write("a/url", server.url({}).toEncoded());
+    write("b/refusal", "ssh: connect to host b port 22: Connection refused\n");
+    const auto found = sites();
+    ASSERT_EQ(found.size(), 3U);
+    EXPECT_EQ(failureOf(found[0]), u"The file is missing or not readable"_qs);
+    EXPECT_EQ(found[1].known, identity.certificate.toPem());
+    EXPECT_EQ(found[2].place.endpoint, u"certificates on b"_qs);
+    EXPECT_FALSE(found[2].place.unlisted.isEmpty());
+}
+
+TEST_F(FoundCertificates, IncludeEachOwnAuthorityButNotAWholeTrustStore)
+{
+    const test::TestAuthority next(u"Next CA"_qs);
+    write("a/tls.pem", authority.certificate().toPem() + next.certificate().toPem());
+    QByteArray store;
+    for (int number = 0; number < 10; ++number) {
+        store += test::TestAuthority(u"Public CA %1"_qs.arg(number)).certificate().toPem();
+    }
+    write("b/tls.pem", store + authority.certificate().toPem());
+    const test::FakeServer server(identity);
+    write("b/url", server.url({}).toEncoded());
+    QStringList names;
+    for (const CertificateSite& site : sites()) {
+        names.append(certificate::readBundle(site.known).certificates.at(0).name);
+    }
+    EXPECT_EQ(names.join(u','), u"Private CA,Next CA,Private CA,node-1"_qs);
+}
+
+} // namespace
+} // namespace quorate::platform::described
