@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The etcd definition on real hosts: its procedures, and the ways in which an installation can go wrong.
 source "$(dirname "$0")/lib.sh"
+source "$(dirname "$0")/etcd-layout.sh"
 
 start_etcd() { # [hosts]
   start_lab "${1:-3}" etcd
@@ -20,7 +21,218 @@ expect_snapshot() {
   snapshot=$(find "$folder" -path "$folder/lab" -prune -o -type f -name '*etcd-snapshot.db' -print -quit)
   [[ -n $snapshot ]] || fail "no snapshot was downloaded"
   lab put 1 /var/tmp "$snapshot"
-  on 1 "etcdctl snapshot status '/var/tmp/${snapshot##*/}'" || fail "the snapshot is not valid"
+  on 1 "PATH=\$PATH:$bin:/srv/image$bin; etcdctl snapshot restore --data-dir /var/tmp/restored '/var/tmp/${snapshot##*/}' 2>/dev/null" ||
+    fail "the snapshot is not valid"
+}
+
+# With QUORATE_REWRITE=1, saves a host's answers in tests/recordings/etcd.
+record() { # name host [options…]
+  local file=$source_dir/tests/recordings/etcd/$1.yaml
+  [[ -n ${QUORATE_REWRITE:-} ]] || return 0
+  rm -f "$file"
+  run_ctl system test etcd "host-$2" --ssh-config lab/ssh_config --record -o "$file" "${@:3}" >/dev/null || [[ -s $file ]]
+}
+
+states() { { ctl_json status || true; } | jq -r '[.nodes[].state] | join(" ")'; }
+expect_upgraded() { for host in $hosts; do expect_equal "etcd on host-$host" "$(member_version "$host" etcdserver | cut -c 1-3)" 3.5; done; }
+
+# A release tarball with mutual TLS and no loopback listener, connected without settings.
+case_tarball() {
+  bin=/opt/kv/bin unit=kv
+  deploy_etcd
+  connect etcd
+  record tarball-mutual-tls 1
+  lab load
+  refused package-refused package stage "$(packages etcd)" --sha256 "$(sha256 "$(packages etcd)")"
+  expect_output 'Stage a tarball'
+  [[ -z $(find lab/host-*/upper/var/lib -name '*.deb*') ]] || fail "the wrong kind of package was uploaded"
+  prepare_upgrade "$(release_tarball)"
+  ctl upgrade --plan plan.yaml --yes
+  ! grep 127.0.0.1 "$output" || fail "a restart made Quorate forget the endpoint"
+  expect_upgraded
+  on_each "$hosts" "$bin/etcdctl version | grep 'etcdctl version: 3.5'"
+  expect_snapshot
+  expect_unharmed
+  ctl cert list
+  for host in $hosts; do
+    for place in :2379 :2380 "/m$host.crt" "/peer$host.pem" /ca.crt /peer-ca.crt; do expect_output "$place on host-$host"; done
+  done
+  refused which-pair cert check pki/peer1.crt pki/peer1.key --for "$(ctl_json status | jq -r .cluster.name)"
+}
+
+# etcd 3.4 has no JSON gateway when it reads a file. Only a certificate that etcd does not name can serve as a client's, and
+# etcdctl's columns are useless.
+case_configuration_file() {
+  style=file usage=serverAuth
+  deploy_etcd
+  on_each "$hosts" "mv $bin/etcdctl /opt; cat >$bin/etcdctl <<'SCRIPT'
+#!/bin/sh
+case \$* in *json*) ;; *status* | *list*) /opt/etcdctl \"\$@\" >/dev/null; exit ;; esac
+exec /opt/etcdctl \"\$@\"
+SCRIPT
+    chmod +x $bin/etcdctl"
+  trace move-leader etcdctl '*move-leader*'
+  connect etcd
+  record no-gateway 1
+  record wrong-client-certificate 1 --setting "cert-file=$tls/m1.crt" --setting "key-file=$tls/m1.key"
+  record wrong-ca 1 --setting "ca-file=$tls/peer-ca.crt"
+  on 1 "mv $bin/etcdctl /var/tmp"
+  record no-gateway-no-etcdctl 1
+  expect_equal "states without etcdctl" "$(states)" "unknown ready ready"
+  on 1 "mv /var/tmp/etcdctl $bin"
+  prepare_upgrade "$(release_tarball)"
+  ctl upgrade --plan plan.yaml --yes
+  has_occurred move-leader || fail "the leadership was not moved"
+  expect_upgraded
+  expect_snapshot
+}
+
+case_user_authentication() {
+  style=file release=3.5
+  deploy_etcd 1
+  local etcdctl="etcdctl --endpoints https://10.78.0.11:2379 --cacert $tls/ca.crt --cert $tls/m1.crt --key $tls/m1.key"
+  printf %s 'open: $esame' >password
+  lab put 1 /run password
+  on 1 "$etcdctl user add root --new-user-password \"\$(cat /run/password)\"; rm /run/password; $etcdctl auth enable"
+  connect etcd
+  record user-authentication 1
+  exits 1 ctl backup create --yes
+  expect_output etcd-password
+  ctl backup create --yes --secret etcd-password=password
+  expect_snapshot
+  exits 1 grep -rlFf password "$home" lab/host-1/upper/var
+  # A certificate for the user root needs no password.
+  issue pki/admin.{crt,key} root ca clientAuth
+  lab put 1 "$tls/clients" pki/admin.{crt,key}
+  ctl backup create --yes
+}
+
+case_static_pod() {
+  style=flags container=yes bin=/app
+  deploy_etcd
+  connect etcd
+  record static-pod 1
+  ctl backup create --yes
+  expect_snapshot
+  ctl cert list
+  exits 1 stage "$(packages etcd)"
+  expect_output 'runs in a container'
+  exits 1 plan etcd-restart
+  expect_output 'no systemd service'
+  on 1 'systemctl stop kubepods.slice'
+  expect_equal "states with a stopped pod" "$(states)" "not-ready ready ready"
+  on 1 'bash -e /srv/kv/start-container'
+  await_healthy
+}
+
+# These hosts have no etcdctl, so the JSON gateway takes the snapshot and moves the leadership.
+case_learner() {
+  start_lab 4 etcd
+  on 4 'systemctl stop etcd; rm -r /var/lib/etcd/default; echo ETCD_INITIAL_CLUSTER_STATE=existing >>/etc/default/etcd'
+  await "the removal of host-4" on 1 'etcdctl member remove $(etcdctl member list | grep host-4 | cut -d , -f 1)'
+  await "the learner" on 1 'etcdctl member add host-4 --learner --peer-urls http://10.78.0.14:2380'
+  on 4 'systemctl start etcd'
+  bin=/opt
+  on_each "$hosts" "mv /usr/bin/etcdctl $bin"
+  connect etcd
+  record learner 4
+  record beside-a-learner 1
+  ctl status
+  prepare_upgrade "$(packages etcd)"
+  grep -qx 'voters: 3' plan.yaml || fail "the learner counts as a voter"
+  ctl upgrade --plan plan.yaml --yes
+  expect_etcd_version 3.5
+  expect_snapshot
+}
+
+case_deb_named_etcd() {
+  start_lab 3 etcd
+  local rename="sed -i 's/^Package: .*/Package: etcd\nConflicts: etcd-server\nReplaces: etcd-server/; /^\(Breaks\|Replaces\|Conflicts\):/d' DEBIAN/control"
+  repack "$(packages etcd-old)" "$folder/etcd.deb" "$rename"
+  deb=$folder/etcd_$(dpkg-deb --field "$(packages etcd)" Version)_amd64.deb
+  repack "$(packages etcd)" "$deb" "$rename"
+  for host in $hosts; do
+    lab put "$host" /var/tmp etcd.deb
+    on "$host" 'dpkg --force-confold --force-breaks -i /var/tmp/etcd.deb >/dev/null; systemctl restart etcd'
+  done
+  connect etcd
+  prepare_upgrade
+  # Another program holds dpkg's lock until the installation waits for it.
+  on_each "$hosts" "systemd-run -q python3 -c \"import fcntl, os
+lock = open('/var/lib/dpkg/lock-frontend', 'w'); fcntl.lockf(lock, fcntl.LOCK_EX)
+os.system('until grep -rqs Waiting.for.python /var/lib/quorate/jobs; do sleep 1; done')\""
+  ctl upgrade --plan plan.yaml --yes
+  expect_etcd_version 3.5
+}
+
+# Builds an rpm file on host-1 from the programs in a folder there, and prints its path.
+build_rpm() { # version folder
+  printf '%s\n' 'Name: etcd' "Version: $1" 'Release: 1.el9' 'Summary: etcd' 'License: Apache-2.0' 'AutoReqProv: no' %description %install \
+    "install -Dt %{buildroot}/usr/bin $2/etcd $2/etcdctl" %files '/usr/bin/*' >etcd.spec
+  lab put 1 /var/tmp etcd.spec
+  on 1 "rpmbuild --quiet -bb -D '_rpmdir /srv' -D '_binary_payload w0.ufdio' -D '__spec_install_post :' -D '_build_id_links none' /var/tmp/etcd.spec" >&2
+  echo "$(host_file 1 /srv)"/*/"etcd-$1"-*.rpm
+}
+
+case_rpm() {
+  local old version
+  bin=/usr/bin tls=
+  deploy_etcd
+  old=$(build_rpm "$(member_version 1 etcdserver)" /usr/bin)
+  for host in $hosts; do
+    lab install "$host" dnf
+    lab put "$host" /var/tmp "$old"
+    on "$host" 'mkdir -p /etc/rpm; echo "%_dbpath /var/lib/rpm" >/etc/rpm/macros; rpm -i /var/tmp/*.rpm'
+  done
+  lab put 1 /var/tmp/new "$(release_folder)"/etcd*
+  version=$(dpkg-deb --field "$(packages etcd)" Version | sed 's/-.*//')
+  connect etcd
+  record rpm 1
+  lab load
+  prepare_upgrade "$(build_rpm "$version" /var/tmp/new)"
+  ctl upgrade --plan plan.yaml --yes
+  on_each "$hosts" "rpm -q etcd-$version"
+  expect_upgraded
+  expect_unharmed
+}
+
+# Discovery follows the move to TLS. A setting that the operator gave cannot, and that is no outage.
+case_moved_to_tls() {
+  start_etcd 1
+  record debian 1
+  make_certificate pki/etcd.{crt,key} etcd -addext subjectAltName=IP:10.78.0.11
+  lab put 1 /etc pki/etcd.{crt,key}
+  on 1 'sed -i "/CLIENT_URLS/s/http:/https:/g" /etc/default/etcd
+    printf "ETCD_%s\n" CERT_FILE=/etc/etcd.crt KEY_FILE=/etc/etcd.key >>/etc/default/etcd; systemctl restart etcd'
+  await_healthy
+  ctl cert list
+  ctl cluster edit --setting endpoint=http://127.0.0.1:2379
+  record wrong-endpoint 1 --setting endpoint=http://127.0.0.1:2379
+  exits 3 ctl status
+  expect_output 'Check the setting endpoint'
+  expect_equal "the state with a wrong setting" "$(states)" unknown
+  openssl x509 -in pki/etcd.crt -key pki/etcd.key -days 0 -out etcd.crt
+  lab put 1 /etc etcd.crt
+  exits 2 ctl cert list
+  expect_output 'expired.*/etc/etcd.crt on host-1|/etc/etcd.crt on host-1.*expired'
+}
+
+# Release 04b68de4 was killed while it waited for host-1, which it had upgraded. Its plan pins one package file.
+case_resume_old_release() {
+  start_etcd
+  stage "$deb"
+  on 1 'dpkg --force-confold --install /var/lib/quorate/packages/*/*.deb >/dev/null'
+  tar -xf "$source_dir/tests/golden/store/release-04b68de4.tar.xz" home
+  home=$folder/home
+  grep -q "$(sha256 "$deb")" home/etcd-plan.yaml || missing "Debian has replaced the package that the old plan installs"
+  python3 -c 'import sqlite3, sys
+with sqlite3.connect("home/quorate.db") as store:
+    store.execute("update profiles set file = json_set(file, ?, ?) where id = ?", ["$.sshConfig", *sys.argv[1:]])' "$folder/lab/ssh_config" 377d661de076
+  lab load
+  ctl run resume 071c3f8c --cluster kv
+  expect_once_each install
+  expect_etcd_version 3.5
+  expect_unharmed
 }
 
 # The commands of the manual, with the console killed during the first installation.
@@ -168,8 +380,27 @@ case_edited_configuration() {
 case_not_restarted() {
   start_lab 3 etcd
   trace_install
-  sed -i '/!= "\$before"/d' "$(copy_definition etcd)/system.yaml"
-  sed -i '/wait-back/,/limit/{s/limit: .*/limit: 20 s/;/expected/d}' "$home/systems/etcd/etcd-upgrade.yaml"
+  sed -i 's/^  install: {/&run: package_install, /' "$(copy_definition etcd)/system.yaml"
+  cat >"$home/systems/etcd/etcd-upgrade.yaml" <<'YAML'
+format: 1
+id: etcd-upgrade
+title: Upgrade with a short wait
+system: etcd
+source: {document: This test, section: All}
+versions: [{from: ">=3.4.0 <3.6.0", to: ">=3.4.0 <3.6.0"}]
+users: {cut-off: false, impact: None}
+stabilisation: $stabilisation
+parameters: [{id: stabilisation, type: duration, title: Stabilisation}]
+checks: [{id: standard}]
+steps:
+  - each:
+      steps:
+        - {do: checks, title: Check, limit: 2 min}
+        - {do: gate, title: Quorum check, limit: 2 min}
+        - {do: run, action: move-leader, when: leader, title: Hand over, limit: 2 min}
+        - {do: run, action: install, when: not-on-target, title: Install, limit: 5 min}
+        - {do: wait-back, title: Wait, limit: 20 s}
+YAML
   for host in $hosts; do on "$host" 'printf "#!/bin/sh\nexit 101\n" >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d'; done
   refused system-not-accepted connect --system etcd --ssh-config lab/ssh_config --environment test host-1 host-2 host-3
   expect_output accept-system
@@ -190,7 +421,7 @@ case_unsupported_path() {
 # A member that is down, frozen or cut off from its peers is not ready, and then no other member may leave.
 case_not_ready() {
   start_etcd
-  local other victim fault
+  local other victim fault names=(stopped frozen isolated)
   { read -r victim && read -r other; } < <(followers)
   for fault in 'systemctl stop etcd|systemctl start etcd' \
     'systemctl kill -s STOP etcd|systemctl kill -s CONT etcd' \
@@ -198,6 +429,9 @@ case_not_ready() {
     on "$victim" "${fault%|*}"
     note "${fault%|*}"
     exits 1 ctl status
+    expect_equal "the state of host-$victim" "$(states | cut -d ' ' -f "$victim")" not-ready
+    record "${names[0]}" "$victim"
+    names=("${names[@]:1}")
     refused gate-refused node reboot "host-$other" --yes
     expect_output "host-$victim"
     on "$victim" "${fault#*|}"
@@ -206,7 +440,7 @@ case_not_ready() {
   # When all members are down, starting one must not wait for a quorum that needs the others.
   for host in $hosts; do on "$host" 'systemctl stop etcd'; done
   local start
-  start=$(sed -n '/^  start-service:/{n;s/^ *run: //p}' "$source_dir/resources/systems/etcd/system.yaml")
+  start=$(sed -n '/^  start-service:/{n;s/^ *run: //p}' "$source_dir/resources/standard/service.yaml")
   for host in $hosts; do on "$host" "service=etcd; timeout 20 $start"; done
   await_healthy
 }

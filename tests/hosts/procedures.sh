@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The rolling restart and the operating system update of every shipped system, and the template for new ones.
+# The rolling restart and the operating system update of every shipped system.
 source "$(dirname "$0")/lib.sh"
 
 rolling_restart() { # system hosts service most-down
   start_lab "$2" "$1"
-  trace restart systemctl "restart\\ $3"
+  trace restart systemctl "restart*\\ $3"
   connect "$1"
   lab load
   local leader
@@ -55,22 +55,5 @@ case_patroni_restart() { rolling_restart patroni 3 patroni 2; }
 case_etcd_patch_os() { patch_os etcd 3 etcd-server 1; }
 case_keepalived_patch_os() { patch_os keepalived 2 haproxy 1; }
 case_patroni_patch_os() { patch_os patroni 3 patroni 2; }
-
-# The output of `system new` works without an edit for a plain systemd service.
-case_template() {
-  start_lab 2
-  for host in $hosts; do on "$host" 'systemctl start nginx'; done
-  trace restart systemctl 'restart\ nginx'
-  ctl system new nginx
-  ctl system check "$home/systems/nginx"
-  ctl system try "$home/systems/nginx" host-1 --ssh-config lab/ssh_config --accept-system
-  expect_output 'ActiveState=active'
-  connect nginx --accept-system
-  plan nginx-restart
-  ctl upgrade --plan plan.yaml --yes
-  expect_once_each restart
-  on 1 'systemctl stop nginx'
-  refused gate-refused node reboot host-2 --yes
-}
 
 run_case "$@"

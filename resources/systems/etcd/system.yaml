@@ -1,82 +1,88 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# etcd 3.4 and later under systemd, installed from deb packages. The nodes need curl and etcdctl.
-format: 1
+# etcd 3.4 and later (docs/systems/etcd.md)
+format: 2
 id: etcd
 title: etcd
-ssh:
-  sudo: true
+ssh: {sudo: true}
+service: etcd
+package: {kind: [deb, rpm, tarball]}
 
 settings:
   - {id: endpoint, title: Client URL of the local member on each node, default: "http://127.0.0.1:2379"}
+  - {id: http-endpoint, title: URL for HTTP requests (if etcd serves them on a separate port), default: ""}
   - {id: ca-file, title: Path of the CA certificate on the nodes (for TLS), default: ""}
   - {id: cert-file, title: Path of the client certificate on the nodes (for TLS), default: ""}
   - {id: key-file, title: Path of the client certificate's key on the nodes (for TLS), default: ""}
-  - {id: unit, title: Name of the systemd service, default: etcd}
+  - {id: etcdctl, title: Path of etcdctl on the nodes, default: ""}
+  - {id: etcd-user, title: etcd user with the root role (for user authentication), default: root}
+  - {id: etcd-password, title: Password of the etcd user, secret: true, optional: true}
+
+kinds:
+  learner: {title: Learner, voter: false}
+
+discover:
+  answers:
+    etcd: {run: etcd_find, as: pairs}
+  # While etcd starts, stops or hangs, what worked before is better than a guess.
+  jq: |
+    (.etcd.pairs | if .silent and $previous.endpoint then . + ($previous | {kind, endpoint, "ca-file", "cert-file", "key-file"}) else . end) as $found
+    | ($found["cannot-administer"] // ""
+       | if test("authentication failed") then "etcd rejected the password. Correct the setting etcd-user or the secret etcd-password."
+         elif test("etcdserver: (user|permission)") then "etcd requires a user with the root role. Give the secret etcd-password, and the setting etcd-user unless it is root."
+         elif test("^$|^curl|deadline|etcdserver") then null
+         else "etcd's JSON gateway cannot be used, and etcdctl failed (\(rtrimstr("."))). Install etcdctl, owned by root, or correct the setting etcdctl." end) as $denial
+    | {found: ($found.endpoint != null),
+       settings: ($found | {unit, program, "installed-by", packages, kind, endpoint, "http-endpoint", "ca-file", "cert-file", "key-file", etcdctl}),
+       certificates: [.etcd.text | splits("\n") | capture("^certificate=(?<use>[^|]+)\\|((?<file>/.*)|(?<endpoint>.*))") | with_entries(select(.value))],
+       problems: [$found.missing // empty | "\(.) is not installed, so etcd cannot be asked. Install it."],
+       refuses: ({"take-backup": $denial, restart: $found["cannot-restart"], install: $found["cannot-install"],
+                  "install-with-apt": $found["cannot-install"]} | with_entries(select(.value)))}
 
 poll:
   answers:
-    status:
-      run: |
-        curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
-          -d '{}' "$endpoint/v3/maintenance/status"
-    # Only this request goes through the quorum. The status still names a leader just after the quorum is lost.
-    health:
-      run: |
-        curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
-          "$endpoint/health"
-    members:
-      run: |
-        curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
-          -d '{}' "$endpoint/v3/cluster/member/list"
-    unit:
-      run: |
-        systemctl show -p ActiveState -p InvocationID "$unit"
-        [ ! -e /run/reboot-required ] || echo RebootNeeded=yes
+    status: {run: etcd_status}
+    health: {run: etcd_health}
+    members: {run: etcd_members}
+    # Without a service, the process ID and start time identify the instance.
+    process: {run: '[ -n "$unit" ] || cut -d " " -f 1,22 "/proc/$(etcd_pid || echo 0)/stat" || echo stopped'}
   jq: |
-    def properties: [.text | splits("\n") | capture("^(?<key>\\w+)=(?<value>.*)")] | from_entries;
-    (.unit | properties) as $unit
-    | (.status.json | objects // {}) as $status
+    (.status.json | (arrays | .[0].Status) // objects // {}) as $status
     | (.health.json | objects // {}) as $health
-    | (if $unit.ActiveState != "active" then "The service \($settings.unit) is \($unit.ActiveState // "unknown")."
-       elif .status.ok | not then "etcd does not respond: \(.status.error | rtrimstr("\n"))"
-       elif $status.version == null then "etcd refused the status request: \(.status.text[:200] | rtrimstr("\n"))"
-       elif $status.errors then "etcd reports: \($status.errors | join("; "))"
-       elif $status.isLearner then "This member is a learner and has no vote."
-       elif .health.ok | not then "The health check timed out. The member is behind or has no quorum."
-       elif $health.health != "true" then "The health check failed: \($health.reason // "no quorum")"
-       elif ($status.raftIndex | tonumber) - ($status.raftAppliedIndex // 0 | tonumber) > 1000
-       then "The member is still catching up."
-       else null end) as $reason
-    | {ready: ($reason == null),
-       reason: $reason,
-       version: $status.version,
-       leader: ($status.leader != null and $status.leader == $status.header.member_id),
-       instance: ($unit.InvocationID | select(. != "") // null),
-       cluster: $status.header.cluster_id,
-       member: $status.header.member_id,
-       voters: (.members.json.members? // null | if . then map(select(.isLearner | not)) | length else null end),
-       services: [{id: $settings.unit, running: ($unit.ActiveState == "active")}],
-       rebootNeeded: ($unit.RebootNeeded == "yes")}
+    | (.members.json.members? // null) as $members
+    | (.process.text | rtrimstr("\n")) as $process
+    | (if $process == "stopped" then {reason: "etcd is not running."}
+       elif .health.status == 28 and .status.status == 28 then {reason: "etcd does not respond: \(.status.error)"}
+       elif $status.errors then {reason: "etcd reports: \($status.errors | join("; "))"}
+       elif .health.status == 28 then {reason: "The health check timed out. The member is behind or has no quorum."}
+       elif $health.health == null then .health | {unknown: "etcd cannot be asked at \($settings.endpoint). \(
+         if .status == 127 then "Install curl"
+         elif .status | IN(51, 60, 77) then "Check the settings ca-file and endpoint"
+         elif (.status | IN(0, 6, 7)) or ($settings.endpoint | startswith("https") | not) then "Check the setting endpoint"
+         else "Check the settings cert-file, key-file and endpoint" end) (\(.error + .text | split("\n")[0] // "no response"))."}
+       elif $health.health != "true" then {reason: "The health check failed: \($health.reason // "no quorum")"}
+       elif $status.version == null then .status.error | {unknown: "etcd did not report its status. \(
+         if test("etcdserver: .*(user|permission)") then "Check the setting etcd-user and the secret etcd-password"
+         else "Check the setting etcdctl" end) (\(rtrimstr("\n") | rtrimstr(".")))."}
+       elif ($status.raftIndex | tonumber) - ($status.raftAppliedIndex // 0 | tonumber) > 1000 then {reason: "The member is still catching up."}
+       else {} end) as $fault
+    | $fault + {
+        ready: ($fault == {}),
+        version: $status.version,
+        leader: ($status.leader != null and $status.leader == $status.header.member_id),
+        kind: (if $status.isLearner then "learner" elif $status.version then "member" else null end),
+        instance: ($process | select(test("^[0-9]")) // null),
+        cluster: $status.header.cluster_id,
+        member: $status.header.member_id,
+        voters: ($members | if . then map(select(.isLearner | not)) | length else null end),
+        members: [$members[]? | select($status.header and "\(.ID)" != "\($status.header.member_id)") | .peerURLs[0]]}
 
 rules:
   - majority: voters
 
-package:
-  file-name: '^etcd-server_(?<version>[^_]+)_[a-z0-9]+\.deb$'
-  running-version: '^(?:[0-9]+:)?([0-9]+\.[0-9]+\.[0-9]+)'
-  check: |
-    [ "$(dpkg-deb --field "$package" Package)" = etcd-server ] || { echo "This is not the package etcd-server."; exit 1; }
-    # With no repositories, apt reports a missing dependency now, before dpkg leaves a package half installed.
-    apt-get -q --simulate --no-remove --allow-downgrades -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts=/dev/null \
-      -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
-
-logs: journalctl -q --no-pager -o short-unix --since "-${seconds}s" -u "${service:-$unit}"
-
 actions:
   take-backup:
-    run: |
-      ctl() { ETCDCTL_API=3 etcdctl --endpoints "$endpoint" ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      ctl snapshot save "$backup"
+    title: Take and download a snapshot
+    run: if has_etcdctl; then snapshot_with_etcdctl; else snapshot_from_gateway; fi
     check: test -s "$backup"
     backup: etcd-snapshot.db
     takes-node-away: false
@@ -84,119 +90,78 @@ actions:
 
   # A restart would otherwise upgrade a member whose program was replaced earlier.
   same-version-on-disk:
+    title: Check that a restart will not change the version
     check: |
-      pid=$(systemctl show -p MainPID --value "$unit")
-      running=$("/proc/$pid/exe" --version | head -n 1)
-      installed=$("$(readlink "/proc/$pid/exe" | sed 's/\.dpkg-[a-z]* / /; s/ (deleted)$//')" --version | head -n 1)
-      [ "$running" = "$installed" ] ||
-        { echo "A restart would change the version (running: $running; on disk: $installed). Use etcd-upgrade."; exit 1; }
+      [ "$installed_by" != container ] || exit 0
+      running=$(etcd_http /version -f | json_flatten | value_of etcdserver)
+      installed=$(run_trusted "$program" --version | sed -n 's/^etcd Version: //p')
+      [ -n "$running" ] && [ -n "$installed" ] || die "The versions of the running etcd and of $program could not be compared."
+      [ "$running" = "$installed" ] || die "A restart would change the version (running: $running; on disk: $installed). Use etcd-upgrade."
     check-timeout: 5 s
 
   move-leader:
-    run: |
-      ctl() { ETCDCTL_API=3 etcdctl --endpoints "$endpoint" ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      status=$(ctl endpoint status)
-      [ "$(echo "$status" | awk -F ', ' '{ print $5 }')" = true ] || { echo "This member no longer leads."; exit 0; }
-      self=$(echo "$status" | awk -F ', ' '{ print $2 }')
-      ctl move-leader "$(ctl member list | awk -F ', ' -v self="$self" '$1 != self "" && $NF == "false" { print $1; exit }')"
+    title: Move the leadership to another member
+    run: move_leader
     check: |
-      ctl() { ETCDCTL_API=3 etcdctl --endpoints "$endpoint" ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      ctl endpoint status | awk -F ', ' '{ print $5 }' | grep -qx false || { echo "This member still leads."; exit 1; }
-      ctl endpoint health --cluster
+      leads=$(leading_id) || exit
+      [ -z "$leads" ] || die "This member still leads."
+      etcd_health -f
     hands-over: true
     takes-node-away: false
     repeatable: true
 
-  install:
-    run: |
-      before=$(systemctl show -p InvocationID --value "$unit")
-      DEBIAN_FRONTEND=noninteractive dpkg --force-confdef --force-confold --install "$package_dir"/*.deb
-      # Debian's package restarts etcd, unless a local policy forbids that.
-      [ "$(systemctl show -p InvocationID --value "$unit")" != "$before" ] || systemctl restart "$unit"
-      # The installation also succeeds when etcd fails to start.
-      if ! systemctl is-active "$unit" | grep -qx 'active\|activating'; then
-        journalctl -q --no-pager -n 10 -u "$unit"
-        echo "The package is installed, but etcd did not start. Its last message:"
-        journalctl -q -o cat -n 1 "_SYSTEMD_UNIT=$unit.service" | cut -c 1-300
-        exit 1
-      fi
-    check: |
-      curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
-        -f "$endpoint/health" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
-    installs: true
-    restarts: service
+  install: {title: Install the package and restart etcd, check: is_healthy}
+  restart: {title: Restart etcd, check: is_healthy}
 
   download-with-apt:
-    run: |
-      apt-get -q update
-      apt-get -q -y --download-only --no-remove -o DPkg::Lock::Timeout=300 install "etcd-server=$version"
+    title: Download the package
+    run: repository_download "$version" $packages
     takes-node-away: false
     repeatable: true
 
   install-with-apt:
-    run: |
-      before=$(systemctl show -p InvocationID --value "$unit")
-      DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -q -y --no-remove \
-        -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install "etcd-server=$version"
-      # Debian's package restarts etcd, unless a local policy forbids that.
-      [ "$(systemctl show -p InvocationID --value "$unit")" != "$before" ] || systemctl restart "$unit"
-      # The installation also succeeds when etcd fails to start.
-      if ! systemctl is-active "$unit" | grep -qx 'active\|activating'; then
-        journalctl -q --no-pager -n 10 -u "$unit"
-        echo "The package is installed, but etcd did not start. Its last message:"
-        journalctl -q -o cat -n 1 "_SYSTEMD_UNIT=$unit.service" | cut -c 1-300
-        exit 1
-      fi
-    check: |
-      curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
-        -f "$endpoint/health" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
+    title: Install the package and restart etcd
+    run: service_restart_after repository_install "$version" $packages
+    check: is_healthy
     installs: true
     restarts: service
 
   # etcd raises the cluster version a few seconds after the last member has been upgraded.
   cluster-version-raised:
+    title: Check the cluster version
     check: |
-      curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
-        -f "$endpoint/version" | grep '"etcdserver":"\([0-9]*\.[0-9]*\.\)[^"]*","etcdcluster":"\1' ||
-        { echo "The cluster version is still the old one. At least one member has not been upgraded."; exit 1; }
+      etcd_http /version -f | grep '"etcdserver":"\([0-9]*\.[0-9]*\.\)[^"]*","etcdcluster":"\1' ||
+        die "The cluster version is still the old one. At least one member has not been upgraded."
 
-  restart:
-    run: systemctl restart "$unit" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
-    check: |
-      curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
-        -f "$endpoint/health" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
-    restarts: service
-
-  # Installs all updates except those of etcd itself.
-  patch-os:
-    run: |
-      export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
-      pins=$(mktemp)
-      trap 'rm -f "$pins"' EXIT
-      for name in etcd-server; do
-        installed=$(dpkg-query --show --showformat '${Version}' "$name" 2>/dev/null) || continue
-        [ -z "$installed" ] || printf 'Package: %s\nPin: version %s\nPin-Priority: 1001\n\n' "$name" "$installed"
-      done >"$pins"
-      [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins"
-      apt-get -q update
-      apt-get -q -y --with-new-pkgs -o Dir::Etc::preferences="$pins" \
-        -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold upgrade
-    repeatable: true
-
-  reboot:
-    run: systemctl reboot
-    restarts: host
-
-  # This does not wait until the service is ready, which may need other nodes to be started first.
-  start-service:
-    run: systemctl start --no-block "$service"
-    check: |
-      systemctl is-active "$service" | grep -qx 'active\|activating' ||
-        { journalctl -q --no-pager -n 10 -u "$service"; exit 1; }
-    takes-node-away: false
-    repeatable: true
-
-  stop-service:
-    run: systemctl stop "$service"
-    check: systemctl is-active "$service" | grep -x 'inactive\|failed'
-    repeatable: true
+procedures:
+  all:
+    source: {document: etcd documentation, section: Operations guide}
+    users:
+      impact: >-
+        The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when
+        the leader changes.
+    use: {hand-over: move-leader}
+  upgrade:
+    title: Upgrade etcd from a package file
+    source: {section: Upgrading etcd clusters and applications}
+    # A new minor version is safe only from these patch releases on.
+    versions:
+      - {from: ">=3.4.0 <3.5.0", to: ">=3.4.0 <3.6.0"}
+      - {from: ">=3.5.0 <3.6.0", to: ">=3.5.0 <3.6.0"}
+      - {from: ">=3.5.26 <3.7.0", to: ">=3.6.0 <3.7.0"}
+      - {from: ">=3.6.11 <3.8.0", to: ">=3.7.0 <3.8.0"}
+    checks:
+      - {id: versions-supported, cure: "Upgrade one minor version at a time: to 3.6 from 3.5.26 or later, and to 3.7 from 3.6.11 or later."}
+    undo: >-
+      While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last
+      member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.
+    use: {finish: cluster-version-raised}
+  upgrade-apt:
+    like: upgrade
+    title: Upgrade etcd from a repository
+    needs-package: false
+    target: $version
+    parameters: [{id: version, type: text, title: "Version of the etcd package to install, such as 3.5.16-4"}]
+    use: {prepare: download-with-apt, install: install-with-apt}
+  restart: {title: "Restart etcd, one member at a time", use: {prepare: same-version-on-disk}}
+  patch-os: {use: {prepare: same-version-on-disk}}

@@ -1,0 +1,164 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Finding and asking the etcd member on this host. The variables are the settings of the etcd definition; only $endpoint must be set.
+# shellcheck shell=sh disable=SC2154,SC2030,SC2031 # settings are variables, which some functions change for themselves
+
+# PATH OPTION… curl exits with 28 if etcd hangs.
+etcd_http() (
+  url=${http_endpoint:-$endpoint}$1
+  shift
+  exec curl -q -gsS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@" --url "$url"
+)
+
+# etcdctl refuses a flag whose variable is also set.
+etcd_ctl() (
+  unset ETCDCTL_ENDPOINTS ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY ETCDCTL_WRITE_OUT ETCDCTL_COMMAND_TIMEOUT ETCDCTL_USER ETCDCTL_PASSWORD
+  export ETCDCTL_API=3 NO_PROXY='*' no_proxy='*'
+  [ -z "${etcd_password:-}" ] || export ETCDCTL_USER="${etcd_user:-root}:${etcd_password:-}"
+  run_trusted "${etcdctl:-etcdctl}" --endpoints "$endpoint" ${ca_file:+--cacert "$ca_file"} \
+    ${cert_file:+--cert "$cert_file" --key "${key_file:-$cert_file}"} "$@"
+)
+
+etcd_denied() { case $1 in *'etcdserver: '*user* | *'etcdserver: permission denied'*) ;; *) false ;; esac; }
+
+# PATH ARGUMENT… Prints the JSON of the gateway, or else of etcdctl. Signing in is slow and needs the quorum, so it comes last.
+etcd_ask() (
+  reply=$(etcd_http "/v3/$1" -d '{}') || exit
+  case $reply in *'"header"'* | *'for learner'*) printf '%s\n' "$reply"; exit ;; esac
+  shift
+  { error=$(etcd_password='' etcd_ctl -w json --command-timeout 2s "$@" 2>&1 >&3); } 3>&1 && exit
+  if [ -n "${etcd_password:-}" ] && etcd_denied "$error"; then
+    { error=$(etcd_ctl -w json --command-timeout 2s "$@" 2>&1 >&3); } 3>&1 && exit
+  fi
+  die "$(printf '%s\n' "$error" | grep -v '^{' | head -n 1)"
+)
+
+etcd_status() { etcd_ask maintenance/status endpoint status; }
+etcd_members() { etcd_ask cluster/member/list member list; }
+
+# Only this request goes through the quorum. The status still names a leader just after the quorum is lost.
+etcd_health() { etcd_http /health "$@"; }
+
+# The same program also serves as a proxy. In the service $unit, it may have any name.
+etcd_pid() (
+  for pid in $(process_list etcd); do
+    case $(process_arguments "$pid" | head -n 1) in grpc-proxy | gateway) ;; *) echo "$pid"; exit ;; esac
+  done
+  [ -n "${unit:-}" ] && [ "$(service_property ActiveState)" = active ] && service_pid "$unit"
+)
+
+# PID. Prints FLAG=VALUE lines. With a configuration file, etcd ignores its flags and variables.
+etcd_options() (
+  given=$(process_environment "$1" | awk -F = 'sub(/^ETCD_/, "") { name = tolower($1); gsub(/_/, "-", name); print name substr($0, length(name) + 1) }'
+    process_arguments "$1" | awk 'sub(/^--?/, "") { name = $0; print; next } { print name "=" $0 }')
+  file=$(process_path "$1" "$(printf '%s\n' "$given" | value_of config-file)")
+  [ -n "$file" ] || { printf '%s\n' "$given"; exit; }
+  yaml_flatten <"$file" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'
+)
+
+# FLAG [DEFAULT]. These three need $pid, its $options and its $container.
+etcd_option() {
+  value=$(printf '%s\n' "$options" | value_of "$1")
+  printf '%s\n' "${value:-${2:-}}"
+}
+
+etcd_file() {
+  value=$(etcd_option "$@")
+  case $container$value in /*) printf '%s\n' "$value" ;; *) process_path "$pid" "$value" ;; esac
+}
+
+# Prints the URLs by which this host may reach the listeners, loopback first. A container may have a network of its own.
+etcd_urls() (
+  own=127.0.0.1
+  [ "$(readlink "/proc/$pid/ns/net")" = "$(readlink /proc/self/ns/net)" ] ||
+    own=$(awk '/32 host/ && last !~ /^127/ { print last; exit } { last = $2 }' "/proc/$pid/net/fib_trie")
+  etcd_option "$@" | tr ', ' '[\n*]' | awk -v own="//$own:" '!/^https?:/ { next }
+    { sub(/\/$/, ""); sub(/\/\/(0\.0\.0\.0|\[::\])?:/, own) }
+    index($0, own) { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'
+)
+
+# Prints "CERTIFICATE|KEY" for each client certificate that the CA $trusted issued and that is kept near etcd's own files.
+etcd_nearby_identities() (
+  have openssl || exit 0
+  files=$({ for name in cert-file key-file trusted-ca-file peer-cert-file; do etcd_file "$name"; done
+    for name in ETCDCTL_CERT ETCDCTL_KEY; do process_path "$pid" "$(process_variable "$pid" "$name")"; done; } |
+    sed 's|[^/]*$||' | sort -u | while read -r folder; do
+      find "$folder" -maxdepth 2 -xtype f -size -64k -exec grep -ls -e '^-----BEGIN ' {} +
+    done | sort -u | head -n "${etcd_files_max:-500}")
+  keys=$(echo "$files" | xargs -rd '\n' grep -ls 'PRIVATE KEY-----' | while read -r file; do
+    printf '%s\n' "$(openssl pkey -passin pass: -pubout -in "$file" 2>/dev/null | cksum)=$file"
+  done)
+  echo "$files" | xargs -rd '\n' openssl verify -trusted "$trusted" -partial_chain -purpose sslclient 2>/dev/null | sed -n 's/: OK$//p' |
+    while read -r file; do
+      key=$(echo "$keys" | value_of "$(openssl x509 -noout -pubkey -in "$file" | cksum)")
+      [ -z "$key" ] || openssl x509 -noout -text -in "$file" | grep -q CA:TRUE || printf '%s\n' "$file|$key"
+    done
+)
+
+# COMMAND… Changes $cert_file and $key_file to the first other pair with which it succeeds.
+etcd_try_identities() {
+  [ -n "$searches" ] || return
+  pair=$({ echo "$(etcd_file peer-cert-file)|$(etcd_file peer-key-file)"; etcd_nearby_identities; } | while IFS='|' read -r cert_file key_file; do
+    if "$@" </dev/null >/dev/null 2>&1; then printf '%s\n' "$cert_file|$key_file"; break; fi
+  done)
+  [ -n "$pair" ] && cert_file=${pair%|*} key_file=${pair#*|}
+}
+
+# Sets those of $endpoint, $ca_file, $cert_file and $key_file that are empty. If etcd does not answer, they are the likeliest ones.
+# The CA that etcd trusts need not be its own issuer, so its certificate is tried as well.
+etcd_connect() {
+  trusted=$(etcd_file trusted-ca-file) chosen=${ca_file:-} code='' searches=
+  served=$(etcd_file cert-file "$(etcd_option data-dir "$(etcd_option name default).etcd")/fixtures/client/cert.pem")
+  [ -n "${cert_file:-}" ] || [ -z "$trusted" ] || searches=yes cert_file=$served key_file=${key_file:-$(etcd_file key-file)}
+  urls=${endpoint:-$(etcd_urls listen-client-urls http://127.0.0.1:2379; etcd_urls advertise-client-urls)}
+  for endpoint in $urls; do
+    for ca_file in "${chosen:-$trusted}" "${chosen:-$served}" "$chosen"; do
+      etcd_http /version -f >/dev/null 2>&1
+      code=$?
+      case $code in
+        0) return 0 ;;
+        28) echo silent=yes; return 1 ;;
+        6 | 7 | 22 | 127) break ;;
+        51 | 60 | 77) ;;
+        *) etcd_try_identities etcd_http /version -f; return ;;
+      esac
+    done
+  done
+  [ "$code" != 7 ] || echo silent=yes
+  endpoint=$(echo "$urls" | head -n 1) ca_file=${chosen:-$trusted}
+  return 1
+}
+
+# Like a snapshot, this needs the role root if user authentication is on.
+etcd_roles() { etcd_ask auth/role/list role list; }
+
+# PID. Prints NAME=VALUE lines: the facts of the process, the settings, certificate=USE|FILE-OR-URL, and why a snapshot would fail.
+etcd_facts() (
+  pid=$1
+  process_facts "$pid"
+  options=$(etcd_options "$pid") container=$(process_container "$pid")
+  set -f
+  # An image's programs are not run on the host.
+  [ -n "${etcdctl:-}$container" ] || etcdctl=$(program_beside "$(process_program "$pid")" etcdctl)
+  http_endpoint=${http_endpoint:-$(etcd_urls listen-client-http-urls | head -n 1)}
+  have curl || echo missing=curl
+  if etcd_connect; then
+    if etcd_status 2>/dev/null | grep -q '"isLearner": *true'; then
+      echo kind=learner
+    elif ! error=$(etcd_password='' etcd_roles 2>&1); then
+      { etcd_denied "$error" && { etcd_password='' etcd_try_identities etcd_roles || error=$(etcd_roles 2>&1); }; } ||
+        printf '%s\n' "cannot-administer=$error"
+    fi
+  fi
+  printf '%s\n' "endpoint=$endpoint" "http-endpoint=$http_endpoint" "etcdctl=${etcdctl:-}" \
+    "ca-file=$ca_file" "cert-file=${cert_file:-}" "key-file=${key_file:-}"
+  printf 'certificate=%s\n' "server|$(etcd_urls listen-client-urls | grep -m 1 ^https)" \
+    "server|$(etcd_file cert-file)" "CA|$trusted" "CA|${ca_file#"$served"}" \
+    "peer|$(etcd_urls listen-peer-urls | head -n 1)" "peer|$(etcd_file peer-cert-file)" "peer|$(etcd_file peer-client-cert-file)" \
+    "peer CA|$(etcd_file peer-trusted-ca-file)" "client|$(etcd_file client-cert-file)" "client|${cert_file:-}" | grep '|\(/\|https:\)' || true
+)
+
+# Prints nothing if no member runs, or if it ended while it was examined.
+etcd_find() (
+  pid=$(etcd_pid) && facts=$(etcd_facts "$pid") && [ -e "/proc/$pid/exe" ] || exit 0
+  printf '%s\n' "$facts"
+)
