@@ -298,15 +298,16 @@ public:
     BusyPool()
     {
         for (int thread = 0; thread < QThreadPool::globalInstance()->maxThreadCount(); ++thread) {
-            QThreadPool::globalInstance()->start([this] { m_free.acquire(); });
+            QThreadPool::globalInstance()->start([free = m_free] { free->acquire(); });
         }
     }
-    ~BusyPool() { m_free.release(QThreadPool::globalInstance()->maxThreadCount()); }
+    ~BusyPool() { m_free->release(QThreadPool::globalInstance()->maxThreadCount()); }
     BusyPool(const BusyPool&) = delete;
     BusyPool& operator=(const BusyPool&) = delete;
 
 private:
-    QSemaphore m_free;
+    /// Shared, because the threads may wake up after this object is gone.
+    std::shared_ptr<QSemaphore> m_free = std::make_shared<QSemaphore>();
 };
 
 TEST_F(KubeClientTest, TheNextPageIsOnItsWayWhileOneIsRead)

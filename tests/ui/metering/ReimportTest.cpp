@@ -43,6 +43,9 @@ protected:
     }
     void clickAndReload(QPushButton& button)
     {
+        // Otherwise the end of the first load could pass for the result of the click.
+        ASSERT_TRUE(test::waitUntil(
+            [this] { return pane->controller().state() != MeteringController::State::Loading; }));
         const auto before = pane->controller().data();
         button.click();
         ASSERT_TRUE(test::waitUntil([&] { return pane->controller().data() != before; }));

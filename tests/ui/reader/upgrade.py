@@ -145,6 +145,7 @@ def upgrade(reader, package):
         wait_until("the tick", lambda: reader.has(Atspi.StateType.CHECKED))
         reader.tab()
     run("xdotool", "type", reader.tab_to(r"text: .*[Tt]ype (.+) to confirm")[1])
+    reader.read(r"Simulated \d+ runs")  # until then the button is disabled, and Tab skips it
     reader.tab_to("button: Next: Staging")
     enter()
     reader.hear("The package is staged and verified")
