@@ -78,7 +78,7 @@ case_kill_and_cut_in_maintenance() {
   local host
   start_etcd
   lab repository "$(packages tcsh)"
-  trace restart systemctl 'restart\ etcd'
+  trace restart systemctl 'restart*\ etcd'
   trace patch apt-get '*\ upgrade'
   trace reboot systemctl reboot
   host=$(followers | head -n 1)
@@ -193,7 +193,7 @@ case_two_consoles() {
   connect etcd
   plan etcd-restart
   mv plan.yaml second.yaml
-  trace restart systemctl 'restart\ etcd'
+  trace restart systemctl 'restart*\ etcd'
   home=$first
   prepare_upgrade
   hold install
@@ -202,7 +202,7 @@ case_two_consoles() {
   home=$folder/second
   refused lease-held upgrade --plan second.yaml --yes
   expect_output 'lease|coordinat'
-  refused gate-refused node reboot "host-$leader" --yes
+  refused lease-held node reboot "host-$leader" --yes
   expect_equal "restarts by the second console" "$(events restart)" ""
   home=$first
   release install

@@ -72,7 +72,7 @@ RULE
 SCRIPT
   done
 }
-trace_install() { trace install dpkg '*--install\ *'; }
+trace_install() { trace install dpkg '*--install\ *|*--unpack\ *'; }
 
 hold() { on_each "$hosts" "touch /run/hold-$1"; }
 release() { on_each "${2:-$hosts}" "rm -f /run/hold-$1"; } # event [hosts]
