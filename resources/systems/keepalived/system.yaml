@@ -1,200 +1,165 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# HAProxy on an active/passive pair whose virtual address keepalived moves. The nodes need systemd, curl and iproute2.
-# The version of a node is that of HAProxy.
-format: 1
+# HAProxy or nginx behind virtual addresses that keepalived moves. The service, package and version are those of the proxy.
+format: 2
 id: keepalived
-title: HAProxy with keepalived
-ssh:
-  sudo: true
+title: HAProxy or nginx with keepalived
+ssh: {sudo: true}
+service: haproxy
+package: {kind: [deb, rpm], running-version: ~}
 
 settings:
-  - {id: port, title: Port on which HAProxy responds at the virtual address, default: "80"}
-  - {id: virtual-address, title: Virtual address (by default the first one in keepalived's configuration), default: ""}
+  - {id: port, title: Port on which the proxy responds (one for all virtual addresses or one for each), default: "80"}
+  - {id: virtual-address, title: Virtual addresses (separated by spaces), default: ""}
   - {id: probe-url, title: URL at the virtual address that this computer must be able to reach (optional), default: ""}
   - {id: config-file, title: Path of keepalived's configuration on the nodes, default: /etc/keepalived/keepalived.conf}
+  - {id: keepalived-unit, title: Name of keepalived's systemd service, default: keepalived}
+
+discover:
+  answers:
+    vrrp:
+      run: |
+        for tool in curl ip ss; do have "$tool" || echo "Problem=$tool is not installed. Quorate needs curl and iproute2."; done
+        [ -e "${config_file:-/}" ] || printf '%s\n' "Problem=$config_file does not exist. Correct the setting config-file."
+        if pid=$(unit=$keepalived_unit process_find keepalived); then
+          keepalived_unit=$(process_unit "$pid") config_file=${config_file:-$(process_option "$pid" -f --use-file)}
+          echo Runs=yes
+        fi
+        printf '%s\n' "Unit=${keepalived_unit:=keepalived}" "File=${config_file:=/etc/keepalived/keepalived.conf}"
+        echo "Addresses=$(virtual_address='' vrrp_addresses)"
+      as: pairs
+    proxy:
+      run: |
+        pid=$(proxy_find) || exit
+        process_facts "$pid"
+        name=$(cat "/proc/$pid/comm")
+        ss -Hltnp | grep -F "(\"$name\"," | grep -oE '[^ ]+:[0-9]+ ' | sed 's/^/listens=/; s/ $//'
+        if [ "$name" = nginx ]; then nginx_certificates "$pid"; else haproxy_certificates "$pid"; fi
+      as: pairs
+  jq: |
+    def each($name): .text | split("\n")[] | select(startswith($name + "="))[($name | length) + 1:];
+    def socket: capture("^(ipv[46]@)?(\\[?(?<host>[^@\\],%]*)\\]?(%[^:]*)?:)?(?<port>[0-9]+)($|[-,])") | .host //= "";
+    def anywhere: .host | IN("", "*", "0.0.0.0", "::");
+    .vrrp.pairs as $vrrp | .proxy.pairs as $proxy
+    | [$vrrp.Addresses // "" | scan("\\S+")] as $known
+    | [$settings.virtual_address | scan("\\S+")] as $given
+    | [.proxy | each("listens") | socket] as $sockets
+    | [(if $given == [] then $known else $given end)[] as $address
+       | [$sockets[] | select(.host == $address or (anywhere and (.host == "*" or (.host | test(":")) == ($address | test(":")))))]
+       | min_by([.port != "80", .port != "443", anywhere, (.port | tonumber)]).port // "-"] as $ports
+    | {found: ($proxy.program != null and ($vrrp.Runs != null or ($known != [] and $previous == {}))
+               and ($settings.unit != "" or ($proxy.program | test("nginx$") | not) or ($previous.program // "nginx" | test("nginx$")))),
+       settings: (($proxy | {unit, program, "installed-by": .["installed-by"], packages})
+                  + {"keepalived-unit": $vrrp.Unit, "config-file": $vrrp.File, "virtual-address": $vrrp.Addresses,
+                     port: (if $ports - ["-"] == [] then null elif $ports | unique | length == 1 then $ports[0] else $ports | join(" ") end)}),
+       certificates: (.proxy | [(("server", "client", "CA") as $use | each($use) | select(test("/ca-(certificates|bundle).crt$") | not) | {use: $use, file: .}),
+         (each("tls") | socket | {use: "server", endpoint: "https://\(if .host == "::" then "localhost" elif anywhere then "127.0.0.1"
+           elif .host | test(":") then "[\(.host)]" else .host end):\(.port)"})] | unique),
+       problems: [(.vrrp | each("Problem")),
+         (select($known != []) | ($given - $known)[] | "keepalived does not manage \(.). Correct the setting virtual-address."),
+         (select($sockets != []) | ([$settings.port | scan("[^ -]+")] - [$sockets[].port])[] | "The proxy does not listen on port \(.). Correct the setting port."),
+         (select($proxy.program and $settings.port == "" and ($ports | unique) == ["-"]) | "The proxy listens at no virtual address. Give the setting port.")],
+       refuses: ($proxy | {install: .["cannot-install"], restart: .["cannot-restart"]} | with_entries(select(.value)))}
 
 poll:
   answers:
-    # Only a node that does not own the address probes it, so the probe crosses the network as a client's request does.
-    address:
+    addresses:
       run: |
-        vip=${virtual_address:-$(sed 's/[#!].*//; s/[{}]/ /g' "$config_file" | tr -s ' \t' '\n' | sed -n '/^virtual_ipaddress$/{n;s,/.*,,;p;q}')}
-        # Any reply counts, even one that is not HTTP. curl exits with 7 or 28 when there is none.
-        answers() {
-          case $vip in *:*) host="[$vip]" ;; *) host=$vip ;; esac
-          curl -gsS -m 1.5 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
-        }
-        [ -n "$vip" ] || exit 1
-        echo "Address=$vip"
-        if [ -n "$(ip -o address show to "$vip")" ]; then echo Owner=yes; elif answers; then echo Answers=yes; fi
-    outside:
-      request: {url: "$probe_url"}
-    # keepalived writes its state to a file on SIGUSR1, and logs that. It also logs every change of state, so the file
-    # is still current if nothing was logged since. The file contains the VRRP password; only the states leave the node.
-    vrrp:
-      run: |
-        unit=$(systemctl show -p ActiveState -p MainPID keepalived)
-        echo "$unit"
-        echo "$unit" | grep -qx ActiveState=active || exit 0
-        pid=$(echo "$unit" | sed -n 's/^MainPID=//p')
-        file=/proc/$pid/root/tmp/keepalived.data
-        if [ -z "$(find "$file" -user root -mmin -1 2>/dev/null)" ] ||
-          ! journalctl -q -n 1 -o cat _SYSTEMD_UNIT=keepalived.service | grep -q '^Printing VRRP data'; then
-          stamp=$(stat -c %y "$file" 2>/dev/null) || true
-          kill -USR1 "$pid"
-          tries=0
-          until [ "$(stat -c %y "$file" 2>/dev/null)" != "$stamp" ] && grep -q '< Interfaces >' "$file"; do
-            [ $((tries += 1)) -le 40 ] || exit 1
-            sleep 0.04
-          done
-        fi
-        echo "States=$(awk '/^ VRRP Instance = / { inside = 1 } inside && $1 == "State" { printf "%s ", $3; inside = 0 }' "$file")"
+        have curl || die "curl is not installed."
+        virtual_address=$(vrrp_addresses)
+        printf '%s\n' "${virtual_address%% *}=first"
+        vrrp_probe
+    outside: {request: {url: "$probe_url"}}
+    vrrp: {run: 'systemctl show -p LoadState -p ActiveState -- "$keepalived_unit" && vrrp_state', as: pairs}
     # /proc/PID/exe is the running program, even after the file on disk has been replaced.
-    haproxy:
-      run: |
-        unit=$(systemctl show -p ActiveState -p InvocationID -p MainPID haproxy)
-        echo "$unit"
-        [ ! -e /run/reboot-required ] || echo RebootNeeded=yes
-        "/proc/$(echo "$unit" | sed -n 's/^MainPID=//p')/exe" -v | sed -n 's/^HA-\{0,1\}Proxy version \([^ ]*\).*/Version=\1/p'
+    proxy: {run: 'pid=$(if [ -n "$unit" ]; then service_pid; else proxy_find; fi) && proxy_version "/proc/$pid/exe"'}
   jq: |
-    def properties: [.text | splits("\n") | capture("^(?<key>\\w+)=(?<value>.*)")] | from_entries;
-    (.address | properties) as $address
-    | (.vrrp | properties) as $vrrp
-    | (.haproxy | properties) as $haproxy
-    | [$vrrp.States // "" | scan("\\w+")] as $states
-    | ($states - ["MASTER", "BACKUP"]) as $unfit
-    | ($address.Owner == "yes") as $owner
-    | (if $address.Address == null then "keepalived's configuration names no virtual address. Set virtual-address."
-       elif $vrrp.ActiveState != "active"
-       then "keepalived is \($vrrp.ActiveState // "unknown")\(if $owner then ", but left the virtual address behind" else "" end)."
-       elif $haproxy.ActiveState != "active" or $haproxy.Version == null then "HAProxy is \($haproxy.ActiveState // "unknown")."
-       elif $states == [] then "keepalived did not report the state of a VRRP instance."
-       elif $unfit != [] then "keepalived is in the state \($unfit[0]) and cannot take the virtual address."
-       elif $owner and all($states[]; . == "BACKUP") then "keepalived is on standby, but the node has the virtual address."
-       else null end) as $reason
-    | {ready: ($reason == null),
-       reason: $reason,
-       version: $haproxy.Version,
+    .vrrp.pairs as $vrrp
+    | [.addresses.text | scan("(\\S+)=([a-z]+):?(.*)") | {address: .[0], state: .[1], port: .[2]}] as $all
+    | [$all[] | select(.state == "here").address] as $owned
+    | any($owned[]; . == $all[0].address) as $owner
+    | [.vrrp.text | scan("\\bState=(\\w+)")[0]] as $states
+    | (if $vrrp.LoadState | IN(null, "not-found") then {unknown: "This host has no service \($settings.keepalived_unit). Correct the setting keepalived-unit."}
+       elif $vrrp.ActiveState | IN("active", "reloading") | not
+       then {reason: "keepalived is \($vrrp.ActiveState)\(if $owned != [] then ", but left the virtual address behind" else "" end)."}
+       elif .proxy.ok | not then {reason: "The proxy is not running."}
+       elif $states == [] then {unknown: "keepalived did not report the state of a VRRP instance. Check the setting keepalived-unit. \(.vrrp.error)"}
+       elif $states - ["MASTER", "BACKUP"] != [] then {reason: "keepalived is in the state \(($states - ["MASTER", "BACKUP"])[0]) and cannot take the virtual address."}
+       elif $all == [] or (.addresses.ok | not) then {unknown: "The virtual addresses cannot be checked. \(.addresses.error) Check the setting virtual-address."}
+       elif $owned != [] and all($states[]; . == "BACKUP") then {reason: "keepalived is on standby, but the node has the virtual address."}
+       else {ready: true} end) as $verdict
+    | {ready: false,
+       version: (.proxy.text | scan("\\S+") // null),
        leader: $owner,
-       instance: ($haproxy.InvocationID | select(. != "") // null),
-       cluster: $address.Address,
-       services: [{id: "haproxy", running: ($haproxy.ActiveState == "active")},
-                  {id: "keepalived", running: ($vrrp.ActiveState == "active")}],
-       errors: [(select($reason == null and ($owner | not) and $address.Answers != "yes")
-                 | "The virtual address \($address.Address) does not respond on port \($settings.port) when probed from \($node)."),
+       owns: ($owned | sort),
+       cluster: $all[0].address,
+       members: ([.vrrp.text | scan("Peer=(\\S+)")[0]] | unique),
+       services: [{id: $settings.unit, running: .proxy.ok}, {id: $settings.keepalived_unit, running: ($vrrp.ActiveState == "active")} | select(.id != "")],
+       errors: [($all[] | select($verdict.ready and .state == "silent")
+                 | "The virtual address \(.address) does not respond on port \(.port) when probed from \($node)."),
                 (select($owner and $settings.probe_url != "" and (.outside.ok | not))
-                 | "The request for \($settings.probe_url) from this computer failed: \(.outside.status // .outside.error)")],
-       rebootNeeded: ($haproxy.RebootNeeded == "yes")}
+                 | "The request for \($settings.probe_url) from this computer failed: \(.outside.status // .outside.error)")]} + $verdict
 
 rules:
   - exactly-one: owner
 
-package:
-  file-name: '^haproxy_(?<version>[^_]+)_[a-z0-9]+\.deb$'
-  check: |
-    [ "$(dpkg-deb --field "$package" Package)" = haproxy ] || { echo "This is not the package haproxy."; exit 1; }
-    # With no repositories, apt reports a missing dependency now, before dpkg leaves a package half installed.
-    apt-get -q --simulate --no-remove --allow-downgrades -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts=/dev/null \
-      -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
-
 logs: |
-  if [ -n "$service" ]; then set -- -u "$service"; else set -- -u haproxy -u keepalived; fi
-  journalctl -q --no-pager -o short-unix --since "-${seconds}s" "$@" | sed '/: Printing .* data for process/d'
+  journalctl -q --no-pager -o short-unix --since "-${seconds}s" -u "${service:-$unit}" -u "${service:-$keepalived_unit}" |
+    sed '/: Printing .* data for process/d'
 
 actions:
-  # A restart would otherwise upgrade a node whose program was replaced earlier.
   same-version-on-disk:
+    title: Check that a restart will not change the version
     check: |
-      pid=$(systemctl show -p MainPID --value haproxy)
-      running=$("/proc/$pid/exe" -v | awk 'NR == 1 { print $3 }')
-      installed=$("$(readlink "/proc/$pid/exe" | sed 's/\.dpkg-[a-z]* / /; s/ (deleted)$//')" -v | awk 'NR == 1 { print $3 }')
-      [ "$running" = "$installed" ] ||
-        { echo "A restart would change HAProxy from $running to $installed. Use keepalived-upgrade."; exit 1; }
+      running=$(proxy_version "/proc/$(service_pid)/exe") installed=$(proxy_version "$program")
+      [ -n "$installed" ] || die "$program does not report its version. Check the setting program."
+      [ "$running" = "$installed" ] || die "A restart would change $unit from $running to $installed. Use keepalived-upgrade."
     check-timeout: 5 s
 
-  # On the owner, this hands the address over. On the standby, it keeps the address away during the work.
+  # On an owner, this hands the addresses over. On a standby, it keeps them away during the work.
   stop-keepalived:
+    title: Stop keepalived
     run: |
-      vip=${virtual_address:-$(sed 's/[#!].*//; s/[{}]/ /g' "$config_file" | tr -s ' \t' '\n' | sed -n '/^virtual_ipaddress$/{n;s,/.*,,;p;q}')}
-      # Any reply counts, even one that is not HTTP. curl exits with 7 or 28 when there is none.
-      answers() {
-        case $vip in *:*) host="[$vip]" ;; *) host=$vip ;; esac
-        curl -gsS -m 1.5 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
-      }
-      systemctl stop keepalived
+      systemctl stop -- "$keepalived_unit"
       deadline=$(($(date +%s) + 10))
-      until answers 2>/dev/null; do
-        if [ "$(date +%s)" -ge "$deadline" ]; then
-          systemctl start keepalived
-          echo "No other node answers at $vip, so keepalived was started again."
-          exit 1
-        fi
+      until fault=$(vrrp_handed_over); do
+        [ "$(date +%s)" -lt "$deadline" ] || { systemctl start -- "$keepalived_unit"; die "$fault keepalived was started again."; }
         sleep 0.2
       done
     check: |
-      vip=${virtual_address:-$(sed 's/[#!].*//; s/[{}]/ /g' "$config_file" | tr -s ' \t' '\n' | sed -n '/^virtual_ipaddress$/{n;s,/.*,,;p;q}')}
-      # Any reply counts, even one that is not HTTP. curl exits with 7 or 28 when there is none.
-      answers() {
-        case $vip in *:*) host="[$vip]" ;; *) host=$vip ;; esac
-        curl -gsS -m 1.5 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
-      }
-      if systemctl -q is-active keepalived; then echo "keepalived is still running."; exit 1; fi
-      [ -z "$(ip -o address show to "$vip")" ] || { echo "This node still has the address $vip."; exit 1; }
-      answers
+      ! systemctl -q is-active -- "$keepalived_unit" || die "keepalived is still running."
+      vrrp_handed_over
     hands-over: true
     repeatable: true
 
   start-keepalived:
-    run: systemctl start keepalived || { journalctl -q --no-pager -n 10 -u keepalived; exit 1; }
-    check: systemctl is-active keepalived
+    title: Start keepalived
+    run: systemctl start -- "$keepalived_unit" || service_failure "$keepalived_unit"
+    check: systemctl is-active -- "$keepalived_unit"
     takes-node-away: false
     repeatable: true
 
-  # The package only reloads HAProxy, which leaves old workers running. The restart ends them.
-  install:
-    run: |
-      DEBIAN_FRONTEND=noninteractive dpkg --force-confdef --force-confold --install "$package_dir"/*.deb
-      systemctl restart haproxy || { journalctl -q --no-pager -n 10 -u haproxy; exit 1; }
-    check: systemctl -q is-active haproxy || { journalctl -q --no-pager -n 10 -u haproxy; exit 1; }
-    installs: true
-    restarts: service
-
-  restart:
-    run: systemctl restart haproxy || { journalctl -q --no-pager -n 10 -u haproxy; exit 1; }
-    check: systemctl -q is-active haproxy || { journalctl -q --no-pager -n 10 -u haproxy; exit 1; }
-    restarts: service
-
-  # Installs all updates except those of HAProxy. The mask keeps an update of keepalived from starting it.
+  # The mask keeps an update of keepalived from starting it.
   patch-os:
     run: |
-      export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
-      pins=$(mktemp)
-      trap 'rm -f "$pins"; systemctl unmask --runtime keepalived' EXIT
-      systemctl mask --runtime keepalived
-      for name in haproxy; do
-        installed=$(dpkg-query --show --showformat '${Version}' "$name" 2>/dev/null) || continue
-        [ -z "$installed" ] || printf 'Package: %s\nPin: version %s\nPin-Priority: 1001\n\n' "$name" "$installed"
-      done >"$pins"
-      [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins"
-      apt-get -q update
-      apt-get -q -y --with-new-pkgs -o Dir::Etc::preferences="$pins" \
-        -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold upgrade
-    repeatable: true
+      trap 'systemctl unmask --runtime -- "$keepalived_unit"' EXIT
+      systemctl mask --runtime -- "$keepalived_unit"
+      patch_os $packages
 
-  reboot:
-    run: systemctl reboot
-    restarts: host
-
-  # This does not wait until the service is ready, which may need other nodes to be started first.
-  start-service:
-    run: systemctl start --no-block "$service"
-    check: |
-      systemctl is-active "$service" | grep -qx 'active\|activating' ||
-        { journalctl -q --no-pager -n 10 -u "$service"; exit 1; }
-    takes-node-away: false
-    repeatable: true
-
-  stop-service:
-    run: systemctl stop "$service"
-    check: systemctl is-active "$service" | grep -x 'inactive\|failed'
-    repeatable: true
+procedures:
+  all:
+    source: {document: Keepalived User Guide, section: "Case Study, Failover using VRRP"}
+    versions:
+      - {from: ">=1.10.0 <2.0.0", to: ">=1.10.0 <2.0.0"} # nginx
+      - {from: ">=2.0.0 <4.0.0", to: ">=2.0.0 <4.0.0"}
+    users:
+      impact: >-
+        The virtual addresses move to another node, which interrupts service for about a second and breaks open connections.
+        While one node of a pair is offline, there is no standby.
+    parameters: [{id: stabilisation, default: 30 s}]
+    obligations: [{id: keepalived-stopped, title: "keepalived is stopped, so the node cannot take the virtual address"}]
+    use: {drain: stop-keepalived, rejoin: start-keepalived}
+  upgrade:
+    title: Upgrade the proxy on the keepalived hosts
+    undo: The proxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.
+  restart: {title: "Restart the proxy and keepalived, one node at a time", use: {prepare: same-version-on-disk}}
+  patch-os: {title: Patch the operating system of the keepalived hosts and reboot, use: {prepare: same-version-on-disk}}

@@ -1,200 +1,223 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# PostgreSQL under Patroni 3 or 4, with an etcd member on every host. The nodes need systemd, curl and procps.
-# The version of a node is that of Patroni.
-format: 1
+# PostgreSQL under Patroni 3 or 4. The service, package and version are those of Patroni.
+format: 2
 id: patroni
 title: PostgreSQL with Patroni
-ssh:
-  sudo: true
+ssh: {sudo: true}
+service: patroni
+package: {kind: [deb, rpm, pip]}
 
 settings:
   - {id: endpoint, title: URL of Patroni's REST API on each node, default: "http://127.0.0.1:8008"}
   - {id: ca-file, title: Path of the REST API's CA certificate on the nodes (for TLS), default: ""}
   - {id: cert-file, title: Path of a client certificate for the REST API on the nodes (for TLS), default: ""}
   - {id: key-file, title: Path of that certificate's key on the nodes (for TLS), default: ""}
+  - {id: insecure, title: Skip the verification of the REST API's certificate (true or false), default: "false"}
   - {id: config-file, title: Path of Patroni's configuration on the nodes, default: /etc/patroni/config.yml}
-  - {id: unit, title: Name of Patroni's systemd service, default: patroni}
+  - {id: member-name, title: The node's name in Patroni, default: ""}
   - {id: max-lag, title: Largest lag of a replica that counts as in sync, default: 1MB}
-  - {id: etcd-endpoint, title: Client URL of the local etcd member on each node, default: "http://127.0.0.1:2379"}
+  - {id: dcs, title: Where Patroni keeps its state (only etcd is monitored), default: etcd}
+  - {id: etcd-endpoint, title: Client URL of the local etcd member or URLs of remote ones, default: "http://127.0.0.1:2379"}
   - {id: etcd-ca-file, title: Path of etcd's CA certificate on the nodes (for TLS), default: ""}
   - {id: etcd-cert-file, title: Path of a client certificate for etcd on the nodes (for TLS), default: ""}
   - {id: etcd-key-file, title: Path of that certificate's key on the nodes (for TLS), default: ""}
 
+kinds:
+  database: {title: Database without etcd}
+  delayed: {title: Delayed replica}
+  delayed-database: {title: Delayed replica without etcd}
+  witness: {title: Witness (etcd only), service: etcd, upgrade: false}
+
+# A stopped service does not change the kind of its host.
+discover:
+  answers:
+    host: {run: patroni_find, as: pairs}
+  jq: |
+    def each($name): .host.text | split("\n")[] | select(startswith($name + "="))[($name | length) + 1:];
+    (.host.pairs // {} | with_entries(select(.value != ""))) as $h
+    | def only($prefix; ids): [ids | {(.): $h[$prefix + .]}] | add;
+    ($h.program == null and $h["etcd-program"] != null and ($settings.kind == "witness"
+      or (($h.stopped // $h.elsewhere) == null and ($previous.kind // "witness") == "witness"))) as $witness
+    | ($h.dcs == "etcd" and $h["etcd-program"] == null and ($settings.kind | test("database") | not)
+       and ($h["etcd-stopped"] != null or ($previous.kind | IN("member", "delayed")))) as $etcdStopped
+    | ($etcdStopped or ($h["etcd-program"] != null and $h["etcd-kind"] != "learner")) as $votes
+    | [select($witness | not) | each("missing") | capture("(?<id>[^=]*)=(?<path>.*)") | "\(.path) does not exist. Correct the setting \(.id)."] as $missing
+    | (if $h.foreign then "\($settings.config_file) is not this cluster's configuration. Correct the setting config-file."
+       elif $h.program and $h.patronictl == null then "patronictl is neither beside \($h.program) nor on the PATH. Install it."
+       else null end) as $noSwitchover
+    | {found: ($h.program != null or $witness or ($h.stopped != null and $previous == {})),
+       settings: (only(if $witness then "etcd-" else "" end; "unit", "program", "installed-by", "packages")
+         + only(""; "endpoint", "ca-file", "cert-file", "key-file", "insecure", "config-file", "member-name", "dcs")
+         + (only(""; "etcd-" + ("endpoint", "ca-file", "cert-file", "key-file")) | if $etcdStopped then with_entries(.value = $previous[.key]) else . end)
+         + (if $witness then {kind: "witness"} elif $h.delayed then {kind: (if $votes then "delayed" else "delayed-database" end)}
+            else {kind: (if $votes or $h["etcd-stopped"] then "member" else "database" end), unit: ($h.unit // $h.stopped)} end)),
+       certificates: ([each("certificate"), "server|\($h.endpoint)" | select(test("/ca-(certificates|bundle).crt$") | not)
+         | capture("^(?<use>[^|]+)\\|((?<file>/.*)|(?<endpoint>(https|postgresql):.*))") | with_entries(select(.value))] | unique),
+       problems: [each("problem"), $missing[], (select($h.elsewhere) | "Patroni runs, but not in the service \($settings.unit). Correct the setting unit.")],
+       refuses: ({switchover: $noSwitchover, install: $h["cannot-install"], restart: $h["cannot-restart"]} | with_entries(select(.value)))}
+
 # Each node is asked about itself, because /cluster lists a dead member as healthy until its key expires.
 poll:
   answers:
-    # The first request succeeds on the holder of the leader lock, the second on a replica that is not behind.
     patroni:
       run: |
-        api() { curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-        api -w '\n%{http_code}\n' "$endpoint/primary" "$endpoint/replica?lag=$max_lag"
+        [ "$kind" = witness ] || patroni_api -w '\n%{http_code}\n' --url "$endpoint/leader" --url "$endpoint/replica?lag=$max_lag"
+    cluster: {run: '[ "$kind" = witness ] || patroni_api -f --url "$endpoint/cluster"'}
+    # Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
+    host:
+      run: |
+        printf '%s\n' "Now=$(date +%s)" "Nodes=$nodes"
+        if grep -qsa '^postgres: \(.*: \)\{0,1\}wal \{0,1\}receiver' /proc/[0-9]*/cmdline; then echo Receiver=yes; fi
+      as: pairs
     etcd:
       run: |
-        curl -sS -m 2 --noproxy '*' ${etcd_ca_file:+--cacert "$etcd_ca_file"} \
-          ${etcd_cert_file:+--cert "$etcd_cert_file" --key "$etcd_key_file"} "$etcd_endpoint/health"
-    members:
+        case $kind in *database) exit ;; esac
+        patroni_etcd "$etcd_endpoint" etcd_health || { status=$?; patroni_etcd '' etcd_pid >/dev/null || echo stopped; exit "$status"; }
+    # The other etcd members are asked directly, because their hosts need not be connected.
+    voters:
       run: |
-        curl -sS -m 2 --noproxy '*' ${etcd_ca_file:+--cacert "$etcd_ca_file"} \
-          ${etcd_cert_file:+--cert "$etcd_cert_file" --key "$etcd_key_file"} -d '{}' "$etcd_endpoint/v3/cluster/member/list"
-    # Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
-    unit:
-      run: |
-        systemctl show -p ActiveState -p InvocationID "$unit"
-        if pgrep -f '^postgres: (.*: )?walreceiver' >/dev/null; then echo Receiver=yes; fi
-        [ ! -e /run/reboot-required ] || echo RebootNeeded=yes
+        [ "$dcs" = etcd ] && list=$(patroni_voters "$etcd_endpoint") || exit
+        printf '%s\n' "$list"
+        printf '%s\n' "$list" | awk -F = -v kind="$kind" '{ split($1, key, ".") } $1 == "header.member_id" && kind !~ /database/ { own = $2 "" }
+          key[3] == "ID" && $2 == own { asked[key[2]] = 1 }
+          key[3] == "clientURLs" && $2 ~ /^https?:/ && $2 !~ /\/\/(127\.|0\.|localhost|\[::1?\])/ && !asked[key[2]]++ { print key[2], $2 }' | {
+          while read -r number url; do
+            printf '%s\n' "members.$number.health=$(patroni_etcd "$url" etcd_health --connect-timeout 1 | tr -d '\n')" &
+          done
+          wait
+        }
+      as: pairs
   jq: |
-    def properties: [.text | splits("\n") | capture("^(?<key>\\w+)=(?<value>.*)")] | from_entries;
-    (.unit | properties) as $unit
-    | (.patroni.text | split("\n")) as [$body, $primaryStatus, $_, $replicaStatus]
+    def bytes: capture("^(?<n>[0-9.]+) *((?<unit>[kMGT]?)B)?$") | (.n | tonumber) * pow(1024; {k: 1, M: 2, G: 3, T: 4}[.unit // ""] // 0);
+    def why: .error | split("\n")[0] // "no valid response" | rtrimstr(".");
+    (.patroni.text | split("\n")) as [$body, $leaderStatus, $_, $replicaStatus]
     | ($body // "" | (fromjson? | objects) // {}) as $status
-    | ($status.state == "running" and ($status.role == "master" or $status.role == "primary")) as $writable
-    | ($status.replication_state // (if $unit.Receiver then "streaming" else "not connected" end)) as $replication
-    | (if $unit.ActiveState != "active" then "The service \($settings.unit) is \($unit.ActiveState // "unknown")."
-       elif $status.state == null then "Patroni does not respond: \(.patroni.error | split("\n")[0] // "no status")"
-       elif $status.state != "running" then "PostgreSQL is not running; its state is \"\($status.state)\"."
-       elif $writable then (if $primaryStatus == "200" then null else "PostgreSQL accepts writes without the leader lock." end)
-       elif $replication != "streaming" then "The replica is not streaming from the primary."
-       elif $replicaStatus != "200" then "The replica is more than the permitted lag behind, or is tagged noloadbalance."
+    | [.cluster.json.members?[]? | objects] as $members
+    | .host.pairs as $host | (.voters.pairs // {}) as $list | ([$host.Nodes // "" | scan("\\S+")] | length) as $listed
+    | ($status.state == "running" and ($status.role | IN("master", "primary", "standby_leader"))) as $leads
+    | (($settings.kind | test("delayed")) and ($leads | not)) as $delayed
+    | ($settings.kind | test("database") | not) as $hasEtcd
+    | (if $status.replication_state then $status.replication_state == "streaming" else $host.Receiver != null end) as $streams
+    | (first($members[] | select(.name == ($status.patroni.name // $settings.member_name)).lag | numbers) // null) as $lag
+    | (($settings.max_lag | bytes) // null) as $lagMax
+    | ((.etcd.json | objects | .health) // null) as $health
+    | [$list | keys[] | scan("^(members\\.[0-9]+\\.)peerURLs\\.0$")[0] | select($list[. + "isLearner"] != "true")
+       | {url: $list[. + "peerURLs.0"], own: ($hasEtcd and $list[. + "ID"] == ($list["header.member_id"] // "")), reply: $list[. + "health"]}
+       | .healthy = ((if .own then $health else (.reply | fromjson? | objects | .health) // null end) == "true")] as $voters
+    | (if $settings.kind == "witness" then null
+       elif $status.state == null and .patroni.status == 28 then {reason: "Patroni does not respond: \(.patroni | why)"}
+       elif $status.state == null then {unknown: "Patroni cannot be asked at \($settings.endpoint). Check the settings endpoint, ca-file, cert-file and key-file: \(.patroni | why)."}
+       elif $status.state != "running" then {reason: "PostgreSQL is not running; its state is \"\($status.state)\"."}
+       elif $members == [] and ($host.Now // 0 | tonumber) - ($status.dcs_last_seen // infinite) > 30 then {reason: "Patroni cannot reach \($settings.dcs)."}
+       elif $leads then (if $leaderStatus == "200" then null else {reason: "PostgreSQL leads without the leader lock."} end)
+       elif $delayed then null
+       elif $streams | not then {reason: "The replica is not streaming from the primary."}
+       elif $lagMax == null then {unknown: "The setting max-lag must be a size such as 16MB."}
+       elif $status.tags.noloadbalance and $lag == null then {unknown: "Patroni does not report this replica's lag. Check the setting member-name."}
+       elif (if $status.tags.noloadbalance then $lag > $lagMax else $replicaStatus != "200" end) then {reason: "The replica is more than \($settings.max_lag) behind."}
        else null end) as $database
-    | ((.etcd.json | objects | .health == "true") // false) as $votes
-    | {ready: ($database == null and $votes),
-       reason: ($database // (select($votes | not) | "The etcd member on this host is down or has no quorum.") // null),
+    | (if $health == "true" or (($hasEtcd | not) and ($settings.dcs != "etcd" or (.voters.status | IN(0, 22)))) then null
+       elif $health or .etcd.status == 28 or (.etcd.text | test("^stopped")) then {reason: "The etcd member on this host is down or has no quorum."}
+       else {unknown: "etcd cannot be asked at \($settings.etcd_endpoint). Check the settings etcd-endpoint, etcd-ca-file, etcd-cert-file and etcd-key-file: \(if $hasEtcd then .etcd else .voters end | why)."}
+       end) as $store
+    | "Patroni has \($members | length) members, but only \($listed) are connected. Add the others." as $unlisted
+    | ($hasEtcd and $listed < ([$members, $voters | length] | min)) as $incomplete
+    | {ready: ($database == null and $store == null),
        version: $status.patroni.version,
-       leader: $writable,
-       roles: [(select($database == null and ($writable | not)) | "replica in sync"), (select($votes) | "etcd member")],
-       instance: ($unit.InvocationID | select(. != "") // null),
+       leader: $leads,
+       kind: (if $leads | not then null elif $hasEtcd then "member" else "database" end),
+       roles: [(select($database == null and $status.role == "replica" and ($delayed | not)) | "replica in sync"), (select($health == "true") | "etcd member")],
        cluster: ($status.database_system_identifier | strings // null),
-       member: (.members.json.header?.member_id // null),
-       voters: (.members.json.members? // null | if . then map(select(.isLearner | not)) | length else null end),
-       services: [{id: $settings.unit, running: ($unit.ActiveState == "active")}],
-       warnings: [select($status.pending_restart) | "PostgreSQL has changed settings that take effect at its next restart."],
-       errors: [select($status.pause) | "Patroni is in maintenance mode. End it with patronictl resume."],
-       rebootNeeded: ($unit.RebootNeeded == "yes")}
+       member: (if $hasEtcd then $list["header.member_id"] else null end),
+       members: ([($members[] | select(.name != $settings.member_name).host | strings),
+                  ($voters[] | select($hasEtcd and (.own | not) and ($voters | length) > ($members | length)).url | sub("^.*//\\[?"; "") | sub("\\]?:[0-9]+/?$"; ""))] | unique),
+       warnings: [(select($status.pending_restart) | "PostgreSQL has changed settings that take effect at its next restart."),
+                  (select($database == null and ($delayed or $status.role == "standby_leader") and ($streams | not)) | "PostgreSQL is not streaming, so it may lack recent changes."),
+                  (select($leads and $listed < ($members | length) and ($incomplete | not)) | $unlisted),
+                  (select($leads) | $voters[] | select(.reply and (.healthy | not)) | "The etcd member \(.url) does not report itself healthy to \($node)."),
+                  (select($leads and $voters == []) | if $settings.dcs != "etcd" then "The quorum of \($settings.dcs) is not verified."
+                   else "etcd does not list its members, so they are not verified: \(.voters | why)." end)],
+       errors: [(select($status.pause) | "Patroni is in maintenance mode. End it with patronictl resume."),
+                (select($leads and $incomplete) | $unlisted),
+                (select($delayed and $database == null) | $status.tags | select(.nofailover or .noloadbalance or (.failover_priority // 1) <= 0 | not)
+                 | "This delayed replica could be promoted. Give it the tag nofailover.")]}
+      + (if $voters == [] then {} else {voters: ($voters | length), votersReady: ($voters | map(select(.healthy)) | length)} end)
+      + (first($database, $store | select(.reason)) // $database // $store)
 
 rules:
-  - exactly-one: primary
-  - {at-least: 1, role: replica in sync}
-  - majority: etcd member
-
-# The package is Patroni's deb file, together with those of any libraries that it needs in a newer version.
-package:
-  file-name: '^patroni_(?<version>[^_]+)_all\.deb$'
-  running-version: '^(?:[0-9]+:)?([0-9]+\.[0-9]+\.[0-9]+)'
-  check: |
-    [ "$(dpkg-deb --field "$package" Package)" = patroni ] || { echo "This is not the package patroni."; exit 1; }
-    # With no repositories, apt reports a missing dependency now, before dpkg leaves a package half installed.
-    apt-get -q --simulate --no-remove --allow-downgrades -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts=/dev/null \
-      -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
-
-logs: journalctl -q --no-pager -o short-unix --since "-${seconds}s" -u "${service:-$unit}"
+  - {exactly-one: primary, kinds: [member, database]}
+  - {at-least: 1, role: replica in sync, kinds: [member, database], min-hosts: 3}
+  - {majority: etcd member, kinds: [member, delayed, witness]}
 
 actions:
-  # A restart would otherwise upgrade a node whose program was replaced earlier.
   same-version-on-disk:
+    title: Check that a restart will not change the version
     check: |
-      api() { curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      running=$(api "$endpoint/patroni" | sed -n 's/.*"version": "\([^"]*\)".*/\1/p')
-      installed=$(patroni --version | awk '{ print $2 }')
-      [ "$running" = "$installed" ] ||
-        { echo "A restart would change Patroni from $running to $installed. Use patroni-upgrade."; exit 1; }
+      if [ "$kind" = witness ]; then
+        running=$(patroni_etcd "$etcd_endpoint" etcd_http /version | json_flatten | value_of etcdserver)
+      else
+        running=$(patroni_api --url "$endpoint/patroni" | json_flatten | value_of patroni.version)
+      fi
+      [ "$installed_by" != container ] || exit 0
+      installed=$(run_trusted "$program" --version | awk 'NR == 1 { print $NF }')
+      [ -n "$installed" ] || die "$program does not report its version. Check the setting program."
+      [ "$running" = "$installed" ] || die "A restart would change ${program##*/} from $running to $installed. Use ${program##*/}-upgrade."
     check-timeout: 10 s
 
-  # The candidate must stream from this primary and confirm itself that it is in sync. A synchronous standby is
-  # preferred. patronictl takes the REST API's credentials from the configuration, and exits with 0 when it is refused.
+  # The candidate must stream from this primary and confirm itself that it is in sync. patronictl exits with 0 when it is refused.
+  # A delayed replica reconnects only when it has replayed what it has, so those that are no candidates get 30 s to follow.
   switchover:
+    title: Switch over to a replica that is in sync
     run: |
-      api() { curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      members() { api -f "$endpoint/cluster" | sed 's/{"name"/\n&/g' | grep '"api_url"'; }
-      field() { sed -n "s/.*\"$1\": \"\([^\"]*\)\".*/\1/p"; }
-      status=$(api "$endpoint/patroni")
-      echo "$status" | grep -q '"role": "\(master\|primary\)"' || { echo "This node is no longer the primary."; exit 0; }
-      all=$(members)
-      candidate=
-      for name in $(for role in sync_standby quorum_standby replica; do
-        echo "$all" | grep "\"role\": \"$role\"" | grep -v '"nofailover": true\|"failover_priority": 0' | field name
-      done); do
-        url=$(echo "$all" | grep -F "{\"name\": \"$name\"" | field api_url)
-        if echo "$status" | tr '{' '\n' | grep -F "\"application_name\": \"$name\"" | grep -q '"state": "streaming"' &&
-          api -f -o /dev/null "${url%/patroni}/replica?lag=$max_lag"; then
-          candidate=$name
-          break
-        fi
-      done
-      [ -n "$candidate" ] || { echo "No replica is in sync and allowed to take over. The primary was left alone."; exit 1; }
-      leader=$(echo "$all" | grep '"role": "leader"' | field name)
-      result=$(patronictl -c "$config_file" switchover --leader "$leader" --candidate "$candidate" --force 2>&1) || true
-      echo "$result"
+      status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
+      [ "$status" = 200 ] || { echo "This node is no longer the primary."; exit 0; }
+      all=$(patroni_members) streaming=$(patroni_followers "$endpoint")
+      candidate=$(printf '%s\n' "$all" | grep '^[12] ' | while read -r _ _ url name; do
+        if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url"; then printf %s "$name"; break; fi
+      done)
+      [ -n "$candidate" ] || die "No replica is in sync and allowed to take over. The primary was left alone."
+      result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 4-)" --candidate "$candidate" --force 2>&1) || true
+      printf '%s\n' "$result"
       echo "$result" | grep -q 'Successfully switched over'
-    # The cluster has settled when every other member, including this one, follows the new primary.
-    check: |
-      api() { curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      members() { api -f "$endpoint/cluster" | sed 's/{"name"/\n&/g' | grep '"api_url"'; }
-      field() { sed -n "s/.*\"$1\": \"\([^\"]*\)\".*/\1/p"; }
-      api -f -o /dev/null "$endpoint/replica?lag=$max_lag" || { echo "This node is not a replica in sync."; exit 1; }
-      all=$(members)
-      primary=$(echo "$all" | grep '"role": "leader"' | field api_url)
-      [ -n "$primary" ] || { echo "The cluster has no primary."; exit 1; }
-      streaming=$(api -f "${primary%/patroni}/primary" | tr '{' '\n' | grep '"state": "streaming"' | field application_name)
-      for name in $(echo "$all" | grep -v '"role": "leader"' | field name); do
-        url=$(echo "$all" | grep -F "{\"name\": \"$name\"" | field api_url)
-        echo "$streaming" | grep -qxF "$name" && api -f -o /dev/null "${url%/patroni}/replica?lag=$max_lag" ||
-          { echo "$name does not follow the new primary."; exit 1; }
-      done
+      deadline=$(($(date +%s) + 30))
+      until patroni_settled 3 2>/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do sleep 1; done
+    check: patroni_settled 2
     check-timeout: 3 min
     hands-over: true
     takes-node-away: false
 
-  install:
-    run: |
-      before=$(systemctl show -p InvocationID --value "$unit")
-      DEBIAN_FRONTEND=noninteractive dpkg --force-confdef --force-confold --install "$package_dir"/*.deb
-      # Debian's package restarts Patroni, unless a local policy forbids that.
-      [ "$(systemctl show -p InvocationID --value "$unit")" != "$before" ] || systemctl restart "$unit"
-    check: |
-      api() { curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      api -f -o /dev/null "$endpoint/health" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
-    check-timeout: 3 min
-    installs: true
-    restarts: service
+  install: {title: Install the packages and restart Patroni, check: patroni_check, check-timeout: 3 min}
+  restart: {title: Restart Patroni and PostgreSQL, check: patroni_check, check-timeout: 3 min}
 
-  restart:
-    run: systemctl restart "$unit"
-    check: |
-      api() { curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} "$@"; }
-      api -f -o /dev/null "$endpoint/health" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
-    check-timeout: 3 min
-    restarts: service
-
-  # Installs all updates, including PostgreSQL's minor releases, except those of Patroni and etcd.
+  # This includes PostgreSQL's minor releases, but holds back Patroni and etcd.
   patch-os:
-    run: |
-      export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
-      pins=$(mktemp)
-      trap 'rm -f "$pins"' EXIT
-      for name in patroni etcd-server; do
-        installed=$(dpkg-query --show --showformat '${Version}' "$name" 2>/dev/null) || continue
-        [ -z "$installed" ] || printf 'Package: %s\nPin: version %s\nPin-Priority: 1001\n\n' "$name" "$installed"
-      done >"$pins"
-      [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins"
-      apt-get -q update
-      apt-get -q -y --with-new-pkgs -o Dir::Etc::preferences="$pins" \
-        -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold upgrade
-    repeatable: true
+    run: patch_os $packages $(pid=$(patroni_etcd '' etcd_pid) && program_origin "$(process_program "$pid")" | cut -d ' ' -f 2)
 
-  reboot:
-    run: systemctl reboot
-    restarts: host
-
-  # This does not wait until the service is ready, which may need other nodes to be started first.
-  start-service:
-    run: systemctl start --no-block "$service"
-    check: |
-      systemctl is-active "$service" | grep -qx 'active\|activating' ||
-        { journalctl -q --no-pager -n 10 -u "$service"; exit 1; }
-    takes-node-away: false
-    repeatable: true
-
-  stop-service:
-    run: systemctl stop "$service"
-    check: systemctl is-active "$service" | grep -x 'inactive\|failed'
-    repeatable: true
+procedures:
+  all:
+    source: {document: Patroni documentation, section: "Patroni REST API, Switchover and failover endpoints"}
+    versions: [{from: ">=3.0.0 <5.0.0", to: ">=3.0.0 <5.0.0"}]
+    users:
+      impact: >-
+        Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and
+        writes fail for a few seconds. In strict synchronous mode, writes also wait while the last synchronous standby is offline.
+    checks: [{id: odd-voters, title: The number of etcd members is odd, cure: Add or remove a member afterwards.}]
+    use: {hand-over: switchover}
+  upgrade:
+    title: Upgrade Patroni
+    versions:
+      - from: ">=3.0.0 <3.1.0"
+        to: ">=4.0.0 <5.0.0"
+        notice: >-
+          Patroni calls the upgrade to version 4 reliable only from 3.1.0 or later. If the primary fails while the versions are
+          mixed, the failover may not work as expected. To avoid that, upgrade to the latest 3.x release first.
+      - {from: ">=3.0.0 <4.0.0", to: ">=3.0.0 <4.0.0"}
+      - {from: ">=3.1.0 <5.0.0", to: ">=4.0.0 <5.0.0"}
+    undo: >-
+      PostgreSQL's version and data do not change. To go back, install the old packages on the replicas, switch over, and
+      install them on the former primary.
+  restart:
+    title: Restart Patroni and PostgreSQL, one node at a time
+    kinds: [member, database, delayed, delayed-database]
+    use: {prepare: same-version-on-disk}
+  patch-os: {title: Patch the operating system of the Patroni hosts and reboot, use: {prepare: same-version-on-disk}}
