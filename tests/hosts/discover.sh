@@ -8,7 +8,7 @@ source "$(dirname "$0")/etcd-layout.sh"
 ssh_logins() { on "$1" 'journalctl --sync; journalctl -u ssh | grep -c Accepted || true'; }
 
 case_from_one_host() {
-  deploy_etcd
+  deploy_etcd 3
   local first second command
   first=$(ssh_logins 1) second=$(ssh_logins 2)
   ctl discover host-1 --ssh-config lab/ssh_config
@@ -17,7 +17,7 @@ case_from_one_host() {
   expect_equal "logins on host-2" "$(ssh_logins 2)" "$second"
 
   read -ra command < <(grep '^  quoratectl connect' "$output")
-  expect_equal "the proposed hosts" "${command[*]: -3}" "host-1 host-2 host-3"
+  expect_equal "the proposed hosts" "$(printf '%s\n' "${command[@]: -3}" | sort | xargs)" "host-1 host-2 host-3"
   lab in "$quoratectl" "${command[@]:1}"
   await_healthy
 

@@ -184,26 +184,35 @@ Result<service::ConnectRequest> editRequest(Session& session, const systems::Def
     return request;
 }
 
+/// Does not open the cluster first, which would sign in with what is being corrected.
 void editHosts(Session& session)
 {
-    session.withCluster([&session](service::ClusterService& cluster) {
-        const ClusterFile before = cluster.clusterFile();
-        auto request = definitionOfHosts(session, before)
-                           .and_then([&](const systems::DefinitionPtr& definition) {
-                               return editRequest(session, *definition, before);
-                           });
-        if (!request) {
-            session.endWith(request.error());
-            return;
-        }
-        request->known = cluster.status()->identity.id;
-        session.connectWith(*std::move(request), [&session, &cluster](const ClusterId& id) {
-            if (session.services().runs().activeRun(id)) {
-                printError(Text::tr("The actions of the unfinished run still use the settings in "
-                                    "its plan. To change those, cancel the run and plan again."));
-            }
-            endWithHosts(session, cluster.clusterFile(), session.hostReports());
+    const std::vector<ClusterId> all = session.services().clusters().clusters();
+    const auto profile = session.known(
+        session.arguments().value("--cluster", all.size() == 1 ? all.front().value : QString()));
+    if (!profile || !*profile) {
+        session.endWith(
+            profile ? usage(Text::tr("Choose a connected cluster with --cluster ID or NAME"),
+                            Text::tr("To list them, run: quoratectl clusters"))
+                    : profile.error());
+        return;
+    }
+    const ClusterFile& before = (*profile)->file;
+    auto request =
+        definitionOfHosts(session, before).and_then([&](const systems::DefinitionPtr& definition) {
+            return editRequest(session, *definition, before);
         });
+    if (!request) {
+        session.endWith(request.error());
+        return;
+    }
+    request->known = (*profile)->id;
+    session.connectWith(*request, [&session, file = request->file](const ClusterId& id) {
+        if (session.services().runs().activeRun(id)) {
+            printError(Text::tr("The actions of the unfinished run still use the settings in its "
+                                "plan. To change those, cancel the run and plan again."));
+        }
+        endWithHosts(session, file, session.hostReports());
     });
 }
 

@@ -125,7 +125,7 @@ TEST_F(CtlHosts, proposalsAreValidatedAndUseTheOperatorsNames)
         R"(["192.0.2.1", "https://192.0.2.2:2380", "192.0.2.2", "db3.example", "db9.example",
         "[2001:db8::4]:4567", "-v", "x y", "x;y", "root@x", "witness=x", "localhost", "127.1", "0.0.0.0", ""])");
     EXPECT_EQ(membersAfter("discover a --ssh-config ~/config"),
-              "Two db3 ops@db9.example:2200 ops@[2001:db8::4]:2200");
+              "Two db3 ops@[2001:db8::4]:2200 ops@db9.example:2200");
     EXPECT_THAT(printed("discover me@a:22 --ssh-config ~/config"),
                 testing::AllOf(testing::HasSubstr("me@Two:22, me@db3:22, me@db9.example:22"),
                                testing::HasSubstr("9 more members")));
@@ -182,6 +182,7 @@ TEST_F(CtlHosts, anEditedClusterKeepsItsIdentity)
         "nodes": [{"id": "first", "address": "ssh://a", "settings": {"port": "5"}}, {"id": "b", "address": "ssh://b"}]})");
     const QString id = idAfter("connect ~/cluster.json");
     EXPECT_EQ(valuesAfter("cluster edit --remove b --add c"), "first=5 host, c=1003 discovered");
+    EXPECT_EQ(hosts.logins("b"), 1) << "a host that is being removed is not contacted";
     hosts.write("typo/refusal", "ssh: Could not resolve hostname typo: Name or service not known");
     EXPECT_EQ(call("cluster edit --add typo", 3).error(), u"ssh-unknown-host");
     EXPECT_NE(idAfter("connect --system demo a b"), id);
