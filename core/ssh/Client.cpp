@@ -120,7 +120,12 @@ void Client::start(const QString& bareCommand)
     m_timeout = kLoginTimeout;
     m_ticket = new QTimer(this);
     connect(m_ticket, &QTimer::timeout, m_ticket, &QObject::deleteLater);
-    deliver(m_prompts->jumpHosts().route(m_login, m_ticket), this,
+    m_mark = new QObject(this);
+    m_prompts->begin(m_mark);
+    const auto denial = m_prompts->denial(m_login.key());
+    deliver(denial ? quorate::ready<Route>(fail(*denial))
+                   : m_prompts->jumpHosts().route(m_login, m_ticket),
+            this,
             [this,
              command = m_isBare ? bareCommand : QStringLiteral("sh")](const Result<Route>& route) {
                 if (!route) {
@@ -192,6 +197,7 @@ void Client::close()
     m_process.disconnect(this);
     os::killGroup(m_process);
     delete m_ticket;
+    delete m_mark;
     conclude(Verdict::Unknown);
 }
 
@@ -230,6 +236,7 @@ void Client::handshake()
         startSudo();
     } else if (take(kShellReady)) {
         m_isReady = true;
+        delete m_mark;
         onLoggedIn();
         m_timer.stop();
         m_sudoQuiet.stop();
@@ -355,7 +362,7 @@ void Client::onFinished(int status, QProcess::ExitStatus how)
         conclude(m_sudoPrompt.isEmpty()        ? Verdict::Unknown
                  : isForbiddenBySudo(greeting) ? Verdict::Accepted
                                                : Verdict::Rejected);
-        end(-1, diagnoseSudo(m_login.host, greeting));
+        end(-1, diagnoseSudo(m_login.host, greeting, !m_sudoPrompt.isEmpty()));
         return;
     }
     const Error error = diagnose(m_login.host, greeting + u'\n' + messages(), m_isReady);
@@ -366,6 +373,9 @@ void Client::onFinished(int status, QProcess::ExitStatus how)
         m_timer.stop();
         QTimer::singleShot(kPauseAfterDrop * (1 << m_drops++), this, &Client::launch);
         return;
+    }
+    if (hasFailed && m_isBare && m_prompts && error.kind == ErrorKind::Unauthorized) {
+        m_prompts->deny(m_login.key(), error); // every poll is a login
     }
     end(hasFailed ? -1 : status, error);
 }

@@ -9,9 +9,6 @@
 
 namespace quorate::ssh {
 
-/// Servers lock accounts and ban addresses after repeated failed logins.
-inline constexpr Millis kPauseAfterDenial = std::chrono::minutes(5);
-
 /// How to log in to one host.
 struct Login {
     QString host{}; ///< as given to ssh, so it may be an alias of the user's configuration
@@ -90,7 +87,8 @@ private:
     QProcess m_process;
     Route m_route;
     QPointer<QTimer>
-        m_ticket; ///< for JumpHosts::route; expires so that a dead host holds up nobody
+        m_ticket;             ///< for JumpHosts::route; expires so that a dead host holds up nobody
+    QPointer<QObject> m_mark; ///< for Prompts::begin
     Millis m_timeout{};
     QTimer m_timer;
     QTimer m_sudoQuiet;

@@ -127,7 +127,7 @@ Error limitedSudo(const QString& host)
                      Text::tr("Allow this user to run sh with sudo, or log in as root"));
 }
 
-Error diagnoseSudo(const QString& host, const QString& messages)
+Error diagnoseSudo(const QString& host, const QString& messages, bool gotPassword)
 {
     static const QRegularExpression rejected(QStringLiteral(
         R"(incorrect\spassword|account\s(is\s)?locked|[Aa]uthentication\s(fail|error))"));
@@ -136,6 +136,14 @@ Error diagnoseSudo(const QString& host, const QString& messages)
     }
     if (isForbiddenBySudo(messages)) {
         return limitedSudo(host);
+    }
+    if (messages.contains(rejected) && !gotPassword) {
+        return makeError(
+            ErrorKind::Unauthorized, QStringLiteral("sudo-denied"),
+            Text::tr("sudo failed on %1 without asking for the password, so the account is "
+                     "probably locked")
+                .arg(host),
+            Text::tr("Wait until the lock expires, or have root reset it with faillock"));
     }
     if (messages.contains(rejected)) {
         return makeError(ErrorKind::Unauthorized, QStringLiteral("sudo-denied"),

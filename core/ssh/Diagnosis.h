@@ -13,7 +13,7 @@ inline constexpr QLatin1String kAccountExpired("account-expired");
 [[nodiscard]] Error diagnose(const QString& host, const QString& messages, bool wasConnected);
 
 /// Why sudo did not start a shell, from what it printed.
-[[nodiscard]] Error diagnoseSudo(const QString& host, const QString& messages);
+[[nodiscard]] Error diagnoseSudo(const QString& host, const QString& messages, bool gotPassword);
 
 /// Whether sudo knows who the user is, but has no rule that allows the shell.
 [[nodiscard]] bool isForbiddenBySudo(const QString& messages);

@@ -35,7 +35,6 @@ public:
                   .isHeld = first.isHeld}
         , m_prompts(prompts)
     {
-        m_pause.setSingleShot(true);
         m_idle.setSingleShot(true);
         connect(&m_idle, &QTimer::timeout, this, &Host::close);
     }
@@ -43,8 +42,8 @@ public:
 
     void enter(QObject* ticket, const Resolver<Route>& out)
     {
-        if (m_pause.isActive()) {
-            out.resolve(fail(m_denial));
+        if (const auto denial = m_prompts.denial(m_jump.arguments.join(u'\n'))) {
+            out.resolve(fail(*denial));
             return;
         }
         ++m_users;
@@ -58,8 +57,6 @@ public:
         m_waiting.push_back({ticket, out});
         admit();
     }
-
-    void forgetDenial() { m_pause.stop(); }
 
 private:
     struct Waiting {
@@ -139,8 +136,7 @@ private:
         connect(m_master, &Client::ended, this, [this](int, const Error& error) {
             close();
             if (error.kind == ErrorKind::Unauthorized) {
-                m_denial = error;
-                m_pause.start(kPauseAfterDenial);
+                m_prompts.deny(m_jump.arguments.join(u'\n'), error);
             }
             admitAll(fail(error));
         });
@@ -182,8 +178,6 @@ private:
     Client* m_master = nullptr;
     int m_users = 0;
     QTimer m_idle;
-    QTimer m_pause; ///< after `m_denial`
-    Error m_denial;
 };
 
 JumpHosts::JumpHosts(Prompts& prompts)
@@ -211,13 +205,6 @@ Async<Route> JumpHosts::route(const Login& login, QObject* ticket)
                 host->enter(ticket, out);
             });
     return out.future();
-}
-
-void JumpHosts::forgetDenials()
-{
-    for (const auto& [key, host] : m_hosts) {
-        host->forgetDenial();
-    }
 }
 
 } // namespace quorate::ssh

@@ -15,7 +15,6 @@ public:
     /// Returns once ssh may start. The login keeps its turn until `ticket` is destroyed, and a
     /// shared connection stays open at least as long as the ticket's parent exists.
     [[nodiscard]] Async<Route> route(const Login& login, QObject* ticket);
-    void forgetDenials();
 
 private:
     class Host;

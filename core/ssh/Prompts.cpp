@@ -14,6 +14,7 @@ namespace quorate::ssh {
 namespace {
 
 constexpr qint64 kQuestionBytesMax = 16LL * 1024;
+constexpr Millis kDeferenceMax = Seconds(3); ///< for a host that is listed earlier
 
 Prompt::Kind kindOf(const QByteArray& hint, const QString& text)
 {
@@ -140,7 +141,11 @@ Async<SecretPtr> Prompts::ask(const QObject* login, Question question)
         record(*before, Verdict::Rejected);
         m_asked.erase(before);
     }
-    m_asked.push_back({.login = login, .question = std::move(question)});
+    const auto deference = std::make_shared<QTimer>();
+    deference->setSingleShot(true);
+    connect(deference.get(), &QTimer::timeout, this, &Prompts::advance);
+    deference->start(kDeferenceMax);
+    m_asked.push_back({.login = login, .question = std::move(question), .deference = deference});
     QTimer::singleShot(0, this, &Prompts::advance);
     return m_asked.back().out.future();
 }
@@ -180,6 +185,39 @@ void Prompts::record(const Asked& asked, Verdict verdict)
     }
 }
 
+void Prompts::begin(QObject* mark)
+{
+    std::erase(m_begun, nullptr);
+    m_begun.emplace_back(mark);
+    connect(mark, &QObject::destroyed, this, &Prompts::advance, Qt::QueuedConnection);
+}
+
+bool Prompts::defers(const Asked& asked)
+{
+    std::erase(m_begun, nullptr);
+    const auto own = std::ranges::find_if(
+        m_begun, [&asked](const QObject* mark) { return mark->parent() == asked.login; });
+    return own != m_begun.begin() && own != m_begun.end() && asked.deference->isActive();
+}
+
+void Prompts::deny(const QString& key, const Error& error)
+{
+    Denial& denial = m_denials[key];
+    if (!denial.pause.isActive()) {
+        denial.error = error;
+        denial.pause.setSingleShot(true);
+        denial.pause.start(kPauseAfterDenial);
+    }
+}
+
+std::optional<Error> Prompts::denial(const QString& key) const
+{
+    const auto found = m_denials.find(key);
+    return found != m_denials.end() && found->second.pause.isActive()
+               ? std::optional(found->second.error)
+               : std::nullopt;
+}
+
 void Prompts::forgetRefusals()
 {
     for (auto& [key, account] : m_accounts) {
@@ -188,7 +226,7 @@ void Prompts::forgetRefusals()
     for (auto& [key, group] : m_groups) {
         group.refusal.reset();
     }
-    m_jumpHosts->forgetDenials();
+    m_denials.clear();
 }
 
 void Prompts::advance()
@@ -215,8 +253,11 @@ std::optional<Result<SecretPtr>> Prompts::answerFor(const Asked& asked)
     if (const auto& refusal = account.refusal ? account.refusal : group.refusal) {
         return Result<SecretPtr>(fail(*refusal));
     }
-    if (group.onTrial != nullptr && group.onTrial != asked.login) {
-        return std::nullopt;
+    if (!question.group.isEmpty() && group.onTrial != asked.login) {
+        if (group.onTrial != nullptr || (group.accepted.empty() && defers(asked))) {
+            return std::nullopt;
+        }
+        group.onTrial = asked.login;
     }
     const SecretPtr password = std::exchange(account.untried, nullptr);
     if (!password) {
@@ -225,12 +266,12 @@ std::optional<Result<SecretPtr>> Prompts::answerFor(const Asked& asked)
     }
     if (group.hasAccepted(*password)) {
         group.onTrial = nullptr;
+        QTimer::singleShot(0, this, &Prompts::advance);
         return password;
     }
     if (const auto failed = group.failedOn.find(password); failed != group.failedOn.end()) {
         return Result<SecretPtr>(fail(notTried(question.prompt.host, failed->second)));
     }
-    group.onTrial = asked.login;
     return password;
 }
 

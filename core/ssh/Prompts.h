@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Prompt.h"
+#include "core/base/Time.h"
 
 #include <QLocalServer>
 #include <QPointer>
@@ -16,6 +17,9 @@ namespace quorate::ssh {
 class JumpHosts;
 
 using SecretPtr = std::shared_ptr<const Secret>;
+
+/// Servers lock accounts and ban addresses after repeated failed logins.
+inline constexpr Millis kPauseAfterDenial = std::chrono::minutes(5);
 
 struct Question {
     Prompt prompt{};
@@ -54,6 +58,13 @@ public:
     [[nodiscard]] Async<SecretPtr> ask(const QObject* login, Question question);
     /// Must follow `ask`, because other logins wait for it. Withdraws unanswered questions.
     void conclude(const QObject* login, Verdict verdict);
+    /// Until `mark` is destroyed, logins that begin later briefly leave the trial of a new password
+    /// to the mark's parent. So it is the first host listed that decides, not the fastest.
+    void begin(QObject* mark);
+
+    /// Remembers for kPauseAfterDenial that a login was denied.
+    void deny(const QString& key, const Error& error);
+    [[nodiscard]] std::optional<Error> denial(const QString& key) const;
     void forgetRefusals();
 
     /// The logins that are kept open so that their questions are not asked again.
@@ -65,6 +76,11 @@ private:
         Question question{};
         Resolver<SecretPtr> out{};
         SecretPtr answer{};
+        std::shared_ptr<QTimer> deference{}; ///< see `begin`
+    };
+    struct Denial {
+        Error error;
+        QTimer pause;
     };
     struct Account {
         SecretPtr password{};
@@ -86,6 +102,7 @@ private:
     void advance();
     /// Nothing: the question has to wait.
     [[nodiscard]] std::optional<Result<SecretPtr>> answerFor(const Asked& asked);
+    [[nodiscard]] bool defers(const Asked& asked);
     void askOperator(const Asked& asked);
 
     Prompter m_prompter;
@@ -95,6 +112,8 @@ private:
     std::map<QString, Account> m_accounts;
     std::map<QString, Group> m_groups;
     std::deque<Asked> m_asked; ///< until their logins are concluded
+    std::vector<QPointer<QObject>> m_begun;
+    std::map<QString, Denial> m_denials;
     bool m_isAsking = false;
     std::unique_ptr<JumpHosts> m_jumpHosts; ///< last, because its logins use the other members
 };

@@ -112,9 +112,8 @@ configure_sshd() { # hosts lines…
 
 # `status` with the password on standard input shows the reason for host-3, and the other hosts as ready.
 expect_third_refuses() { # pattern
-  ctl_json --password-stdin status <lab/password >"$output" || true
-  jq -c '.nodes[2]' "$output"
-  expect_equal "ready nodes" "$(jq -c '[.nodes[].state == "ready"]' "$output")" '[true,true,false]'
+  ctl --password-stdin status <lab/password || true
+  expect_equal "the states" "$(awk '/^host-[1-3]  / { print $2 }' "$output" | xargs)" 'Ready Ready Unknown'
   expect_output "$1"
 }
 
@@ -173,6 +172,14 @@ case_sudo() {
   expect_prompts 0 2
   expect_failed_logins 1
 
+  note "one host has another password, and the first is the slowest"
+  lab run 3 chpasswd <<<admin:other
+  on 1 'echo "sleep 0.5" >~admin/.bashrc'
+  expect_third_refuses 'host-3 rejected'
+  expect_failed_logins 1
+  lab run 3 chpasswd <<<"admin:$(<lab/password)"
+  on 1 'rm ~admin/.bashrc'
+
   note "sudo for named commands only"
   for rule in 'NOPASSWD: /usr/bin/systemctl' /usr/bin/systemctl; do
     on 3 "echo 'admin ALL=(ALL) $rule' >/etc/sudoers.d/admin"
@@ -198,8 +205,7 @@ case_sudo() {
   typed status
   expect_prompts 1 1
   ! grep 'Authentication failed' "$output" || fail "the request for a code was taken for a rejection"
-  ctl_json --password-stdin status <lab/password >"$output" || true
-  expect_output 'host-3 prompted .*One-time'
+  expect_third_refuses 'host-3 prompted .*One-time'
   expect_failed_logins 0
 
   note "a locked account"
@@ -211,6 +217,7 @@ case_passwords() {
   start_hardened
   configure_sshd 4 'MaxStartups 10'
   connect_typed
+  on 1 'ln -sf bash /bin/sh' # as on Red Hat
   for method in password keyboard-interactive; do
     note "SSH with $method"
     configure_sshd "$hosts" 'KbdInteractiveAuthentication yes' "AuthenticationMethods $method"

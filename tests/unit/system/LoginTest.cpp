@@ -198,6 +198,24 @@ TEST_F(Logins, ADeniedLoginIsNotRepeatedWithEveryPoll)
     EXPECT_EQ(read("a/logins"), "login\n");
 }
 
+TEST_F(Logins, ADeniedLoginIsNotRepeatedWithEveryBareCommand)
+{
+    write("a/refusal", "admin@a: Permission denied (publickey).\r\n");
+    ssh::Prompts none({}, nullptr);
+    QObject owner;
+    const auto run = [&] {
+        return waitFor(
+            ssh::runBare({{.host = u"a"_qs}, none, &owner}, u"true"_qs, kRequestTimeout));
+    };
+    for (int poll = 0; poll < 3; ++poll) {
+        EXPECT_EQ(run().error().code, u"ssh-denied"_qs);
+    }
+    EXPECT_EQ(read("a/logins"), "login\n");
+    QFile::remove(path("a/refusal"));
+    none.forgetRefusals();
+    EXPECT_TRUE(run().has_value());
+}
+
 TEST_F(Logins, ARequestForANewPasswordIsNeverAnswered)
 {
     write("a/prompt", "(admin@a) New password: ");
