@@ -37,7 +37,7 @@ process_program() (
     *python* | perl* | ruby* | node | sh | bash | dash) [ -f "/proc/$1/root$called" ] || called=$binary ;;
     *) [ "$(readlink -f "$called")" = "$binary" ] || called=$binary ;;
   esac
-  printf '%s\n' "$called"
+  printf '%s\n' "$called" | head -n 1
 )
 
 # Prints "pod", "container" or nothing.

@@ -58,7 +58,7 @@ run_ansible() { # ssh options, program, arguments…
 connect_plain_hosts() {
   mkdir -p "$home/systems/plain"
   cat >"$home/systems/plain/system.yaml" <<'YAML'
-format: 1
+format: 2
 id: plain
 title: Plain hosts
 ssh: {sudo: true}
@@ -71,7 +71,6 @@ rules:
 actions:
   install: {run: 'test -s "$package"', check: "true", installs: true}
 YAML
-  sed 's/@ID@/plain/g' "$source_dir/resources/system-template/ID-upgrade.yaml" >"$home/systems/plain/plain-upgrade.yaml"
   connect plain --accept-system >/dev/null
 }
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Runs tests/library on a lab host.
+# Runs tests/library on a lab host, and tries the template.
 # shellcheck source=tests/hosts/lib.sh
 source "$(dirname "$0")/lib.sh"
 
@@ -27,6 +27,30 @@ case_dnf() {
 case_zypper_and_pip() {
   start_host zypper createrepo-c python3-pip
   try zypper pip
+}
+
+# The output of `system new` reports nothing as ready and cannot be planned with. Once its poll is written, it works.
+case_template() {
+  local definition=$home/systems/nginx/system.yaml
+  start_lab 3
+  on_each "$hosts" 'systemctl start nginx'
+  echo '{"state": "in sync", "version": "1.22.1"}' >status
+  for host in $hosts; do lab put "$host" /var/www/html status; done
+  trace restart systemctl 'restart*nginx'
+  ctl system new nginx
+  ctl system test nginx host-1 --ssh-config lab/ssh_config --accept-system || true
+  expect_output 'cannot be asked: The definition has no status command'
+  sed -i 's|run: echo.*|run: curl -fsS -m 2 http://127.0.0.1/status|' "$definition"
+  connect nginx --accept-system
+  refused system-unfinished plan --procedure nginx-restart
+  sed -i /^unfinished/d "$definition"
+  ctl system check nginx --strict
+  connect nginx --accept-system
+  plan nginx-restart
+  ctl upgrade --plan plan.yaml --yes
+  expect_once_each restart
+  on 1 'systemctl stop nginx'
+  refused gate-refused node reboot host-2 --yes
 }
 
 run_case "$@"

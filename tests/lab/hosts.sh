@@ -11,7 +11,7 @@ source "$here/lib/common.sh"
 source "$here/lib/host-image.sh"
 source "$here/lib/host-machine.sh"
 source "$here/lib/host-systems.sh"
-[[ ${1:-} != harden ]] || source "$here/lib/host-hardened.sh"
+source "$here/lib/host-hardened.sh"
 
 usage() {
   cat <<'HELP'
