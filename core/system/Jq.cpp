@@ -32,30 +32,40 @@ QString firstError(const QJsonObject& reply)
     return reply[QLatin1String("errors")][0].toString();
 }
 
+/// "LINE:1: FIELD" for a line of the compiled program, in which `finish` follows `jq`.
+QString placeOfLine(const Definition& definition, const QString& section, qsizetype line)
+{
+    const procedure::yaml::Node* parent = definition.source.find(section);
+    const procedure::yaml::Node* program =
+        parent != nullptr ? parent->find(QStringLiteral("jq")) : nullptr;
+    if (program == nullptr) {
+        return QStringLiteral("1:1: %1.jq").arg(section);
+    }
+    const qsizetype last = program->text.count(u'\n') + (program->text.endsWith(u'\n') ? 0 : 1);
+    const qsizetype before = program->line - (program->text.contains(u'\n') ? 0 : 1);
+    // An unclosed bracket in `jq` also shows only after its end.
+    const bool mayBeFinish = line > last && parent->find(QStringLiteral("finish")) != nullptr;
+    return QStringLiteral("%1:1: %2%3")
+        .arg(QString::number(before + std::clamp<qsizetype>(line, 1, last)), section,
+             QLatin1String(mayBeFinish ? "" : ".jq"));
+}
+
 /// The errors in the program of `section`, each with its line in system.yaml.
 QStringList compileErrors(const Definition& definition, const QString& section,
                           const QJsonObject& reply)
 {
     static const QRegularExpression form(QStringLiteral(
         R"(^(?:jq:\s)?(?:error:\s)?(.*?)(?:\s\(Unix[^)]*\))?\sat\s<top-level>,\sline\s(\d+))"));
-    int firstLine = definition.jqLine;
-    if (const procedure::yaml::Node* parent = definition.source.find(section)) {
-        if (const procedure::yaml::Node* program = parent->find(QStringLiteral("jq"))) {
-            firstLine = program->line + (program->text.contains(u'\n') ? 1 : 0);
-        }
-    }
     QStringList errors;
     for (const auto& error : reply[QLatin1String("errors")].toArray()) {
         const QRegularExpressionMatch match = form.match(error.toString());
         // Whatever follows a syntax error is a consequence of it.
         if (errors.isEmpty() || match.captured(1).endsWith(QLatin1String("defined"))) {
-            errors.append(
-                QStringLiteral("%1/system.yaml:%2:1: %3.jq: %4")
-                    .arg(definition.folder,
-                         QString::number(firstLine + std::max(match.captured(2).toInt(), 1) - 1),
-                         section,
-                         (match.hasMatch() ? match.captured(1) : error.toString())
-                             .left(kJqMessageMax)));
+            const QString message = match.hasMatch() ? match.captured(1) : error.toString();
+            errors.append(QStringLiteral("%1/system.yaml:%2: %3")
+                              .arg(definition.folder,
+                                   placeOfLine(definition, section, match.captured(2).toInt()),
+                                   message.left(kJqMessageMax)));
         }
     }
     return errors;

@@ -5,6 +5,7 @@
 #include "core/base/ShellQuote.h"
 
 #include <QDir>
+#include <QMap>
 #include <QRegularExpression>
 
 namespace quorate::systems {
@@ -52,7 +53,7 @@ void Library::add(const QByteArray& file, procedure::yaml::Report& report)
 {
     static const QRegularExpression part(QStringLiteral(
         R"(\G(?:\h*(?:#.*)?\n|([A-Za-z_]\w*)\h*\(\)\s*[{(](?:\h*(?:#.*)?\n(?:(?![})]\h*(?:\n|#|\d?[<>])).*\n)*+.+|.*[})]\h*(?:(?:#|\d?[<>]).*)?)\n))"));
-    const QString text = QString::fromUtf8(file).remove(u'\r') + u'\n';
+    const QString text = functionsText(file) + u'\n';
     qsizetype end = 0;
     for (const QRegularExpressionMatch& match : part.globalMatch(text)) {
         end = match.capturedEnd();
@@ -72,6 +73,8 @@ void Library::define(const QString& name, const QString& value)
 {
     m_symbols[name] = {name + u'=' + QString::fromUtf8(shellQuote(value)), {}};
 }
+
+QStringList Library::names() const { return QMap<QString, Symbol>(m_symbols).keys(); }
 
 QStringList Library::usedBy(const QString& script) const
 {
@@ -100,6 +103,12 @@ QString Library::linked(const QString& script) const
            + (used.isEmpty()
                   ? script
                   : kMainStart + script + kMainEnd + used.join(kBetweenSymbols) + kMainCall);
+}
+
+QString functionsText(const QByteArray& file)
+{
+    return QString::fromUtf8(file).replace(QRegularExpression(QStringLiteral(R"(\r*\n|\r)")),
+                                           QStringLiteral("\n"));
 }
 
 std::pair<QString, QStringList> unlinked(const QString& script)

@@ -17,6 +17,7 @@ public:
     /// Adds a variable that is the same in every cluster.
     void define(const QString& name, const QString& value);
 
+    [[nodiscard]] QStringList names() const;
     /// The definitions of everything that `script` uses, directly or not.
     [[nodiscard]] QStringList usedBy(const QString& script) const;
     /// A script that runs `script` under `set -u` and needs nothing else.
@@ -30,6 +31,9 @@ private:
 
     std::map<QString, Symbol> m_symbols;
 };
+
+/// The text of a file of functions, whatever its line ends.
+[[nodiscard]] QString functionsText(const QByteArray& file);
 
 /// The inverse of Library::linked: the script as it was written, and the definitions that it uses.
 [[nodiscard]] std::pair<QString, QStringList> unlinked(const QString& script);

@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/system/Findings.h"
 #include "core/system/Folders.h"
+#include "core/system/Library.h"
 #include "core/system/check/Lint.h"
 #include "core/system/check/Replay.h"
 
@@ -77,9 +78,10 @@ private:
 
     void readFiles()
     {
-        m_subject.functions =
-            QString::fromUtf8(readFunctions(definition().folder).value_or(QByteArray()))
-                .remove(u'\r');
+        if (definition().format > 1) {
+            m_subject.functions =
+                functionsText(readFunctions(definition().folder).value_or(QByteArray()));
+        }
         for (const QFileInfo& file : yamlFiles(definition().folder)) {
             (file.fileName() == word("system.yaml") ? m_subject.file
                                                     : m_subject.procedureFiles.emplace_back()) =

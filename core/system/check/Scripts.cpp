@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/Library.h"
 #include "core/system/Request.h"
 #include "core/system/check/Lint.h"
 #include "core/system/check/ShellText.h"
@@ -91,7 +92,8 @@ QStringList providedTo(const Script& script)
 void lintVariables(const Script& script, const ShellText& text)
 {
     static const QRegularExpression environment =
-        regex("^(_|HOME|PATH|USER|LOGNAME|SHELL|(OLD)?PWD|PPID|IFS|LANG|LINENO|OPTARG|OPTIND|(SSH|"
+        regex("^(_|QUORATE_DIR|HOME|PATH|USER|LOGNAME|SHELL|(OLD)?PWD|PPID|IFS|LANG|LINENO|OPTARG|"
+              "OPTIND|(SSH|"
               "SUDO|LC|XDG)_.*)$");
     const QStringList provided = providedTo(script);
     const QStringList known =
@@ -118,6 +120,23 @@ void lintVariables(const Script& script, const ShellText& text)
                             Text::tr("$%1 is not provided here, and the script does not assign it")
                                 .arg(name),
                             name, known));
+        }
+    }
+}
+
+/// Any other word could be a program on the host, so only an apparent misspelling counts.
+void lintCalls(const Script& script, const ShellText& text)
+{
+    const QStringList known =
+        Library::standard().names()
+        + captures(script.subject.functions + u'\n' + text.commands, R"(\b(\w+) *\(\))");
+    for (const QString& name : captures(
+             text.commands,
+             R"((?:^|[;&|(!]|\{ |\b(?:if|then|else|do) )(?<!\(\() *([a-z]+_\w+)(?![^\s;)]))")) {
+        if (!nearest(name, known).isEmpty()) {
+            script.flag(name,
+                        withSuggestion(Text::tr("there is no function named \"%1\"").arg(name),
+                                       name, known));
         }
     }
 }
@@ -183,6 +202,7 @@ void lintScripts(const Subject& subject, Outcome& out)
                 const ShellText text = scanShell(instruction.text);
                 lintVariables(script, text);
                 lintDialect(script, text);
+                lintCalls(script, text);
             }
         }
     }

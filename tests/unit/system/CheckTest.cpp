@@ -109,7 +109,8 @@ TEST_F(SystemCheck, LookAlikesAreNotMistakes)
 
 TEST_F(SystemCheck, ReportsTheErrorsOfAllFilesAtOnce)
 {
-    folder.write(u"a.yaml"_qs, "format: 1\nid: a\nsystem: queue\ncolour: red\n");
+    folder.write(u"a.yaml"_qs, "format: 1\nid: a\nsystem: queue\ncolour: red\n"
+                               "steps: [{once: {steps: [{do: hop}, {do: skip}]}}]");
     expectReported({{"title:", "name:"},
                     {"as: pairs", "as: pears"},
                     {"select(", "choose("},
@@ -118,20 +119,21 @@ TEST_F(SystemCheck, ReportsTheErrorsOfAllFilesAtOnce)
                    {"name: unknown field", "title: missing", "pears",
                     "system.yaml:13:1: poll.jq: choose/1 is not defined",
                     "system.yaml:14:1: discover.jq: syntax error",
-                    "actions.clean.run: ", "a.yaml:4:1: colour", "steps: missing"});
+                    "actions.clean.run: ", "a.yaml:4:1: colour", "\"hop\"", "\"skip\""});
 }
 
 TEST_F(SystemCheck, FindsMistakesInScripts)
 {
-    folder.write(u"functions.sh"_qs, "purge() {\n  rm -r \"$spool\"/*\n}\n");
+    folder.write(u"functions.sh"_qs, "# Mixed line ends\rpurge() {\r\n  rm -r \"$spool\"/*\n}\n");
     expectReported(
         {{"SCRIPT",
-          R"(echo "it's $data_dri" $data-dir $UNIT $backup ${node//a/b}; [[ a ]]; [ a == b ]; purge)"},
+          R"(echo "it's $data_dri" $data-dir $UNIT $backup ${node//a/b}; [[ a ]]; [ a == b ]; purge; service_chek)"},
          {"queuectl state", "cat $package"},
          {"run: queuectl resign", "request: {url: 'http://$adress/'}"}},
         {"system.yaml:21:1: actions.clean.run: $data_dri", "Did you mean \"data_dir\"?",
          "write $data_dir", "$UNIT is", "$backup is", "\"${node//a/b}\" requires bash", "\"[[\"",
-         "\"==\"", "functions.sh:2:1: $spool", "state.run: $package is", "$adress is"});
+         "\"==\"", "functions.sh:3:1: $spool", "state.run: $package is", "$adress is",
+         "Did you mean \"service_check\"?"});
 }
 
 TEST_F(SystemCheck, FindsMistakesInPrograms)
