@@ -168,7 +168,9 @@ std::map<QString, Text> differences(const QString& field, const QJsonValue& expe
             found.merge(
                 differences(field + u'.' + QString::number(index), expected[index], actual[index]));
         }
-    } else if (comparable(expected) != comparable(actual)) {
+    } else if (comparable(expected).compare(
+                   comparable(actual), actual.isBool() ? Qt::CaseInsensitive : Qt::CaseSensitive)
+               != 0) {
         found[field] =
             Text::tr("expected %1, but found %2").arg(comparable(expected), comparable(actual));
     }

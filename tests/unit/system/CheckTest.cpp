@@ -202,7 +202,7 @@ TEST_F(SystemCheck, ReplaysRecordings)
   expect: {settings: {unit: found}, problems: []}
 poll:
   answers: {state: {text: "mode=head\nversion=3.10"}, service: {text: ActiveState=active}}
-  expect: {verdict: ready, version: 3.10, roles: [], services: [{id: found}]}
+  expect: {verdict: ready, version: 3.10, leader: True, roles: [], services: [{id: found}]}
 )");
     folder.write(u"tests/stopped.yaml"_qs, R"(like: head
 settings: {unit: given}
