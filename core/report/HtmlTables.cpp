@@ -73,6 +73,7 @@ QString actionsList(const run::RunView& view, const procedure::Plan& plan,
         out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
                    .arg(escaped(step.id.value), escaped(step.title.english()))
                + fact(labels.node, step.node.value_or(NodeId{}).value)
+               + preformatted(QStringLiteral("Ran on"), command->host)
                + preformatted(labels.variables, variables.join(u'\n'))
                + preformatted(labels.command, command->run.text)
                + preformatted(labels.check, command->check.text)

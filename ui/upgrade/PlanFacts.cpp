@@ -4,6 +4,7 @@
 #include "ui/upgrade/UpgradeController.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/system/Library.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/RunWords.h"
 
@@ -49,8 +50,14 @@ QVariant sortTime(const Get& at)
     return QVariant(at ? qint64(at->time_since_epoch().count()) : qint64(0));
 }
 
-QString scriptOf(const act::Command& command, const QStringList& steps)
+/// The library functions that it calls are added to `functions`.
+QString scriptOf(const act::Command& command, const QStringList& steps, QStringList& functions)
 {
+    const auto ownPart = [&functions](const Instruction& instruction) {
+        const auto [own, called] = systems::unlinked(instruction.text);
+        functions += called;
+        return own.trimmed();
+    };
     QStringList lines{
         QLatin1String("# ")
         + (steps.size() == 1 ? QObject::tr("Step %1: %2") : QObject::tr("Steps %1: %2"))
@@ -58,14 +65,17 @@ QString scriptOf(const act::Command& command, const QStringList& steps)
     for (const auto& [name, value] : command.variables) {
         lines.append(name + u'=' + QString::fromUtf8(shellQuote(value)));
     }
+    if (!command.host.isEmpty()) {
+        lines.append(QLatin1String("# ") + QObject::tr("Runs on %1").arg(command.host));
+    }
     if (!command.run.isEmpty()) {
-        lines.append(command.run.text.trimmed());
+        lines.append(ownPart(command.run));
     }
     if (!command.check.isEmpty()) {
         lines.append(QLatin1String("# ")
                      + QObject::tr("This check must pass within %1:")
                            .arg(durationText(Seconds(command.checkSeconds))));
-        lines.append(command.check.text.trimmed());
+        lines.append(ownPart(command.check));
     }
     return lines.join(u'\n');
 }
@@ -112,15 +122,22 @@ QString commandsOf(const procedure::Plan& plan, const StepId& step)
             continue;
         }
         if (each.id == step) {
-            return scriptOf(*command, {position});
+            uses = {{*command, {position}}};
+            break;
         }
         const auto known = std::ranges::find(uses, *command, &Use::first);
         (known != uses.end() ? *known : uses.emplace_back(*command, QStringList()))
             .second.append(position);
     }
     QStringList scripts;
+    QStringList functions;
     for (const auto& [command, steps] : uses) {
-        scripts.append(scriptOf(command, steps));
+        scripts.append(scriptOf(command, steps, functions));
+    }
+    functions.removeDuplicates();
+    if (!functions.isEmpty()) {
+        scripts.append(QLatin1String("# ") + QObject::tr("Functions that these commands use")
+                       + u'\n' + functions.join(u'\n'));
     }
     return scripts.join(QLatin1String("\n\n"));
 }
