@@ -280,7 +280,9 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     step.pointOfNoReturn = in.flagOr(word("point-of-no-return"), false);
     m_guided.add(in, step);
     refuseMisplaced(in, step, place);
-    m_rules.add(in, step);
+    if (!m_report.error) { // the order cannot be judged after an invalid step
+        m_rules.add(in, step);
+    }
     if (++m_count > kStepsMax) {
         in.reject(word("do"), Text::tr("the procedure has more than %1 steps").arg(kStepsMax));
     }
@@ -295,7 +297,7 @@ void StepReader::fill(Block& block, const yaml::Node& list, const Place& place)
         m_report.reject(list.line, list.column, place.path,
                         Text::tr("must have at least one step"));
     }
-    for (std::size_t at = 0; at < list.items.size() && !m_report.error; ++at) {
+    for (std::size_t at = 0; at < list.items.size() && m_count <= kStepsMax; ++at) {
         const yaml::Node& item = list.items[at];
         Place inner = place;
         inner.path = QStringLiteral("%1[%2]").arg(place.path).arg(at);
@@ -406,14 +408,16 @@ Block StepReader::block(const yaml::Node& item, const Place& place)
     inner.path = body.path(word("steps"));
     m_rules.enter(out.kind);
     fill(out, steps, inner);
-    m_rules.leave(out.kind, m_report, steps, inner.path);
+    if (!m_report.error) {
+        m_rules.leave(out.kind, m_report, steps, inner.path);
+    }
     return out;
 }
 
 std::vector<Block> StepReader::topBlocks(const yaml::Node& list)
 {
     std::vector<Block> out;
-    for (std::size_t at = 0; at < list.items.size() && !m_report.error; ++at) {
+    for (std::size_t at = 0; at < list.items.size() && m_count <= kStepsMax; ++at) {
         const yaml::Node& item = list.items[at];
         const Place place{QStringLiteral("steps[%1]").arg(at)};
         if (!isBlock(item)) {
@@ -427,7 +431,9 @@ std::vector<Block> StepReader::topBlocks(const yaml::Node& list)
         m_report.reject(list.line, list.column, word("steps"),
                         Text::tr("must have at least one block"));
     }
-    m_rules.finish(m_report, list);
+    if (!m_report.error) {
+        m_rules.finish(m_report, list);
+    }
     return out;
 }
 
