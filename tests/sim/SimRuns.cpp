@@ -111,6 +111,9 @@ T required(Result<T> result)
 /// Two versions that the procedure leads from and to.
 std::pair<Version, Version> versionsFor(const procedure::Procedure& each)
 {
+    if (each.paths.empty()) {
+        return {Version{1, 0}, Version{1, 1}};
+    }
     for (const procedure::SupportedPath& path : each.paths) {
         const Version from = path.from.from.isNull() ? Version{0, 1} : path.from.from;
         for (const Version& to : {Version{from.major, from.minor + 1}, path.to.from,

@@ -63,6 +63,63 @@ TEST(Jobs, OnlyTheLeaderHandsOver)
               QStringLiteral("backup3 health3 install3 health2 install2 health1 switch1 install1"));
 }
 
+/// The leader has just handed over, and the two other nodes have yet to follow the new one.
+RunBench benchAfterHandover(EngineVersion engine = EngineVersion::Current)
+{
+    procedure::Plan plan = test::primaryPlan(3);
+    plan.cluster.rules.push_back({AvailabilityRule::Kind::AtLeast, {}, 2});
+    RunBench bench(plan);
+    bench.start();
+    bench.state.engine = engine;
+    while (!jobsOf(bench).endsWith(QLatin1String("switch1"))
+           && bench.state.phase == RunPhase::Running) {
+        bench.step();
+    }
+    bench.leader = NodeId{QStringLiteral("node-2")};
+    bench.node(1).state = bench.node(3).state = NodeState::NotReady;
+    bench.look();
+    return bench;
+}
+
+TEST(Jobs, TheClusterMaySettleAfterAHandover)
+{
+    RunBench bench = benchAfterHandover();
+    bench.wait(Seconds(10));
+    bench.look();
+    EXPECT_TRUE(jobsOf(bench).endsWith(QLatin1String("switch1")));
+    bench.node(1).state = bench.node(3).state = NodeState::Ready;
+    runToEnd(bench);
+    EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
+    EXPECT_EQ(quorumNoticeOf(viewOf(bench.plan, bench.state, bench.now)).english(), QString());
+    EXPECT_EQ(benchAfterHandover(EngineVersion::VerifiesTarget).attention(),
+              QStringLiteral("gate-refused"));
+}
+
+TEST(Jobs, AClusterThatDoesNotSettleStopsTheRunAndIsReported)
+{
+    RunBench bench = benchAfterHandover();
+    bench.lookOn();
+    EXPECT_EQ(bench.attention(), QStringLiteral("gate-refused"));
+    EXPECT_THAT(quorumNoticeOf(viewOf(bench.plan, bench.state, bench.now)).english().toStdString(),
+                testing::HasSubstr("were not met"));
+}
+
+TEST(Jobs, AMemberThatReturnsAsAWitnessIsNotBack)
+{
+    RunBench bench(test::primaryPlan(3));
+    bench.start();
+    bench.stepTo(QStringLiteral("Wait"));
+    const int waiting = bench.state.current;
+    bench.kinds[*bench.current().node] = {.id = QStringLiteral("witness"), .isUpgraded = false};
+    bench.lookOn();
+    EXPECT_EQ(bench.state.current, waiting);
+    EXPECT_THAT(bench.state.live.memory.missing.english().toStdString(),
+                testing::HasSubstr("witness"));
+    bench.kinds.clear();
+    runToEnd(bench);
+    EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
+}
+
 TEST(Jobs, ANodeThatStillLeadsAfterItsHandoverStays)
 {
     RunBench bench(test::primaryPlan(2));

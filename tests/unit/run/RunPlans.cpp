@@ -175,6 +175,7 @@ Observation RunBench::observation(int number) const
             {plan.package->id, plan.package->name, kAfter, 1000, one.stagedSha, true, {}});
     }
     seen.cluster.leader = leader;
+    seen.cluster.kinds = kinds;
     seen.cluster.term = 3;
     seen.cluster.appliedIndex = 100;
     for (int peer = 1; peer <= plan.voters; ++peer) {

@@ -37,6 +37,8 @@ public:
     Node& node(int number) { return m_nodes[static_cast<std::size_t>(number - 1)]; }
     NodeId leader{QStringLiteral("node-1")};
 
+    NodeKinds kinds;
+
     run::Transition feed(run::EventBody body);
     /// Starts, and is given the lease.
     void start(const std::vector<QString>& accepted = {});

@@ -2,6 +2,8 @@
 // A node that a run took out and nobody brought back needs a person.
 #include "core/service/alert/Attention.h"
 
+#include "core/service/alert/AlertNews.h"
+#include "core/service/alert/NodeNeeds.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/Test.h"
 
@@ -80,6 +82,35 @@ TEST_F(LeftOut, AlsoByARunThatCouldNotBeReadAndWasGivenUp)
     runs.givenUp = true;
     showNode(NodeState::Drained, true);
     EXPECT_NE(need(), nullptr);
+}
+
+TEST(CannotAsk, IsUnknownInTheHistoryAndTheAlerts)
+{
+    ManualClock clock{fixtures::sceneTime()};
+    ClusterStatus status = fixtures::gatewayProd();
+    fixtures::FixtureRegistry clusters{{status}};
+    const fixtures::FixtureRunService runs;
+    Timeline timeline(clusters, runs, clock, {});
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    for (NodeRecord& record : snapshot->nodes) {
+        record.error = makeError(ErrorKind::Protocol, kCannotAsk, text("Set cert-file"));
+    }
+    status.snapshot = snapshot;
+    status.assessment = quorum::assess(*snapshot, clock.now());
+    status.connection = ConnectionState::Disconnected;
+    clusters.at(0).setStatus(status);
+    clock.advance(Seconds(120));
+    clusters.at(0).setStatus(status);
+    for (const NodeId& node : {NodeId{}, snapshot->nodes.front().id}) {
+        const Outage* outage = timeline.outageOf(status.identity.id, node);
+        ASSERT_NE(outage, nullptr);
+        EXPECT_THAT(textOf(*outage, clock.now()).english().toStdString(),
+                    testing::HasSubstr("has been unknown"));
+    }
+    const std::vector<Need> needs = nodeNeeds(status, timeline, clock.now());
+    ASSERT_EQ(needs.size(), 1U);
+    EXPECT_EQ(needs.front().text.english(), text("Set cert-file."));
+    EXPECT_TRUE(isAlert(needs.front()));
 }
 
 } // namespace
