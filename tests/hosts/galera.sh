@@ -68,6 +68,8 @@ case_states() {
 
   on 3 'systemctl kill -s STOP garb'
   await "the silent arbiter to be noticed" is_unhealthy
+  exits 1 ctl status
+  expect_output 'garbd reaches no member'
   on 3 'systemctl kill -s CONT garb'
   await "the arbiter to rejoin" ctl_json status
 
@@ -78,7 +80,7 @@ case_states() {
 
   sql 1 "alter user root@localhost identified by 'in the lab'"
   is_in_state 1 unknown
-  printf 'in the lab' >password
+  (umask 077 && printf 'in the lab' >password)
   ctl system test galera host-1 --ssh-config "$folder/lab/ssh_config" --secret password=password
   expect_output Synced
 }

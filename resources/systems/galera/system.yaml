@@ -16,16 +16,16 @@ poll:
         echo "hosts=$(echo "$nodes" | wc -w)"
         timeout 3 mariadb -NBe "show global status like 'wsrep%'; select 'version', @@version; select 'peers', @@wsrep_cluster_address"
       as: pairs
+    arbiter: {run: '[ "$kind" = arbiter ] && ss -Htnp state established | grep -c garbd'}
   jq: |
-    ($settings.kind == "arbiter" and .service.pairs.ActiveState == "active") as $arbiter
-    | .db.pairs | (.wsrep_cluster_status == "Primary") as $primary
+    .arbiter.ok as $arbiter | .db.pairs | (.wsrep_cluster_status == "Primary") as $primary
     | (if $primary then (.wsrep_cluster_size | tonumber) - (.hosts | tonumber) else 0 end) as $unlisted
-    | {ready: ($arbiter or $primary and .wsrep_local_state_comment == "Synced" and .wsrep_ready == "ON"),
+    | ($primary and .wsrep_local_state_comment == "Synced" and .wsrep_ready == "ON") as $synced
+    | {ready: ($arbiter or $synced), version, member: .wsrep_gcomm_uuid,
        reason: (if $primary then .wsrep_local_state_comment else .wsrep_cluster_status end
-                | if . then "Galera's state is \(.)." else null end),
-       roles: [select($arbiter or $primary) | "voter"],
+                | if . then "Galera's state is \(.)." elif $settings.kind == "arbiter" and ($arbiter | not) then "garbd reaches no member." else null end),
+       roles: [(select($arbiter or $primary) | "voter"), (select($synced) | "synced server")],
        cluster: (if $primary then .wsrep_cluster_state_uuid else null end),
-       version, member: .wsrep_gcomm_uuid,
        voters: (if $unlisted > 0 then .wsrep_cluster_size else null end),
        members: [.peers // "" | ltrimstr("gcomm://") | sub("[?].*"; "") | scan("[^, ]+")],
        errors: [(select($unlisted < 0) | "Only \(.wsrep_cluster_size) of the \(.hosts) hosts are in the cluster."),
@@ -33,8 +33,8 @@ poll:
                 (select($primary and .wsrep_cluster_weight != .wsrep_cluster_size) | "Set pc.weight to 1 on every member.")]}
 rules:
   - majority: voter # a donor is not ready, but it still votes
+  - {at-least: 1, role: synced server}
 actions:
   take-backup: {run: 'mariadb-dump --all-databases --single-transaction --routines --events >"$backup"', backup: galera.sql}
 procedures:
-  upgrade:
-    undo: Within a release series, install the former packages on one node at a time. Otherwise, restore the backup.
+  upgrade: {undo: "Within a release series, install the former packages on one node at a time. Otherwise, restore the backup."}
