@@ -92,6 +92,7 @@ case_user_authentication() {
   deploy_etcd 1
   local etcdctl="etcdctl --endpoints https://10.78.0.11:2379 --cacert $tls/ca.crt --cert $tls/m1.crt --key $tls/m1.key"
   printf %s 'open: $esame' >password
+  chmod 600 password
   lab put 1 /run password
   on 1 "$etcdctl user add root --new-user-password \"\$(cat /run/password)\"; rm /run/password; $etcdctl auth enable"
   connect etcd
@@ -213,8 +214,8 @@ case_moved_to_tls() {
   expect_equal "the state with a wrong setting" "$(states)" unknown
   openssl x509 -in pki/etcd.crt -key pki/etcd.key -days 0 -out etcd.crt
   lab put 1 /etc etcd.crt
-  exits 2 ctl cert list
-  expect_output 'expired.*/etc/etcd.crt on host-1|/etc/etcd.crt on host-1.*expired'
+  exits 1 ctl cert list
+  expect_output '^-1 .*/etc/etcd.crt on host-1'
 }
 
 # Release 04b68de4 was killed while it waited for host-1, which it had upgraded. Its plan pins one package file.

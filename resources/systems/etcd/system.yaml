@@ -51,7 +51,7 @@ poll:
     | (.members.json.members? // null) as $members
     | (.process.text | rtrimstr("\n")) as $process
     | (if $process == "stopped" then {reason: "etcd is not running."}
-       elif .health.status == 28 and .status.status == 28 then {reason: "etcd does not respond: \(.status.error)"}
+       elif .status.status == 28 then {reason: "etcd does not respond at \($settings.endpoint)."}
        elif $status.errors then {reason: "etcd reports: \($status.errors | join("; "))"}
        elif .health.status == 28 then {reason: "The health check timed out. The member is behind or has no quorum."}
        elif $health.health == null then .health | {unknown: "etcd cannot be asked at \($settings.endpoint). \(

@@ -27,6 +27,14 @@ certificate::BoardRow endingRow(const char* cluster, const char* name, int hours
     return row;
 }
 
+TEST(CertificateNeeds, NameTheFileAndItsHost)
+{
+    certificate::BoardRow row = endingRow("a", "etcd", 50);
+    row.place.label = text("/etc/etcd.pem on host-1");
+    EXPECT_EQ(certificateNeeds({.rows = {row}}, ClusterId{text("a")}, kToday).at(0).text.english(),
+              text("etcd, at /etc/etcd.pem on host-1."));
+}
+
 TEST(CertificateNeeds, AreToldOfOneClusterAndOnlyWhenTheEndIsNear)
 {
     const Board board{.rows = {endingRow("a", "ended", -1), endingRow("a", "today", 5),
