@@ -34,6 +34,28 @@ std::map<QString, QString> factsFor(const procedure::Plan& plan)
     return facts;
 }
 
+void vouchForUnlisted(const ModelCluster& cluster, ClusterView& view)
+{
+    if (cluster.plan().unlistedVoters > 0) {
+        const AvailabilityRule rule = votersRule(cluster.plan().cluster.rules);
+        view.voters = ModelRules(cluster).sizeOf(rule);
+        view.votersReady = ModelRules(cluster).holdersOf(rule);
+    }
+}
+
+void copyPeerStates(const ClusterView& seen, ClusterView& view)
+{
+    for (std::size_t index = 0; index < seen.members.size(); ++index) {
+        const PeerView& from = seen.members[index];
+        PeerView& to = view.members[index];
+        to.cordoned = from.cordoned;
+        to.version = from.version;
+        to.state = from.state;
+        to.lastContactAt = from.lastContactAt;
+        to.graceEndsAt = from.graceEndsAt;
+    }
+}
+
 } // namespace
 
 void ModelAnswers::view(TimePoint now, ClusterView& seen) const
@@ -121,11 +143,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.state = node.serves() ? NodeState::Ready : NodeState::NotReady;
         self.version = node.state == NodeState::NotReady ? Version{} : node.version;
         self.roles = ModelRules(m_cluster).rolesOf(node);
-        if (m_cluster.plan().unlistedVoters > 0) {
-            const AvailabilityRule rule = votersRule(m_cluster.plan().cluster.rules);
-            answer.cluster.voters = ModelRules(m_cluster).sizeOf(rule);
-            answer.cluster.votersReady = ModelRules(m_cluster).holdersOf(rule);
-        }
+        vouchForUnlisted(m_cluster, answer.cluster);
         self.updatesAvailable = true;
         self.verification.clear();
         return;
@@ -136,15 +154,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
     }
     answer.cluster.term = seen.term;
     answer.cluster.appliedIndex = node.applied;
-    for (std::size_t index = 0; index < seen.members.size(); ++index) {
-        const PeerView& from = seen.members[index];
-        PeerView& to = answer.cluster.members[index];
-        to.cordoned = from.cordoned;
-        to.version = from.version;
-        to.state = from.state;
-        to.lastContactAt = from.lastContactAt;
-        to.graceEndsAt = from.graceEndsAt;
-    }
+    copyPeerStates(seen, answer.cluster);
 }
 
 Result<OperationStatus> ModelAnswers::follow(const ActTarget& target, const OperationId& id) const
