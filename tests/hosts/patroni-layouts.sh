@@ -163,6 +163,8 @@ case_witness() {
   on 2 'systemctl stop db'
   expect_kinds 'member member witness'
   expect_state 2 not-ready
+  home=$folder/new ctl connect --system patroni --ssh-config lab/ssh_config --environment test host-{1,2,3}
+  expect_output "host-2: Not ready"
   record patroni-stopped 2
   on 2 'systemctl start db'
   await_healthy

@@ -43,13 +43,15 @@ discover:
     | [$vrrp.Addresses // "" | scan("\\S+")] as $known
     | [$settings.virtual_address | scan("\\S+")] as $given
     | [.proxy | each("listens") | socket] as $sockets
-    | [(if $given == [] then $known else $given end)[] as $address
-       | [$sockets[] | select(.host == $address or (anywhere and (.host == "*" or (.host | test(":")) == ($address | test(":")))))]
+    | def at($address): $sockets[] | select(.host == $address or (anywhere and (.host == "*" or (.host | test(":")) == ($address | test(":")))));
+      [$known[] | select(any(at(.); .port == $settings.port))] as $atGivenPort
+    | [(if $given == [] then $known else $given end)[] | [at(.)]
        | min_by([.port != "80", .port != "443", anywhere, (.port | tonumber)]).port // "-"] as $ports
     | {found: ($proxy.program != null and ($vrrp.Runs != null or ($known != [] and $previous == {}))
                and ($settings.unit != "" or ($proxy.program | test("nginx$") | not) or ($previous.program // "nginx" | test("nginx$")))),
        settings: (($proxy | {unit, program, "installed-by": .["installed-by"], packages})
-                  + {"keepalived-unit": $vrrp.Unit, "config-file": $vrrp.File, "virtual-address": $vrrp.Addresses,
+                  + {"keepalived-unit": $vrrp.Unit, "config-file": $vrrp.File,
+                     "virtual-address": (if $atGivenPort == [] then $known else $atGivenPort end | join(" ")),
                      port: (if $ports - ["-"] == [] then null elif $ports | unique | length == 1 then $ports[0] else $ports | join(" ") end)}),
        certificates: (.proxy | [(("server", "client", "CA") as $use | each($use) | select(test("/ca-(certificates|bundle).crt$") | not) | {use: $use, file: .}),
          (each("tls") | socket | {use: "server", endpoint: "https://\(if .host == "::" then "localhost" elif anywhere then "127.0.0.1"

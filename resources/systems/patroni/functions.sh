@@ -53,10 +53,11 @@ patroni_database() (
 
 # NAME. Prints the service that is set up to run this program. The package alone, without a configuration, does not count.
 patroni_stopped_unit() (
-  { systemctl show --all -p Id --value "*$1*.service"; systemctl list-unit-files "*$1*.service" | grep -o '^[^ @]*\.service'; } | grep . |
+  { systemctl show --all -p Id --value "*$1*.service"
+    grep -lsE "^ExecStart=.*[/ ]$1( |\$)" /etc/systemd/system/*[!@].service /lib/systemd/system/*[!@].service; } | grep -o '[^/]*$' | sort -u |
     while read -r name; do
       file=$(service_property ExecStart "$name" | sed -n "s|.*argv.*[/ ]$1 \([^ ]*\).*|\1|p")
-      case $1:$file in *:) false ;; patroni:/*) [ -e "$file" ] ;; *) systemctl -q is-enabled -- "$name" ;; esac && echo "${name%.service}"
+      case $1:$file in *:) false ;; patroni:/*) [ -e "$file" ] ;; *) [ "$(systemctl is-enabled -- "$name")" = enabled ] ;; esac && echo "${name%.service}"
     done | head -n 1
 )
 
@@ -92,11 +93,12 @@ patroni_find() (
   found=$(patroni_etcd "$etcd_endpoint" etcd_find)
   [ -n "$found" ] || { echo "etcd-stopped=$(patroni_stopped_unit etcd)"; exit; }
   # The etcd on this host may serve something else.
-  ours=$(patroni_voters "${urls%%[[:space:]]*}" 2>/dev/null | value_of header.cluster_id)
+  ours=$(patroni_voters "$urls" 2>/dev/null | value_of header.cluster_id)
   configuration=$found
   etcd_ca_file=$(patroni_option ca-file) etcd_cert_file=$(patroni_option cert-file) etcd_key_file=$(patroni_option key-file)
   own=$(patroni_voters "$(patroni_option endpoint)" 2>/dev/null | value_of header.cluster_id)
-  [ "${ours:-$own}" != "${own:-$ours}" ] || printf '%s\n' "$found" | sed 's/^certificate=/&etcd /; t; s/^/etcd-/'
+  [ "${ours:-$own}" = "${own:-$ours}" ] || { echo etcd-unrelated=yes; exit; }
+  printf '%s\n' "$found" | sed 's/^certificate=/&etcd /; t; s/^/etcd-/'
 )
 
 # URL COMMAND… Calls one of the library's functions for etcd.

@@ -38,7 +38,7 @@ discover:
     | def only($prefix; ids): [ids | {(.): $h[$prefix + .]}] | add;
     ($h.program == null and $h["etcd-program"] != null and ($settings.kind == "witness"
       or (($h.stopped // $h.elsewhere) == null and ($previous.kind // "witness") == "witness"))) as $witness
-    | ($h.dcs == "etcd" and $h["etcd-program"] == null and ($settings.kind | test("database") | not)
+    | ($h.dcs == "etcd" and ($h["etcd-program"] // $h["etcd-unrelated"]) == null and ($settings.kind | test("database") | not)
        and ($h["etcd-stopped"] != null or ($previous.kind | IN("member", "delayed")))) as $etcdStopped
     | ($etcdStopped or ($h["etcd-program"] != null and $h["etcd-kind"] != "learner")) as $votes
     | [select($witness | not) | each("missing") | capture("(?<id>[^=]*)=(?<path>.*)") | "\(.path) does not exist. Correct the setting \(.id)."] as $missing
@@ -48,7 +48,8 @@ discover:
     | {found: ($h.program != null or $witness or ($h.stopped != null and $previous == {})),
        settings: (only(if $witness then "etcd-" else "" end; "unit", "program", "installed-by", "packages")
          + only(""; "endpoint", "ca-file", "cert-file", "key-file", "insecure", "config-file", "member-name", "dcs")
-         + (only(""; "etcd-" + ("endpoint", "ca-file", "cert-file", "key-file")) | if $etcdStopped then with_entries(.value = $previous[.key]) else . end)
+         + (only(""; "etcd-" + ("endpoint", "ca-file", "cert-file", "key-file"))
+            | if $etcdStopped or ($h["etcd-silent"] and $previous["etcd-endpoint"]) then with_entries(.value = $previous[.key]) else . end)
          + (if $witness then {kind: "witness"} elif $h.delayed then {kind: (if $votes then "delayed" else "delayed-database" end)}
             else {kind: (if $votes or $h["etcd-stopped"] then "member" else "database" end), unit: ($h.unit // $h.stopped)} end)),
        certificates: ([each("certificate"), "server|\($h.endpoint)" | select(test("/ca-(certificates|bundle).crt$") | not)
@@ -120,7 +121,7 @@ poll:
        elif $health or .etcd.status == 28 or (.etcd.text | test("^stopped")) then {reason: "The etcd member on this host is down or has no quorum."}
        else {unknown: "etcd cannot be asked at \($settings.etcd_endpoint). Check the settings etcd-endpoint, etcd-ca-file, etcd-cert-file and etcd-key-file: \(if $hasEtcd then .etcd else .voters end | why)."}
        end) as $store
-    | "Patroni has \($members | length) members, but only \($listed) are connected. Add the others." as $unlisted
+    | "Patroni has \($members | length) members, and not all of them are connected. Add the others." as $unlisted
     | ($hasEtcd and $listed < ([$members, $voters | length] | min)) as $incomplete
     | {ready: ($database == null and $store == null),
        version: $status.patroni.version,

@@ -103,7 +103,7 @@ poll:
         members.1.health={"health":"true"}
   expect:
     cluster: "7724199474612793653"
-    errors: ["Patroni has 2 members, but only 1 are connected. Add the others."]
+    errors: ["Patroni has 2 members, and not all of them are connected. Add the others."]
     instance: "1f4924e67d2f44d6ba04cb8741ec5a2b"
     kind: member
     leader: true

@@ -1,0 +1,5 @@
+like: second-of-two-owners
+poll:
+  answers:
+    proxy: {text: ''}
+  expect: {verdict: ready, version: null}

@@ -1,0 +1,14 @@
+like: replica
+settings: {kind: delayed}
+poll:
+  answers:
+    patroni:
+      text: |
+        {"state": "running", "role": "replica", "replication_state": "streaming", "dcs_last_seen": 1000, "patroni": {"version": "4.0.7", "name": "db 2"}}
+        503
+        {}
+        503
+  expect:
+    verdict: ready
+    roles: [etcd member]
+    errors: [This delayed replica could be promoted. Give it the tag nofailover.]

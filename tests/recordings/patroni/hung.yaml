@@ -1,0 +1,5 @@
+like: replica
+poll:
+  answers:
+    patroni: {status: 28}
+  expect: {verdict: not-ready}

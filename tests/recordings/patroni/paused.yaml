@@ -1,0 +1,12 @@
+like: replica
+poll:
+  answers:
+    patroni:
+      text: |
+        {"state": "running", "role": "replica", "replication_state": "streaming", "dcs_last_seen": 1000, "patroni": {"version": "4.0.7", "name": "db 2"}, "pause": true}
+        503
+        {}
+        200
+  expect:
+    verdict: ready
+    errors: [Patroni is in maintenance mode. End it with patronictl resume.]
