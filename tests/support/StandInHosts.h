@@ -70,7 +70,7 @@ poll:
     members: {run: 'cat "$HOST/members"'}
   jq: |
     if $settings.port == "0" then {unknown: "Check the setting port"}
-    else {ready: true, version: "1.0", instance: "1", roles: [.used.text], members: (.members.json // [])} end
+    else {ready: true, version: "1.0", member: $node, roles: [.used.text], members: (.members.json // [])} end
 actions:
   restart:
     takes-node-away: true

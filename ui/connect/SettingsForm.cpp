@@ -21,10 +21,11 @@ SettingsForm::SettingsForm(const Theme& theme, systems::DefinitionPtr definition
     , m_grid(new QGridLayout(this))
     , m_scope(new QComboBox(this))
 {
-    m_grid->setContentsMargins(0, 0, 0, 0);
-    m_grid->setVerticalSpacing(theme.px(4));
-    m_grid->setColumnStretch(0, 2);
-    m_grid->setColumnStretch(1, 3);
+    m_grid->setContentsMargins(0, theme.px(8), 0, 0);
+    m_grid->setVerticalSpacing(theme.px(2));
+    m_grid->setHorizontalSpacing(theme.px(12));
+    m_grid->setColumnMinimumWidth(0, theme.px(110));
+    m_grid->setColumnStretch(1, 1);
     m_grid->setColumnMinimumWidth(2, theme.px(110));
     m_scope->setObjectName(QStringLiteral("settingsScope"));
     m_scope->setAccessibleName(tr("Settings for"));
@@ -49,20 +50,22 @@ SettingsForm::SettingsForm(const Theme& theme, systems::DefinitionPtr definition
     setHosts({});
 }
 
-/// The label includes the id, because messages refer to a setting by that.
+/// The label is the id, because messages refer to a setting by that.
 QLineEdit* SettingsForm::addField(const systems::Setting& setting)
 {
     const QString title = setting.title.translated();
-    const QString name = title.isEmpty() || title.compare(setting.id, Qt::CaseInsensitive) == 0
-                             ? setting.id
-                             : QStringLiteral("%1 (%2)").arg(title, setting.id);
-    auto* label = new TextLabel(m_theme, TextStyle::Body, name, this);
-    label->setWordWrap(true);
+    const bool hasTitle = !title.isEmpty() && title != setting.id;
+    if (hasTitle) {
+        auto* caption = new TextLabel(m_theme, TextStyle::Caption, title, this, Tone::Muted);
+        caption->setWordWrap(true);
+        caption->setContentsMargins(0, m_theme.px(4), 0, 0);
+        m_grid->addWidget(caption, m_grid->rowCount(), 1, 1, 2);
+    }
     auto* field = new QLineEdit(this);
     field->setObjectName(QStringLiteral("setting-%1").arg(setting.id));
-    field->setAccessibleName(visibleText(name));
+    field->setAccessibleName(visibleText(hasTitle ? dotted({setting.id, title}) : setting.id));
     const int row = m_grid->rowCount();
-    m_grid->addWidget(label, row, 0);
+    m_grid->addWidget(new TextLabel(m_theme, TextStyle::Body, setting.id, this), row, 0);
     m_grid->addWidget(field, row, 1);
     return field;
 }
