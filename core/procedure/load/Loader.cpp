@@ -246,7 +246,7 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
     out.undo = in.has(word("undo")) ? in.prose(word("undo"))
                                     : Text::tr("The procedure does not describe how to roll back.");
     const yaml::Node& steps = in.sequence(word("steps"));
-    if (!report.error) {
+    if (!report.error || system != nullptr) {
         out.blocks = detail::readBlocks(report, steps, out, system);
     }
     return out;
