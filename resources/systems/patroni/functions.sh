@@ -57,7 +57,7 @@ patroni_stopped_unit() (
     grep -lsE "^ExecStart=.*[/ ]$1( |\$)" /etc/systemd/system/*[!@].service /lib/systemd/system/*[!@].service; } | grep -o '[^/]*$' | sort -u |
     while read -r name; do
       file=$(service_property ExecStart "$name" | sed -n "s|.*argv.*[/ ]$1 \([^ ]*\).*|\1|p")
-      case $1:$file in *:) false ;; patroni:/*) [ -e "$file" ] ;; *) [ "$(systemctl is-enabled -- "$name")" = enabled ] ;; esac && echo "${name%.service}"
+      case $1:$file in *:) false ;; patroni:/*) [ -e "$file" ] ;; *) [ -n "$(service_property WantedBy "$name")" ] ;; esac && echo "${name%.service}"
     done | head -n 1
 )
 
