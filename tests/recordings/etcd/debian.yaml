@@ -45,13 +45,13 @@ poll:
         Units=etcd
         LoadState=loaded
         ActiveState=active
-        InvocationID=bad5ac2d1b8c470caa89fedcfaa3a136
+        InvocationID=10244535237b4f039c9d1bbd436f3a76
     status:
       text: |
-        {"header":{"cluster_id":"13682564391410660011","member_id":"6016556745177796999","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","leader":"6016556745177796999","raftIndex":"9","raftTerm":"2","raftAppliedIndex":"9","dbSizeInUse":"20480"}
+        {"header":{"cluster_id":"13682564391410660011","member_id":"6016556745177796999","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","leader":"6016556745177796999","raftIndex":"10","raftTerm":"2","raftAppliedIndex":"10","dbSizeInUse":"16384"}
   expect:
     cluster: "13682564391410660011"
-    instance: bad5ac2d1b8c470caa89fedcfaa3a136
+    instance: "10244535237b4f039c9d1bbd436f3a76"
     kind: member
     leader: true
     member: "6016556745177796999"

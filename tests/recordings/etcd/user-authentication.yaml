@@ -63,13 +63,13 @@ poll:
         Units=etcd
         LoadState=loaded
         ActiveState=active
-        InvocationID=e231a626373f44d5a9f3957cb8a169af
+        InvocationID=0216cbd197f34927a526b49d2fd21fa3
     status:
       text: |
         [{"Endpoint":"https://10.78.0.11:2379","Status":{"header":{"cluster_id":18365341028575653622,"member_id":9466897300446105021,"revision":1,"raft_term":2},"version":"3.5.16","dbSize":20480,"leader":9466897300446105021,"raftIndex":17,"raftTerm":2,"raftAppliedIndex":17,"dbSizeInUse":16384}}]
   expect:
     cluster: "18365341028575653622"
-    instance: e231a626373f44d5a9f3957cb8a169af
+    instance: "0216cbd197f34927a526b49d2fd21fa3"
     kind: member
     leader: true
     member: "9466897300446105021"

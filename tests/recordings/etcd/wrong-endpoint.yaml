@@ -51,12 +51,12 @@ poll:
         Units=etcd
         LoadState=loaded
         ActiveState=active
-        InvocationID=7fb3dd7aabe641c681146a06252d5351
+        InvocationID=035bf6f47c2840818fd13353304a6232
     status:
       error: "curl: (52) Empty reply from server"
       status: 52
   expect:
-    instance: "7fb3dd7aabe641c681146a06252d5351"
+    instance: "035bf6f47c2840818fd13353304a6232"
     leader: false
     members: []
     rebootNeeded: false
