@@ -1,7 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-file(GLOB commands CONFIGURE_DEPENDS commands/*.cpp)
 quorate_library(NAME quoratectl
-  SOURCES Commands.cpp Help.cpp Json.cpp Output.cpp Session.cpp Signals.cpp TerminalPrompter.cpp ${commands}
+  SOURCES Commands.cpp Help.cpp Json.cpp Output.cpp Session.cpp Signals.cpp TerminalPrompter.cpp
+    commands/BackupCommands.cpp commands/BoardCommands.cpp commands/CertificateCommands.cpp commands/CertificateText.cpp
+    commands/ChangeCommands.cpp commands/ClusterCommands.cpp commands/DefinitionCommands.cpp commands/EvidenceCommands.cpp
+    commands/ExchangeCommands.cpp commands/Follow.cpp commands/HostCommands.cpp commands/HostRecording.cpp
+    commands/HostText.cpp commands/HostTrial.cpp commands/JobLog.cpp commands/MemberCommands.cpp commands/MeterCommands.cpp
+    commands/MeterImport.cpp commands/MeterOptions.cpp commands/MeterReport.cpp commands/NodeCommands.cpp
+    commands/PackageCommands.cpp commands/PlanCommands.cpp commands/ProductCommands.cpp commands/PropertyCommands.cpp
+    commands/ReplicationCommands.cpp commands/RequestCommands.cpp commands/RunChoice.cpp commands/RunCommands.cpp
+    commands/ServiceCommands.cpp commands/StatusCommands.cpp commands/StopWish.cpp commands/SupportCommands.cpp
+    commands/SystemCommands.cpp commands/TrustCommands.cpp commands/UpgradeCommands.cpp commands/VoterCommands.cpp
+    commands/WebServerCommands.cpp
   ALONE Arguments.cpp # the only source that includes CLI11, which is slow to compile
   LINKS quorate::service quorate::report quorate::certificate quorate::metering_store quorate::metering_report
     quorate::language quorate::log

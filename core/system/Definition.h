@@ -77,7 +77,6 @@ struct Definition : procedure::SystemActions {
     std::vector<Setting> settings{};
     std::map<QString, Instruction> answers{};
     QString jq{};
-    int jqLine = 1;    ///< the line of the file on which the program starts
     QString observe{}; ///< the platform that polls instead of `answers` and `jq`
     AvailabilityRules rules{};
     PackageRules package{};

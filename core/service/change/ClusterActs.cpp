@@ -8,6 +8,7 @@
 #include "core/service/change/ChangeRun.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/system/Library.h"
 
 #include <QPointer>
 #include <QUuid>
@@ -119,7 +120,7 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
                               : consequenceOf(nameOf(node), act, status()->identity.platform);
     Text command;
     if (able.definition && able.definition->actions.contains(actName(act))) {
-        command = able.definition->actions.at(actName(act)).run.text;
+        command = systems::unlinked(able.definition->actions.at(actName(act)).run.text).first;
         preview.consequence = Text::tr("This command will run on %1:").arg(nameOf(node));
     }
     Text earlier;

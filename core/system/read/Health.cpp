@@ -56,9 +56,6 @@ void readPoll(const Reading& file, yaml::MapReader& parent)
                        file.known({"answers", "jq", "needs-version"}, {"finish"}));
     file.out.needsVersion = in.flagOr(word("needs-version"), true);
     file.out.jq = readProgram(file, in, file.out.answers);
-    if (const yaml::Node* program = in.node().find(word("jq"))) {
-        file.out.jqLine = program->line + (program->text.contains(u'\n') ? 1 : 0);
-    }
 }
 
 QString role(yaml::MapReader& in, const char* key)

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 quorate_test(NAME host_panes_unit LABEL unit
-  SOURCES ${sources}
+  SOURCES FoundCertificatesTest.cpp HoldTest.cpp ObserverTest.cpp PanesTest.cpp WebTest.cpp
   LINKS quorate::platform_described quorate::transport_support
   PROGRAMS quorate-helper)

@@ -144,8 +144,10 @@ TEST(Definition, TheSchemaHasTheFieldsOfTheLoader)
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QJsonObject schema = QJsonDocument::fromJson(file.readAll()).object();
     const auto expectFields = [](const QJsonValue& part, const QByteArray& yaml) {
-        QStringList fields =
-            errorIn(yaml).section(u"expected "_qs, 1).replace(u" or "_qs, u", "_qs).split(u", "_qs);
+        QStringList fields = errorIn(QByteArray(yaml).replace("format: 1", "format: 2"))
+                                 .section(u"expected "_qs, 1)
+                                 .replace(u" or "_qs, u", "_qs)
+                                 .split(u", "_qs);
         fields.sort();
         EXPECT_EQ(part[u"properties"].toObject().keys(), fields) << yaml.toStdString();
     };

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/feature/Discovery.h"
+#include "tests/unit/system/LocalHosts.h"
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr const char* kDiscovering = R"yaml(
+format: 2
+id: x
+title: X
+settings: [{id: port, default: "1"}, {id: balancer}]
+kinds: {witness: {upgrade: false}}
+rules: [{at-least: 1}]
+discover:
+  answers: {d: {run: 'echo "given:$port" >>"$HOST/examined"; cat "$HOST/running"', as: pairs}}
+  jq: '{found: .d.ok, settings: (.d.pairs | del(.why)), refuses: {reboot: .d.pairs.why}}'
+poll:
+  answers: {p: {run: 'printf "port=%s\n" "$port"; cat "$HOST/started"', as: pairs}}
+  jq: '{ready: .p.ok, instance: .p.pairs.at, facts: {port: .p.pairs.port}}'
+actions:
+  reboot: {run: "true"}
+  drain: {host: $balancer, run: "true"}
+)yaml";
+
+class HostDiscovery : public LocalHosts {
+protected:
+    void SetUp() override
+    {
+        LocalHosts::SetUp();
+        opening.loadFindings = [this](const ClusterFileNode& host) { return m_stored[host.id]; };
+        opening.storeFindings = [this](const ClusterFileNode& host, const QByteArray& found) {
+            m_stored[host.id] = found;
+        };
+        write("a/running", "port=10\n");
+        write("b/running", "port: 20\n");
+        write("a/started", "at=1\n");
+        write("b/started", "at=1\n");
+    }
+
+    /// The port that the poll was given, or the code of its error.
+    static QString portOn(Platform& platform, const NodeId& node)
+    {
+        const auto seen = test::waitFor(platform.observe(node, {}));
+        return seen ? seen->self.facts.at(u"port"_qs) : seen.error().code;
+    }
+
+private:
+    std::map<NodeId, QByteArray> m_stored;
+};
+
+TEST_F(HostDiscovery, EachHostHasItsOwnSettingsAndGivenOnesWin)
+{
+    EXPECT_EQ(portOn(*open(kDiscovering), a), u"10"_qs);
+    EXPECT_EQ(portOn(*open(kDiscovering), b), u"20"_qs);
+    opening.file.nodes.back().settings = {{u"port"_qs, u"40"_qs}};
+    const auto platform = open(kDiscovering, {{u"port"_qs, u"30"_qs}});
+    EXPECT_EQ(portOn(*platform, a), u"30"_qs);
+    EXPECT_EQ(portOn(*platform, b), u"40"_qs);
+    EXPECT_EQ(read("b/examined"), "given:\ngiven:40\n");
+}
+
+TEST_F(HostDiscovery, AStoppedNodeKeepsItsSettingsAndDoesNotBecomeAWitness)
+{
+    ASSERT_EQ(portOn(*open(kDiscovering), a), u"10"_qs);
+    QFile::remove(path("a/started"));
+    QFile::remove(path("a/running"));
+    EXPECT_EQ(portOn(*open(kDiscovering), a), u"10"_qs);
+    write("a/running", "kind=witness\n");
+    const auto platform = open(kDiscovering);
+    EXPECT_EQ(portOn(*platform, a), u"10"_qs);
+    EXPECT_EQ(platform->capabilities().hosts[a].variables[u"kind"_qs], u"member"_qs);
+}
+
+TEST_F(HostDiscovery, AHostIsExaminedAgainAfterARestartAndBeforeARun)
+{
+    ASSERT_EQ(portOn(*open(kDiscovering), a), u"10"_qs);
+    const auto platform = open(kDiscovering);
+    write("a/running", "port=11\n");
+    EXPECT_EQ(portOn(*platform, a), u"10"_qs);
+    write("a/started", "at=2\n");
+    EXPECT_EQ(portOn(*platform, a), u"11"_qs);
+    write("a/running", "port=12\n");
+    ASSERT_TRUE(test::waitFor(platform->prepare({})).has_value());
+    EXPECT_EQ(portOn(*platform, a), u"12"_qs);
+    EXPECT_EQ(read("a/examined").count('\n'), 3);
+}
+
+TEST_F(HostDiscovery, WhatAHostSaysStaysDataAndNamesNoOtherHost)
+{
+    write("a/running", "port='$(echo x)\"`echo y`\n");
+    EXPECT_EQ(portOn(*open(kDiscovering), a), u"'$(echo x)\"`echo y`"_qs);
+    write("b/running", "balancer=a\n");
+    EXPECT_EQ(portOn(*open(kDiscovering), b), u"bad-discovery"_qs);
+}
+
+TEST_F(HostDiscovery, ARefusedActionIsNotRun)
+{
+    write("a/running", "why=It runs in a container.\n");
+    const auto platform = open(kDiscovering);
+    ASSERT_EQ(portOn(*platform, a), u"1"_qs);
+    EXPECT_EQ(carryOut(*platform, act::Reboot{}).error.value_or(Error{}).message.english(),
+              u"a: It runs in a container."_qs);
+}
+
+} // namespace
+} // namespace quorate::platform::described
