@@ -176,9 +176,14 @@ void HostsPage::fill(const QString& system, const service::HostList& list)
     m_hosts->setPlainText(list.hosts.join(u'\n'));
     m_name->setText(list.name);
     m_config->setText(list.sshConfig);
-    m_system->setEnabled(list.before.empty());
-    m_name->setEnabled(list.before.empty());
-    setFocusProxy(list.before.empty() ? static_cast<QWidget*>(m_system) : m_config);
+    if (!list.before.empty()) {
+        for (QWidget* fixed : QWidgetList{m_system, m_name}) {
+            m_form->labelForField(fixed)->hide();
+            fixed->hide();
+            reinsertRow(*m_form, fixed);
+        }
+        setFocusProxy(m_hosts);
+    }
     showSystem(list);
     if (m_apiUser) {
         m_apiUser->setText(list.apiUser);

@@ -44,7 +44,7 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
     m_busy->setObjectName(QStringLiteral("welcomeNotice"));
     column->addWidget(m_busy);
     auto* first = addWay(column, tr("Connect a cluster…"),
-                         tr("Choose your product, or use the address of a node or a cluster file."),
+                         tr("Start with one host, choose your product, or use a cluster file."),
                          QStringLiteral("welcomeConnectButton"));
     first->setProperty("kind", QStringLiteral("primary"));
     connect(first, &QPushButton::clicked, this, &WelcomePage::connectRequested);

@@ -127,7 +127,8 @@ TEST_F(CtlHosts, proposalsAreValidatedAndUseTheOperatorsNames)
     EXPECT_EQ(membersAfter("discover a --ssh-config ~/config"),
               "Two db3 ops@[2001:db8::4]:2200 ops@db9.example:2200");
     EXPECT_THAT(printed("discover me@a:22 --ssh-config ~/config"),
-                testing::AllOf(testing::HasSubstr("me@Two:22, me@db3:22, me@db9.example:22"),
+                testing::AllOf(testing::HasSubstr(
+                                   "me@Two:22, me@[2001:db8::4]:22, me@db3:22, me@db9.example:22"),
                                testing::HasSubstr("9 more members")));
 }
 

@@ -114,6 +114,10 @@ TEST_F(DiscoverHosts, AWrongSettingIsReportedAndCorrectedWithoutRetyping)
 
     ASSERT_TRUE(find<QAction>("editConnectionAction")->isVisible());
     find<QAction>("editConnectionAction")->trigger();
+    test::drainEvents();
+    EXPECT_FALSE(find<QWidget>("systemCombo")->isVisible());
+    EXPECT_GT(find<QWidget>("sshConfigEdit")->parentWidget()->y(),
+              find<QWidget>("hostsEdit")->geometry().bottom());
     EXPECT_EQ(portFor("b"), "[] 0, set for all hosts");
     EXPECT_EQ(portFor("All hosts"), "[0] 0, set for all hosts");
     type("setting-port", "");
