@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/StepOutput.h"
 
+#include "core/system/Library.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"
 
@@ -47,7 +48,7 @@ void StepOutput::showStep(const run::RunView& view, const StepId& step)
     const auto number = shown - view.steps.begin() + 1;
     m_card->setCaption(shown->node ? tr("Step %1 on %2").arg(number).arg(shown->node->value)
                                    : tr("Step %1").arg(number));
-    m_command->showText(shown->command.trimmed());
+    m_command->showText(systems::unlinked(shown->command).first.trimmed());
     m_output->showText(shown->output.endsWith(u'\n') ? shown->output.chopped(1) : shown->output);
 }
 
