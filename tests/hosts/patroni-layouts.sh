@@ -185,6 +185,14 @@ case_witness() {
   expect_unharmed 2
 }
 
+all_ready() { { ctl_json status || true; } | jq -ne '[input.nodes[].state] | unique == ["ready"]'; }
+connect_at_risk() { # hosts…
+  ctl connect --system patroni --ssh-config "$folder/lab/ssh_config" --environment test "$@"
+  await "all nodes to be ready" all_ready
+  exits 1 ctl status
+  expect_output 'etcd member: 1 ready, 1 needed'
+}
+
 # host-3 has the only etcd member, and the database that the standby cluster follows.
 case_standby_and_remote_etcd() {
   start_lab 3
@@ -194,10 +202,10 @@ case_standby_and_remote_etcd() {
     initdb -kN -A trust; echo host all,replication all all trust >>\$PGDATA/pg_hba.conf
     pg_ctl start -l /dev/null -o \"-h 0.0.0.0\"; createuser --replication repl; echo \"alter role repl password :'\''p'\''; alter role postgres password :'\''p'\''\" | psql -v p=lab"' >/dev/null
   more_dcs=', standby_cluster: {host: 10.78.0.13}' start_databases '1 2'
-  home=$folder/three connect patroni
+  home=$folder/three connect_at_risk host-{1,2,3}
   home=$folder/three expect_kinds 'database database witness'
   home=$folder/three plan patroni-restart
-  hosts='1 2' connect patroni
+  connect_at_risk host-{1,2}
   record standby-leader 1
   restart_all '2 1'
   api 2 /standby-leader >/dev/null || fail "host-2 does not lead"
