@@ -41,7 +41,7 @@ poll:
         | if $runs | not then del(.unknown) + {ready: false, reason: "The service \($settings.unit) is \($service.ActiveState)."}
           elif $silent | not then .
           elif $service.Units | split(" ") | .[1:] - .[:1] | any(. == $settings.unit) then .ready = true
-          else .unknown = "The service \($settings.unit) runs, but cannot be asked: \($own[0].error | split("\n")[0] // "no response")"
+          else .unknown = "The service \($settings.unit) runs, but cannot be asked: \([$own[].error | strings | split("\n")[0] | values][0] // "no response")"
           end
       end
 

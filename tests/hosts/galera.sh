@@ -5,6 +5,7 @@
 source "$(dirname "$0")/lib.sh"
 
 sql() { lab run "$1" mariadb -NBe "$2"; }
+has_members() { [[ $(sql 1 "show status like 'wsrep_cluster_size'" | cut -f 2) == "$1" ]]; }
 is_in_state() { { ctl_json status || true; } | jq -e --arg name "host-$1" --arg state "$2" '.nodes[] | select(.name == $name).state == $state'; }
 
 upgrade_under_load() { # hosts
@@ -22,7 +23,7 @@ upgrade_under_load() { # hosts
   plan galera-upgrade "${options[@]}"
   lab load
   ctl upgrade --plan plan.yaml --yes
-  ! grep 'was lost' "$output" || fail "the donor's vote was not counted"
+  ! grep 'during this run' "$output" || fail "the donor was taken for an outage"
   expect_phase succeeded
   expect_unharmed
   for host in $1; do expect_equal "the version on host-$host" "$(sql "$host" 'select version()' | cut -d - -f 1)" "$version"; done
@@ -54,12 +55,12 @@ case_states() {
   start_lab 3 galera arbiter
   connect galera
   sql 2 'set global wsrep_desync = on'
-  exits 1 ctl status
-  expect_output 'Donor/Desynced'
+  ctl status
+  expect_output 'host-2 is not ready.*Donor/Desynced'
   sql 2 'set global wsrep_desync = off'
 
   sql 2 "set global wsrep_provider_options = 'gmcast.isolate=1'"
-  await "host-2 to be isolated" on 1 "mariadb -NBe \"show status like 'wsrep_cluster_size'\" | grep -w 2"
+  await "host-2 to be isolated" has_members 2
   exits 1 ctl status
   expect_output 'non-Primary'
   ! grep 'form one cluster' "$output" || fail "a lost member is taken for a wrong list of hosts"
@@ -71,7 +72,8 @@ case_states() {
   exits 1 ctl status
   expect_output 'garbd reaches no member'
   on 3 'systemctl kill -s CONT garb'
-  await "the arbiter to rejoin" ctl_json status
+  await "the arbiter to rejoin" has_members 3
+  await_healthy
 
   plan galera-restart
   lab load

@@ -20,11 +20,11 @@ poll:
   jq: |
     .arbiter.ok as $arbiter | .db.pairs | (.wsrep_cluster_status == "Primary") as $primary
     | (if $primary then (.wsrep_cluster_size | tonumber) - (.hosts | tonumber) else 0 end) as $unlisted
-    | ($primary and .wsrep_local_state_comment == "Synced" and .wsrep_ready == "ON") as $synced
-    | {ready: ($arbiter or $synced), version, member: .wsrep_gcomm_uuid,
+    | ($primary and .wsrep_ready == "ON") as $serves
+    | {ready: ($arbiter or $serves and .wsrep_local_state_comment == "Synced"), version, member: .wsrep_gcomm_uuid,
        reason: (if $primary then .wsrep_local_state_comment else .wsrep_cluster_status end
                 | if . then "Galera's state is \(.)." elif $settings.kind == "arbiter" and ($arbiter | not) then "garbd reaches no member." else null end),
-       roles: [(select($arbiter or $primary) | "voter"), (select($synced) | "synced server")],
+       roles: [(select($arbiter or $primary) | "voter"), (select($serves) | "server")],
        cluster: (if $primary then .wsrep_cluster_state_uuid else null end),
        voters: (if $unlisted > 0 then .wsrep_cluster_size else null end),
        members: [.peers // "" | ltrimstr("gcomm://") | sub("[?].*"; "") | scan("[^, ]+")],
@@ -32,8 +32,8 @@ poll:
                 (select(.peers == "gcomm://") | "List the members in wsrep_cluster_address, or a restart splits the cluster."),
                 (select($primary and .wsrep_cluster_weight != .wsrep_cluster_size) | "Set pc.weight to 1 on every member.")]}
 rules:
-  - majority: voter # a donor is not ready, but it still votes
-  - {at-least: 1, role: synced server}
+  - majority: voter # a donor is not ready, but it still votes and serves
+  - {at-least: 1, role: server}
 actions:
   take-backup: {run: 'mariadb-dump --all-databases --single-transaction --routines --events >"$backup"', backup: galera.sql}
 procedures:
