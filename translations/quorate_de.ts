@@ -1483,6 +1483,26 @@
         <source>%1, has errors</source>
         <translation>%1, mit Fehlern</translation>
     </message>
+    <message>
+        <source>Quorate needs a setting, tool or permission to query the service.</source>
+        <translation>Quorate fehlt eine Einstellung, ein Werkzeug oder eine Berechtigung, um den Dienst abzufragen.</translation>
+    </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>Verbindung bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Auswählen…</translation>
+    </message>
+    <message>
+        <source>Runs on %1</source>
+        <translation>Läuft auf %1</translation>
+    </message>
+    <message>
+        <source>Functions that these commands use</source>
+        <translation>Funktionen, die diese Befehle verwenden</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -12050,10 +12070,6 @@
         <translation>erfordert das Feld „https“ und darf keinen Standardwert haben</translation>
     </message>
     <message>
-        <source>looks like a secret, but settings are stored in plain text; read secrets from a file on the node</source>
-        <translation>sieht nach einem Geheimnis aus, aber Einstellungen werden im Klartext gespeichert; lesen Sie Geheimnisse aus einer Datei auf dem Knoten</translation>
-    </message>
-    <message>
         <source>requires SSH, but ssh.on-demand is true</source>
         <translation>erfordert SSH, aber ssh.on-demand ist true</translation>
     </message>
@@ -12164,10 +12180,6 @@
     <message>
         <source>must start with /, http://, https:// or a variable, and contain no spaces</source>
         <translation>muss mit /, http://, https:// oder einer Variablen beginnen und darf keine Leerzeichen enthalten</translation>
-    </message>
-    <message>
-        <source>repeats the request, so it requires GET or HEAD and cannot be combined with &quot;expect&quot;</source>
-        <translation>wiederholt die Anfrage, erfordert daher GET oder HEAD und kann nicht mit „expect“ kombiniert werden</translation>
     </message>
     <message>
         <source>requires &quot;until&quot;</source>
@@ -13110,20 +13122,12 @@
         <translation>Einen Cluster samt vertrauenswürdigen Zertifikaten und Passwort aus Quorate entfernen</translation>
     </message>
     <message>
-        <source>Connect to a cluster and save it. Specify a cluster file, a node address or, with --system, SSH hosts</source>
-        <translation>Einen Cluster verbinden und speichern. Geben Sie eine Clusterdatei, eine Knotenadresse oder mit --system SSH-Hosts an</translation>
-    </message>
-    <message>
         <source>the environment: production, staging, test or practice</source>
         <translation>die Umgebung: production, staging, test oder practice</translation>
     </message>
     <message>
         <source>confirm that these are all the voters (see: cluster voters)</source>
         <translation>bestätigen, dass dies alle stimmberechtigten Knoten sind (siehe: cluster voters)</translation>
-    </message>
-    <message>
-        <source>the system that the hosts run (see: system list)</source>
-        <translation>das System, das auf den Hosts läuft (siehe: system list)</translation>
     </message>
     <message>
         <source>the cluster&apos;s name (default: the system and the first host)</source>
@@ -14560,10 +14564,6 @@
         <translation>Geben Sie für eine Verbindung über SSH --system ID und jeden HOST an</translation>
     </message>
     <message>
-        <source>See quoratectl system list</source>
-        <translation>Siehe quoratectl system list</translation>
-    </message>
-    <message>
         <source>--accept-system needs --cluster when more than one cluster is known</source>
         <translation>--accept-system benötigt --cluster, wenn mehrere Cluster bekannt sind</translation>
     </message>
@@ -14598,10 +14598,6 @@
     <message>
         <source>use this SSH configuration instead of your own</source>
         <translation>diese SSH-Konfiguration statt der eigenen verwenden</translation>
-    </message>
-    <message>
-        <source>a setting of the system definition (may be repeated)</source>
-        <translation>eine Einstellung der Systemdefinition (mehrfach möglich)</translation>
     </message>
     <message>
         <source>the CA that signed the hosts&apos; HTTPS certificates</source>
@@ -15374,14 +15370,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Wie lange ein Knoten stabil laufen muss, bevor der Lauf fortfährt (mindestens 10 s)</translation>
     </message>
     <message>
-        <source>The node is ready</source>
-        <translation>Der Knoten ist bereit</translation>
-    </message>
-    <message>
-        <source>Repair the node before you continue.</source>
-        <translation>Reparieren Sie den Knoten, bevor Sie fortfahren.</translation>
-    </message>
-    <message>
         <source>No other maintenance is in progress</source>
         <translation>Es läuft keine andere Wartung</translation>
     </message>
@@ -15396,10 +15384,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Stage the package on every node.</source>
         <translation>Stellen Sie das Paket auf jedem Knoten bereit.</translation>
-    </message>
-    <message>
-        <source>A backup and its key are downloaded before the first change</source>
-        <translation>Vor der ersten Änderung werden eine Sicherung und ihr Schlüssel heruntergeladen</translation>
     </message>
     <message>
         <source>Create a new backup.</source>
@@ -15754,28 +15738,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Name des systemd-Dienstes</translation>
     </message>
     <message>
-        <source>Patch the operating system of the etcd hosts and reboot</source>
-        <translation>Betriebssystem der etcd-Hosts aktualisieren und neu starten</translation>
-    </message>
-    <message>
-        <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes. etcd itself is held at its current version.</source>
-        <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz. etcd selbst bleibt auf seiner aktuellen Version.</translation>
-    </message>
-    <message>
-        <source>Quorate cannot undo updates of the operating system. /var/log/apt/history.log on each node lists the former versions.</source>
-        <translation>Quorate kann Updates des Betriebssystems nicht zurücknehmen. /var/log/apt/history.log nennt auf jedem Knoten die früheren Versionen.</translation>
-    </message>
-    <message>
         <source>How long a node must stay healthy before the next one starts (at least 10 s)</source>
         <translation>Wie lange ein Knoten stabil bleiben muss, bevor der nächste beginnt (mindestens 10 s)</translation>
     </message>
     <message>
         <source>Repair the nodes that are not ready before you continue.</source>
         <translation>Reparieren Sie die Knoten, die nicht bereit sind, bevor Sie fortfahren.</translation>
-    </message>
-    <message>
-        <source>Every node has 1 GB of free disk space</source>
-        <translation>Jeder Knoten hat 1 GB freien Speicherplatz</translation>
     </message>
     <message>
         <source>Free some disk space on the node.</source>
@@ -15822,32 +15790,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>etcd neu starten</translation>
     </message>
     <message>
-        <source>Upgrade etcd with apt</source>
-        <translation>etcd mit apt aktualisieren</translation>
-    </message>
-    <message>
         <source>While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.</source>
         <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, können Sie auf den anderen das alte Paket wieder installieren. Nach dem letzten Mitglied steigt die Clusterversion, und ein Rollback ist nur noch mit dem Snapshot dieses Laufs möglich.</translation>
-    </message>
-    <message>
-        <source>Version of the package etcd-server to install, such as 3.5.16-4</source>
-        <translation>Zu installierende Version des Pakets etcd-server, etwa 3.5.16-4</translation>
-    </message>
-    <message>
-        <source>Upgrade one minor version at a time, and to 3.5.26 or later before 3.6.</source>
-        <translation>Aktualisieren Sie jeweils nur um eine Nebenversion, und vor 3.6 auf mindestens 3.5.26.</translation>
-    </message>
-    <message>
-        <source>Every node has 200 MB of free disk space</source>
-        <translation>Jeder Knoten hat 200 MB freien Speicherplatz</translation>
-    </message>
-    <message>
-        <source>A snapshot is downloaded before the first change</source>
-        <translation>Vor der ersten Änderung wird ein Snapshot heruntergeladen</translation>
-    </message>
-    <message>
-        <source>Take a new snapshot.</source>
-        <translation>Erstellen Sie einen neuen Snapshot.</translation>
     </message>
     <message>
         <source>Take and download a snapshot</source>
@@ -15870,24 +15814,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>etcd aus einer Paketdatei aktualisieren</translation>
     </message>
     <message>
-        <source>Virtual address (by default the first one in keepalived&apos;s configuration)</source>
-        <translation>Virtuelle Adresse (Vorgabe: die erste in der Konfiguration von keepalived)</translation>
-    </message>
-    <message>
         <source>URL at the virtual address that this computer must be able to reach (optional)</source>
         <translation>URL an der virtuellen Adresse, die dieser Computer erreichen muss (optional)</translation>
     </message>
     <message>
         <source>Path of keepalived&apos;s configuration on the nodes</source>
         <translation>Pfad der Konfiguration von keepalived auf den Knoten</translation>
-    </message>
-    <message>
-        <source>Patch the operating system of a keepalived pair and reboot</source>
-        <translation>Betriebssystem eines keepalived-Paars aktualisieren und neu starten</translation>
-    </message>
-    <message>
-        <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is offline, there is no standby. HAProxy itself is held at its current version.</source>
-        <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst für etwa eine Sekunde und trennt offene Verbindungen. Solange ein Knoten offline ist, gibt es kein Standby. HAProxy selbst bleibt auf seiner aktuellen Version.</translation>
     </message>
     <message>
         <source>keepalived is stopped, so the node cannot take the virtual address</source>
@@ -15898,40 +15830,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>keepalived stoppen</translation>
     </message>
     <message>
-        <source>Make sure that keepalived runs</source>
-        <translation>Sicherstellen, dass keepalived läuft</translation>
-    </message>
-    <message>
-        <source>Restart HAProxy and keepalived, one node at a time</source>
-        <translation>HAProxy und keepalived neu starten, ein Knoten nach dem anderen</translation>
-    </message>
-    <message>
-        <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is offline, there is no standby.</source>
-        <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst für etwa eine Sekunde und trennt offene Verbindungen. Solange ein Knoten offline ist, gibt es kein Standby.</translation>
-    </message>
-    <message>
-        <source>Restart HAProxy</source>
-        <translation>HAProxy neu starten</translation>
-    </message>
-    <message>
         <source>Start keepalived</source>
         <translation>keepalived starten</translation>
     </message>
     <message>
-        <source>Upgrade HAProxy on a keepalived pair</source>
-        <translation>HAProxy auf einem keepalived-Paar aktualisieren</translation>
-    </message>
-    <message>
-        <source>HAProxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.</source>
-        <translation>HAProxy speichert keine Daten. Für ein Rollback installieren Sie das alte Paket auf dem Standby, verschieben die Adresse und wiederholen das auf dem anderen Knoten.</translation>
-    </message>
-    <message>
         <source>Choose a package that the procedure supports for the running version.</source>
         <translation>Wählen Sie ein Paket, das das Verfahren für die laufende Version unterstützt.</translation>
-    </message>
-    <message>
-        <source>Install the package and restart HAProxy</source>
-        <translation>Paket installieren und HAProxy neu starten</translation>
     </message>
     <message>
         <source>Port of a second SSH server on the back ends that is not Tectia</source>
@@ -16018,40 +15922,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Fehlt eine gültige Lizenz (yes oder no)</translation>
     </message>
     <message>
-        <source>Repair the servers that are not ready.</source>
-        <translation>Reparieren Sie die Server, die nicht bereit sind.</translation>
-    </message>
-    <message>
         <source>Every server is listed once</source>
         <translation>Jeder Server ist einmal aufgeführt</translation>
     </message>
     <message>
         <source>Connect again and list each server once.</source>
         <translation>Verbinden Sie sich erneut, und führen Sie jeden Server einmal auf.</translation>
-    </message>
-    <message>
-        <source>Wait until it has finished.</source>
-        <translation>Warten Sie, bis sie beendet ist.</translation>
-    </message>
-    <message>
-        <source>Use the package of version 7.0.</source>
-        <translation>Verwenden Sie das Paket der Version 7.0.</translation>
-    </message>
-    <message>
-        <source>The package is staged on every server</source>
-        <translation>Das Paket ist auf jedem Server bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Stage the package.</source>
-        <translation>Stellen Sie das Paket bereit.</translation>
-    </message>
-    <message>
-        <source>Every server has room to unpack the package</source>
-        <translation>Jeder Server hat Platz, um das Paket zu entpacken</translation>
-    </message>
-    <message>
-        <source>Free some disk space on the server.</source>
-        <translation>Geben Sie auf dem Server Speicherplatz frei.</translation>
     </message>
     <message>
         <source>Find out why they differ before you continue.</source>
@@ -16606,10 +16482,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Hostname des beitretenden Knotens</translation>
     </message>
     <message>
-        <source>Repair the nodes that are not ready.</source>
-        <translation>Reparieren Sie die Knoten, die nicht bereit sind.</translation>
-    </message>
-    <message>
         <source>Verify that the node is not a member yet</source>
         <translation>Prüfen, dass der Knoten noch kein Mitglied ist</translation>
     </message>
@@ -16662,32 +16534,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Bis das Installationsprogramm auf dem ersten Knoten läuft, ändert sich nichts. Der Hersteller dokumentiert kein Downgrade; danach ist ein Rollback daher nur mit Ihren eigenen Snapshots möglich.</translation>
     </message>
     <message>
-        <source>The cluster keeps its quorum without one node</source>
-        <translation>Der Cluster behält ohne einen Knoten sein Quorum</translation>
-    </message>
-    <message>
-        <source>The number of nodes is odd</source>
-        <translation>Die Anzahl der Knoten ist ungerade</translation>
-    </message>
-    <message>
         <source>Add or remove a node afterwards.</source>
         <translation>Fügen Sie danach einen Knoten hinzu, oder entfernen Sie einen.</translation>
-    </message>
-    <message>
-        <source>Use an installer of version 14.</source>
-        <translation>Verwenden Sie ein Installationsprogramm der Version 14.</translation>
-    </message>
-    <message>
-        <source>The installer is staged on every node</source>
-        <translation>Das Installationsprogramm ist auf jedem Knoten bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Stage the installer.</source>
-        <translation>Stellen Sie das Installationsprogramm bereit.</translation>
-    </message>
-    <message>
-        <source>Every node has room to unpack the installer</source>
-        <translation>Jeder Knoten hat Platz, um das Installationsprogramm zu entpacken</translation>
     </message>
     <message>
         <source>Remove obsolete activation files</source>
@@ -16752,14 +16600,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Are more updates offered (yes or no)</source>
         <translation>Werden weitere Updates angeboten (yes oder no)</translation>
-    </message>
-    <message>
-        <source>Snapshots of the appliances were taken</source>
-        <translation>Snapshots der Appliances wurden erstellt</translation>
-    </message>
-    <message>
-        <source>Take a snapshot of every appliance. It is the only way to roll back.</source>
-        <translation>Erstellen Sie von jeder Appliance einen Snapshot. Nur so ist ein Rollback möglich.</translation>
     </message>
     <message>
         <source>Register every appliance for updates</source>
@@ -16898,16 +16738,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Pfad der Konfiguration von Patroni auf den Knoten</translation>
     </message>
     <message>
-        <source>Name of Patroni&apos;s systemd service</source>
-        <translation>Name des systemd-Dienstes von Patroni</translation>
-    </message>
-    <message>
         <source>Largest lag of a replica that counts as in sync</source>
         <translation>Größter Rückstand, mit dem ein Replikat als synchron gilt</translation>
-    </message>
-    <message>
-        <source>Client URL of the local etcd member on each node</source>
-        <translation>Client-URL des lokalen etcd-Mitglieds auf jedem Knoten</translation>
     </message>
     <message>
         <source>Path of etcd&apos;s CA certificate on the nodes (for TLS)</source>
@@ -16922,20 +16754,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Betriebssystem der Patroni-Hosts aktualisieren und neu starten</translation>
     </message>
     <message>
-        <source>Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and writes fail for a few seconds. Patroni itself is held at its current version.</source>
-        <translation>Clients eines Replikats werden getrennt, während es neu startet. Das Switchover trennt die Clients des Primärservers, und Schreibzugriffe schlagen einige Sekunden lang fehl. Patroni selbst bleibt auf seiner aktuellen Version.</translation>
-    </message>
-    <message>
         <source>Switch over to a replica that is in sync</source>
         <translation>Auf ein synchrones Replikat umschalten</translation>
     </message>
     <message>
         <source>Restart Patroni and PostgreSQL, one node at a time</source>
         <translation>Patroni und PostgreSQL neu starten, ein Knoten nach dem anderen</translation>
-    </message>
-    <message>
-        <source>Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and writes fail for a few seconds.</source>
-        <translation>Clients eines Replikats werden getrennt, während es neu startet. Das Switchover trennt die Clients des Primärservers, und Schreibzugriffe schlagen einige Sekunden lang fehl.</translation>
     </message>
     <message>
         <source>Restart Patroni and PostgreSQL</source>
@@ -17420,10 +17244,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>--delete requires a pool and cannot be combined with --licences</source>
         <translation>--delete erfordert einen Pool und kann nicht mit --licences kombiniert werden</translation>
-    </message>
-    <message>
-        <source>Port on which HAProxy responds at the virtual address</source>
-        <translation>Port, auf dem HAProxy an der virtuellen Adresse antwortet</translation>
     </message>
     <message>
         <source>The new certificate does not cover %1, unlike the one it replaces</source>
@@ -18494,6 +18314,1002 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Note: %1</source>
         <translation>Hinweis: %1</translation>
     </message>
+    <message>
+        <source>The server supports only TLS 1.1 or older, which is obsolete</source>
+        <translation>Der Server unterstützt nur das veraltete TLS 1.1 oder älter</translation>
+    </message>
+    <message>
+        <source>The server uses %1, which is obsolete</source>
+        <translation>Der Server verwendet das veraltete %1</translation>
+    </message>
+    <message>
+        <source>Enable TLS 1.2 or later on the server. Quorate does not use older versions</source>
+        <translation>Aktivieren Sie auf dem Server TLS 1.2 oder neuer. Ältere Versionen verwendet Quorate nicht</translation>
+    </message>
+    <message>
+        <source>Nothing was run, because %1 names no host</source>
+        <translation>Es wurde nichts ausgeführt, weil %1 keinen Host nennt</translation>
+    </message>
+    <message>
+        <source>openssl is not installed on the host</source>
+        <translation>openssl ist auf dem Host nicht installiert</translation>
+    </message>
+    <message>
+        <source>Install it, so that Quorate can check this endpoint</source>
+        <translation>Installieren Sie es, damit Quorate diesen Endpunkt prüfen kann</translation>
+    </message>
+    <message>
+        <source>The endpoint did not present a certificate</source>
+        <translation>Der Endpunkt hat kein Zertifikat vorgelegt</translation>
+    </message>
+    <message>
+        <source>Check that the service is running</source>
+        <translation>Prüfen Sie, ob der Dienst läuft</translation>
+    </message>
+    <message>
+        <source>The file is missing or not readable</source>
+        <translation>Die Datei fehlt oder ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>The file is damaged or contains no PEM certificate</source>
+        <translation>Die Datei ist beschädigt oder enthält kein PEM-Zertifikat</translation>
+    </message>
+    <message>
+        <source>The file cannot be read: %1</source>
+        <translation>Die Datei kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>Check the file on the host</source>
+        <translation>Prüfen Sie die Datei auf dem Host</translation>
+    </message>
+    <message>
+        <source>%1 (certificate %2)</source>
+        <translation>%1 (Zertifikat %2)</translation>
+    </message>
+    <message>
+        <source>The service has not been found on this host</source>
+        <translation>Der Dienst wurde auf diesem Host nicht gefunden</translation>
+    </message>
+    <message>
+        <source>certificates on %1</source>
+        <translation>Zertifikate auf %1</translation>
+    </message>
+    <message>
+        <source>They cannot be read without a shell</source>
+        <translation>Ohne Shell können sie nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Nothing was uploaded, because %1 cannot use this package: %2</source>
+        <translation>Es wurde nichts hochgeladen, weil %1 dieses Paket nicht verwenden kann: %2</translation>
+    </message>
+    <message>
+        <source>The scheme &quot;%1&quot; cannot be used for %2</source>
+        <translation>Das Schema „%1“ kann für %2 nicht verwendet werden</translation>
+    </message>
+    <message>
+        <source>Use https, or http for a system without passwords or keys</source>
+        <translation>Verwenden Sie https, oder http für ein System ohne Passwörter und Schlüssel</translation>
+    </message>
+    <message>
+        <source>Check the account on this node. If other nodes still accept the password, Quorate retries for 30 minutes. Otherwise, reconnect</source>
+        <translation>Prüfen Sie das Konto auf diesem Knoten. Wenn andere Knoten das Passwort noch akzeptieren, versucht Quorate es 30 Minuten lang erneut. Verbinden Sie sich andernfalls neu</translation>
+    </message>
+    <message>
+        <source>No availability rule depends on a majority</source>
+        <translation>Keine Verfügbarkeitsregel hängt von einer Mehrheit ab</translation>
+    </message>
+    <message>
+        <source>%1 is in an unknown state</source>
+        <translation>%1 ist in einem unbekannten Zustand</translation>
+    </message>
+    <message>
+        <source>The procedure does not describe its impact on users.</source>
+        <translation>Das Verfahren beschreibt seine Auswirkung auf Benutzer nicht.</translation>
+    </message>
+    <message>
+        <source>The procedure does not describe how to roll back.</source>
+        <translation>Das Verfahren beschreibt kein Rollback.</translation>
+    </message>
+    <message>
+        <source>requires the field &quot;versions&quot;</source>
+        <translation>erfordert das Feld „versions“</translation>
+    </message>
+    <message>
+        <source>the system definition has no kind &quot;%1&quot;</source>
+        <translation>die Systemdefinition hat keine Host-Art „%1“</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; does not apply to the kind or role of %2</source>
+        <translation>„%1“ gilt nicht für die Art oder Rolle von %2</translation>
+    </message>
+    <message>
+        <source>Choose other nodes or another procedure</source>
+        <translation>Wählen Sie andere Knoten oder ein anderes Verfahren</translation>
+    </message>
+    <message>
+        <source>The leader, %1, will go offline without a handover. Clients may be interrupted, and writes that have not been replicated may be lost. To avoid this, run an action with &quot;hands-over: true&quot; first.</source>
+        <translation>Der Leader %1 geht ohne Übergabe offline. Clients können unterbrochen werden, und noch nicht replizierte Schreibvorgänge können verloren gehen. Führen Sie vorher eine Aktion mit „hands-over: true“ aus, um das zu vermeiden.</translation>
+    </message>
+    <message>
+        <source>The nodes report their version as %1, but the target is written as %2. The run will stop after the first installation unless that node reports exactly the target. Check &quot;running-version&quot; and the poll&apos;s &quot;version&quot; in the system definition.</source>
+        <translation>Die Knoten melden ihre Version als %1, das Ziel ist aber als %2 angegeben. Der Lauf hält nach der ersten Installation an, wenn der Knoten nicht genau das Ziel meldet. Prüfen Sie in der Systemdefinition „running-version“ und „version“ der Abfrage.</translation>
+    </message>
+    <message>
+        <source>Add every member to the connection, including any witness or arbiter</source>
+        <translation>Fügen Sie der Verbindung alle Mitglieder hinzu, auch Witness und Arbiter</translation>
+    </message>
+    <message>
+        <source>Check the settings from which the system definition reads the version</source>
+        <translation>Prüfen Sie die Einstellungen, mit denen die Systemdefinition die Version liest</translation>
+    </message>
+    <message>
+        <source>The procedure lists no supported versions, so the path to %1 was not checked. Check the release notes.</source>
+        <translation>Das Verfahren nennt keine unterstützten Versionen, daher wurde der Pfad zu %1 nicht geprüft. Lesen Sie die Versionshinweise.</translation>
+    </message>
+    <message>
+        <source>must name an entry under &quot;scripts&quot;</source>
+        <translation>muss einen Eintrag unter „scripts“ nennen</translation>
+    </message>
+    <message>
+        <source>The action &quot;%1&quot; cannot run on %2: %3</source>
+        <translation>Die Aktion „%1“ kann auf %2 nicht ausgeführt werden: %3</translation>
+    </message>
+    <message>
+        <source>Correct this and plan again, or choose another procedure</source>
+        <translation>Beheben Sie das und planen Sie erneut, oder wählen Sie ein anderes Verfahren</translation>
+    </message>
+    <message>
+        <source>%1 are in an unknown state</source>
+        <translation>%1 sind in einem unbekannten Zustand</translation>
+    </message>
+    <message>
+        <source>Quorate cannot query any node</source>
+        <translation>Quorate kann keinen Knoten abfragen</translation>
+    </message>
+    <message>
+        <source>%1 now has the kind &quot;%2&quot; instead of &quot;%3&quot;</source>
+        <translation>%1 hat jetzt die Art „%2“ statt „%3“</translation>
+    </message>
+    <message>
+        <source>The cluster has not settled since the handover</source>
+        <translation>Der Cluster hat sich seit der Übergabe nicht stabilisiert</translation>
+    </message>
+    <message>
+        <source>%1, at %2.</source>
+        <translation>%1, um %2.</translation>
+    </message>
+    <message>
+        <source>The state of %1 is unknown</source>
+        <translation>Der Zustand von %1 ist unbekannt</translation>
+    </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>Verbindung bearbeiten…</translation>
+    </message>
+    <message>
+        <source>The state of %1 has been unknown for %2</source>
+        <translation>Der Zustand von %1 ist seit %2 unbekannt</translation>
+    </message>
+    <message>
+        <source>The state of %1 was unknown for %2</source>
+        <translation>Der Zustand von %1 war %2 lang unbekannt</translation>
+    </message>
+    <message>
+        <source>The state of the cluster has been unknown for %1</source>
+        <translation>Der Zustand des Clusters ist seit %1 unbekannt</translation>
+    </message>
+    <message>
+        <source>The state of the cluster was unknown for %1</source>
+        <translation>Der Zustand des Clusters war %1 lang unbekannt</translation>
+    </message>
+    <message>
+        <source>Replace the files on each host, then restart one node at a time</source>
+        <translation>Ersetzen Sie die Dateien auf jedem Host und starten Sie dann die Knoten nacheinander neu</translation>
+    </message>
+    <message>
+        <source>These hosts are already connected as %1</source>
+        <translation>Diese Hosts sind bereits als %1 verbunden</translation>
+    </message>
+    <message>
+        <source>Use that cluster, or remove it from Quorate first</source>
+        <translation>Verwenden Sie diesen Cluster, oder entfernen Sie ihn zuerst aus Quorate</translation>
+    </message>
+    <message>
+        <source>Connection changed: %1</source>
+        <translation>Verbindung geändert: %1</translation>
+    </message>
+    <message>
+        <source>setting %1</source>
+        <translation>Einstellung %1</translation>
+    </message>
+    <message>
+        <source>%1 added</source>
+        <translation>%1 hinzugefügt</translation>
+    </message>
+    <message>
+        <source>address of %1</source>
+        <translation>Adresse von %1</translation>
+    </message>
+    <message>
+        <source>setting %1 of %2</source>
+        <translation>Einstellung %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 removed</source>
+        <translation>%1 entfernt</translation>
+    </message>
+    <message>
+        <source>SSH configuration</source>
+        <translation>SSH-Konfiguration</translation>
+    </message>
+    <message>
+        <source>%1 has an unfinished run, so its hosts and their kinds cannot be changed</source>
+        <translation>%1 hat einen nicht abgeschlossenen Lauf, daher können die Hosts und ihre Arten nicht geändert werden</translation>
+    </message>
+    <message>
+        <source>A run is in progress on %1, so its connection cannot be changed</source>
+        <translation>Auf %1 ist ein Lauf aktiv, daher kann die Verbindung nicht geändert werden</translation>
+    </message>
+    <message>
+        <source>Pause the run, or wait for it to finish</source>
+        <translation>Pausieren Sie den Lauf, oder warten Sie auf sein Ende</translation>
+    </message>
+    <message>
+        <source>An action is in progress on %1, so its connection cannot be changed</source>
+        <translation>Auf %1 läuft eine Aktion, daher kann die Verbindung nicht geändert werden</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not one of the cluster&apos;s hosts</source>
+        <translation>„%1“ ist kein Host des Clusters</translation>
+    </message>
+    <message>
+        <source>No response yet</source>
+        <translation>Noch keine Antwort</translation>
+    </message>
+    <message>
+        <source>State unknown: %1</source>
+        <translation>Zustand unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>The actions %1 cannot run: %2</source>
+        <comment>The action %1 cannot run: %2</comment>
+        <translation>
+            <numerusform>Die Aktion %1 kann nicht ausgeführt werden: %2</numerusform>
+            <numerusform>Die Aktionen %1 können nicht ausgeführt werden: %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>discovered</source>
+        <translation>erkannt</translation>
+    </message>
+    <message>
+        <source>set for all hosts</source>
+        <translation>für alle Hosts gesetzt</translation>
+    </message>
+    <message>
+        <source>set for this host</source>
+        <translation>für diesen Host gesetzt</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>Standard</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more members have no usable address. Add them yourself.</source>
+        <comment>%n more member has no usable address. Add it yourself.</comment>
+        <translation>
+            <numerusform>%n weiteres Mitglied hat keine verwendbare Adresse. Fügen Sie es selbst hinzu.</numerusform>
+            <numerusform>%n weitere Mitglieder haben keine verwendbare Adresse. Fügen Sie sie selbst hinzu.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The host reports no other members. If there are any, add them yourself.</source>
+        <translation>Der Host meldet keine weiteren Mitglieder. Falls es welche gibt, fügen Sie sie selbst hinzu.</translation>
+    </message>
+    <message>
+        <source>None of these systems is running on %1: %2.</source>
+        <translation>Auf %1 läuft keines dieser Systeme: %2.</translation>
+    </message>
+    <message>
+        <source>Quorate could not look for %1</source>
+        <translation>Quorate konnte nicht nach %1 suchen</translation>
+    </message>
+    <message>
+        <source>The secret &quot;%1&quot; is not set</source>
+        <translation>Das Geheimnis „%1“ ist nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>The definition of %1 is marked as unfinished</source>
+        <translation>Die Definition von %1 ist als unfertig markiert</translation>
+    </message>
+    <message>
+        <source>Complete the poll and the rules in %1, test them with &quot;quoratectl system test&quot;, then remove &quot;unfinished: true&quot;</source>
+        <translation>Vervollständigen Sie die Abfrage und die Regeln in %1, testen Sie sie mit „quoratectl system test“ und entfernen Sie dann „unfinished: true“</translation>
+    </message>
+    <message>
+        <source>sudo: %1</source>
+        <translation>sudo: %1</translation>
+    </message>
+    <message>
+        <source>Cannot connect to %1 through the jump host</source>
+        <translation>Keine Verbindung zu %1 über den Jump-Host</translation>
+    </message>
+    <message>
+        <source>Check that the host is running, and that the jump host may forward connections to it</source>
+        <translation>Prüfen Sie, ob der Host läuft und ob der Jump-Host Verbindungen dorthin weiterleiten darf</translation>
+    </message>
+    <message>
+        <source>Your password on %1 has expired</source>
+        <translation>Ihr Passwort auf %1 ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Log in with ssh in a terminal to change it, then reconnect</source>
+        <translation>Melden Sie sich in einem Terminal mit ssh an, ändern Sie es und verbinden Sie sich dann neu</translation>
+    </message>
+    <message>
+        <source>Your account on %1 has expired</source>
+        <translation>Ihr Konto auf %1 ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Ask the host&apos;s administrator to renew it, then reconnect</source>
+        <translation>Lassen Sie es vom Administrator des Hosts verlängern und verbinden Sie sich dann neu</translation>
+    </message>
+    <message>
+        <source>This user may not run sh with sudo on %1</source>
+        <translation>Dieser Benutzer darf sh auf %1 nicht mit sudo ausführen</translation>
+    </message>
+    <message>
+        <source>sudo failed on %1 without asking for the password, so the account is probably locked</source>
+        <translation>sudo ist auf %1 ohne Passwortabfrage fehlgeschlagen; das Konto ist vermutlich gesperrt</translation>
+    </message>
+    <message>
+        <source>Wait until the lock expires, or have root reset it with faillock</source>
+        <translation>Warten Sie, bis die Sperre abläuft, oder lassen Sie sie von root mit faillock aufheben</translation>
+    </message>
+    <message>
+        <source>Check the password. If it is correct, the account may be locked; root can check that with faillock</source>
+        <translation>Prüfen Sie das Passwort. Ist es richtig, ist das Konto möglicherweise gesperrt; root kann das mit faillock prüfen</translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1 because signing in to %2 with it failed</source>
+        <translation>Das Passwort wurde nicht an %1 gesendet, weil die Anmeldung bei %2 damit fehlgeschlagen ist</translation>
+    </message>
+    <message>
+        <source>Check the password, then try again</source>
+        <translation>Prüfen Sie das Passwort und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>SSH is waiting for you: %1</source>
+        <translation>SSH wartet auf Sie: %1</translation>
+    </message>
+    <message>
+        <source>reboots the host, so it needs &quot;restarts: host&quot;</source>
+        <translation>startet den Host neu und braucht daher „restarts: host“</translation>
+    </message>
+    <message>
+        <source>must be true for an action that stops or restarts the service; otherwise no quorum check precedes it</source>
+        <translation>muss true sein, wenn die Aktion den Dienst stoppt oder neu startet; sonst geht ihr keine Quorumprüfung voraus</translation>
+    </message>
+    <message>
+        <source>when every answer fails: %1</source>
+        <translation>wenn alle Antworten fehlschlagen: %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is true even when every answer fails</source>
+        <translation>„%1“ ist auch dann true, wenn alle Antworten fehlschlagen</translation>
+    </message>
+    <message>
+        <source>%1. Did you mean &quot;%2&quot;?</source>
+        <translation>%1. Meinten Sie „%2“?</translation>
+    </message>
+    <message>
+        <source>the list of checks is empty; add at least all-nodes-ready</source>
+        <translation>die Liste der Prüfungen ist leer; fügen Sie mindestens all-nodes-ready hinzu</translation>
+    </message>
+    <message>
+        <source>the procedure has a target version, but runs no action with &quot;installs: true&quot;</source>
+        <translation>das Verfahren hat eine Zielversion, führt aber keine Aktion mit „installs: true“ aus</translation>
+    </message>
+    <message>
+        <source>the %1 goes offline without a handover; first run an action with &quot;hands-over: true&quot;, or set users.cut-off</source>
+        <translation>der Knoten mit der Rolle %1 geht ohne Übergabe offline; führen Sie vorher eine Aktion mit „hands-over: true“ aus, oder setzen Sie users.cut-off</translation>
+    </message>
+    <message>
+        <source>{%1} is not a placeholder; write {%2}</source>
+        <translation>{%1} ist kein Platzhalter; schreiben Sie {%2}</translation>
+    </message>
+    <message>
+        <source>there is no answer named &quot;%1&quot;</source>
+        <translation>es gibt keine Antwort namens „%1“</translation>
+    </message>
+    <message>
+        <source>the answer &quot;%1&quot; needs &quot;as: pairs&quot;</source>
+        <translation>die Antwort „%1“ braucht „as: pairs“</translation>
+    </message>
+    <message>
+        <source>an answer has no field &quot;%1&quot;; expected %2</source>
+        <translation>eine Antwort hat kein Feld „%1“; erwartet: %2</translation>
+    </message>
+    <message>
+        <source>$settings has no field &quot;%1&quot;</source>
+        <translation>$settings hat kein Feld „%1“</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a field of the result</source>
+        <translation>„%1“ ist kein Feld des Ergebnisses</translation>
+    </message>
+    <message>
+        <source>requires the poll to report &quot;%1&quot;</source>
+        <translation>erfordert, dass die Abfrage „%1“ meldet</translation>
+    </message>
+    <message>
+        <source>neither the poll nor a recording has the role &quot;%1&quot;</source>
+        <translation>weder die Abfrage noch eine Aufzeichnung enthält die Rolle „%1“</translation>
+    </message>
+    <message>
+        <source>must be text; put it in quotes</source>
+        <translation>muss Text sein; setzen Sie den Wert in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>the definition has no such section</source>
+        <translation>die Definition hat keinen solchen Abschnitt</translation>
+    </message>
+    <message>
+        <source>Correct the file, or record it again</source>
+        <translation>Korrigieren Sie die Datei, oder zeichnen Sie sie erneut auf</translation>
+    </message>
+    <message>
+        <source>forms a loop, or a chain of more than %1 recordings</source>
+        <translation>bildet eine Schleife oder eine Kette von mehr als %1 Aufzeichnungen</translation>
+    </message>
+    <message>
+        <source>%1 does not exist</source>
+        <translation>%1 existiert nicht</translation>
+    </message>
+    <message>
+        <source>needs &quot;expect&quot;; otherwise the recording tests nothing</source>
+        <translation>braucht „expect“; sonst testet die Aufzeichnung nichts</translation>
+    </message>
+    <message>
+        <source>The recording would exceed %1</source>
+        <translation>Die Aufzeichnung wäre größer als %1</translation>
+    </message>
+    <message>
+        <source>Make the commands print only what the jq programs need</source>
+        <translation>Lassen Sie die Befehle nur ausgeben, was die jq-Programme brauchen</translation>
+    </message>
+    <message>
+        <source>a variable name cannot contain a hyphen; write $%1</source>
+        <translation>ein Variablenname darf keinen Bindestrich enthalten; schreiben Sie $%1</translation>
+    </message>
+    <message>
+        <source>$%1 is not provided here, and the script does not assign it</source>
+        <translation>$%1 ist hier nicht verfügbar und wird im Skript nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>there is no function named &quot;%1&quot;</source>
+        <translation>es gibt keine Funktion namens „%1“</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; requires bash, but scripts run in POSIX sh</source>
+        <translation>„%1“ erfordert bash, Skripte laufen aber in POSIX sh</translation>
+    </message>
+    <message>
+        <source>$%1 is not provided here</source>
+        <translation>$%1 ist hier nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>one line of text for &quot;%1&quot;</source>
+        <translation>eine Textzeile für „%1“</translation>
+    </message>
+    <message>
+        <source>settings that can be discovered, not &quot;%1&quot;</source>
+        <translation>Einstellungen, die erkannt werden können, nicht „%1“</translation>
+    </message>
+    <message>
+        <source>a kind of this system, not &quot;%1&quot;</source>
+        <translation>eine Host-Art dieses Systems, nicht „%1“</translation>
+    </message>
+    <message>
+        <source>The result of discovery is not valid: %1</source>
+        <translation>Das Ergebnis der Erkennung ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>Only the first %1 certificates are monitored.</source>
+        <translation>Nur die ersten %1 Zertifikate werden überwacht.</translation>
+    </message>
+    <message>
+        <source>expected a comment, or a function that is on one line or whose closing bracket starts a line</source>
+        <translation>erwartet wird ein Kommentar oder eine Funktion, die in einer Zeile steht oder deren schließende Klammer eine Zeile beginnt</translation>
+    </message>
+    <message>
+        <source>one of the definition&apos;s kinds, not &quot;%1&quot;</source>
+        <translation>eine Host-Art der Definition, nicht „%1“</translation>
+    </message>
+    <message>
+        <source>a number from 0 to the value of &quot;voters&quot;</source>
+        <translation>eine Zahl von 0 bis zum Wert von „voters“</translation>
+    </message>
+    <message>
+        <source>must be https, http or a variable</source>
+        <translation>muss https, http oder eine Variable sein</translation>
+    </message>
+    <message>
+        <source>must be an SSH host, or the variable of a setting</source>
+        <translation>muss ein SSH-Host oder die Variable einer Einstellung sein</translation>
+    </message>
+    <message>
+        <source>is only for a shell script that does not install, restart or back up</source>
+        <translation>gilt nur für ein Shell-Skript, das nichts installiert, neu startet oder sichert</translation>
+    </message>
+    <message>
+        <source>requires the top-level field &quot;service&quot;</source>
+        <translation>erfordert das Feld „service“ auf oberster Ebene</translation>
+    </message>
+    <message>
+        <source>the secret &quot;%1&quot; can only be used in a shell script, or in a request whose URL starts with / or with its &quot;send-to&quot;</source>
+        <translation>das Geheimnis „%1“ kann nur in einem Shell-Skript verwendet werden oder in einer Anfrage, deren URL mit / oder mit seinem „send-to“ beginnt</translation>
+    </message>
+    <message>
+        <source>must have at most %1 characters, including the functions that it calls</source>
+        <translation>darf einschließlich der aufgerufenen Funktionen höchstens %1 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>is only for a secret</source>
+        <translation>gilt nur für ein Geheimnis</translation>
+    </message>
+    <message>
+        <source>must be a variable name in capital letters</source>
+        <translation>muss ein Variablenname in Großbuchstaben sein</translation>
+    </message>
+    <message>
+        <source>must have the form https://HOST:PORT</source>
+        <translation>muss die Form https://HOST:PORT haben</translation>
+    </message>
+    <message>
+        <source>a secret cannot have a default</source>
+        <translation>ein Geheimnis kann keinen Standardwert haben</translation>
+    </message>
+    <message>
+        <source>looks like a secret, but settings are stored in plain text; use format 2 and add &quot;secret: true&quot;</source>
+        <translation>sieht wie ein Geheimnis aus, Einstellungen werden aber im Klartext gespeichert; verwenden Sie Format 2 mit „secret: true“</translation>
+    </message>
+    <message>
+        <source>must be the name of a systemd service</source>
+        <translation>muss der Name eines systemd-Dienstes sein</translation>
+    </message>
+    <message>
+        <source>Kind of host</source>
+        <translation>Art des Hosts</translation>
+    </message>
+    <message>
+        <source>repeats the request, so it requires GET, HEAD or a &quot;timeout&quot;, and cannot be combined with &quot;expect&quot;</source>
+        <translation>wiederholt die Anfrage, erfordert daher GET, HEAD oder ein „timeout“ und ist nicht mit „expect“ kombinierbar</translation>
+    </message>
+    <message>
+        <source>The system %1 has no kind of host &quot;%2&quot;</source>
+        <translation>Das System %1 hat keine Host-Art „%2“</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not defined under &quot;actions&quot;</source>
+        <translation>„%1“ ist unter „actions“ nicht definiert</translation>
+    </message>
+    <message>
+        <source>drains the node, so it needs either a &quot;resume&quot; or a &quot;rejoin&quot; action, but not both</source>
+        <translation>leert den Knoten und braucht daher entweder eine Aktion „resume“ oder „rejoin“, aber nicht beide</translation>
+    </message>
+    <message>
+        <source>requires the action &quot;%1&quot;</source>
+        <translation>erfordert die Aktion „%1“</translation>
+    </message>
+    <message>
+        <source>Try another member, or choose the product yourself.</source>
+        <translation>Versuchen Sie ein anderes Mitglied, oder wählen Sie das Produkt selbst.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Contact %n more hosts</source>
+        <comment>Contact %n more host</comment>
+        <translation>
+            <numerusform>%n weiteren Host kontaktieren</numerusform>
+            <numerusform>%n weitere Hosts kontaktieren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Connect to a cluster and save it. Specify a cluster file, a node address or, with --system, SSH hosts as [KIND=][USER@]HOST[:PORT]</source>
+        <translation>Mit einem Cluster verbinden und ihn speichern. Geben Sie eine Clusterdatei, eine Knotenadresse oder mit --system SSH-Hosts als [KIND=][USER@]HOST[:PORT] an</translation>
+    </message>
+    <message>
+        <source>the system that the hosts run (see: discover, system list)</source>
+        <translation>das System, das auf den Hosts läuft (siehe: discover, system list)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recordings give the expected results.</source>
+        <comment>%n recording gives the expected result.</comment>
+        <translation>
+            <numerusform>%n Aufzeichnung liefert das erwartete Ergebnis.</numerusform>
+            <numerusform>%n Aufzeichnungen liefern die erwarteten Ergebnisse.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing can be planned until you complete the definition and remove &quot;unfinished: true&quot;.</source>
+        <translation>Es kann nichts geplant werden, bis Sie die Definition vervollständigen und „unfinished: true“ entfernen.</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Warnung: %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a folder</source>
+        <translation>%1 ist kein Ordner</translation>
+    </message>
+    <message>
+        <source>treat likely mistakes as errors, as format 2 always does</source>
+        <translation>wahrscheinliche Irrtümer als Fehler behandeln, wie immer in Format 2</translation>
+    </message>
+    <message>
+        <source>replay the recordings in this folder instead of the definition&apos;s own</source>
+        <translation>die Aufzeichnungen in diesem Ordner statt derer der Definition abspielen</translation>
+    </message>
+    <message>
+        <source>save the redacted responses and the verdict, for system check to replay</source>
+        <translation>die geschwärzten Antworten und das Ergebnis speichern, damit system check sie abspielt</translation>
+    </message>
+    <message>
+        <source>the name of the recording; default: the host and the verdict</source>
+        <translation>der Name der Aufzeichnung; Standard: Host und Ergebnis</translation>
+    </message>
+    <message>
+        <source>save the recording here instead of in the definition&apos;s tests folder</source>
+        <translation>die Aufzeichnung hier statt im Ordner tests der Definition speichern</translation>
+    </message>
+    <message>
+        <source>%1 runs %2</source>
+        <translation>Auf %1 läuft %2</translation>
+    </message>
+    <message>
+        <source>Other members, not contacted: %1</source>
+        <translation>Weitere Mitglieder, nicht kontaktiert: %1</translation>
+    </message>
+    <message>
+        <source>To connect, check the hosts and run:</source>
+        <translation>Prüfen Sie die Hosts und führen Sie zum Verbinden aus:</translation>
+    </message>
+    <message>
+        <source>Try another member, or specify the system: quoratectl connect --system ID HOST…</source>
+        <translation>Versuchen Sie ein anderes Mitglied, oder geben Sie das System an: quoratectl connect --system ID HOST…</translation>
+    </message>
+    <message>
+        <source>%1 has no system definition, so it has no hosts or settings to edit</source>
+        <translation>%1 hat keine Systemdefinition und daher keine bearbeitbaren Hosts oder Einstellungen</translation>
+    </message>
+    <message>
+        <source>To change its connection, run quoratectl connect again</source>
+        <translation>Führen Sie quoratectl connect erneut aus, um die Verbindung zu ändern</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not set for all hosts</source>
+        <translation>„%1“ ist nicht für alle Hosts gesetzt</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not set for %2</source>
+        <translation>„%1“ ist für %2 nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>To see where each value comes from, run: quoratectl cluster settings</source>
+        <translation>Die Herkunft jedes Werts zeigt: quoratectl cluster settings</translation>
+    </message>
+    <message>
+        <source>Choose a connected cluster with --cluster ID or NAME</source>
+        <translation>Wählen Sie mit --cluster ID oder NAME einen verbundenen Cluster</translation>
+    </message>
+    <message>
+        <source>To list them, run: quoratectl clusters</source>
+        <translation>Eine Liste zeigt: quoratectl clusters</translation>
+    </message>
+    <message>
+        <source>The actions of the unfinished run still use the settings in its plan. To change those, cancel the run and plan again.</source>
+        <translation>Die Aktionen des nicht abgeschlossenen Laufs verwenden weiter die Einstellungen seines Plans. Um diese zu ändern, brechen Sie den Lauf ab und planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Find out which systems an SSH host runs, and their other members</source>
+        <translation>Erkennen, welche Systeme auf einem SSH-Host laufen und welche weiteren Mitglieder sie haben</translation>
+    </message>
+    <message>
+        <source>Show each host&apos;s settings and where they come from</source>
+        <translation>Die Einstellungen jedes Hosts und ihre Herkunft anzeigen</translation>
+    </message>
+    <message>
+        <source>Change the hosts, settings or secrets of a connected cluster</source>
+        <translation>Hosts, Einstellungen oder Geheimnisse eines verbundenen Clusters ändern</translation>
+    </message>
+    <message>
+        <source>remove an override or a saved secret (may be repeated)</source>
+        <translation>einen gesetzten Wert oder ein gespeichertes Geheimnis entfernen (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>add a host to the connection (may be repeated)</source>
+        <translation>der Verbindung einen Host hinzufügen (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>remove a host from the connection (may be repeated)</source>
+        <translation>einen Host aus der Verbindung entfernen (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>-o and --name require --record</source>
+        <translation>-o und --name erfordern --record</translation>
+    </message>
+    <message>
+        <source>This definition has no poll to record</source>
+        <translation>Diese Definition hat keine Abfrage, die aufgezeichnet werden kann</translation>
+    </message>
+    <message>
+        <source>--name needs letters, digits and hyphens; for a path, use -o</source>
+        <translation>--name erlaubt Buchstaben, Ziffern und Bindestriche; verwenden Sie -o für einen Pfad</translation>
+    </message>
+    <message>
+        <source>Specify a file for the recording with -o FILE</source>
+        <translation>Geben Sie mit -o FILE eine Datei für die Aufzeichnung an</translation>
+    </message>
+    <message>
+        <source>The redacted responses give a different verdict, or none. Edit the recording before you rely on it.</source>
+        <translation>Die geschwärzten Antworten liefern ein anderes oder kein Ergebnis. Bearbeiten Sie die Aufzeichnung, bevor Sie sich darauf verlassen.</translation>
+    </message>
+    <message>
+        <source>all hosts</source>
+        <translation>alle Hosts</translation>
+    </message>
+    <message>
+        <source>SETTING</source>
+        <translation>EINSTELLUNG</translation>
+    </message>
+    <message>
+        <source>HOST</source>
+        <translation>HOST</translation>
+    </message>
+    <message>
+        <source>SOURCE</source>
+        <translation>HERKUNFT</translation>
+    </message>
+    <message>
+        <source>Warning for %1: %2</source>
+        <translation>Warnung für %1: %2</translation>
+    </message>
+    <message>
+        <source>The state of %1 is unknown: %2</source>
+        <translation>Der Zustand von %1 ist unbekannt: %2</translation>
+    </message>
+    <message>
+        <source>Discovery found %1</source>
+        <translation>Die Erkennung hat %1 gefunden</translation>
+    </message>
+    <message>
+        <source>Discovery did not find %1 running</source>
+        <translation>Die Erkennung hat kein laufendes %1 gefunden</translation>
+    </message>
+    <message>
+        <source>Certificate (%1): %2</source>
+        <translation>Zertifikat (%1): %2</translation>
+    </message>
+    <message>
+        <source>Saved %1. Confirm its verdict, and check it for secrets before you share it.</source>
+        <translation>%1 wurde gespeichert. Prüfen Sie das Ergebnis, und suchen Sie vor der Weitergabe nach Geheimnissen.</translation>
+    </message>
+    <message>
+        <source>To find the system and its hosts, run: quoratectl discover HOST</source>
+        <translation>Das System und seine Hosts finden Sie mit: quoratectl discover HOST</translation>
+    </message>
+    <message>
+        <source>override a setting, for all hosts or for one (may be repeated)</source>
+        <translation>eine Einstellung für alle Hosts oder für einen überschreiben (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>Standard input has no password for SSH or sudo. Use an SSH key, or run the command in an interactive terminal</source>
+        <translation>Die Standardeingabe enthält kein Passwort für SSH oder sudo. Verwenden Sie einen SSH-Schlüssel, oder führen Sie den Befehl in einem interaktiven Terminal aus</translation>
+    </message>
+    <message>
+        <source>Run the command in an interactive terminal</source>
+        <translation>Führen Sie den Befehl in einem interaktiven Terminal aus</translation>
+    </message>
+    <message>
+        <source>A backup is downloaded before the first change</source>
+        <translation>Vor der ersten Änderung wird eine Sicherung heruntergeladen</translation>
+    </message>
+    <message>
+        <source>Every node has enough free disk space</source>
+        <translation>Jeder Knoten hat genug freien Speicherplatz</translation>
+    </message>
+    <message>
+        <source>Clients of the node that restarts have to reconnect to another node.</source>
+        <translation>Clients des neu startenden Knotens müssen sich mit einem anderen Knoten verbinden.</translation>
+    </message>
+    <message>
+        <source>Upgrade {system}</source>
+        <translation>Upgrade von {system}</translation>
+    </message>
+    <message>
+        <source>Restart {system}, one node at a time</source>
+        <translation>{system} Knoten für Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>Patch the operating system of the {system} hosts and reboot</source>
+        <translation>Das Betriebssystem der Hosts von {system} patchen und neu starten</translation>
+    </message>
+    <message>
+        <source>Quorate cannot undo updates of the operating system. The package manager&apos;s log on each node lists the former versions.</source>
+        <translation>Quorate kann Updates des Betriebssystems nicht rückgängig machen. Das Protokoll der Paketverwaltung auf jedem Knoten nennt die früheren Versionen.</translation>
+    </message>
+    <message>
+        <source>The node is drained, so it serves no clients</source>
+        <translation>Der Knoten ist geleert und bedient keine Clients</translation>
+    </message>
+    <message>
+        <source>Prepare the node</source>
+        <translation>Den Knoten vorbereiten</translation>
+    </message>
+    <message>
+        <source>Hand over to another node</source>
+        <translation>An einen anderen Knoten übergeben</translation>
+    </message>
+    <message>
+        <source>Restart the service</source>
+        <translation>Den Dienst neu starten</translation>
+    </message>
+    <message>
+        <source>Rejoin the cluster</source>
+        <translation>Dem Cluster wieder beitreten</translation>
+    </message>
+    <message>
+        <source>Finish the maintenance</source>
+        <translation>Die Wartung abschließen</translation>
+    </message>
+    <message>
+        <source>Path of the program</source>
+        <translation>Pfad des Programms</translation>
+    </message>
+    <message>
+        <source>How the program was installed (deb, rpm, tarball, pip or container)</source>
+        <translation>Wie das Programm installiert wurde (deb, rpm, tarball, pip oder container)</translation>
+    </message>
+    <message>
+        <source>Names of the packages that contain the program</source>
+        <translation>Namen der Pakete, die das Programm enthalten</translation>
+    </message>
+    <message>
+        <source>URL for HTTP requests (if etcd serves them on a separate port)</source>
+        <translation>URL für HTTP-Anfragen (falls etcd dafür einen eigenen Port hat)</translation>
+    </message>
+    <message>
+        <source>Path of etcdctl on the nodes</source>
+        <translation>Pfad von etcdctl auf den Knoten</translation>
+    </message>
+    <message>
+        <source>etcd user with the root role (for user authentication)</source>
+        <translation>etcd-Benutzer mit der Rolle root (bei Benutzerauthentifizierung)</translation>
+    </message>
+    <message>
+        <source>Password of the etcd user</source>
+        <translation>Passwort des etcd-Benutzers</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Upgrade one minor version at a time: to 3.6 from 3.5.26 or later, and to 3.7 from 3.6.11 or later.</source>
+        <translation>Überspringen Sie keine Minor-Version: auf 3.6 ab 3.5.26, auf 3.7 ab 3.6.11.</translation>
+    </message>
+    <message>
+        <source>Upgrade etcd from a repository</source>
+        <translation>Upgrade von etcd aus einem Repository</translation>
+    </message>
+    <message>
+        <source>Version of the etcd package to install, such as 3.5.16-4</source>
+        <translation>Zu installierende Version des etcd-Pakets, etwa 3.5.16-4</translation>
+    </message>
+    <message>
+        <source>Password of MariaDB&apos;s root user</source>
+        <translation>Passwort des MariaDB-Benutzers root</translation>
+    </message>
+    <message>
+        <source>Arbiter</source>
+        <translation>Arbiter</translation>
+    </message>
+    <message>
+        <source>Within a release series, install the former packages on one node at a time. Otherwise, restore the backup.</source>
+        <translation>Installieren Sie innerhalb einer Versionsreihe die früheren Pakete Knoten für Knoten. Stellen Sie andernfalls die Sicherung wieder her.</translation>
+    </message>
+    <message>
+        <source>Port on which the proxy responds (one for all virtual addresses or one for each)</source>
+        <translation>Port, auf dem der Proxy antwortet (einer für alle virtuellen Adressen oder einer je Adresse)</translation>
+    </message>
+    <message>
+        <source>Virtual addresses (separated by spaces)</source>
+        <translation>Virtuelle Adressen (durch Leerzeichen getrennt)</translation>
+    </message>
+    <message>
+        <source>Name of keepalived&apos;s systemd service</source>
+        <translation>Name des systemd-Dienstes von keepalived</translation>
+    </message>
+    <message>
+        <source>The virtual addresses move to another node, which interrupts service for about a second and breaks open connections. While one node of a pair is offline, there is no standby.</source>
+        <translation>Die virtuellen Adressen wechseln auf einen anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde und trennt offene Verbindungen. Solange ein Knoten eines Paars offline ist, gibt es keinen Standby.</translation>
+    </message>
+    <message>
+        <source>Upgrade the proxy on the keepalived hosts</source>
+        <translation>Upgrade des Proxys auf den keepalived-Hosts</translation>
+    </message>
+    <message>
+        <source>The proxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.</source>
+        <translation>Der Proxy speichert keine Daten. Installieren Sie für ein Rollback das alte Paket auf dem Standby, verschieben Sie die Adresse und wiederholen Sie das auf dem anderen Knoten.</translation>
+    </message>
+    <message>
+        <source>Restart the proxy and keepalived, one node at a time</source>
+        <translation>Proxy und keepalived Knoten für Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>Patch the operating system of the keepalived hosts and reboot</source>
+        <translation>Das Betriebssystem der keepalived-Hosts patchen und neu starten</translation>
+    </message>
+    <message>
+        <source>The account that runs ssh-mgr-client on the front end</source>
+        <translation>Das Konto, das ssh-mgr-client auf dem Frontend ausführt</translation>
+    </message>
+    <message>
+        <source>I will cancel the remaining jobs myself</source>
+        <translation>Ich breche die übrigen Jobs selbst ab</translation>
+    </message>
+    <message>
+        <source>Check that ssh-mgr-client is installed</source>
+        <translation>Prüfen, ob ssh-mgr-client installiert ist</translation>
+    </message>
+    <message>
+        <source>https, or http for servers without TLS (also set the port)</source>
+        <translation>https, oder http für Server ohne TLS (auch den Port setzen)</translation>
+    </message>
+    <message>
+        <source>Skip the verification of the REST API&apos;s certificate (true or false)</source>
+        <translation>Das Zertifikat der REST-API nicht prüfen (true oder false)</translation>
+    </message>
+    <message>
+        <source>The node&apos;s name in Patroni</source>
+        <translation>Name des Knotens in Patroni</translation>
+    </message>
+    <message>
+        <source>Where Patroni keeps its state (only etcd is monitored)</source>
+        <translation>Wo Patroni seinen Zustand speichert (nur etcd wird überwacht)</translation>
+    </message>
+    <message>
+        <source>Client URL of the local etcd member or URLs of remote ones</source>
+        <translation>Client-URL des lokalen etcd-Mitglieds oder URLs entfernter Mitglieder</translation>
+    </message>
+    <message>
+        <source>Database without etcd</source>
+        <translation>Datenbank ohne etcd</translation>
+    </message>
+    <message>
+        <source>Delayed replica</source>
+        <translation>Verzögertes Replikat</translation>
+    </message>
+    <message>
+        <source>Delayed replica without etcd</source>
+        <translation>Verzögertes Replikat ohne etcd</translation>
+    </message>
+    <message>
+        <source>Witness (etcd only)</source>
+        <translation>Witness (nur etcd)</translation>
+    </message>
+    <message>
+        <source>Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and writes fail for a few seconds. In strict synchronous mode, writes also wait while the last synchronous standby is offline.</source>
+        <translation>Clients eines Replikats werden während seines Neustarts getrennt. Der Switchover trennt die Clients des Primary, und Schreibvorgänge schlagen einige Sekunden lang fehl. Im strikten synchronen Modus warten sie außerdem, solange der letzte synchrone Standby offline ist.</translation>
+    </message>
+    <message>
+        <source>Patroni calls the upgrade to version 4 reliable only from 3.1.0 or later. If the primary fails while the versions are mixed, the failover may not work as expected. To avoid that, upgrade to the latest 3.x release first.</source>
+        <translation>Laut Patroni ist das Upgrade auf Version 4 erst ab 3.1.0 zuverlässig. Fällt der Primary bei gemischten Versionen aus, verläuft der Failover möglicherweise nicht wie erwartet. Wechseln Sie zuerst auf die neueste Version 3.x, um das zu vermeiden.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -19525,34 +20341,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Vertrauen und fortfahren</translation>
     </message>
     <message>
-        <source>Cluster file, kubeconfig file, or address of one node</source>
-        <translation>Clusterdatei, kubeconfig-Datei oder Adresse eines Knotens</translation>
-    </message>
-    <message>
-        <source>cluster.json, or gateway.example.com:9443</source>
-        <translation>cluster.json oder gateway.example.com:9443</translation>
-    </message>
-    <message>
-        <source>Choose file…</source>
-        <translation>Datei auswählen…</translation>
-    </message>
-    <message>
-        <source>A cluster file lists the nodes and their CA, and never contains a password. %1 If you enter an address, Quorate shows that node&apos;s certificate and then discovers the other nodes. You can also drop a file here.</source>
-        <translation>Eine Clusterdatei enthält die Knoten und ihre CA, aber nie ein Passwort. %1 Wenn Sie eine Adresse eingeben, zeigt Quorate das Zertifikat dieses Knotens und ermittelt dann die übrigen Knoten. Sie können auch eine Datei hierher ziehen.</translation>
-    </message>
-    <message>
-        <source>Choose a cluster file or a kubeconfig</source>
-        <translation>Clusterdatei oder kubeconfig auswählen</translation>
-    </message>
-    <message>
-        <source>Clusters (*.json *.yaml *.yml *.conf config kubeconfig*)</source>
-        <translation>Cluster (*.json *.yaml *.yml *.conf config kubeconfig*)</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Alle Dateien (*)</translation>
-    </message>
-    <message>
         <source>Connecting to the nodes</source>
         <translation>Verbindung zu den Knoten wird hergestellt</translation>
     </message>
@@ -19577,16 +20365,44 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>In der Produktion müssen Sie den Namen eines Knotens eingeben, um ihn außerhalb eines Upgrades neu zu starten oder herunterzufahren. Bis Sie eine Umgebung wählen, gilt der Cluster als Produktion. Sie können das später im Menü „Cluster“ ändern.</translation>
     </message>
     <message>
-        <source>Choose a product…</source>
-        <translation>Produkt auswählen…</translation>
-    </message>
-    <message>
-        <source>For MSS, Key Manager, CipherTrust Manager, Pulse Secure (Ivanti Connect Secure), etcd, keepalived, Patroni and your own systems. Quorate connects over SSH or HTTPS, depending on the product.</source>
-        <translation>Für MSS, Key Manager, CipherTrust Manager, Pulse Secure (Ivanti Connect Secure), etcd, keepalived, Patroni und eigene Systeme. Quorate verbindet sich je nach Produkt über SSH oder HTTPS.</translation>
-    </message>
-    <message>
         <source>Choose the product and enter its hosts</source>
         <translation>Produkt auswählen und Hosts eingeben</translation>
+    </message>
+    <message>
+        <source>To correct a host or a setting, choose Cluster &gt; Edit connection.</source>
+        <translation>Um einen Host oder eine Einstellung zu korrigieren, wählen Sie Cluster &gt; Verbindung bearbeiten.</translation>
+    </message>
+    <message>
+        <source>Edit connection</source>
+        <translation>Verbindung bearbeiten</translation>
+    </message>
+    <message>
+        <source>Discover</source>
+        <translation>Erkennen</translation>
+    </message>
+    <message>
+        <source>%1 runs %2</source>
+        <translation>Auf %1 läuft %2</translation>
+    </message>
+    <message>
+        <source>%1 runs several systems. Which one do you want to connect?</source>
+        <translation>Auf %1 laufen mehrere Systeme. Welches möchten Sie verbinden?</translation>
+    </message>
+    <message>
+        <source>Connected to %1, with problems</source>
+        <translation>Mit %1 verbunden, mit Problemen</translation>
+    </message>
+    <message>
+        <source>Edit the connection to %1</source>
+        <translation>Verbindung zu %1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>Check the hosts and their settings</source>
+        <translation>Hosts und ihre Einstellungen prüfen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
     </message>
 </context>
 <context>
@@ -19884,6 +20700,13 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
+    <name>quorate::ui::FoundPage</name>
+    <message>
+        <source>The host reports these other members. Quorate has not contacted them yet. You can add or correct hosts on the next page.</source>
+        <translation>Der Host meldet diese weiteren Mitglieder. Quorate hat sie noch nicht kontaktiert. Auf der nächsten Seite können Sie Hosts hinzufügen oder korrigieren.</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::GuideWindow</name>
     <message>
         <source>Guide</source>
@@ -19990,22 +20813,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
 <context>
     <name>quorate::ui::HostsPage</name>
     <message>
-        <source>Testing…</source>
-        <translation>Test läuft…</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>Bereit</translation>
-    </message>
-    <message>
-        <source>Not ready</source>
-        <translation>Nicht bereit</translation>
-    </message>
-    <message>
-        <source>version %1</source>
-        <translation>Version %1</translation>
-    </message>
-    <message>
         <source>%1, response %2, status %3:</source>
         <translation>%1, Antwort %2, Status %3:</translation>
     </message>
@@ -20058,10 +20865,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Rohdaten der Antworten</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>Auswählen…</translation>
-    </message>
-    <message>
         <source>API user name</source>
         <translation>API-Benutzername</translation>
     </message>
@@ -20082,10 +20885,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>%1 (ungültige Definition)</translation>
     </message>
     <message>
-        <source>leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
         <source>All hosts of the cluster: host or host:port</source>
         <translation>Alle Hosts des Clusters: host oder host:port</translation>
     </message>
@@ -20094,8 +20893,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Diese Definition wurde nur mit einer Simulation getestet, nicht mit dem echten Produkt. Testen Sie zuerst die Hosts und vergleichen Sie das Ergebnis mit der Konsole des Produkts. Der Cluster ist zunächst schreibgeschützt; das können Sie im Menü „Cluster“ ändern. Mit F1 erfahren Sie, welche Konten und Schlüssel Sie benötigen.</translation>
     </message>
     <message>
-        <source>Saved if there is a keychain. If empty, Quorate prompts for it</source>
-        <translation>Wird im Schlüsselbund gespeichert, falls vorhanden. Wenn leer, fragt Quorate nach</translation>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
     </message>
 </context>
 <context>
@@ -20881,6 +21680,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Cluster files (*.json)</source>
         <translation>Clusterdateien (*.json)</translation>
     </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>Verbindung bearbeiten…</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::MeteringController</name>
@@ -21416,6 +22219,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>This node is joining the cluster and does not vote yet</source>
         <translation>Dieser Knoten tritt dem Cluster bei und ist noch nicht stimmberechtigt</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
     </message>
 </context>
 <context>
@@ -22795,6 +23602,120 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
+    <name>quorate::ui::SettingsForm</name>
+    <message>
+        <source>Settings for</source>
+        <translation>Einstellungen für</translation>
+    </message>
+    <message>
+        <source>Type to override a value. Clear the field to restore it.</source>
+        <translation>Eine Eingabe überschreibt den Wert. Ein leeres Feld stellt ihn wieder her.</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>Optional</translation>
+    </message>
+    <message>
+        <source>If empty, Quorate prompts for it</source>
+        <translation>Wenn leer, fragt Quorate danach</translation>
+    </message>
+    <message>
+        <source>Applies to all hosts, and is saved if there is a keychain</source>
+        <translation>Gilt für alle Hosts und wird gespeichert, wenn es einen Schlüsselbund gibt</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Remove the saved value of %1</source>
+        <translation>Den gespeicherten Wert von %1 entfernen</translation>
+    </message>
+    <message>
+        <source>All hosts</source>
+        <translation>Alle Hosts</translation>
+    </message>
+    <message>
+        <source>differs by host</source>
+        <translation>je nach Host</translation>
+    </message>
+    <message>
+        <source>not discovered</source>
+        <translation>nicht erkannt</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::SourcePage</name>
+    <message>
+        <source>Start with one host</source>
+        <translation>Mit einem Host beginnen</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>host, user@host or host:port</source>
+        <translation>host, benutzer@host oder host:port</translation>
+    </message>
+    <message>
+        <source>SSH configuration</source>
+        <translation>SSH-Konfiguration</translation>
+    </message>
+    <message>
+        <source>Optional; used instead of your own</source>
+        <translation>Optional; ersetzt Ihre eigene</translation>
+    </message>
+    <message>
+        <source>Choose an SSH configuration</source>
+        <translation>SSH-Konfiguration auswählen</translation>
+    </message>
+    <message>
+        <source>Quorate signs in over SSH and finds etcd, Patroni, keepalived, Galera or your own system, with its settings and members.</source>
+        <translation>Quorate meldet sich über SSH an und findet etcd, Patroni, keepalived, Galera oder Ihr eigenes System samt Einstellungen und Mitgliedern.</translation>
+    </message>
+    <message>
+        <source>Choose a product…</source>
+        <translation>Produkt auswählen…</translation>
+    </message>
+    <message>
+        <source>For MSS, Key Manager, CipherTrust Manager and Pulse Secure (Ivanti Connect Secure), or to list the hosts yourself.</source>
+        <translation>Für MSS, Key Manager, CipherTrust Manager und Pulse Secure (Ivanti Connect Secure), oder um die Hosts selbst anzugeben.</translation>
+    </message>
+    <message>
+        <source>Cluster file, kubeconfig file, or HTTPS address of one node</source>
+        <translation>Clusterdatei, kubeconfig-Datei oder HTTPS-Adresse eines Knotens</translation>
+    </message>
+    <message>
+        <source>cluster.json, or gateway.example.com:9443</source>
+        <translation>cluster.json oder gateway.example.com:9443</translation>
+    </message>
+    <message>
+        <source>Choose file…</source>
+        <translation>Datei auswählen…</translation>
+    </message>
+    <message>
+        <source>A cluster file lists the nodes and their CA, and never contains a password. %1 If you enter an address, Quorate shows that node&apos;s certificate and then discovers the other nodes. You can also drop a file here.</source>
+        <translation>Eine Clusterdatei nennt die Knoten und ihre CA und enthält nie ein Passwort. %1 Wenn Sie eine Adresse eingeben, zeigt Quorate das Zertifikat dieses Knotens und ermittelt dann die übrigen Knoten. Sie können auch eine Datei hier ablegen.</translation>
+    </message>
+    <message>
+        <source>Choose a cluster file or a kubeconfig</source>
+        <translation>Clusterdatei oder kubeconfig auswählen</translation>
+    </message>
+    <message>
+        <source>Clusters (*.json *.yaml *.yml *.conf config kubeconfig*)</source>
+        <translation>Cluster (*.json *.yaml *.yml *.conf config kubeconfig*)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::StagingPage</name>
     <message>
         <source>Package on the nodes</source>
@@ -22946,6 +23867,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Damaged</source>
         <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>Needs no package (%1)</source>
+        <translation>Braucht kein Paket (%1)</translation>
     </message>
 </context>
 <context>
@@ -23822,8 +24747,8 @@ SHA-256 %4</translation>
         <translation>Quorate-Logo</translation>
     </message>
     <message>
-        <source>Choose your product, or use the address of a node or a cluster file.</source>
-        <translation>Wählen Sie Ihr Produkt, die Adresse eines Knotens oder eine Clusterdatei.</translation>
+        <source>Start with one host, choose your product, or use a cluster file.</source>
+        <translation>Beginnen Sie mit einem Host, wählen Sie Ihr Produkt oder verwenden Sie eine Clusterdatei.</translation>
     </message>
 </context>
 <context>

@@ -25,14 +25,6 @@ expect_snapshot() {
     fail "the snapshot is not valid"
 }
 
-# With QUORATE_REWRITE=1, saves a host's answers in tests/recordings/etcd.
-record() { # name host [options…]
-  local file=$source_dir/tests/recordings/etcd/$1.yaml
-  [[ -n ${QUORATE_REWRITE:-} ]] || return 0
-  rm -f "$file"
-  run_ctl system test etcd "host-$2" --ssh-config lab/ssh_config --record -o "$file" "${@:3}" >/dev/null || [[ -s $file ]]
-}
-
 states() { { ctl_json status || true; } | jq -r '[.nodes[].state] | join(" ")'; }
 expect_upgraded() { for host in $hosts; do expect_equal "etcd on host-$host" "$(member_version "$host" etcdserver | cut -c 1-3)" 3.5; done; }
 
@@ -41,7 +33,7 @@ case_tarball() {
   bin=/opt/kv/bin unit=kv
   deploy_etcd
   connect etcd
-  record tarball-mutual-tls 1
+  record_host etcd tarball-mutual-tls 1
   lab load
   refused package-refused package stage "$(packages etcd)" --sha256 "$(sha256 "$(packages etcd)")"
   expect_output 'Stage a tarball'
@@ -73,11 +65,11 @@ SCRIPT
     chmod +x $bin/etcdctl"
   trace move-leader etcdctl '*move-leader*'
   connect etcd
-  record no-gateway 1
-  record wrong-client-certificate 1 --setting "cert-file=$tls/m1.crt" --setting "key-file=$tls/m1.key"
-  record wrong-ca 1 --setting "ca-file=$tls/peer-ca.crt"
+  record_host etcd no-gateway 1
+  record_host etcd wrong-client-certificate 1 --setting "cert-file=$tls/m1.crt" --setting "key-file=$tls/m1.key"
+  record_host etcd wrong-ca 1 --setting "ca-file=$tls/peer-ca.crt"
   on 1 "mv $bin/etcdctl /var/tmp"
-  record no-gateway-no-etcdctl 1
+  record_host etcd no-gateway-no-etcdctl 1
   expect_equal "states without etcdctl" "$(states)" "unknown ready ready"
   on 1 "mv /var/tmp/etcdctl $bin"
   prepare_upgrade "$(release_tarball)"
@@ -96,7 +88,7 @@ case_user_authentication() {
   lab put 1 /run password
   on 1 "$etcdctl user add root --new-user-password \"\$(cat /run/password)\"; rm /run/password; $etcdctl auth enable"
   connect etcd
-  record user-authentication 1
+  record_host etcd user-authentication 1
   exits 1 ctl backup create --yes
   expect_output etcd-password
   ctl backup create --yes --secret etcd-password=password
@@ -112,7 +104,7 @@ case_static_pod() {
   style=flags container=yes bin=/app
   deploy_etcd
   connect etcd
-  record static-pod 1
+  record_host etcd static-pod 1
   ctl backup create --yes
   expect_snapshot
   ctl cert list
@@ -136,8 +128,8 @@ case_learner() {
   bin=/opt
   on_each "$hosts" "mv /usr/bin/etcdctl $bin"
   connect etcd
-  record learner 4
-  record beside-a-learner 1
+  record_host etcd learner 4
+  record_host etcd beside-a-learner 1
   ctl status
   prepare_upgrade "$(packages etcd)"
   grep -qx 'voters: 3' plan.yaml || fail "the learner counts as a voter"
@@ -188,7 +180,7 @@ case_rpm() {
   lab put 1 /var/tmp/new "$(release_folder)"/etcd*
   version=$(dpkg-deb --field "$(packages etcd)" Version | sed 's/-.*//')
   connect etcd
-  record rpm 1
+  record_host etcd rpm 1
   lab load
   prepare_upgrade "$(build_rpm "$version" /var/tmp/new)"
   ctl upgrade --plan plan.yaml --yes
@@ -200,7 +192,7 @@ case_rpm() {
 # Discovery follows the move to TLS. A setting that the operator gave cannot, and that is no outage.
 case_moved_to_tls() {
   start_etcd 1
-  record debian 1
+  record_host etcd debian 1
   make_certificate pki/etcd.{crt,key} etcd -addext subjectAltName=IP:10.78.0.11
   lab put 1 /etc pki/etcd.{crt,key}
   on 1 'sed -i "/CLIENT_URLS/s/http:/https:/g" /etc/default/etcd
@@ -208,7 +200,7 @@ case_moved_to_tls() {
   await_healthy
   ctl cert list
   ctl cluster edit --setting endpoint=http://127.0.0.1:2379
-  record wrong-endpoint 1 --setting endpoint=http://127.0.0.1:2379
+  record_host etcd wrong-endpoint 1 --setting endpoint=http://127.0.0.1:2379
   exits 3 ctl status
   expect_output 'Check the setting endpoint'
   expect_equal "the state with a wrong setting" "$(states)" unknown
@@ -431,7 +423,7 @@ case_not_ready() {
     note "${fault%|*}"
     exits 1 ctl status
     expect_equal "the state of host-$victim" "$(states | cut -d ' ' -f "$victim")" not-ready
-    record "${names[0]}" "$victim"
+    record_host etcd "${names[0]}" "$victim"
     names=("${names[@]:1}")
     refused gate-refused node reboot "host-$other" --yes
     expect_output "host-$victim"

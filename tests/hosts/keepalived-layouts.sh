@@ -1,15 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# keepalived as it is deployed elsewhere, connected without settings. QUORATE_REWRITE=1 renews tests/recordings/keepalived.
+# keepalived as it is deployed elsewhere, connected without settings.
 # shellcheck disable=SC2016 # the hosts expand their scripts
 # shellcheck source=tests/hosts/lib.sh
 source "$(dirname "$0")/lib.sh"
 
 write() { lab run "$1" sh -c "mkdir -p ${2%/*}; cat >$2"; } # host path
-record() { # name host [options…]
-  [[ -z ${QUORATE_REWRITE:-} ]] || ctl system test keepalived "host-$2" --ssh-config lab/ssh_config --record \
-    -o "$source_dir/tests/recordings/keepalived/$1.yaml" "${@:3}" >/dev/null || true
-}
 owns() { on "$1" "ip -o address show to 10.78.0.$2 | grep ."; }
 
 start_hosts() {
@@ -43,9 +39,9 @@ case_active_active() {
   await "the first address" owns 1 100
   await "the second address" owns 2 101
   connect keepalived
-  record first-of-two-owners 1
-  record second-of-two-owners 2
-  record wrong-settings 1 --setting port=81 --setting virtual-address=10.78.0.99
+  record_host keepalived first-of-two-owners 1
+  record_host keepalived second-of-two-owners 2
+  record_host keepalived wrong-settings 1 --setting port=81 --setting virtual-address=10.78.0.99
   ctl cert list
   expect_output shop.example
   trace restart systemctl 'restart\ *haproxy'
@@ -68,7 +64,7 @@ case_active_active() {
 
   note "the included files name the address that a killed keepalived left behind"
   on 1 'systemctl kill -s KILL keepalived'
-  record killed 1
+  record_host keepalived killed 1
   home=$folder/new ctl connect --system keepalived --ssh-config lab/ssh_config --environment test host-{1,2}
   home=$folder/new ctl status || true
   expect_output 'left the virtual address behind'
@@ -86,7 +82,7 @@ case_nginx() {
   done
   await "the address" owns 1 100
   connect keepalived
-  record nginx 2
+  record_host keepalived nginx 2
   ctl cert list
   expect_output shop.example
   deb=$("$lab_script" download nginx | grep /nginx_)

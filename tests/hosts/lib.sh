@@ -129,6 +129,14 @@ refused() { # code arguments of quoratectl…
   grep -qF -- "($1)" "$output" || fail "expected the error code $1"
 }
 
+# With QUORATE_REWRITE=1, saves what the host answers in tests/recordings.
+record_host() { # system name host [options…]
+  local file=$source_dir/tests/recordings/$1/$2.yaml
+  [[ -n ${QUORATE_REWRITE:-} ]] || return 0
+  rm -f "$file"
+  run_ctl system test "$1" "host-$3" --ssh-config lab/ssh_config --record -o "$file" "${@:4}" >/dev/null || [[ -s $file ]]
+}
+
 # Starts quoratectl in the background; $driver is its process ID.
 ctl_start() {
   note "quoratectl $* &"

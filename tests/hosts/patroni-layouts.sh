@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Patroni as it is deployed elsewhere, connected without settings. QUORATE_REWRITE=1 renews tests/recordings/patroni.
+# Patroni as it is deployed elsewhere, connected without settings.
 # shellcheck disable=SC2016 # the hosts expand their scripts
 # shellcheck source=tests/hosts/lib.sh
 source "$(dirname "$0")/lib.sh"
@@ -9,10 +9,6 @@ readonly config=/srv/db/cluster.yaml
 program=/usr/bin/patroni scheme=http more_api='' more_dcs='' more_postgresql='' tags=()
 
 write() { lab run "$1" sh -c "mkdir -p ${2%/*}; cat >$2"; } # host path
-record() { # name host [options…]
-  [[ -z ${QUORATE_REWRITE:-} ]] || ctl system test patroni "host-$2" --ssh-config lab/ssh_config --record \
-    -o "$source_dir/tests/recordings/patroni/$1.yaml" "${@:3}" >/dev/null || true
-}
 api() { on "$1" "curl -fsSk -m 5 ${more_api:+--cert /srv/tls/client.pem} $scheme://10.78.0.1$1:8008$2"; } # host path
 expect_kinds() { expect_equal "the kinds" "$(ctl_json status | jq -r '[.nodes[].kind // "member"] | join(" ")')" "$1"; }
 expect_state() { expect_equal "host-$1" "$(ctl_json status | jq -r ".nodes[$1 - 1].state")" "$2"; }
@@ -129,10 +125,10 @@ case_pip_and_tls() {
     --setting config-file=/etc/patroni/config.yml --setting endpoint=http://127.0.0.1:8008
   expect_output 'Correct the setting config-file'
   home=$folder/wrong expect_state 1 unknown
-  record wrong-settings 1 --setting config-file=/etc/patroni/config.yml --setting endpoint=http://127.0.0.1:8008
+  record_host patroni wrong-settings 1 --setting config-file=/etc/patroni/config.yml --setting endpoint=http://127.0.0.1:8008
 
   connect patroni
-  record pip-tls-replica 2
+  record_host patroni pip-tls-replica 2
   ctl cert list
   for name in ca api client sql; do expect_output "shop-$name"; done
   exits 1 stage "${debs[0]}"
@@ -155,9 +151,9 @@ case_witness() {
   more_dcs=', synchronous_mode: true' start_databases '1 2'
   connect patroni
   expect_kinds 'member member witness'
-  record primary 1
-  record replica 2
-  record witness 3
+  record_host patroni primary 1
+  record_host patroni replica 2
+  record_host patroni witness 3
 
   note "a stopped Patroni does not make a witness"
   on 2 'systemctl stop db'
@@ -165,7 +161,7 @@ case_witness() {
   expect_state 2 not-ready
   home=$folder/new ctl connect --system patroni --ssh-config lab/ssh_config --environment test host-{1,2,3}
   expect_output "host-2: Not ready"
-  record patroni-stopped 2
+  record_host patroni patroni-stopped 2
   on 2 'systemctl start db'
   await_healthy
 
@@ -176,7 +172,7 @@ case_witness() {
   home=$folder/two refused gate-refused node reboot host-2 --yes
   expect_output 'etcd member'
   expect_state 3 not-ready
-  record other-etcd-stopped 1
+  record_host patroni other-etcd-stopped 1
   on 3 'systemctl start etcd'
   await_healthy
 
@@ -206,7 +202,7 @@ case_standby_and_remote_etcd() {
   home=$folder/three expect_kinds 'database database witness'
   home=$folder/three plan patroni-restart
   connect_at_risk host-{1,2}
-  record standby-leader 1
+  record_host patroni standby-leader 1
   restart_all '2 1'
   api 2 /standby-leader >/dev/null || fail "host-2 does not lead"
 }
@@ -222,7 +218,7 @@ case_delay_and_cascade() {
   lab load
   connect patroni
   expect_kinds 'member member delayed database'
-  record delayed 3
+  record_host patroni delayed 3
   restart_all '2 3 4 1'
   expect_equal "the primary" "$(lab leader)" 2
   expect_equal "followers of host-1" "$(api 1 /patroni | jq -r '.replication[].application_name')" 'db 4'
@@ -239,7 +235,7 @@ case_other_store() {
   expect_kinds database
   ctl status || true
   expect_output 'quorum of raft is not verified'
-  record raft 1
+  record_host patroni raft 1
 }
 
 run_case "$@"

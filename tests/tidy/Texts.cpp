@@ -25,6 +25,12 @@ constexpr NoText kNoTexts[] = {
     {"^core/procedure/check/Checks", "^bytes-min "},
     {"^core/(procedure|run|system)/",
      "^(node nodes |all first |operation-failed |url method |Bearer )"},
+    {"^core/system/(StandardProcedures|check/)", // lists of fields and variables
+     "^(like |ok status |found settings |service seconds$|package package_dir|first_node |address "
+     "user )"},
+    {"^core/system/(Jq|check/Scripts)", "^1:1: |^%1/functions.sh:"}, // places in files
+    {"^core/(system/Library|platform/described/|run/View)",
+     R"(^set -[eu]$|\bq_main\b|^\[ -z |^# ssh )"}, // shell
     {"^core/platform/",
      R"(^ count=1 |\| (map|tonumber)|^not supported for learner$)"}, // dd, jq, etcd
     {"^app/quoratectl/commands/", "^quoratectl run confirm "},
@@ -62,7 +68,8 @@ constexpr NoText kNoTexts[] = {
     {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
     {"^core/(certificate/X509|procedure/(Paths|load/LoaderSteps))",
      R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},
-    {"^core/(net/CurlError|run/EventJson)", "^(unknown ca|so this output may be incomplete.)$"},
+    {"^core/(net/CurlError|run/EventJson)",
+     "^(unknown ca|alert protocol version|so this output may be incomplete.)$"},
     {"^core/platform/kubernetes/(act/DrainPlan|observe/(Merge|NodeRoles))",
      "^(because it is|disruption budget$|connection |transport is|no leader$|deadline |timed "
      "out$|etcd member $)"},
