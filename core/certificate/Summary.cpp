@@ -108,6 +108,21 @@ Text checkedText(const std::vector<BoardRow>& rows, qsizetype certificates)
                : Text::tr("%n certificates were checked", "%n certificate was checked",
                           certificates);
 }
+/// A short-lived certificate can expire within days although no reminder is due.
+Text clearText(const std::vector<BoardRow>& rows, TimePoint now, std::optional<int> days)
+{
+    if (days) {
+        return Text::tr("No certificate expires before %1")
+            .arg(toIso(now + std::chrono::days(*days)).left(10));
+    }
+    const auto first = std::ranges::min_element(rows, {}, &BoardRow::endsAt);
+    return first != rows.end() && reminderOf(first->endsAt, now)
+               ? Text::tr("A short-lived certificate expires on %1. Make sure that it is renewed "
+                          "automatically")
+                     .arg(toIso(first->endsAt).left(10))
+               : Text::tr("No certificate expires soon");
+}
+
 } // namespace
 
 Standing Summary::standing() const
@@ -210,9 +225,7 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     out.untrusted = count(RowStatus::Untrusted);
     out.expiring = count(RowStatus::Expiring);
     if (out.standing() == Standing::Clear && scope.waiting == 0) {
-        sentences.append(scope.days ? Text::tr("No certificate expires before %1")
-                                          .arg(toIso(now + std::chrono::days(*scope.days)).left(10))
-                                    : Text::tr("No certificate expires soon"));
+        sentences.append(clearText(rows, now, scope.days));
     }
     if (!rootless.isEmpty()) {
         sentences.append(Text::tr(

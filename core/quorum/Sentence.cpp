@@ -181,7 +181,8 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
     if (const TextList& conflicts = evidence.inventoryConflicts; !conflicts.isEmpty()) {
         return {Text::tr("These hosts do not form one cluster"),
                 Text::sentences(
-                    {conflicts.first(), Text::tr("Reconnect and list each member exactly once")})};
+                    {conflicts.first(), Text::tr("Edit the connection: list each member once, and "
+                                                 "check the addresses in its settings")})};
     }
     if (!a.rules.empty()) {
         return rulesSentence(evidence, a, out);

@@ -36,7 +36,8 @@ poll:
     | if .rebootNeeded == null then .rebootNeeded = ($service.RebootNeeded == "yes") else . end
     | if $service.ActiveState == null then .
       elif $service.LoadState == "not-found" and ($runs | not) then
-        if .ready then . else .unknown //= "This host has no service \($settings.unit). Correct the setting unit." end
+        "This host has no service \($settings.unit). Correct the setting unit." as $missing
+        | if .ready then .errors += [$missing] else .unknown //= $missing end
       else .services //= [{id: $settings.unit, running: $runs}]
         | if $runs | not then del(.unknown) + {ready: false, reason: "The service \($settings.unit) is \($service.ActiveState)."}
           elif $silent | not then .

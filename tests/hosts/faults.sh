@@ -200,8 +200,10 @@ case_two_consoles() {
   ctl_start upgrade --plan plan.yaml --yes
   await_event install
   home=$folder/second
-  refused lease-held upgrade --plan second.yaml --yes
-  expect_output 'lease|coordinat'
+  exits 1 ctl upgrade --plan second.yaml --yes
+  expect_stop lease-held 'lease|coordinat'
+  refused run-active node reboot "host-$leader" --yes
+  ctl run cancel
   refused lease-held node reboot "host-$leader" --yes
   expect_equal "restarts by the second console" "$(events restart)" ""
   home=$first

@@ -41,6 +41,9 @@ Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
     if (!node->isReachable()) {
         return Text::tr("%1 is currently not responding").arg(node->id.value);
     }
+    if (node->last->self.state == NodeState::NotReady) {
+        return Text::tr("%1 is reachable, but not ready").arg(node->id.value);
+    }
     const Version& version = node->last->self.version;
     return version.isNull() ? Text::tr("%1 is currently responding").arg(node->id.value)
                             : Text::tr("%1 is currently responding, on version %2")

@@ -12,6 +12,7 @@ namespace {
 
 constexpr Millis kDiscoveryTimeout = Seconds(30);
 constexpr Millis kRediscoverAfter = Seconds(30); ///< while a node is not ready
+constexpr Millis kFindingsFresh = Seconds(5);    ///< starting a run asks several times
 constexpr Millis kKindsWait = Seconds(5);
 
 } // namespace
@@ -188,7 +189,7 @@ QString Discoverer::stateOf(const NodeId& node, const QString& instance) const
 void Discoverer::expire()
 {
     for (auto& [node, known] : m_known) {
-        known.isExpired = true;
+        known.isExpired = !known.examinedAt || m_hosts.now() - *known.examinedAt >= kFindingsFresh;
     }
 }
 

@@ -184,10 +184,11 @@ Async<bool> acceptedByAll(Hosts& hosts, const Package& package, const std::vecto
             for (std::size_t at = 0; at < results.size(); ++at) {
                 if (results[at] && results[at]->status != 0) {
                     return fail(
-                        ErrorKind::Conflict, QStringLiteral("package-refused"),
+                        ErrorKind::Validation, QStringLiteral("package-refused"),
                         Text::tr("Nothing was uploaded, because %1 cannot use this package: %2")
                             .arg(nodes[at].value,
-                                 ssh::lastLines(QString::fromUtf8(results[at]->text), 3)));
+                                 ssh::lastLines(QString::fromUtf8(results[at]->text), 3)),
+                        Text::tr("Choose another package"));
                 }
             }
             return true;

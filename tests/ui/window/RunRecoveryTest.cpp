@@ -113,12 +113,14 @@ TEST_F(RunRecovery, AStoppedRunSaysWhetherItsNodeIsResponding)
 {
     const run::RunView view = fixtures::runPausedWrongVersion();
     show(view);
-    const auto bannerWith = [this](const std::optional<Error>& error) {
+    const auto bannerWith = [this](const std::optional<Error>& error,
+                                   NodeState state = NodeState::Ready) {
         auto status = *clusters->at(0).status();
         auto snapshot = *status.snapshot;
         for (NodeRecord& node : snapshot.nodes) {
             node.attemptedAt = fixtures::sceneTime();
             node.last = node.last.value_or(Observation{});
+            node.last->self.state = state;
             node.error = error;
         }
         status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
@@ -127,6 +129,7 @@ TEST_F(RunRecovery, AStoppedRunSaysWhetherItsNodeIsResponding)
     };
     EXPECT_TRUE(bannerWith(Error{}).contains(u"node-2 is currently not responding."));
     EXPECT_TRUE(bannerWith(std::nullopt).contains(u"node-2 is currently responding"));
+    EXPECT_TRUE(bannerWith(std::nullopt, NodeState::NotReady).contains(u"but not ready"));
     run::RunView refused = view;
     refused.attention.emplace().code = QStringLiteral("gate-refused");
     runs.update(refused);

@@ -127,6 +127,9 @@ TEST_F(Verdicts, WarningsScaleWithTheLifetime)
     EXPECT_EQ(statusOf(row, kForged + std::chrono::days(4)), RowStatus::Expiring);
     EXPECT_EQ(statusOf(row, kForged, 30), RowStatus::Expiring)
         << "a given period is taken literally";
+    EXPECT_TRUE(summarize({row}, kForged)
+                    .text.english()
+                    .contains(text("expires on ") + toIso(row.endsAt).left(10)));
     EXPECT_TRUE(toCalendar({row}, kForged).contains("TRIGGER:-PT2880M"));
     const Forged ending = authority("Ending", nullptr, 20);
     EXPECT_EQ(served(leaf(&ending, 0, 6).pem(), ending.pem()).urgency, Urgency::Soon);

@@ -81,6 +81,7 @@ TEST_F(HostDiscovery, AHostIsExaminedAgainAfterARestartAndBeforeARun)
     write("a/started", "at=2\n");
     EXPECT_EQ(portOn(*platform, a), u"11"_qs);
     write("a/running", "port=12\n");
+    clock->advance(Seconds(5));
     ASSERT_TRUE(test::waitFor(platform->prepare({})).has_value());
     EXPECT_EQ(portOn(*platform, a), u"12"_qs);
     EXPECT_EQ(read("a/examined").count('\n'), 3);

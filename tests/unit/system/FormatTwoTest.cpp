@@ -119,6 +119,7 @@ TEST_F(FormatTwo, APackageThatOneHostRefusesIsUploadedToNone)
     const auto staged = test::waitFor(platform->stage(package, {a, b}, {}, {}));
     ASSERT_FALSE(staged.has_value());
     EXPECT_TRUE(staged.error().message.english().endsWith(u"b cannot use this package: not x.rpm"));
+    EXPECT_EQ(staged.error().kind, ErrorKind::Validation) << "waiting does not help";
     EXPECT_FALSE(QFile::exists(path("a/quorate/packages")));
 }
 
