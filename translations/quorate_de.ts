@@ -8161,10 +8161,6 @@
         <translation>Diese Hosts bilden keinen gemeinsamen Cluster</translation>
     </message>
     <message>
-        <source>Reconnect and list each member exactly once</source>
-        <translation>Verbinden Sie den Cluster neu und geben Sie jedes Mitglied genau einmal an</translation>
-    </message>
-    <message>
         <source>The provider&apos;s control plane is ready</source>
         <translation>Die Control Plane des Anbieters ist bereit</translation>
     </message>
@@ -19309,6 +19305,22 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Patroni calls the upgrade to version 4 reliable only from 3.1.0 or later. If the primary fails while the versions are mixed, the failover may not work as expected. To avoid that, upgrade to the latest 3.x release first.</source>
         <translation>Laut Patroni ist das Upgrade auf Version 4 erst ab 3.1.0 zuverlässig. Fällt der Primary bei gemischten Versionen aus, verläuft der Failover möglicherweise nicht wie erwartet. Wechseln Sie zuerst auf die neueste Version 3.x, um das zu vermeiden.</translation>
+    </message>
+    <message>
+        <source>A short-lived certificate expires on %1. Make sure that it is renewed automatically</source>
+        <translation>Ein kurzlebiges Zertifikat läuft am %1 ab. Stellen Sie sicher, dass es automatisch erneuert wird</translation>
+    </message>
+    <message>
+        <source>Choose another package</source>
+        <translation>Wählen Sie ein anderes Paket</translation>
+    </message>
+    <message>
+        <source>Edit the connection: list each member once, and check the addresses in its settings</source>
+        <translation>Bearbeiten Sie die Verbindung: Geben Sie jedes Mitglied einmal an und prüfen Sie die Adressen in seinen Einstellungen</translation>
+    </message>
+    <message>
+        <source>%1 is reachable, but not ready</source>
+        <translation>%1 ist erreichbar, aber nicht bereit</translation>
     </message>
 </context>
 <context>

@@ -202,9 +202,7 @@ case_two_consoles() {
   home=$folder/second
   exits 1 ctl upgrade --plan second.yaml --yes
   expect_stop lease-held 'lease|coordinat'
-  refused run-active node reboot "host-$leader" --yes
-  ctl run cancel
-  refused lease-held node reboot "host-$leader" --yes
+  refused gate-refused node reboot "host-$leader" --yes
   expect_equal "restarts by the second console" "$(events restart)" ""
   home=$first
   release install
