@@ -71,7 +71,9 @@ TEST_F(LoggedRequests, NameMethodPathAndStatusButNothingThatWasSentOrQuoted)
 TEST_F(LoggedCommands, IncludePollsJobsAndUploadsButNoSudoPasswordOrOutput)
 {
     const WatchedLog watched;
-    write("remote/sudo", "#!/bin/sh\nprintf %s \"$3\"; read -r typed; shift 3; exec \"$@\"\n");
+    write("remote/sudo",
+          "#!/bin/sh\n[ \"$1\" = -S ] || { echo 'sudo: a password is required'; exit 1; }\n"
+          "printf 'Password: '; read -r typed; shift; exec \"$@\"\n");
     QFile::setPermissions(path("remote/sudo"), QFile::ReadOwner | QFile::ExeOwner);
     replies = {kCallSecret};
     const auto hosts = open(platform::described::definitionText("ssh: {sudo: true}\n"));

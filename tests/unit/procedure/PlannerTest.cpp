@@ -76,7 +76,7 @@ TEST(Planner, RefusesWithACodeOfItsOwn)
 QString judgedPackage(const Planning& world)
 {
     procedure::Procedure other = world.procedure;
-    other.paths.clear();
+    other.paths = {procedure::SupportedPath{}}; // it contains no version
     const auto judged =
         procedure::judgePackage({other, world.procedure}, world.snapshot, *world.package);
     return judged ? key("fits") : judged.error().code;
