@@ -18611,6 +18611,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Auf %1 läuft keines dieser Systeme: %2.</translation>
     </message>
     <message>
+        <source>Quorate checks only the rules of the system that you connect. A reboot or OS patch also interrupts the other systems on this host, without a handover.</source>
+        <translation>Quorate prüft nur die Regeln des Systems, das Sie verbinden. Ein Neustart oder Betriebssystem-Patch unterbricht auch die anderen Systeme auf diesem Host, ohne Übergabe.</translation>
+    </message>
+    <message>
         <source>Quorate could not look for %1</source>
         <translation>Quorate konnte nicht nach %1 suchen</translation>
     </message>
@@ -21814,8 +21818,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Nicht anwendbar: %1 %2</translation>
     </message>
     <message>
-        <source>Users stay connected</source>
-        <translation>Benutzer bleiben verbunden</translation>
+        <source>No planned outage; clients may have to reconnect</source>
+        <translation>Kein geplanter Ausfall; Clients müssen sich eventuell neu verbinden</translation>
     </message>
     <message>
         <source>Users are disconnected</source>

@@ -38,8 +38,9 @@ QString comparisonText(const procedure::Method& method)
         const ErrorText text = errorText(*method.refusal);
         return MethodPage::tr("Not applicable: %1 %2").arg(text.happened, text.next).trimmed();
     }
-    QStringList traits{method.servesUsers ? MethodPage::tr("Users stay connected")
-                                          : MethodPage::tr("Users are disconnected")};
+    QStringList traits{method.servesUsers
+                           ? MethodPage::tr("No planned outage; clients may have to reconnect")
+                           : MethodPage::tr("Users are disconnected")};
     if (method.keepsCluster) {
         traits.append(*method.keepsCluster ? MethodPage::tr("Keeps the cluster")
                                            : MethodPage::tr("Rebuilds the cluster"));

@@ -126,6 +126,10 @@ TextList HostSurvey::remarks() const
     if (found.empty()) {
         texts.append(Text::tr("None of these systems is running on %1: %2.")
                          .arg(host.name, absent.join(QStringLiteral(", "))));
+    } else if (found.size() > 1) {
+        texts.append(
+            Text::tr("Quorate checks only the rules of the system that you connect. A reboot or OS "
+                     "patch also interrupts the other systems on this host, without a handover."));
     }
     for (const auto& [id, error] : unchecked) {
         texts.append(Text::sentences(

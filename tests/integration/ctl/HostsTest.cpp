@@ -90,6 +90,8 @@ TEST_F(CtlHosts, discoverSignsInOnceAndContactsNoMember)
     EXPECT_EQ(hosts.logins("a"), 1);
     EXPECT_THAT(printed(R"(discover CORP\adm@a --ssh-config ~/config)"),
                 testing::HasSubstr(R"(config 'CORP\adm@a' 'CORP\adm@b' 'CORP\adm@c')"));
+    EXPECT_THAT(printed("discover a --ssh-config ~/config"),
+                testing::HasSubstr("interrupts the other systems"));
     EXPECT_EQ(hosts.logins("b") + hosts.logins("c"), 0);
 
     hosts.write("b/refusal", "Permission denied (publickey).");
