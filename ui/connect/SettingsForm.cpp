@@ -103,12 +103,11 @@ void SettingsForm::addSecret(const systems::Setting& setting)
     remove->setVisible(isEditing);
     m_grid->addWidget(remove, m_grid->rowCount() - 1, 2);
     const auto take = [this, field, remove, id = setting.id] {
-        if (remove->isChecked()) {
-            m_given.secrets[id] = nullptr;
-        } else if (field->text().isEmpty()) {
-            m_given.secrets.erase(id);
-        } else {
-            m_given.secrets[id] = std::make_shared<const Secret>(field->text().toUtf8());
+        m_given.secrets.erase(id);
+        if (remove->isChecked() || !field->text().isEmpty()) {
+            m_given.secrets[id] = remove->isChecked()
+                                      ? nullptr
+                                      : std::make_shared<const Secret>(field->text().toUtf8());
         }
         Q_EMIT changed();
     };
