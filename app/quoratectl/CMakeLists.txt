@@ -4,8 +4,8 @@ quorate_library(NAME quoratectl
     commands/BackupCommands.cpp commands/BoardCommands.cpp commands/CertificateCommands.cpp commands/CertificateText.cpp
     commands/ChangeCommands.cpp commands/ClusterCommands.cpp commands/DefinitionCommands.cpp commands/EvidenceCommands.cpp
     commands/ExchangeCommands.cpp commands/Follow.cpp commands/HostCommands.cpp commands/HostRecording.cpp
-    commands/HostText.cpp commands/HostTrial.cpp commands/JobLog.cpp commands/MemberCommands.cpp commands/MeterCommands.cpp
-    commands/MeterImport.cpp commands/MeterOptions.cpp commands/MeterReport.cpp commands/NodeCommands.cpp
+    commands/HostText.cpp commands/HostTrial.cpp commands/JobLog.cpp commands/MemberCommands.cpp commands/meter/MeterCommands.cpp
+    commands/meter/MeterImport.cpp commands/meter/MeterOptions.cpp commands/meter/MeterReport.cpp commands/NodeCommands.cpp
     commands/PackageCommands.cpp commands/PlanCommands.cpp commands/ProductCommands.cpp commands/PropertyCommands.cpp
     commands/ReplicationCommands.cpp commands/RequestCommands.cpp commands/RunChoice.cpp commands/RunCommands.cpp
     commands/ServiceCommands.cpp commands/StatusCommands.cpp commands/StopWish.cpp commands/SupportCommands.cpp

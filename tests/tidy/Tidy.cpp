@@ -41,7 +41,7 @@ const std::vector<Allowance>& allowances()
          "sets the rights of a key's file before its first byte; asks mayWrite"},
         {"save-file", "app/sandbox/Files.cpp",
          "sets the permissions of a key's file before its first byte"},
-        {"save-file", "app/quoratectl/commands/MeterReport.cpp",
+        {"save-file", "app/quoratectl/commands/meter/MeterReport.cpp",
          "writes a million rows one by one; asks mayWrite"},
         {"colour", "ui/common/theme/Glyph.cpp",
          "replaces the black of our drawings by the colour that the theme gave"},

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/quoratectl/commands/MeterOptions.h"
+#include "app/quoratectl/commands/meter/MeterOptions.h"
 
 #include "app/quoratectl/EditDistance.h"
 #include "app/quoratectl/Output.h"

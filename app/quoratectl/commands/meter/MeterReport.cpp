@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/quoratectl/commands/MeterReport.h"
+#include "app/quoratectl/commands/meter/MeterReport.h"
 
 #include "app/quoratectl/Output.h"
-#include "app/quoratectl/commands/MeterOptions.h"
+#include "app/quoratectl/commands/meter/MeterOptions.h"
 #include "core/base/Clock.h"
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
