@@ -23,7 +23,8 @@ upgrade_under_load() { # hosts
   plan galera-upgrade "${options[@]}"
   lab load
   ctl upgrade --plan plan.yaml --yes
-  ! grep 'during this run' "$output" || fail "the donor was taken for an outage"
+  # A poll that times out on a busy machine is reported as a gap, which claims no outage.
+  ! grep -E '(was lost|were not met) during this run' "$output" || fail "the donor was taken for an outage"
   expect_phase succeeded
   expect_unharmed
   for host in $1; do expect_equal "the version on host-$host" "$(sql "$host" 'select version()' | cut -d - -f 1)" "$version"; done
