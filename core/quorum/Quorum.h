@@ -80,6 +80,8 @@ struct Policy {
     Millis freshnessMax = Seconds(15);
     /// Voters that must remain beyond the majority after an act. Chosen by the operator.
     int reserve = 0;
+    /// The problems and checks that the procedure repairs, which therefore do not block it.
+    QStringList repairs{};
     bool operator==(const Policy&) const = default;
 };
 

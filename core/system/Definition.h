@@ -44,6 +44,31 @@ struct Query {
     QString jq{};
 };
 
+/// An entry of `preflight`. Either `before` or `after` lists its occasions.
+struct HostCheck {
+    QString id{};
+    Text title{};
+    Instruction run{};
+    Text cure{};
+    QStringList before{};
+    QStringList after{};
+    Severity severity = Severity::Error;
+};
+
+/// One read-only request to the service, as a client would make it.
+struct ClientProbe {
+    Text title{}; ///< what is asked: "Reads"
+    Instruction run{};
+};
+
+/// A way out of an outage.
+struct Remedy {
+    Text title{};
+    Text text{};
+    QStringList when{}; ///< problem IDs; empty: whenever users are not served
+    QString procedure{};
+};
+
 /// The nodes' own HTTPS interface, to which relative URLs go.
 struct Https {
     QString port{};
@@ -97,6 +122,9 @@ struct Definition : procedure::SystemActions {
     int format = 1;
     bool isUnfinished = false; ///< a template, with which nothing can be planned
     Discover discover{};
+    std::vector<HostCheck> preflight{};
+    ClientProbe probe{};
+    std::vector<Remedy> recovery{}; ///< least destructive first
     /// The file with the standard parts merged in, and its scripts as they were written.
     procedure::yaml::Node source{};
 

@@ -7,7 +7,8 @@
 
 namespace quorate::procedure {
 
-enum class CheckOutcome { Passed, Failed, Unknown };
+/// Unknown: a node could not be asked. NotVerified: the system offers no way to check it.
+enum class CheckOutcome { Passed, Failed, Unknown, NotVerified };
 
 struct CheckResult {
     QString id;
@@ -22,7 +23,8 @@ struct CheckResult {
     /// logged.
     [[nodiscard]] bool blocks() const
     {
-        return severity == Severity::Error && outcome != CheckOutcome::Passed;
+        return severity == Severity::Error && outcome != CheckOutcome::Passed
+               && outcome != CheckOutcome::NotVerified;
     }
     bool operator==(const CheckResult&) const = default;
 };

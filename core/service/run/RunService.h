@@ -27,6 +27,7 @@ struct StartRequest {
     bool consented = false; ///< the operator typed the consent, where users are cut off
     QString startedBy;
     std::function<void(const Admission&)> onAdmitted{}; ///< called just before the run begins
+    QStringList overrides{}; ///< the checks that the operator overrides by name
 };
 
 /// The runs of all clusters; they continue regardless of the windows. Lives on the GUI thread.
