@@ -20,6 +20,13 @@ constexpr QLatin1String kRestartsHost("restarts-host");
 
 } // namespace
 
+bool Command::affectsHost() const
+{
+    return host.isEmpty()
+           && (restarts == Restarts::Host || action == QLatin1String("patch-os")
+               || run.text.contains(kSharedPackages));
+}
+
 QStringList Command::traits() const
 {
     QStringList words;

@@ -10,6 +10,9 @@ namespace quorate {
 /// Values that a command refers to as `$name`.
 using Variables = std::map<QString, QString>;
 
+/// The variable with the packages of other clusters on a host, which an OS patch holds back.
+inline constexpr QLatin1String kSharedPackages("shared_packages");
+
 /// A command for a node, or an HTTP request from this computer.
 struct Instruction {
     QString text{}; ///< a script; of a request: "METHOD URL", then the body from the second line on
@@ -41,8 +44,12 @@ struct Command {
     QString backup{}; ///< the name of the file that it writes; empty: it is not a backup
     QString folder{}; ///< on this computer, for the backup; not part of a plan's hash
     QString host{};   ///< the SSH host that runs it, or a variable with one; empty: the node
+    /// If set, the ID of a cluster on the same host. That one runs it, on its node `$node`.
+    QString cluster{};
     bool operator==(const Command&) const = default;
 
+    /// Whether it can interrupt everything on the host: a reboot or an OS patch.
+    [[nodiscard]] bool affectsHost() const;
     /// The flags and `restarts` as words: "takes-node-away", "restarts-host".
     [[nodiscard]] QStringList traits() const;
     /// The inverse of `traits`. Returns false if a word is unknown.

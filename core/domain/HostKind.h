@@ -20,10 +20,19 @@ struct HostKind {
 };
 using HostKinds = std::map<QString, HostKind>; ///< by id
 
+/// An action with which a cluster prepares for the reboot of a host, or takes the host back.
+struct HostDuty {
+    enum class Slot : std::uint8_t { HandOver, Drain, Rejoin, Resume };
+    Slot slot = Slot::HandOver;
+    QString clusterName{};
+    act::Command command{};
+};
+
 /// What a plan needs to know about one host.
 struct HostProfile {
     Variables variables{};              ///< its settings, whether given, discovered or default
     std::map<QString, Text> refusals{}; ///< action → why it cannot run on this host
+    std::vector<HostDuty> duties{};     ///< of the other clusters that use this host
 };
 using HostProfiles = std::map<NodeId, HostProfile>;
 

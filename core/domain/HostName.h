@@ -7,6 +7,8 @@ namespace quorate {
 
 /// The fact that holds the host name behind an alias of the SSH configuration.
 inline constexpr QStringView kSshHostFact = u"ssh-host-name";
+/// The fact that identifies the host itself: "MACHINE-ID HOST-NAME BOOT-ID".
+inline constexpr QStringView kMachineFact = u"ssh-machine";
 
 /// The name by which programs other than ssh find the node. Empty if that is its own address.
 [[nodiscard]] inline QString hostBehindAlias(const NodeRecord& node)

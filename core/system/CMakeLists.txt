@@ -3,5 +3,5 @@ quorate_library(NAME system
   SOURCES Definition.cpp Findings.cpp Folders.cpp Jq.cpp Library.cpp PollResult.cpp Request.cpp Review.cpp Settings.cpp
     StandardProcedures.cpp check/ActionFlags.cpp check/Check.cpp check/Lint.cpp check/Procedures.cpp check/Programs.cpp
     check/Recording.cpp check/Redaction.cpp check/Replay.cpp check/Scripts.cpp check/ShellText.cpp read/Access.cpp
-    read/Actions.cpp read/Fields.cpp read/Health.cpp read/HostSettings.cpp read/Panes.cpp
+    read/Actions.cpp read/Fields.cpp read/Health.cpp read/HostSettings.cpp read/Panes.cpp read/Safeguards.cpp
   LINKS quorate::procedure)

@@ -67,7 +67,8 @@ Definition readSections(yaml::Report& report, const yaml::Node& root, const QByt
         file.known({"format", "id", "title", "ssh", "settings", "poll", "observe", "rules",
                     "package", "actions", "logs", "tls-endpoints", "tested", "https", "licences",
                     "sessions", "certificate", "console", "former-sha256"},
-                   {"service", "discover", "kinds", "procedures", "unfinished"}));
+                   {"service", "discover", "kinds", "procedures", "unfinished", "preflight",
+                    "probe", "recovery"}));
     in.integer(word("format"), 1, 2);
     in.mapOrEmpty(word("procedures")); // StandardProcedures.h reads it
     out.isUnfinished = in.flagOr(word("unfinished"), false);
@@ -78,9 +79,9 @@ Definition readSections(yaml::Report& report, const yaml::Node& root, const QByt
     out.title = in.text(word("title"));
     out.formerSha256 = in.digests(word("former-sha256"));
     out.isTestedOnStandIns = !in.choiceOr(word("tested"), {word("stand-ins")}, {}).isEmpty();
-    for (const auto read :
-         {detail::readSettings, detail::readKinds, detail::readSsh, detail::readHttps,
-          detail::readPackage, detail::readHealth, detail::readActions, detail::readPanes}) {
+    for (const auto read : {detail::readSettings, detail::readKinds, detail::readSsh,
+                            detail::readHttps, detail::readPackage, detail::readHealth,
+                            detail::readActions, detail::readSafeguards, detail::readPanes}) {
         read(file, in);
     }
     return out;
@@ -92,8 +93,8 @@ bool isWording(const QString& path)
 {
     static const QStringList paths =
         detail::fields({"/title", "/former-sha256", "/settings/title", "/ssh/hold/advice",
-                        "/certificate/instructions", "/procedures"});
-    static const QRegularExpression title(word("^/(actions|kinds)/[^/]+/title$"));
+                        "/certificate/instructions", "/procedures", "/probe/title", "/recovery"});
+    static const QRegularExpression title(word("^/(actions|kinds|preflight)/[^/]+/(title|cure)$"));
     return paths.contains(path) || path.contains(title);
 }
 

@@ -25,6 +25,10 @@ std::vector<std::pair<QString, Instruction>> instructionsOf(const Definition& de
         add(QLatin1String("actions.") + name, action.run);
         add(QLatin1String("actions.") + name + QLatin1String(".check"), action.check);
     }
+    for (const HostCheck& check : definition.preflight) {
+        add(QLatin1String("preflight.") + check.id, check.run);
+    }
+    add(QStringLiteral("probe"), definition.probe.run);
     add(QStringLiteral("licences"), definition.licences.source);
     add(QStringLiteral("sessions"), definition.sessions.source);
     add(QStringLiteral("certificate"), definition.replaceCertificate);
