@@ -251,6 +251,9 @@ struct FieldWriter {
         if (!a.host.isEmpty()) {
             text("host", a.host);
         }
+        if (!a.cluster.isEmpty()) {
+            text("cluster", a.cluster);
+        }
         text("folder", a.folder);
         QJsonObject variables;
         for (const auto& [name, value] : a.variables) {
@@ -297,6 +300,7 @@ struct FieldReader {
         a.checkSeconds = limit.value_or(a.checkSeconds);
         optionalText("backup", a.backup);
         optionalText("host", a.host);
+        optionalText("cluster", a.cluster);
         optionalText("folder", a.folder);
         const QJsonObject variables = in.optionalObject("variables").value_or(QJsonObject());
         for (auto it = variables.begin(); it != variables.end(); ++it) {

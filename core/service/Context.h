@@ -12,6 +12,7 @@
 
 namespace quorate::service {
 
+class ClusterRegistryImpl;
 class ReportMaker;
 
 using platform::PlatformRequest;
@@ -46,6 +47,7 @@ struct Context {
     /// Values of secret settings, by id or by keychain entry, that take precedence over the
     /// keychain.
     std::map<QString, secret::SecretPtr> givenSecrets{};
+    ClusterRegistryImpl* clusters = nullptr; ///< set by the registry
 
     [[nodiscard]] QString actor() const { return userName + QLatin1Char('@') + hostName; }
 };

@@ -14,6 +14,7 @@ fi
 export PATH LC_ALL QUORATE_DIR
 umask 022
 q_host=$(uname -n)
+{ read -r q_machine </etc/machine-id; } 2>/dev/null
 q_boot=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null || { sysctl -n kern.boottime | cksum | tr ' ' -; } 2>/dev/null)
 
 q_sha256() { # of standard input
@@ -42,6 +43,7 @@ q_answer() {
 }
 
 q_facts() { # MARKER
+  printf '\n%s:.machine\n%s' "$1" "${q_machine-}"
   printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"
   for q_dir in "$QUORATE_DIR"/packages/*; do
     { read -r q_line <"$q_dir/.staged"; } 2>/dev/null || continue

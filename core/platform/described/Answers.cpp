@@ -3,6 +3,7 @@
 
 #include "core/system/Jq.h"
 
+#include <QCryptographicHash>
 #include <QRegularExpression>
 
 #include <cmath>
@@ -75,6 +76,11 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
             poll.facts.bootId = systems::polledText(QString::fromUtf8(body));
         } else if (name == QLatin1String(".host")) {
             poll.facts.hostName = systems::polledText(QString::fromUtf8(body));
+        } else if (name == QLatin1String(".machine")) { // it is confidential; see machine-id(5)
+            poll.machine = QString::fromLatin1(
+                QCryptographicHash::hash("quorate" + body, QCryptographicHash::Sha256)
+                    .toHex()
+                    .left(16));
         } else if (name == QLatin1String(".load")) {
             const double load = body.toDouble();
             poll.facts.load =

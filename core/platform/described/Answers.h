@@ -26,6 +26,7 @@ using systems::observationFrom;
 struct PollOutput {
     std::map<QString, Answer> answers{};
     HostFacts facts{};
+    QString machine{}; ///< a hash of the machine ID
 };
 
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).

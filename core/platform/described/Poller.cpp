@@ -109,10 +109,11 @@ Async<Trial> Poller::poll(const NodeId& node)
     const Async<QString> address = m_hosts.address(node);
     auto polled = andThen(collected, [this, node, usesJq](const PollOutput& poll) {
         return andThen(inputFor(node, poll), [this, node, usesJq, facts = poll.facts,
+                                              machine = poll.machine,
                                               at = m_hosts.now()](const QJsonObject& answers) {
             auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.variables(node))
                                  : m_observer.ask(node, facts);
-            return m_hosts.then<Trial>(judged, [this, node, answers, facts,
+            return m_hosts.then<Trial>(judged, [this, node, answers, facts, machine,
                                                 at](const Result<QJsonObject>& output) {
                 Trial trial{answers, output.value_or(QJsonObject()),
                             output.and_then([&](const QJsonObject& of) {
@@ -121,6 +122,10 @@ Async<Trial> Poller::poll(const NodeId& node)
                             })};
                 if (trial.observation) {
                     trial.observation->observedAt = at;
+                    if (!facts.bootId.isEmpty()) {
+                        trial.observation->self.facts[kMachineFact.toString()] =
+                            QStringList{machine, facts.hostName, facts.bootId}.join(u' ');
+                    }
                     trial.observation->cluster.proofMissing = m_observer.proofMissing();
                     m_observer.restoreTexts(*trial.observation);
                 }

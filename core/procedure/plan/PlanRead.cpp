@@ -52,14 +52,14 @@ const QStringList& warning()
 }
 const QStringList& step()
 {
-    static const QStringList list =
-        words("id do title node package service instructions question unmanaged-too "
-              "local-data-too grace drain-limit when round waits-for expected warn-after limit "
-              "retry takes-voter-away repeatable point-of-no-return opens closes "
-              "block link look-for installs restarts is-proof capture pattern only-if if-fact "
-              "unless-fact uses group "
-              "action variables run request check check-request check-timeout backup traits "
-              "host run-script check-script");
+    static const QStringList list = words(
+        "id do title node package service instructions question unmanaged-too "
+        "local-data-too grace drain-limit when round waits-for expected warn-after limit "
+        "retry takes-voter-away repeatable point-of-no-return opens closes "
+        "block link look-for installs restarts is-proof capture pattern only-if if-fact "
+        "unless-fact uses group "
+        "action variables run request check check-request check-timeout backup traits cluster "
+        "host run-script check-script");
     return list;
 }
 
@@ -334,7 +334,8 @@ private:
                          .checkSeconds = int(limit / Seconds(1)),
                          .variables = texts(in, word("variables")),
                          .backup = in.textOr(word("backup"), {}),
-                         .host = in.textOr(word("host"), {})};
+                         .host = in.textOr(word("host"), {}),
+                         .cluster = in.textOr(word("cluster"), {})};
         out.folder = out.backup.isEmpty() ? QString() : m_plan.backupFolder;
         if (!out.setTraits(in.textOr(word("traits"), {}).split(u' ', Qt::SkipEmptyParts))) {
             in.reject(word("traits"), Text::tr("must list the traits of an action"));

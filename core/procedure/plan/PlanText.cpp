@@ -332,6 +332,7 @@ void writeCommand(Writer& out, const act::Command& command)
 {
     out.text("action", command.action);
     out.textUnlessEmpty("host", command.host);
+    out.textUnlessEmpty("cluster", command.cluster);
     writeTexts(out, "variables", command.variables);
     if (!command.run.isEmpty()) {
         out.instruction(command.run.isRequest ? "request" : "run", command.action, command.run);

@@ -3,6 +3,7 @@
 
 #include "core/domain/HostName.h"
 #include "core/procedure/Duration.h"
+#include "core/procedure/plan/Duties.h"
 #include "core/procedure/plan/ManualText.h"
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/PlannerJudge.h"
@@ -75,7 +76,11 @@ private:
             inside(block, node, 1);
         }
         m_inEach = false;
-        if (!m_plan.kinds.empty() || std::ranges::any_of(m_procedure.blocks, isSelective)) {
+        const bool getsDuties = std::ranges::any_of(m_plan.steps, [this](const PlanStep& step) {
+            return needsDuties(step, m_input.hosts);
+        });
+        if (getsDuties || !m_plan.kinds.empty()
+            || std::ranges::any_of(m_procedure.blocks, isSelective)) {
             ++m_groups;
             for (std::size_t at = first; at < m_plan.steps.size(); ++at) {
                 m_plan.steps[at].group = m_groups;
@@ -243,8 +248,6 @@ private:
                      bool isProof = false)
     {
         PlanStep step;
-        step.id =
-            StepId{QStringLiteral("%1").arg(m_plan.steps.size() + 1, 4, 10, QLatin1Char('0'))};
         step.kind = from.kind;
         step.title = isProof ? Text::tr("Verify: %1").arg(filled(from.title, node))
                              : filled(from.title, node);
@@ -495,6 +498,11 @@ Result<void> unroll(Plan& plan, const Procedure& procedure, const UnrollInput& i
     }
     if (auto allowed = judgeRefusals(plan, input.hosts); !allowed) {
         return allowed;
+    }
+    addDuties(plan, input.hosts);
+    int number = 0;
+    for (PlanStep& step : plan.steps) {
+        step.id = StepId{QStringLiteral("%1").arg(++number, 4, 10, QLatin1Char('0'))};
     }
     return plan.steps.size() > kPlanStepsMax ? Result<void>() : judgeObligations(plan);
 }

@@ -8,6 +8,7 @@
 #include "core/service/change/ChangeRun.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/shared/SharedChecks.h"
 #include "core/system/Library.h"
 
 #include <QPointer>
@@ -212,7 +213,12 @@ Async<OperationStatus> ClusterActs::perform(NodeId node, Act act)
             return ready<OperationStatus>(fail(cancelledError()));
         }
         self->m_link.onPrepared();
-        return self->performPrepared(node, act);
+        if (!affectsHost(act) || !self->m_link.platform().capabilities().definition) {
+            return self->performPrepared(node, act);
+        }
+        return andThen(
+            refreshSharers(self->m_context, self->m_service),
+            [self, node, act](const StatusPtr&) { return self->performPrepared(node, act); });
     });
 }
 
@@ -231,7 +237,9 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.byHand = able.isByHand(act);
     step.canStop = step.byHand || able.canStop(act);
     step.limit = step.byHand ? kByHandLimit : timesOf(act).limit;
-    ChangeRun* work = newRun(QStringLiteral("act"), {.title = step.title, .steps = {step}});
+    ChangeRun* work =
+        newRun(QStringLiteral("act"),
+               {.title = step.title, .steps = afterHandovers(m_context, m_service, step)});
     m_acts.push_back(work);
     connect(work, &ChangeRun::changed, this,
             [this, work] { Q_EMIT m_service.actChanged(progressOf(*work)); });

@@ -7,6 +7,7 @@
 #include "core/service/cluster/ConfirmedVoters.h"
 #include "core/service/cluster/NodePolls.h"
 #include "core/service/cluster/PlatformHandle.h"
+#include "core/service/shared/Sharers.h"
 
 #include <functional>
 
@@ -78,9 +79,13 @@ private:
     store::ClusterProfile m_profile;
     std::function<bool()> m_isAtWork;
     Account m_account;
-    PlatformHandle m_platform{
-        [this] { return signInTried(); },
-        [this](Observation& seen) { applyConfirmedVoters(m_context, m_profile.id, seen); }};
+    DutyRouter m_duties{m_context, m_profile.id};
+    PlatformHandle m_platform{[this] { return signInTried(); },
+                              [this](Observation& seen) {
+                                  applyConfirmedVoters(m_context, m_profile.id, seen);
+                                  rememberMachine(m_context, m_profile.id, seen);
+                              },
+                              &m_duties};
     std::unique_ptr<NodePolls> m_polls;
     std::vector<Resolver<bool>> m_accountWaiters;
     std::optional<Error> m_accountError;

@@ -27,11 +27,13 @@ QString hostPortOf(const ClusterFileNode& node)
 ClusterRegistryImpl::ClusterRegistryImpl(Context& context)
     : m_context(context)
 {
+    m_context.clusters = this;
     m_context.sayWaiting = [this](const Text& what) { Q_EMIT waiting(what); };
 }
 
 ClusterRegistryImpl::~ClusterRegistryImpl()
 {
+    m_context.clusters = nullptr;
     m_context.sayWaiting = nullptr;
     qDeleteAll(findChildren<ConnectFlow*>(QString(), Qt::FindDirectChildrenOnly));
 }

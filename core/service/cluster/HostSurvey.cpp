@@ -127,9 +127,8 @@ TextList HostSurvey::remarks() const
         texts.append(Text::tr("None of these systems is running on %1: %2.")
                          .arg(host.name, absent.join(QStringLiteral(", "))));
     } else if (found.size() > 1) {
-        texts.append(
-            Text::tr("Quorate checks only the rules of the system that you connect. A reboot or OS "
-                     "patch also interrupts the other systems on this host, without a handover."));
+        texts.append(Text::tr("Connect each of these systems as a cluster. A reboot or OS patch "
+                              "then follows the rules of all of them."));
     }
     for (const auto& [id, error] : unchecked) {
         texts.append(Text::sentences(
@@ -138,7 +137,8 @@ TextList HostSurvey::remarks() const
     return texts;
 }
 
-Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list, QObject* owner)
+Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list, QObject* owner,
+                             const std::function<bool(const systems::Definition&)>& isSought)
 {
     HostSurvey survey;
     std::vector<systems::DefinitionPtr> sought;
@@ -148,7 +148,8 @@ Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list, QObje
             survey.unchecked[entry.id] = entry.definition.error();
             continue;
         }
-        if (definition->discover.jq.isEmpty() || definition->isUnfinished) {
+        if (definition->discover.jq.isEmpty() || definition->isUnfinished
+            || (isSought && !isSought(*definition))) {
             continue;
         }
         const auto file = clusterOfHosts(*definition, list);

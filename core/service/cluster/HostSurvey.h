@@ -25,9 +25,10 @@ struct HostSurvey {
     [[nodiscard]] TextList remarks() const;
 };
 
-/// Looks for every accepted system that has discovery on the first host of `list`, and contacts no
-/// other. Fails if no system could be checked. Cancelled when `owner` is destroyed.
-[[nodiscard]] Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list,
-                                           QObject* owner);
+/// Looks for every accepted system that has discovery (and `isSought`) on the first host of `list`,
+/// and contacts no other. Fails if no system could be checked. Cancelled when `owner` is destroyed.
+[[nodiscard]] Async<HostSurvey>
+surveyHost(const Systems& systems, const HostList& list, QObject* owner,
+           const std::function<bool(const systems::Definition&)>& isSought = {});
 
 } // namespace quorate::service

@@ -127,6 +127,9 @@ Async<Observation> PlatformHandle::observe(NodeId node, std::stop_token stop)
 Async<OperationId> PlatformHandle::perform(ActTarget target, Act act, platform::IdempotencyKey key,
                                            std::stop_token stop)
 {
+    if (m_duties != nullptr && DutyRouter::isRouted(act)) {
+        return m_duties->perform(act, key);
+    }
     return forward<OperationId>([&](auto& to) {
         return to.perform(std::move(target), std::move(act), std::move(key), std::move(stop));
     });
@@ -135,6 +138,9 @@ Async<OperationId> PlatformHandle::perform(ActTarget target, Act act, platform::
 Async<OperationStatus> PlatformHandle::follow(ActTarget target, OperationId operation,
                                               std::stop_token stop)
 {
+    if (m_duties != nullptr && m_duties->isRouted(operation)) {
+        return m_duties->follow(operation);
+    }
     return forward<OperationStatus>([&](auto& to) {
         return to.follow(std::move(target), std::move(operation), std::move(stop));
     });
@@ -143,6 +149,9 @@ Async<OperationStatus> PlatformHandle::follow(ActTarget target, OperationId oper
 Async<ProbeOutcome> PlatformHandle::probe(ActTarget target, Act act, platform::IdempotencyKey key,
                                           std::optional<Observation> before, std::stop_token stop)
 {
+    if (m_duties != nullptr && DutyRouter::isRouted(act)) {
+        return m_duties->probe(act, key);
+    }
     return forward<ProbeOutcome>([&](auto& to) {
         return to.probe(std::move(target), std::move(act), std::move(key), std::move(before),
                         std::move(stop));
@@ -161,6 +170,9 @@ Async<std::vector<StagedPackage>> PlatformHandle::stage(Package package, std::ve
 Async<platform::Lease> PlatformHandle::acquireLease(QString owner, QString note,
                                                     std::stop_token stop)
 {
+    if (m_duties != nullptr) {
+        m_duties->shareLease(owner, note);
+    }
     return forward<platform::Lease>([&](auto& to) {
         return tellingOf(to.acquireLease(std::move(owner), std::move(note), std::move(stop)), this);
     });
@@ -174,9 +186,11 @@ Async<platform::Lease> PlatformHandle::renewLease(QString owner, std::stop_token
 
 Async<bool> PlatformHandle::releaseLease(QString owner, std::stop_token stop)
 {
-    return forward<bool>([&](auto& to) {
+    const auto own = forward<bool>([&](auto& to) {
         return tellingOf(to.releaseLease(std::move(owner), std::move(stop)), this);
     });
+    return m_duties == nullptr ? own
+                               : andThen(m_duties->releaseLeases(), [own](bool) { return own; });
 }
 
 Async<std::optional<platform::Lease>> PlatformHandle::readLease(std::stop_token stop)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/Platform.h"
+#include "core/service/shared/DutyRouter.h"
 
 #include <QObject>
 
@@ -21,9 +22,11 @@ class PlatformHandle final : public QObject, public platform::Platform {
 public:
     /// `amend` is applied to every observation.
     explicit PlatformHandle(std::function<Async<bool>()> signInTried = {},
-                            std::function<void(Observation&)> amend = {})
+                            std::function<void(Observation&)> amend = {},
+                            DutyRouter* duties = nullptr)
         : m_signInTried(std::move(signInTried))
         , m_amend(std::move(amend))
+        , m_duties(duties)
     {}
     ~PlatformHandle() override;
     /// `clusterId`: the expected Capabilities::clusterId; empty accepts the first cluster to
@@ -64,6 +67,7 @@ private:
 
     std::function<Async<bool>()> m_signInTried;
     std::function<void(Observation&)> m_amend;
+    DutyRouter* m_duties;
     std::unique_ptr<platform::Platform> m_inner;
     int m_exchanges = 0; ///< how often m_inner was replaced
     QString m_clusterId;

@@ -4,6 +4,7 @@
 #include "core/service/change/BackupChanges.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/Estimates.h"
+#include "core/service/shared/Sharers.h"
 
 #include <QDir>
 
@@ -14,7 +15,7 @@ namespace {
 
 /// The plan options that the operator cannot choose. The speed comes from the cluster file; the
 /// planner compares it with what the nodes report.
-procedure::PlanOptions optionsOf(ClusterService& service)
+procedure::PlanOptions optionsOf(const Context& context, ClusterService& service)
 {
     const ClusterFile file = service.clusterFile();
     procedure::PlanOptions options;
@@ -25,6 +26,7 @@ procedure::PlanOptions optionsOf(ClusterService& service)
     options.capabilities = able.acts;
     options.variables = able.variables;
     options.hosts = able.hosts;
+    addSharers(options.hosts, sharersOf(context, service));
     options.lacksLease = able.definition && !able.lease;
     options.definitionDigest = able.definition ? able.definition->digest : QByteArray();
     return options;
@@ -42,7 +44,7 @@ QString backupFolderOf(const Context& context, const PlanRequest& request,
 procedure::PlanOptions optionsFor(const Context& context, ClusterService& service,
                                   const PlanRequest& request, const procedure::Procedure& procedure)
 {
-    procedure::PlanOptions options = optionsOf(service);
+    procedure::PlanOptions options = optionsOf(context, service);
     options.policy.reserve = request.reserve;
     options.backupFolder = backupFolderOf(context, request, service.status()->identity.name);
     options.parameters = request.parameters;
@@ -106,12 +108,12 @@ std::vector<procedure::Method> compareNow(const Context& context, const Procedur
     return methods;
 }
 
-Result<procedure::Plan> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
-                                     const procedure::Plan& plan,
+Result<procedure::Plan> judgePlanNow(const Context& context, const ProcedureLibrary& library,
+                                     ClusterService& service, const procedure::Plan& plan,
                                      const std::optional<Package>& package)
 {
     return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
-                                package, optionsOf(service));
+                                package, optionsOf(context, service));
 }
 
 } // namespace quorate::service

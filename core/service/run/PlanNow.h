@@ -19,9 +19,8 @@ namespace quorate::service {
 
 /// Checks that a plan from any source still matches what would be planned now. Returns and fails
 /// like procedure::judgePlan.
-[[nodiscard]] Result<procedure::Plan> judgePlanNow(const ProcedureLibrary& library,
-                                                   ClusterService& service,
-                                                   const procedure::Plan& plan,
-                                                   const std::optional<Package>& package);
+[[nodiscard]] Result<procedure::Plan>
+judgePlanNow(const Context& context, const ProcedureLibrary& library, ClusterService& service,
+             const procedure::Plan& plan, const std::optional<Package>& package);
 
 } // namespace quorate::service

@@ -9,6 +9,7 @@
 #include "core/service/run/Admission.h"
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/UpgradeServiceImpl.h"
+#include "core/service/shared/Sharers.h"
 
 #include <QDir>
 
@@ -104,8 +105,8 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
         out.resolve(fail(unknownCluster(request.plan.cluster.id)));
         return;
     }
-    auto fresh =
-        andThen(service->platform().prepare({}), [service](bool) { return service->refresh(); });
+    auto fresh = andThen(service->platform().prepare({}),
+                         [this, service](bool) { return refreshSharers(m_context, *service); });
     deliver(std::move(fresh), this,
             [this, service, request, package, out](const Result<StatusPtr>& status) {
                 if (!status) {
@@ -137,8 +138,8 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     return;
                 }
                 // After the checks, which explain a silent node better.
-                const auto plan =
-                    judgePlanNow(readProcedures(m_context), *service, request.plan, package);
+                const auto plan = judgePlanNow(m_context, readProcedures(m_context), *service,
+                                               request.plan, package);
                 if (!plan) {
                     out.resolve(fail(plan.error()));
                     return;

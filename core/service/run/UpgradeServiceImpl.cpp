@@ -8,6 +8,7 @@
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/VendorPackages.h"
+#include "core/service/shared/Sharers.h"
 #include "core/system/Folders.h"
 
 #include <QDir>
@@ -300,8 +301,9 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
         return ready<procedure::Plan>(fail(std::move(service).error()));
     }
     Resolver<procedure::Plan> out;
-    auto fresh = andThen((*service)->platform().prepare({}),
-                         [cluster = *service](bool) { return cluster->refresh(); });
+    auto fresh = andThen((*service)->platform().prepare({}), [this, cluster = *service](bool) {
+        return refreshSharers(m_context, *cluster);
+    });
     deliver(std::move(fresh), this, [this, out, request](const Result<StatusPtr>& status) {
         m_library.reset(); // plan from the current files
         ClusterService* service = m_registry.service(request.cluster);

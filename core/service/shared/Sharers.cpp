@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/shared/Sharers.h"
+
+#include "core/base/Async.h"
+#include "core/base/Log.h"
+#include "core/domain/HostName.h"
+#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/system/Folders.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+QString machineKey(const ClusterId& cluster, const NodeId& node)
+{
+    return QStringLiteral("machine/%1/%2").arg(cluster.value, node.value);
+}
+
+QString storedMachine(const Context& context, const ClusterId& cluster, const NodeId& node)
+{
+    return context.store.setting(machineKey(cluster, node), {}).value_or(QString());
+}
+
+/// Whether the other cluster has to be asked about the machine.
+bool mayUseMachine(const Context& context, const store::ClusterProfile& other,
+                   const QString& machine)
+{
+    bool isComplete = true;
+    for (const ClusterFileNode& node : other.file.nodes) {
+        const QString stored = storedMachine(context, other.id, node.id);
+        if (compareMachines(machine, stored) != SameMachine::No
+            || (stored.isEmpty() && node.name == machine.section(u' ', 1, 1))) {
+            return true;
+        }
+        isComplete = isComplete && !stored.isEmpty();
+    }
+    if (isComplete) {
+        return false;
+    }
+    const QString folder = systems::definitionFolders(context.home)[other.file.system.id];
+    const auto definition =
+        folder.isEmpty() ? nullptr : systems::readDefinition(folder).value_or(nullptr);
+    return definition && definition->shell == systems::Shell::Posix && !definition->isSshOnDemand;
+}
+
+std::vector<ClusterService*> possibleSharers(const Context& context, ClusterService& cluster)
+{
+    std::vector<ClusterService*> found;
+    const StatusPtr status = cluster.status();
+    for (const ClusterId& id :
+         context.clusters == nullptr ? std::vector<ClusterId>() : context.clusters->clusters()) {
+        const auto isUsed = [&](const NodeRecord& node) {
+            const QString machine = storedMachine(context, status->identity.id, node.id);
+            return !machine.isEmpty()
+                   && mayUseMachine(context, *context.clusters->profile(id), machine);
+        };
+        if (id != status->identity.id && std::ranges::any_of(status->snapshot->nodes, isUsed)) {
+            found.push_back(context.clusters->service(id));
+        }
+    }
+    return found;
+}
+
+std::optional<Sharer> sharerIn(const Context& context, ClusterService& other,
+                               const NodeRecord& ours, const QString& machine)
+{
+    std::optional<Sharer> doubtful;
+    const StatusPtr status = other.status();
+    for (const NodeRecord& theirs : status->snapshot->nodes) {
+        QString seen = storedMachine(context, status->identity.id, theirs.id);
+        if (seen.isEmpty() && theirs.last) { // Kubernetes reports these two
+            seen = QStringLiteral(" %1 %2").arg(theirs.name, theirs.last->self.bootId);
+        }
+        const SameMachine same = compareMachines(machine, seen);
+        if (same == SameMachine::Yes) {
+            return Sharer{ours.id, &other, theirs.id};
+        }
+        const bool isSimilar =
+            seen.isEmpty() ? theirs.address == ours.address : same == SameMachine::Perhaps;
+        if (isSimilar && !(theirs.isReachable() && ours.isReachable())) {
+            doubtful = Sharer{ours.id, &other, theirs.id, false};
+        }
+    }
+    return doubtful;
+}
+
+/// The action that the standard procedures use for the slot, or null.
+const act::Command* actionInSlot(const systems::Definition& definition, const char* slot)
+{
+    const procedure::yaml::Node* use = &definition.source;
+    for (const char* key : {"procedures", "all", "use", slot}) {
+        use = use == nullptr ? nullptr : use->find(QLatin1String(key));
+    }
+    const auto found = definition.actions.find(use == nullptr ? QLatin1String(slot) : use->text);
+    return found == definition.actions.end() ? nullptr : &found->second;
+}
+
+} // namespace
+
+SameMachine compareMachines(const QString& one, const QString& other)
+{
+    const auto agreeOn = [&](int part) {
+        const QString value = one.section(u' ', part, part);
+        return !value.isEmpty() && value == other.section(u' ', part, part);
+    };
+    if (agreeOn(2) && (agreeOn(0) || agreeOn(1))) {
+        return SameMachine::Yes;
+    }
+    return agreeOn(1) && one.section(u' ', 0, 0) == other.section(u' ', 0, 0) ? SameMachine::Perhaps
+                                                                              : SameMachine::No;
+}
+
+void rememberMachine(const Context& context, const ClusterId& cluster, const Observation& seen)
+{
+    const auto fact = seen.self.facts.find(kMachineFact.toString());
+    if (fact == seen.self.facts.end()
+        || fact->second == storedMachine(context, cluster, seen.node)) {
+        return;
+    }
+    if (const auto stored = context.store.setSetting(machineKey(cluster, seen.node), fact->second);
+        !stored) {
+        log::failure(stored.error());
+    }
+}
+
+Async<StatusPtr> refreshSharers(const Context& context, ClusterService& cluster)
+{
+    return andThen(cluster.refresh(), [&context, &cluster](const StatusPtr&) {
+        std::vector<Async<StatusPtr>> polls;
+        std::ranges::transform(possibleSharers(context, cluster), std::back_inserter(polls),
+                               [](ClusterService* other) { return other->refresh(); });
+        return all<StatusPtr>(std::move(polls))
+            .then([alive = QPointer(&cluster)](const std::vector<Result<StatusPtr>>& done) {
+                const bool isWhole = alive && std::ranges::all_of(done, [](const auto& one) {
+                                         return one.has_value();
+                                     });
+                return isWhole ? Result<StatusPtr>(alive->status()) : fail(cancelledError());
+            });
+    });
+}
+
+Sharers sharersOf(const Context& context, ClusterService& cluster)
+{
+    Sharers found;
+    const StatusPtr status = cluster.status();
+    for (ClusterService* other : possibleSharers(context, cluster)) {
+        for (const NodeRecord& ours : status->snapshot->nodes) {
+            const QString machine = storedMachine(context, status->identity.id, ours.id);
+            if (const auto sharer = sharerIn(context, *other, ours, machine)) {
+                found.push_back(*sharer);
+            }
+        }
+    }
+    return found;
+}
+
+quorum::GateVerdict sharerGate(const Context& context, const ClusterService& cluster,
+                               const NodeId& node)
+{
+    const StatusPtr status = cluster.status();
+    return quorum::decideLeave(
+        *status->snapshot, context.clock->now(), {.leaving = node},
+        {.reserve = context.clusters->profile(status->identity.id)->reserve});
+}
+
+std::vector<HostDuty> dutiesOf(ClusterService& cluster, const NodeId& node)
+{
+    platform::Capabilities able = cluster.platform().capabilities();
+    if (!able.definition) {
+        return {};
+    }
+    const systems::Definition& definition = *able.definition;
+    const act::Command* handOver = actionInSlot(definition, "hand-over");
+    for (const auto& [name, action] : definition.actions) {
+        if (handOver == nullptr && action.handsOver && !action.takesNodeAway) {
+            handOver = &action;
+        }
+    }
+    std::vector<HostDuty> duties;
+    for (const auto& [slot, action] :
+         {std::pair{HostDuty::Slot::HandOver, handOver},
+          {HostDuty::Slot::Drain, actionInSlot(definition, "drain")},
+          {HostDuty::Slot::Rejoin, actionInSlot(definition, "rejoin")},
+          {HostDuty::Slot::Resume, actionInSlot(definition, "resume")}}) {
+        if (action == nullptr) {
+            continue;
+        }
+        act::Command command = *action;
+        command.bind(able.hosts[node].variables);
+        command.variables[QStringLiteral("node")] = node.value;
+        command.cluster = cluster.status()->identity.id.value;
+        // These describe its effect on the cluster of the run.
+        command.takesNodeAway = false;
+        command.handsOver = false;
+        command.restarts = act::Command::Restarts::Nothing;
+        duties.push_back({slot, cluster.status()->identity.name, command});
+    }
+    return duties;
+}
+
+void addSharers(HostProfiles& hosts, const Sharers& sharers)
+{
+    for (const Sharer& sharer : sharers) {
+        HostProfile& host = hosts[sharer.ours];
+        if (sharer.isCertain) {
+            std::ranges::copy(dutiesOf(*sharer.cluster, sharer.theirs),
+                              std::back_inserter(host.duties));
+        }
+        Variables theirs = sharer.cluster->platform().capabilities().hosts[sharer.theirs].variables;
+        QString& held = host.variables[kSharedPackages];
+        held = QStringList{held, theirs[QStringLiteral("packages")],
+                           theirs[QStringLiteral("held_packages")]}
+                   .join(u' ')
+                   .simplified();
+    }
+}
+
+} // namespace quorate::service
