@@ -183,7 +183,7 @@ void ConnectController::useAddress(const QString& address)
 void ConnectController::discover(const service::HostList& list)
 {
     begin();
-    m_request.file.name = service::nodeOfHost(list.hosts.first()).value_or(ClusterFileNode()).name;
+    m_request.file.name = nodeOfHost(list.hosts.first()).value_or(ClusterFileNode()).name;
     setState(State::Working);
     deliver(service::surveyHost(*m_context.systems, list, this), this,
             std::bind_front(&ConnectController::showSurvey, this));

@@ -2,7 +2,7 @@
 #include "core/platform/described/Hosts.h"
 
 #include "core/base/PlainFile.h"
-#include "core/base/TypedAddress.h"
+#include "core/domain/SshHost.h"
 #include "core/platform/described/Discoverer.h"
 #include "core/platform/described/RequestSequence.h"
 #include "core/platform/described/Secrets.h"
@@ -125,15 +125,12 @@ std::vector<ClusterFileNode> Hosts::nodesWithKinds() const
 Result<NodeId> Hosts::otherHost(const QString& name)
 {
     const NodeId id{name};
-    const QUrl address(QLatin1String("ssh://") + name, QUrl::StrictMode);
-    if (address.host().isEmpty() || address.authority().compare(name, Qt::CaseInsensitive) != 0
-        || !address.password().isEmpty()) {
-        return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
-                    Text::tr("\"%1\" is not a valid SSH host").arg(withoutPassword(name)),
-                    Text::tr("Use the form host, user@host or host:port"));
+    const auto host = nodeOfHost(name);
+    if (!host) {
+        return fail(host.error());
     }
     if (!m_shells.contains(id)) {
-        m_otherHosts[id] = address;
+        m_otherHosts[id] = host->address;
         m_shells[id] = m_connections.shell(*login(id));
     }
     return id;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/SshHost.h"
 #include "core/service/cluster/SecretSettings.h"
 #include "core/system/Definition.h"
 
@@ -35,9 +36,7 @@ nodesOfHosts(const systems::Definition& definition, const HostList& list);
 /// The reverse, for editing a connection.
 [[nodiscard]] HostList hostListOf(const ClusterFile& file);
 
-/// Reads an entry of HostList::hosts that has no kind. Validation error "bad-address".
-[[nodiscard]] Result<ClusterFileNode> nodeOfHost(const QString& typed);
-/// The reverse.
+/// The reverse of nodeOfHost.
 [[nodiscard]] QString hostText(const ClusterFileNode& node);
 /// The index of the node with this id or host. Validation error "host-unknown".
 [[nodiscard]] Result<size_t> findHost(const std::vector<ClusterFileNode>& nodes,
