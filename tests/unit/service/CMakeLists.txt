@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME service_unit LABEL unit
-  SOURCES AlertNewsTest.cpp AlertsTest.cpp AttentionTest.cpp CertificateNeedsTest.cpp ClusterIdentityTest.cpp ClusterSettingsTest.cpp DoorsTest.cpp KnownClustersTest.cpp KubernetesSignInTest.cpp NodeChangesTest.cpp
+  SOURCES AlertNewsTest.cpp AlertsTest.cpp AttentionTest.cpp CertificateNeedsTest.cpp ClusterIdentityTest.cpp SharedHostsTest.cpp ClusterSettingsTest.cpp DoorsTest.cpp KnownClustersTest.cpp KubernetesSignInTest.cpp NodeChangesTest.cpp
     NodePollsTest.cpp PlanStartTest.cpp RunsTest.cpp RunWishesTest.cpp SigningRequestsTest.cpp StatusWordsTest.cpp TrustTest.cpp
     ../procedure/Samples.cpp ../run/RunPlans.cpp OldHomeTest.cpp AdmissionTest.cpp
   LINKS quorate::fixtures quorate::service quorate::simulate quorate::transport_support)

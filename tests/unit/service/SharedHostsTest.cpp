@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/plan/Duties.h"
+#include "core/service/shared/Sharers.h"
+
+#include <gtest/gtest.h>
+
+namespace quorate::service {
+namespace {
+
+TEST(SharedHosts, ClonesAndContainersAreOtherMachines)
+{
+    const QString host = u"id db1 boot"_qs;
+    EXPECT_EQ(compareMachines(host, host), SameMachine::Yes);
+    EXPECT_EQ(compareMachines(host, u"id renamed boot"_qs), SameMachine::Yes);
+    EXPECT_EQ(compareMachines(host, u"id db1 other"_qs), SameMachine::Perhaps);
+    EXPECT_EQ(compareMachines(host, u"id clone other"_qs), SameMachine::No);
+    EXPECT_EQ(compareMachines(host, u"other container boot"_qs), SameMachine::No);
+    EXPECT_EQ(compareMachines(host, u"other db1 other"_qs), SameMachine::No);
+    EXPECT_EQ(compareMachines({}, {}), SameMachine::No);
+}
+
+TEST(SharedHosts, DutiesSurroundOnlyWhatAffectsTheSharedHost)
+{
+    procedure::Plan plan;
+    for (const QString& each : u"a:prepare a:patch-os a:wait b:patch-os c:restart"_qs.split(u' ')) {
+        procedure::PlanStep& step = plan.steps.emplace_back();
+        step.node = NodeId{each.left(1)};
+        step.act = act::Command{.action = each.mid(2)};
+    }
+    const auto duty = [](HostDuty::Slot slot, const QString& action) {
+        return HostDuty{slot, u"web"_qs, {.action = action, .cluster = u"web"_qs}};
+    };
+    const HostProfile shared{.duties = {duty(HostDuty::Slot::Resume, u"resume"_qs),
+                                        duty(HostDuty::Slot::Rejoin, u"rejoin"_qs),
+                                        duty(HostDuty::Slot::Drain, u"drain"_qs),
+                                        duty(HostDuty::Slot::HandOver, u"move"_qs)}};
+
+    procedure::addDuties(plan, {{NodeId{u"a"_qs}, shared}, {NodeId{u"c"_qs}, shared}});
+
+    std::string steps;
+    for (const procedure::PlanStep& step : plan.steps) {
+        steps += commandIn(step.act)->action.toStdString() + (step.opensObligation ? "+" : "")
+                 + (step.closesObligation ? "- " : " ");
+    }
+    EXPECT_EQ(steps, "prepare move drain+ patch-os rejoin wait resume- patch-os restart ");
+    EXPECT_EQ(plan.obligations.size(), 1U);
+}
+
+} // namespace
+} // namespace quorate::service
