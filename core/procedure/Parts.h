@@ -42,6 +42,17 @@ struct NodeChoice {
     bool operator==(const NodeChoice&) const = default;
 };
 
+/// Why a procedure is run. Any but maintenance may replace a stopped run.
+enum class Purpose { Maintenance, Rollback, Restore, Recovery };
+
+/// The installation after which an upgrade cannot be rolled back.
+struct NoReturn {
+    bool isMajorOnly = false; ///< otherwise a change of the minor version has one too
+    bool isAtLast = false;    ///< on the last node, not the first
+    Text text{};              ///< why; empty: there is no such point
+    bool operator==(const NoReturn&) const = default;
+};
+
 /// The clusters that a procedure is for.
 struct Requirements {
     int nodesMin = 1;

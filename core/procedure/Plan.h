@@ -118,6 +118,10 @@ struct Plan {
     QByteArray definitionDigest{}; ///< as in Procedure; empty in the plans of 0.3.3 and earlier
     NodeKinds kinds{};
     int unlistedVoters = 0; ///< as in quorum::Assessment
+    Purpose purpose = Purpose::Maintenance;
+    Millis interruptionMax{0};     ///< a longer interruption of the service stops the run; 0: any
+    RunId rollsBack{};             ///< the run that this one reverts; may be empty
+    bool pausesAtNoReturn = false; ///< before the work that leads to the first `pointOfNoReturn`
 
     bool operator==(const Plan&) const = default;
     /// Whether nodes end up on `targetVersion`, from a package or from their own repositories.

@@ -157,6 +157,11 @@ struct Procedure {
     QByteArrayList formerSha256{};
     QByteArrayList formerDefinitionSha256{}; ///< earlier files that count as the same definition
     HostKinds kinds{};                       ///< of that definition
+    Purpose purpose = Purpose::Maintenance;
+    QStringList repairs{};     ///< as in quorum::Policy
+    Millis interruptionMax{0}; ///< as in Plan
+    ProcedureId rollback{};    ///< the procedure that reverts this one; may be empty
+    NoReturn noReturn{};
     bool operator==(const Procedure&) const = default;
 };
 

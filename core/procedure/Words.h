@@ -24,6 +24,7 @@ const QStringList& actWords();
 
 const QStringList& spanWords();          ///< in the order of Span
 const QStringList& parameterTypeWords(); ///< in the order of ParameterType
+const QStringList& purposeWords();       ///< in the order of Purpose
 const QStringList& systemWords();
 const QStringList& severityWords();
 
@@ -46,6 +47,7 @@ const QStringList& spread();
 const QStringList& value();
 const QStringList& requirements();
 const QStringList& method();
+const QStringList& noReturn();
 const QStringList& step();
 const QStringList& retry();
 const QStringList& ofDrain(); ///< the step() fields that only a drain has

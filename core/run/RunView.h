@@ -48,7 +48,8 @@ struct StepView {
     QString link{}; ///< http or https
     procedure::Span span = procedure::Span::None;
     StepPhase phase = StepPhase::Own;
-    bool isUndecided = false; ///< reached, but it may still turn out not to be needed
+    bool isUndecided = false;       ///< reached, but it may still turn out not to be needed
+    bool isPointOfNoReturn = false; ///< the first such step of the plan
     bool operator==(const StepView&) const = default;
 };
 
@@ -127,6 +128,9 @@ struct RunSummary {
     bool isDamaged = false;    ///< ended, with an unreadable journal; `sentence` says why
     Text quorumNotice{};       ///< see quorumNoticeOf
     bool isUnverified = false; ///< the nodes report no version
+    RunId rollsBack{};         ///< as in the plan
+    RunId rolledBackBy{};      ///< the newest run that set out to revert this one; not stored
+    bool isRolledBack = false; ///< and that run has succeeded
     /// Succeeded, but its version was not verified, or quorum may have been lost on the way.
     [[nodiscard]] bool isDoubtful() const;
     [[nodiscard]] Text result() const; ///< the phase in words, with what qualifies it
@@ -158,6 +162,8 @@ struct RunView : RunSummary {
     ProcedureId method{};
     std::map<QString, QString> parameters{};
     QStringList morePackagePaths{};
+    bool isUpgrade = false; ///< maintenance that installs a version
+    Text undo{};            ///< as in the plan
     bool operator==(const RunView&) const = default;
 };
 /// When the run's planned outage began, if it did.

@@ -23,6 +23,8 @@ struct PlanOptions {
     Estimates estimates{};
     QByteArray definitionDigest{}; ///< of the system definition that the cluster was opened with
     HostProfiles hosts{};          ///< their variables override `variables`
+    RunId rollsBack{};             ///< as in Plan; `nodes` are then those that this run has changed
+    bool pausesAtNoReturn = false;
 };
 
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and

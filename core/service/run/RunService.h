@@ -41,6 +41,11 @@ public:
     /// Null if the run is unknown or unreadable; see problemOf. An ended run's journal is verified
     /// at the first call, so even a listed run may turn out to be unreadable.
     [[nodiscard]] virtual RunViewPtr view(const RunId& id) const = 0;
+    /// The plan that a run executes; nullopt if the run is unknown or unreadable.
+    [[nodiscard]] virtual std::optional<procedure::Plan> planOf(const RunId& /*id*/) const
+    {
+        return std::nullopt;
+    }
     /// The cluster's unfinished run, as last read. It is available through view().
     [[nodiscard]] virtual std::optional<RunId> activeRun(const ClusterId& cluster) const = 0;
     /// Precondition errors: those of Admission::allows, "run-active", "lease-held",

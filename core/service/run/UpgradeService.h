@@ -23,6 +23,8 @@ struct PlanRequest {
     std::vector<NodeId>
         nodes{}; ///< ids or names; empty: all. Only for procedures without a package
     procedure::Window window{};
+    RunId rollsBack{}; ///< see rollbackRequest
+    bool pausesAtNoReturn = false;
 };
 
 /// The files of one package, and what the operator knows about them. For a package in our own
