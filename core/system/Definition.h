@@ -124,7 +124,8 @@ struct Definition : procedure::SystemActions {
     Discover discover{};
     std::vector<HostCheck> preflight{};
     ClientProbe probe{};
-    std::vector<Remedy> recovery{}; ///< least destructive first
+    std::map<QString, Text> destroys{}; ///< by action: the data that it destroys, as a sentence
+    std::vector<Remedy> recovery{};     ///< least destructive first
     /// The file with the standard parts merged in, and its scripts as they were written.
     procedure::yaml::Node source{};
 

@@ -144,6 +144,12 @@ public:
         Q_UNUSED(name)
         return {};
     }
+    /// Saves the SSH hosts after a change of members. They are polled once that change has ended.
+    [[nodiscard]] virtual Result<void> saveHosts(const std::vector<ClusterFileNode>& hosts)
+    {
+        Q_UNUSED(hosts)
+        return fail(cancelledError());
+    }
     /// Records that the operator knows these nodes to be all the voters (see ConfirmedVoters.h).
     /// An empty list withdraws the confirmation.
     [[nodiscard]] virtual Result<void> confirmVoters(const QStringList& names)
