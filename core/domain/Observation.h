@@ -32,6 +32,33 @@ struct ServiceState {
     bool operator==(const ServiceState&) const = default;
 };
 
+/// Members at the same position must have the same value.
+struct AgreedValue {
+    QString value{};
+    QString at{}; ///< empty: the value does not depend on a position
+    bool operator==(const AgreedValue&) const = default;
+};
+
+struct ReportedProblem {
+    QString id{};
+    Text text{};
+    bool isOutage = false;
+    bool operator==(const ReportedProblem&) const = default;
+};
+
+/// What a system definition's poll says about the service (docs/guide/system-reference.md).
+struct ServiceReport {
+    std::optional<bool> serving{};
+    Text servingReason{};
+    std::optional<bool> canTakeOver{};
+    Text takeOverReason{};
+    std::map<QString, bool> peers{}; ///< whether it reaches them, by member key or host
+    std::map<QString, AgreedValue> agree{};
+    QStringList needsOwner{};
+    std::vector<ReportedProblem> problems{};
+    bool operator==(const ServiceReport&) const = default;
+};
+
 /// What a node reports about itself. An empty `optional` means "not reported".
 struct NodeSelf {
     QString name{};
@@ -64,6 +91,7 @@ struct NodeSelf {
     std::map<QString, QString> facts{};
     QString kind{};     ///< one of its system definition's kinds; empty: an ordinary member
     QStringList owns{}; ///< what no other node may hold, such as virtual addresses
+    ServiceReport service{};
     bool operator==(const NodeSelf&) const = default;
 };
 

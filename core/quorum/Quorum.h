@@ -82,6 +82,7 @@ struct Policy {
     int reserve = 0;
     /// The problems and checks that the procedure repairs, which therefore do not block it.
     QStringList repairs{};
+    bool judgesService = true; ///< false while the journal of an older engine is replayed
     bool operator==(const Policy&) const = default;
 };
 
@@ -101,6 +102,25 @@ struct RuleCount {
     int margin = 0;        ///< how many of them may fail; negative: the rule does not hold
     int unlistedReady = 0; ///< further holders, which the nodes vouch for
     bool operator==(const RuleCount&) const = default;
+};
+
+enum class ServiceLevel : std::uint8_t { Serving, Degraded, NotServing, Unknown };
+
+struct Problem {
+    QString id{};  ///< one of Service.h, or the definition's own
+    NodeId node{}; ///< empty: the cluster as a whole
+    Text text{};   ///< one sentence without a full stop
+    bool isOutage = false;
+    bool operator==(const Problem&) const = default;
+};
+
+/// Whether users are served.
+struct ServiceVerdict {
+    ServiceLevel state = ServiceLevel::Unknown;
+    Text headline{};                 ///< the worst problem; empty if the count of nodes says it all
+    std::vector<Problem> problems{}; ///< outages first
+    bool isVerified = false; ///< a node has tested the service; otherwise readiness stands for it
+    bool operator==(const ServiceVerdict&) const = default;
 };
 
 struct Assessment {
@@ -124,6 +144,7 @@ struct Assessment {
     std::vector<RuleCount> rules{};
     NodeKinds kinds{};
     int unlistedVoters = 0; ///< known only through ClusterView::votersReady
+    ServiceVerdict service{};
     bool operator==(const Assessment&) const = default;
 
     [[nodiscard]] const VoterVerdict* verdictOf(const NodeId& node) const;

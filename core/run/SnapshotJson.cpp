@@ -147,6 +147,34 @@ std::vector<Condition> conditionsIn(JsonReader& in)
 /// Flags that few platforms set are omitted when false.
 std::optional<bool> whenTrue(bool value) { return value ? std::optional(true) : std::nullopt; }
 
+QJsonObject fromService(const ServiceReport& report)
+{
+    Writer out;
+    out.put("serving", report.serving);
+    out.put("servingReason", report.servingReason);
+    out.put("canTakeOver", report.canTakeOver);
+    out.put("takeOverReason", report.takeOverReason);
+    QVariantMap peers;
+    for (const auto& [peer, isReached] : report.peers) {
+        peers[peer] = isReached;
+    }
+    out.unlessEmpty("peers", peers);
+    QVariantMap agree;
+    for (const auto& [name, agreed] : report.agree) {
+        agree[name] = QStringList{agreed.value, agreed.at};
+    }
+    out.unlessEmpty("agree", agree);
+    out.unlessEmpty("needsOwner", report.needsOwner);
+    out.list("problems", report.problems, [](const ReportedProblem& problem) {
+        Writer one;
+        one.put("id", problem.id);
+        one.put("text", problem.text);
+        one.put("outage", problem.isOutage);
+        return one.object();
+    });
+    return out.object();
+}
+
 QJsonObject fromSelf(const NodeSelf& self)
 {
     Writer out;
@@ -174,6 +202,9 @@ QJsonObject fromSelf(const NodeSelf& self)
     out.unlessEmpty("memberKey", self.memberKey);
     out.unlessEmpty("kind", self.kind);
     out.unlessEmpty("owns", self.owns);
+    if (self.service != ServiceReport{}) {
+        out.put("service", fromService(self.service));
+    }
     QVariantMap facts;
     for (const auto& [name, value] : self.facts) {
         facts[name] = value;
@@ -194,6 +225,29 @@ QJsonObject fromSelf(const NodeSelf& self)
 std::optional<bool> optionalBool(const JsonReader& in, JsonReader& reader, const char* key)
 {
     return in.has(key) ? std::optional(reader.boolean(key)) : std::nullopt;
+}
+
+ServiceReport serviceFrom(JsonReader in, JsonReader& parent)
+{
+    ServiceReport report{.serving = optionalBool(in, in, "serving"),
+                         .servingReason = textIn(in, "servingReason"),
+                         .canTakeOver = optionalBool(in, in, "canTakeOver"),
+                         .takeOverReason = textIn(in, "takeOverReason"),
+                         .needsOwner = in.strings("needsOwner")};
+    const QJsonObject peers = in.optionalObject("peers").value_or(QJsonObject());
+    for (const QString& peer : peers.keys()) {
+        report.peers[peer] = peers.value(peer).toBool();
+    }
+    const QJsonObject agree = in.optionalObject("agree").value_or(QJsonObject());
+    for (const QString& name : agree.keys()) {
+        report.agree[name] = {agree.value(name)[0].toString(), agree.value(name)[1].toString()};
+    }
+    for (JsonReader& one : in.objects("problems")) {
+        report.problems.push_back({one.string("id"), textIn(one, "text"), one.boolean("outage")});
+        in.absorb(one);
+    }
+    parent.absorb(in);
+    return report;
 }
 
 NodeSelf selfFrom(JsonReader in, JsonReader& parent)
@@ -233,6 +287,9 @@ NodeSelf selfFrom(JsonReader in, JsonReader& parent)
     self.memberKey = in.stringOr("memberKey", {});
     self.kind = in.stringOr("kind", {});
     self.owns = in.strings("owns");
+    if (in.has("service")) {
+        self.service = serviceFrom(in.object("service"), in);
+    }
     const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
     for (const QString& name : facts.keys()) {
         self.facts[name] = facts.value(name).toString();

@@ -5,6 +5,10 @@
 #include "core/base/VisibleText.h"
 #include "core/procedure/Paths.h"
 
+#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+
 namespace quorate::systems {
 namespace {
 
@@ -79,6 +83,81 @@ void readFacts(JsonReader& in, NodeSelf& self)
             self.facts[polledText(it.key())] = polledText(it->toVariant().toString());
         }
     }
+}
+
+/// Members are compared by the whole value, so one that would be cut gets a digest.
+QString comparableText(const QJsonValue& value)
+{
+    const QByteArray json = QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact);
+    const QString text =
+        value.isString() ? value.toString() : QString::fromUtf8(json.mid(1).chopped(1));
+    return text == polledText(text)
+               ? text
+               : QString::fromLatin1(
+                   QCryptographicHash::hash(json, QCryptographicHash::Sha256).toHex());
+}
+
+void readComparisons(JsonReader& in, ServiceReport& report)
+{
+    const QJsonObject peers = in.optionalObject("peers").value_or(QJsonObject());
+    for (auto it = peers.begin(); it != peers.end(); ++it) {
+        if (!(it->isBool() || it->isNull()) || peers.size() > ClusterFile::kNodesMax) {
+            in.reject("peers", Text::tr("true, false or null for each peer"));
+        } else if (it->isBool()) {
+            report.peers[polledText(it.key())] = it->toBool();
+        }
+    }
+    const QJsonObject agree = in.optionalObject("agree").value_or(QJsonObject());
+    for (auto it = agree.begin(); it != agree.end(); ++it) {
+        QJsonObject entry = it->toObject();
+        const QJsonValue value = entry.take(QLatin1String("value"));
+        const QJsonValue at = entry.take(QLatin1String("at"));
+        if (it->isNull() || value.isNull() || at.isNull()) {
+            continue; // not known now
+        }
+        if (value.isUndefined() || !entry.isEmpty() || agree.size() > kPolledListMax) {
+            in.reject("agree", Text::tr("at most %1 objects with \"value\" and, optionally, \"at\"")
+                                   .arg(kPolledListMax));
+        }
+        report.agree[polledText(it.key())] = {comparableText(value),
+                                              at.isUndefined() ? QString() : comparableText(at)};
+    }
+}
+
+ServiceReport readServiceReport(JsonReader& in)
+{
+    ServiceReport report;
+    if (in.has("serving")) {
+        report.serving = in.boolean("serving");
+    }
+    if (in.has("canTakeOver")) {
+        report.canTakeOver = in.boolean("canTakeOver");
+    }
+    if (!report.serving.value_or(true)) {
+        report.servingReason = clause(in.stringOr("servingReason", {}));
+    }
+    if (!report.canTakeOver.value_or(true)) {
+        report.takeOverReason = clause(in.stringOr("takeOverReason", {}));
+    }
+    for (const QString& thing : in.strings("needsOwner").mid(0, kPolledListMax)) {
+        report.needsOwner.append(polledText(thing));
+    }
+    for (JsonReader& one : in.objects("problems")) {
+        const QString effect = one.string("effect");
+        const ReportedProblem problem{polledText(one.string("id")), clause(one.string("text")),
+                                      effect == u"outage"};
+        if (!problem.isOutage && effect != u"degraded") {
+            one.reject("effect", Text::tr("\"outage\" or \"degraded\""));
+        } else if (problem.id.isEmpty() || problem.text.isEmpty()) {
+            one.reject(problem.id.isEmpty() ? "id" : "text", Text::tr("a text that is not empty"));
+        }
+        in.absorb(one);
+        if (std::ssize(report.problems) < kPolledListMax) {
+            report.problems.push_back(problem);
+        }
+    }
+    readComparisons(in, report);
+    return report;
 }
 
 void readState(JsonReader& in, NodeSelf& self, const Definition& definition)
@@ -169,7 +248,8 @@ const QStringList& pollFields()
     static const QStringList fields =
         QStringLiteral("instance,cluster,member,ready,reason,version,leader,roles,voters,services,"
                        "warnings,errors,rebootNeeded,updatesAvailable,facts,unknown,kind,members,"
-                       "votersReady,owns")
+                       "votersReady,owns,serving,servingReason,canTakeOver,takeOverReason,peers,"
+                       "agree,needsOwner,problems")
             .split(u',');
     return fields;
 }
@@ -196,6 +276,7 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     }
     readFacts(in, self);
     readLists(in, self);
+    self.service = readServiceReport(in);
     self.name = node.value;
     self.voter = kind.isVoter;
     self.kind = kind.id == kOrdinaryKind ? QString() : kind.id;

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/quorum/Reading.h"
+
+namespace quorate::quorum {
+
+inline constexpr QLatin1String kNotReady("not-ready");
+inline constexpr QLatin1String kNotServing("not-serving");
+inline constexpr QLatin1String kPartition("partition");
+inline constexpr QLatin1String kNoOwner("no-owner");
+inline constexpr QLatin1String kTwoOwners("two-owners");
+inline constexpr QLatin1String kDiverged("diverged");
+inline constexpr QLatin1String kNoSuccessor("no-successor");
+inline constexpr QLatin1String kNodeError("node-error");
+
+[[nodiscard]] QString toString(ServiceLevel level); ///< "not-serving"
+
+/// The worse of quorum and service, for colours and exit codes. Lost: users are not served.
+[[nodiscard]] ClusterState overallState(const Assessment& assessment);
+/// "Operational", "Degraded", "Not serving", "Quorum lost".
+[[nodiscard]] Text verdictWord(const Assessment& assessment);
+
+/// Whether the problem comes from comparing answers, which may describe different moments.
+[[nodiscard]] bool isFromComparison(const Problem& problem);
+
+/// Whether this problem or check is part of the quorum rule, which no operator can override.
+[[nodiscard]] bool isQuorumRule(const QString& id);
+[[nodiscard]] Policy withOverrides(Policy policy, const QStringList& overrides);
+
+/// The problems that the policy does not repair, apart from "not-ready" and "node-error", which
+/// have checks of their own.
+[[nodiscard]] std::vector<Problem> openProblems(const Assessment& assessment, const Policy& policy);
+
+/// Whether one node reaches another, according to its `peers`.
+[[nodiscard]] std::optional<bool> reaches(const Observation& from, const NodeRecord& peer);
+
+} // namespace quorate::quorum
