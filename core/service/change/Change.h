@@ -37,6 +37,8 @@ struct ChangeStep {
     bool logsTitleOnly = false;
     Millis limit = std::chrono::minutes(20); ///< timeout of the step; shorter on a practice cluster
     Text remedy{};                           ///< what to do if the change fails at this step
+    /// Asked again and again once the request has succeeded, until it is true or fails.
+    std::function<Async<bool>()> postcheck{};
 };
 
 /// Facts to compare before confirming a change.

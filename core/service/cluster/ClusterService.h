@@ -5,6 +5,7 @@
 #include "core/base/Secret.h"
 #include "core/domain/ClusterSnapshot.h"
 #include "core/platform/Platform.h"
+#include "core/procedure/check/Checks.h"
 #include "core/quorum/Quorum.h"
 #include "core/service/change/Change.h"
 #include "core/store/Store.h"
@@ -98,6 +99,18 @@ public:
     /// nothing was sent. Conflict ("gate-refused", "lease-held") means the request got no clear
     /// response and must not be resent.
     [[nodiscard]] virtual Async<OperationStatus> perform(NodeId node, Act act) = 0;
+    /// The preflight checks that `perform` will enforce (Precondition "checks-failed").
+    [[nodiscard]] virtual Async<std::vector<procedure::CheckResult>> checkAct(const NodeId&,
+                                                                              const Act&)
+    {
+        return ready<std::vector<procedure::CheckResult>>(std::vector<procedure::CheckResult>());
+    }
+    /// Like `perform`, but the named checks do not block it. The activity records that.
+    [[nodiscard]] virtual Async<OperationStatus> performDespite(const NodeId& node, const Act& act,
+                                                                const QStringList& /*overrides*/)
+    {
+        return perform(node, act);
+    }
     [[nodiscard]] virtual std::vector<ActProgress> activeActs() const = 0;
     /// Stops waiting for an act done by hand, or stops a stoppable act; its `perform` fails with
     /// Cancelled. Nothing is rolled back. Returns false if there is no such act: other requests

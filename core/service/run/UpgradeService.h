@@ -60,7 +60,8 @@ public:
         return inspect(request.paths.value(0), std::move(cluster), std::move(progress),
                        std::move(stop));
     }
-    /// Refreshes the status and runs the procedure's preflight checks.
+    /// Refreshes the status and runs the procedure's checks and those on the hosts. Without a
+    /// procedure, they are the checks for ordinary maintenance. Changes nothing.
     [[nodiscard]] virtual Async<std::vector<procedure::CheckResult>> check(PlanRequest request) = 0;
     [[nodiscard]] virtual Async<procedure::Plan> plan(PlanRequest request) = 0;
     /// Refreshes the status and describes every procedure of the cluster's system. Ignores the
