@@ -119,6 +119,12 @@ const QStringList& parameterTypeWords()
     return list;
 }
 
+const QStringList& purposeWords()
+{
+    static const QStringList list = words("maintenance rollback restore recovery");
+    return list;
+}
+
 const QStringList& systemWords()
 {
     static const QStringList list{quorate::toString(SystemKind::Mss),
@@ -142,7 +148,8 @@ const QStringList& procedure()
     static const QStringList list =
         words("format id title system platform source versions users needs-package wants-backup "
               "capabilities stabilisation target parameters obligations checks steps undo "
-              "requires method downgrade other-paths from values former-sha256");
+              "requires method downgrade other-paths from values former-sha256 "
+              "purpose repairs rollback no-return");
     return list;
 }
 const QStringList& source()
@@ -157,7 +164,7 @@ const QStringList& path()
 }
 const QStringList& users()
 {
-    static const QStringList list = words("cut-off impact");
+    static const QStringList list = words("cut-off impact interruption-max");
     return list;
 }
 const QStringList& parameter()
@@ -223,6 +230,11 @@ const QStringList& requirements()
 const QStringList& method()
 {
     static const QStringList list = words("keeps-cluster skips-versions");
+    return list;
+}
+const QStringList& noReturn()
+{
+    static const QStringList list = words("change at text");
     return list;
 }
 const QStringList& step()

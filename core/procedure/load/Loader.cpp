@@ -126,6 +126,7 @@ void readUsers(yaml::Report& report, yaml::MapReader& in, Procedure& procedure)
     }
     procedure.cutsUsersOff = users.flagOr(word("cut-off"), false);
     procedure.userImpact = users.prose(word("impact"));
+    procedure.interruptionMax = users.durationOr(word("interruption-max"), Millis(0));
 }
 
 /// Returns the id in a field of the form "$id", or an empty string if it has another form.
@@ -201,6 +202,28 @@ void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
     out.formerSha256 = in.digests(word("former-sha256")) + releasedProcedures(out.id);
 }
 
+/// What the procedure repairs, and how it is reverted.
+void readPurpose(yaml::Report& report, yaml::MapReader& in, Procedure& out)
+{
+    out.purpose =
+        Purpose(std::max<qsizetype>(purposeWords().indexOf(in.choiceOr(
+                                        word("purpose"), purposeWords(), purposeWords().first())),
+                                    0));
+    out.isDowngrade = out.isDowngrade || out.purpose == Purpose::Rollback;
+    out.repairs = in.texts(word("repairs"));
+    if (in.has(word("rollback"))) {
+        out.rollback = ProcedureId{in.idText(word("rollback"))};
+    }
+    if (in.has(word("no-return"))) {
+        yaml::MapReader point(report, in.map(word("no-return")), word("no-return"),
+                              field::noReturn());
+        out.noReturn = {point.choice(word("change"), {word("minor"), word("major")})
+                            == word("major"),
+                        point.choice(word("at"), {word("first"), word("last")}) == word("last"),
+                        point.prose(word("text"))};
+    }
+}
+
 Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)
 {
     yaml::MapReader in(report, root, {}, field::procedure());
@@ -240,6 +263,7 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
             Text::tr("must name a parameter, such as $version, and needs-package must be false"));
     }
     readMethod(report, in, out);
+    readPurpose(report, in, out);
     out.values = detail::readValues(report, in, out, system);
     out.obligations = readObligations(report, in);
     out.checks = detail::readChecks(report, in, out);

@@ -98,7 +98,8 @@ Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan
 }
 
 /// What the cluster lacks; empty if it meets the requirements.
-Result<Text> unmetRequirement(const Requirements& needs, const ClusterSnapshot& snapshot)
+Result<Text> unmetRequirement(const Requirements& needs, const ClusterSnapshot& snapshot,
+                              bool skipsSilent)
 {
     const auto count = std::ssize(snapshot.nodes);
     if (count > 0 && count < needs.nodesMin) {
@@ -120,10 +121,10 @@ Result<Text> unmetRequirement(const Requirements& needs, const ClusterSnapshot& 
         for (const auto& [name, wanted] :
              {std::pair(needs.fact, true), std::pair(needs.withoutFact, false)}) {
             const Result<bool> fact = name.isEmpty() ? Result<bool>(wanted) : factOf(node, name);
-            if (!fact) {
+            if (!fact && !skipsSilent) {
                 return fail(fact.error());
             }
-            if (*fact != wanted) {
+            if (fact && *fact != wanted) {
                 return Text::tr("%1 reports \"%2\" as %3")
                     .arg(node.id.value, name, node.last->self.facts.at(name));
             }
@@ -244,15 +245,16 @@ std::map<NodeId, Version> upgradedVersions(const Plan& plan)
 Result<void> judgeRequirements(const Procedure& procedure, const ClusterSnapshot& snapshot)
 {
     const Requirements& needs = procedure.requirements;
-    return unmetRequirement(needs, snapshot).and_then([&](const Text& unmet) -> Result<void> {
-        if (unmet.isEmpty()) {
-            return {};
-        }
-        return refuse(
-            "wrong-cluster",
-            Text::tr("\"%1\" cannot be used on this cluster: %2").arg(procedure.title, unmet),
-            needs.reason.isEmpty() ? Text::tr("Choose another procedure") : needs.reason);
-    });
+    return unmetRequirement(needs, snapshot, procedure.repairs.contains(QLatin1String("not-ready")))
+        .and_then([&](const Text& unmet) -> Result<void> {
+            if (unmet.isEmpty()) {
+                return {};
+            }
+            return refuse(
+                "wrong-cluster",
+                Text::tr("\"%1\" cannot be used on this cluster: %2").arg(procedure.title, unmet),
+                needs.reason.isEmpty() ? Text::tr("Choose another procedure") : needs.reason);
+        });
 }
 
 } // namespace quorate::procedure::detail

@@ -2,6 +2,7 @@
 #include "core/procedure/plan/Notices.h"
 
 #include "core/procedure/Paths.h"
+#include "core/procedure/plan/NoReturn.h"
 
 #include <algorithm>
 
@@ -96,7 +97,8 @@ void addNotices(Plan& plan, const Procedure& procedure, const std::optional<Node
 
 bool isNotice(const PlanWarning& warning)
 {
-    return warning.id == kNoHandover || warning.id == kVersionFormat || warning.id == kVersionPath;
+    return warning.id == kNoHandover || warning.id == kVersionFormat || warning.id == kVersionPath
+           || warning.id == kNoReturnNotice;
 }
 
 } // namespace quorate::procedure::detail

@@ -211,10 +211,13 @@ void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& proced
     options.backupFolder = plan.backupFolder;
     options.parameters = plan.parameters;
     options.order = plan.order;
+    options.rollsBack = plan.rollsBack;
+    options.pausesAtNoReturn = plan.pausesAtNoReturn;
     // Neither changes what is done, and the run itself checks the window before each node.
     options.window = {};
     options.estimates = {};
-    if (!procedure.needsPackage && procedure.targetFrom.isEmpty()) {
+    if ((!procedure.needsPackage && procedure.targetFrom.isEmpty())
+        || !plan.rollsBack.value.isEmpty()) {
         options.nodes = plan.order;
     }
 }

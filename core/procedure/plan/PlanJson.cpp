@@ -193,6 +193,25 @@ void addScope(QJsonObject& out, const Plan& plan)
     }
 }
 
+void addPurpose(QJsonObject& out, const Plan& plan)
+{
+    if (plan.purpose != Purpose::Maintenance) {
+        out[word("purpose")] = purposeWords().at(int(plan.purpose));
+    }
+    if (!plan.policy.repairs.isEmpty()) {
+        out[word("repairs")] = QJsonArray::fromStringList(plan.policy.repairs);
+    }
+    if (!plan.rollsBack.value.isEmpty()) {
+        out[word("rollsBack")] = plan.rollsBack.value;
+    }
+    if (plan.pausesAtNoReturn) {
+        out[word("pausesAtNoReturn")] = true;
+    }
+    if (plan.interruptionMax > Millis(0)) {
+        out[word("interruptionMaxMs")] = qint64(plan.interruptionMax.count());
+    }
+}
+
 } // namespace
 
 QJsonObject toJson(const Plan& plan)
@@ -209,6 +228,7 @@ QJsonObject toJson(const Plan& plan)
         out[word("package")] = toJson(*plan.package);
     }
     addScope(out, plan);
+    addPurpose(out, plan);
     out[word("warnings")] = arrayOf(plan.warnings);
     out[word("obligations")] = arrayOf(plan.obligations);
     out[word("checks")] = arrayOf(plan.checks);

@@ -21,7 +21,8 @@ const QStringList& plan()
         "format hash procedure cluster package target parameters source order roles voters policy "
         "stabilisation green-interval "
         "speed users undo planned-at backup-folder warnings obligations checks steps "
-        "earliest-start latest-end estimates values kinds unlisted-voters scripts");
+        "earliest-start latest-end estimates values kinds unlisted-voters scripts "
+        "purpose repairs rolls-back pause-at-no-return");
     return list;
 }
 const QStringList& procedure()
@@ -90,6 +91,7 @@ public:
         identity(in);
         package(in);
         scope(in);
+        purpose(in);
         timing(in);
         lists(in);
         m_scripts = texts(in, word("scripts"));
@@ -207,9 +209,21 @@ private:
         yaml::MapReader users(m_report, in.map(word("users")), word("users"), field::users());
         m_plan.cutsUsersOff = users.flagOr(word("cut-off"), false);
         m_plan.userImpact = users.text(word("impact"));
+        m_plan.interruptionMax = users.durationOr(word("interruption-max"), Millis(0));
         m_plan.undo = in.text(word("undo"));
         m_plan.plannedAt = in.time(word("planned-at"));
         m_plan.backupFolder = in.textOr(word("backup-folder"), {});
+    }
+
+    void purpose(yaml::MapReader& in)
+    {
+        m_plan.purpose = Purpose(
+            std::max<qsizetype>(purposeWords().indexOf(in.choiceOr(word("purpose"), purposeWords(),
+                                                                   purposeWords().first())),
+                                0));
+        m_plan.policy.repairs = in.texts(word("repairs"));
+        m_plan.rollsBack = RunId{in.textOr(word("rolls-back"), {})};
+        m_plan.pausesAtNoReturn = in.flagOr(word("pause-at-no-return"), false);
     }
 
     void timing(yaml::MapReader& in)

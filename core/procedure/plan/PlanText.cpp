@@ -240,12 +240,29 @@ void writeScope(Writer& out, const Plan& plan, detail::PlanTextParts parts)
     out.open("users");
     out.flag("cut-off", plan.cutsUsersOff);
     out.prose("impact", plan.userImpact);
+    out.timeUnlessZero("interruption-max", plan.interruptionMax);
     out.close();
     out.prose("undo", plan.undo);
     out.text("planned-at", toIso(plan.plannedAt));
     if (parts == detail::PlanTextParts::All) {
         out.textUnlessEmpty("backup-folder", plan.backupFolder);
     }
+}
+
+void writePurpose(Writer& out, const Plan& plan)
+{
+    if (plan.purpose != Purpose::Maintenance) {
+        out.text("purpose", purposeWords().at(int(plan.purpose)));
+    }
+    if (!plan.policy.repairs.isEmpty()) {
+        out.openList("repairs");
+        for (const QString& id : plan.policy.repairs) {
+            out.listItem(id);
+        }
+        out.closeList();
+    }
+    out.textUnlessEmpty("rolls-back", plan.rollsBack.value);
+    out.flagUnless("pause-at-no-return", plan.pausesAtNoReturn, false);
 }
 
 void writeTiming(Writer& out, const Plan& plan)
@@ -468,6 +485,7 @@ QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash)
         writePackage(out, *plan.package, parts);
     }
     writeScope(out, plan, parts);
+    writePurpose(out, plan);
     writeTiming(out, plan);
     writeWarnings(out, plan);
     writeValues(out, plan);

@@ -5,6 +5,7 @@
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlannerJudge.h"
@@ -34,9 +35,15 @@ Text versionAdvice(const ClusterSnapshot& snapshot, const NodeRecord& node)
     return {};
 }
 
+/// A node that is down reports no version, which must not prevent its repair.
+bool acceptsDownNodes(const Plan& plan)
+{
+    return plan.purpose != Purpose::Maintenance || plan.policy.repairs.contains(word("not-ready"));
+}
+
 /// The nodes' current versions; each node must have reported its own. Without a package only voters
 /// matter, since workers are not queried directly. `assumed` is for ready nodes that report none.
-Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
+Result<std::map<NodeId, Version>> versionsOf(const Plan& plan, const ClusterSnapshot& snapshot,
                                              const quorum::Assessment& assessment, bool votersOnly,
                                              const std::optional<Version>& assumed)
 {
@@ -44,7 +51,9 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
     QStringList silent;
     Text advice;
     for (const NodeRecord& node : snapshot.nodes) {
-        if (votersOnly && assessment.verdictOf(node.id) == nullptr) {
+        const bool isUnlisted = node.address.isEmpty() && !node.last;
+        if ((votersOnly && assessment.verdictOf(node.id) == nullptr)
+            || (isUnlisted && acceptsDownNodes(plan))) {
             continue;
         }
         if (node.last
@@ -53,6 +62,8 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
             versions[node.id] = node.last->self.version;
         } else if (assumed && node.last && node.last->self.state == NodeState::Ready) {
             versions[node.id] = *assumed;
+        } else if (acceptsDownNodes(plan)) {
+            versions[node.id] = {};
         } else {
             silent.append(node.name.isEmpty() ? node.id.value : node.name);
             advice = advice.isEmpty() ? versionAdvice(snapshot, node) : advice;
@@ -120,13 +131,20 @@ std::vector<NodeId> orderOf(const ClusterSnapshot& snapshot, const quorum::Asses
 }
 
 /// Removes the nodes that already run the package's version from the order, and returns them. A
-/// plan made after a run was cut short then covers only the remaining nodes.
-std::vector<NodeId> takeOnTarget(Plan& plan)
+/// plan made after a run was cut short then covers only the remaining nodes. The `changed` nodes of
+/// a rollback stay, because their files may be newer than the process that reports.
+std::vector<NodeId> takeOnTarget(Plan& plan, const std::vector<NodeId>& changed)
 {
     std::vector<NodeId> left;
     std::vector<NodeId> order;
     for (const NodeId& node : plan.order) {
-        (plan.sourceVersions.at(node) == plan.targetVersion ? left : order).push_back(node);
+        const Version& version = plan.sourceVersions.at(node);
+        if (std::ranges::count(changed, node) == 0 && version == plan.targetVersion) {
+            left.push_back(node);
+        } else if (changed.empty() || std::ranges::count(changed, node) > 0
+                   || version > plan.targetVersion) {
+            order.push_back(node);
+        }
     }
     plan.order = std::move(order);
     return left;
@@ -148,7 +166,12 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.procedureSha256 = procedure.sha256;
     plan.cluster = snapshot.identity;
     plan.definitionDigest = procedure.definitionDigest;
+    plan.purpose = options.rollsBack.value.isEmpty() ? procedure.purpose : Purpose::Rollback;
+    plan.rollsBack = options.rollsBack;
+    plan.pausesAtNoReturn = options.pausesAtNoReturn;
+    plan.interruptionMax = procedure.interruptionMax;
     plan.policy = options.policy;
+    plan.policy.repairs = procedure.repairs;
     plan.policy.freshnessMax = scale.freshness(plan.policy.freshnessMax);
     plan.stabilisation = scale.stabilisation(procedure.stabilisation);
     plan.greenInterval = scale.greenInterval(Plan{}.greenInterval);
@@ -189,22 +212,39 @@ Result<std::optional<Version>> assumedVersion(const Procedure& procedure,
     return std::optional(*version);
 }
 
+Result<void> judgePath(const Plan& plan, const Procedure& procedure, const Package& package)
+{
+    const Version& target = package.manifest.version;
+    std::map<NodeId, Version> versions = detail::upgradedVersions(plan);
+    if (plan.purpose == Purpose::Rollback && isPastNoReturn(procedure.noReturn, versions, target)) {
+        return fail(noReturnError(procedure.noReturn));
+    }
+    std::erase_if(versions, [&](const auto& entry) {
+        return plan.rollsBack.value.isEmpty() ? entry.second.isNull() && acceptsDownNodes(plan)
+                                              : entry.second <= target;
+    });
+    const bool isUnjudged =
+        acceptsDownNodes(plan) && versions.size() < detail::upgradedVersions(plan).size()
+        && std::ranges::all_of(versions, [&](const auto& entry) { return entry.second == target; });
+    return isUnjudged ? Result<void>() : detail::judgeVersions(procedure, package, versions);
+}
+
 /// Sets order, versions and package for a procedure that installs one. `left` receives the nodes
 /// that already run its version.
 Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
                             const Package& package, const quorum::Assessment& assessment,
-                            const ParameterValues& values, std::vector<NodeId>& left)
+                            const ParameterValues& values, const std::vector<NodeId>& changed,
+                            std::vector<NodeId>& left)
 {
     const auto assumed = assumedVersion(procedure, snapshot, values);
     auto versions = assumed.and_then([&](const std::optional<Version>& version) {
-        return versionsOf(snapshot, assessment, false, version);
+        return versionsOf(plan, snapshot, assessment, false, version);
     });
     if (!versions) {
         return fail(versions.error());
     }
     plan.sourceVersions = std::move(*versions);
-    if (auto judged = detail::judgeVersions(procedure, package, detail::upgradedVersions(plan));
-        !judged) {
+    if (auto judged = judgePath(plan, procedure, package); !judged) {
         if (!detail::isOnlyAWarning(procedure, judged.error())) {
             return judged;
         }
@@ -213,7 +253,7 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
              Text::tr("The path to %1 is not listed as supported. Check the release notes. %2.")
                  .arg(package.manifest.version.toString(), judged.error().cure)});
     }
-    if (procedure.paths.empty()) {
+    if (procedure.paths.empty() && plan.purpose == Purpose::Maintenance) {
         plan.warnings.push_back({word("path-unchecked"), Severity::Info,
                                  Text::tr("The procedure lists no supported versions, so the path "
                                           "to %1 was not checked. Check the release notes.")
@@ -230,9 +270,10 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
     }
     plan.targetVersion = package.manifest.version;
     plan.order = orderOf(snapshot, assessment);
-    std::erase_if(plan.order,
-                  [&plan](const NodeId& node) { return !kindOf(plan.kinds, node).isUpgraded; });
-    left = takeOnTarget(plan);
+    std::erase_if(plan.order, [&plan](const NodeId& node) {
+        return !kindOf(plan.kinds, node).isUpgraded || !plan.sourceVersions.contains(node);
+    });
+    left = takeOnTarget(plan, changed);
     return {};
 }
 
@@ -240,7 +281,7 @@ Result<void> scopeByChoice(Plan& plan, const Procedure& procedure, const Cluster
                            const quorum::Assessment& assessment, const std::vector<NodeId>& wanted)
 {
     auto versions =
-        versionsOf(snapshot, assessment, true,
+        versionsOf(plan, snapshot, assessment, true,
                    procedure.definitionSha256.isEmpty() ? std::nullopt : std::optional(Version{}));
     if (!versions) {
         return fail(versions.error());
@@ -254,6 +295,8 @@ Result<void> scopeByChoice(Plan& plan, const Procedure& procedure, const Cluster
         return fail(order.error());
     }
     plan.order = std::move(*order);
+    std::erase_if(plan.order,
+                  [&plan](const NodeId& node) { return !plan.sourceVersions.contains(node); });
     return detail::judgeTested(procedure, plan);
 }
 
@@ -333,7 +376,8 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     plan.unlistedVoters = assessment.unlistedVoters;
     std::vector<NodeId> left;
     const auto toTarget = [&](const Package& target) {
-        return scopeByPackage(plan, procedure, snapshot, target, assessment, *values, left);
+        return scopeByPackage(plan, procedure, snapshot, target, assessment, *values, options.nodes,
+                              left);
     };
     const auto scoped = setStabilisation(plan, procedure, *values).and_then([&] {
         return procedure.needsPackage ? toTarget(*package)
@@ -347,6 +391,13 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     }
     if (auto narrowed = detail::narrowOrder(plan, procedure, snapshot, options.nodes); !narrowed) {
         return fail(std::move(narrowed).error());
+    }
+    if (!plan.rollsBack.value.isEmpty() && !options.nodes.empty()) { // where that run stopped
+        std::stable_partition(plan.order.begin(), plan.order.end(), [&](const NodeId& node) {
+            const quorum::VoterVerdict* verdict = assessment.verdictOf(node);
+            return (verdict != nullptr && verdict->state != quorum::VoterState::Ready)
+                   || (node == options.nodes.front() && node != assessment.leader);
+        });
     }
     if (std::ranges::is_permutation(plan.order, options.order)) {
         plan.order = options.order;
@@ -368,6 +419,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     std::ranges::move(detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
                                           !options.lacksLease),
                       std::back_inserter(plan.warnings));
+    markNoReturn(plan, procedure.noReturn);
     detail::addNotices(plan, procedure, assessment.leader);
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
         plan.warnings.push_back(

@@ -47,7 +47,8 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
                           .arg(procedure.title),
                       Text::tr("Choose a folder on this computer for the backup and its key"));
     }
-    if ((procedure.needsPackage || !procedure.targetFrom.isEmpty()) && !options.nodes.empty()) {
+    if ((procedure.needsPackage || !procedure.targetFrom.isEmpty()) && !options.nodes.empty()
+        && options.rollsBack.value.isEmpty()) {
         return refuse(
             "nodes-not-choosable",
             Text::tr("\"%1\" must run on all nodes, or the cluster would be left on mixed versions")

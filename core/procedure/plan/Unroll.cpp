@@ -88,13 +88,21 @@ private:
         }
     }
 
+    [[nodiscard]] bool awaitsRepair(const NodeId& id) const
+    {
+        const NodeRecord* node = m_input.snapshot.node(id);
+        return m_procedure.repairs.contains(QLatin1String("not-ready"))
+               && (node == nullptr || !node->isReachable()
+                   || node->last->self.state != NodeState::Ready);
+    }
+
     /// The node for `on-one`. A witness or learner cannot act for the cluster, as in a backup.
     [[nodiscard]] NodeId fullMember() const
     {
         for (const std::vector<NodeId>* nodes : {&std::as_const(m_plan.order), &m_input.voters}) {
             for (const NodeId& node : *nodes) {
                 if (const NodeKind& kind = kindOf(m_plan.kinds, node);
-                    kind.isVoter && kind.isUpgraded) {
+                    kind.isVoter && kind.isUpgraded && !awaitsRepair(node)) {
                     return node;
                 }
             }
@@ -369,6 +377,10 @@ private:
         all[QStringLiteral("node")] = node.value_or(NodeId{}).value;
         all.try_emplace(QStringLiteral("first_node"), firstNode().value);
         all.try_emplace(QStringLiteral("target_version"), m_plan.targetVersion.toString());
+        if (const auto source = m_plan.sourceVersions.find(node.value_or(firstNode()));
+            source != m_plan.sourceVersions.end()) {
+            all.try_emplace(QStringLiteral("source_version"), source->second.toString());
+        }
         if (m_plan.package && !m_plan.package->files.empty()) {
             const QString folder = stagingFolder(m_plan.package->sha256);
             all[QStringLiteral("package_dir")] = folder;

@@ -122,7 +122,7 @@ void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
                        Text::tr("This plan causes an outage. Nodes will be stopped without a "
                                 "quorum check, and all of them may be down at the same time.")});
     }
-    if (plan.isDowngrade()) {
+    if (plan.isDowngrade() && plan.rollsBack.value.isEmpty()) {
         out.push_back({word("downgrade"), Severity::Warning,
                        Text::tr("This plan downgrades the cluster to %1.")
                            .arg(plan.targetVersion.toString())});
@@ -174,20 +174,22 @@ std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>
                        Text::tr("This system does not support a maintenance lease. Make sure that "
                                 "no other operator changes the cluster during the run.")});
     }
-    if (plan.voters % 2 == 0 && countsVoters(plan.cluster.rules)) {
+    // These three describe the trouble that a repair is planned in.
+    const bool isRoutine = plan.purpose == Purpose::Maintenance;
+    if (isRoutine && plan.voters % 2 == 0 && countsVoters(plan.cluster.rules)) {
         out.push_back({word("even-voters"), Severity::Warning,
                        Text::tr("A cluster of %1 voters tolerates no more failures than a cluster "
                                 "of %2. An odd number of voters is recommended.")
                            .arg(plan.voters)
                            .arg(plan.voters - 1)});
     }
-    if (!isLeaderKnown && plan.voters > 1) {
+    if (isRoutine && !isLeaderKnown && plan.voters > 1) {
         out.push_back(
             {word("leader-unknown"), Severity::Warning,
              Text::tr(
                  "The leader is unknown, so it may be taken offline before the other nodes.")});
     }
-    if (hasMixedVersions(plan)) {
+    if (isRoutine && hasMixedVersions(plan)) {
         out.push_back({word("mixed-versions"), Severity::Warning,
                        Text::tr("The nodes currently run different versions. Move them to the same "
                                 "version as soon as possible.")});

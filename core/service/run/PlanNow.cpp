@@ -49,6 +49,8 @@ procedure::PlanOptions optionsFor(const Context& context, ClusterService& servic
     options.backupFolder = backupFolderOf(context, request, service.status()->identity.name);
     options.parameters = request.parameters;
     options.window = request.window;
+    options.rollsBack = request.rollsBack;
+    options.pausesAtNoReturn = request.pausesAtNoReturn;
     if (options.speed <= 1) { // at a higher speed, polling dominates what is measured
         options.estimates = estimatesFor(context.store.journal(), request.cluster, procedure);
     }

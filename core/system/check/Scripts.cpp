@@ -74,7 +74,7 @@ QStringList providedTo(const Script& script)
           {R"(^(actions|package\.(?!accept)))", "package package_dir"},
           {R"(^actions\.(start|stop)-service)", "service"},
           {"^preflight", "package package_dir target_version actions"},
-          {"^actions", "first_node target_version stabilisation"}}) {
+          {"^actions", "first_node source_version target_version stabilisation"}}) {
         if (script.field.contains(regex(fields))) {
             names += word(variables).split(u' ');
         }
