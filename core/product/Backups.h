@@ -12,6 +12,22 @@
 
 namespace quorate::product {
 
+/// The cluster that a backup was taken from. Empty if that was not recorded.
+struct BackupOrigin {
+    ClusterId connection{};
+    QString name{};
+    QString system{};
+    QString clusterKey{}; ///< as in ClusterView
+    bool operator==(const BackupOrigin&) const = default;
+};
+
+struct RestoreTest {
+    TimePoint at{};
+    bool hasPassed = false;
+    QString result{}; ///< the last line that it printed
+    bool operator==(const RestoreTest&) const = default;
+};
+
 /// A backup listed by a node, and its local copy if there is one.
 struct Backup {
     NodeId node{};
@@ -24,6 +40,8 @@ struct Backup {
     QString path{};        ///< the local copy; empty: none
     bool complete = false; ///< the copy has its key and all its bytes
     bool isOnNode = true;  ///< false: only the local copy is known
+    BackupOrigin origin{};
+    std::optional<RestoreTest> lastTest{};
     bool operator==(const Backup&) const = default;
 };
 

@@ -37,6 +37,9 @@ struct ChangeStep {
     bool logsTitleOnly = false;
     Millis limit = std::chrono::minutes(20); ///< timeout of the step; shorter on a practice cluster
     Text remedy{};                           ///< what to do if the change fails at this step
+    /// Receives the operation's last status, whether it succeeded or failed. An error fails the
+    /// step.
+    std::function<Result<void>(const OperationStatus&)> onEnd{};
     /// Asked again and again once the request has succeeded, until it is true or fails.
     std::function<Async<bool>()> postcheck{};
 };
@@ -59,6 +62,7 @@ struct Change {
     bool despiteTlsErrors = false;
     TextList risks{}; ///< what can be lost or disrupted; whole sentences, shown first
     ChangeTable table{};
+    bool isHarmless = false; ///< it leaves the service alone, so a stopped run does not block it
 };
 
 /// What a change would mean at this moment.
