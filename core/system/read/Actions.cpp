@@ -61,7 +61,7 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
         file.report, entry.value, word("actions.") + entry.key,
         file.known({"run", "request", "requests", "check", "check-timeout", "takes-node-away",
                     "repeatable", "restarts", "installs", "hands-over", "backup"},
-                   {"title", "host"}));
+                   {"title", "destroys", "host"}));
     // The slots of the standard procedures imply their flags.
     const auto isSlot = [&](const char* names) {
         return file.isFormat2() && matches(names, entry.key);
@@ -106,6 +106,9 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
         out.backup = out.backup.isEmpty() ? request.save : out.backup;
     }
     in.proseOrEmpty(word("title")); // StandardProcedures.h uses it
+    if (in.has(word("destroys"))) {
+        file.out.destroys[entry.key] = in.proseOrEmpty(word("destroys"));
+    }
     readHost(file, in, out);
     return out;
 }
