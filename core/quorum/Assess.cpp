@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Problems.h"
 #include "core/quorum/Rules.h"
 
 #include <algorithm>
@@ -252,6 +253,11 @@ void addReasons(const detail::Evidence& evidence, Assessment& a)
             a.reasons.append(disagreement.text);
         }
     }
+    for (const Problem& problem : a.service.problems) {
+        if (!a.reasons.contains(problem.text)) {
+            a.reasons.append(problem.text);
+        }
+    }
 }
 
 } // namespace
@@ -307,8 +313,13 @@ Assessment assess(const ClusterSnapshot& snapshot, TimePoint now, const Policy& 
             a.oldestInput ? std::min(*a.oldestInput, answer->observedAt) : answer->observedAt;
     }
     a.disagreements = detail::findDisagreements(evidence, !leavingPlanned.empty());
+    a.service = detail::judgeService(evidence, a);
     a.sentence = detail::makeSentence(evidence, a, judged, leavingPlanned);
     addReasons(evidence, a);
+    if (a.state == ClusterState::Quorate && !a.service.headline.isEmpty()
+        && detail::hasDefinition(evidence)) {
+        a.state = ClusterState::AtRisk;
+    }
     return a;
 }
 
@@ -337,6 +348,9 @@ Assessment findFaults(const Reading& reading)
                                  : detail::tell(evidence, voter, judgement).verdict);
     }
     a.disagreements = detail::findConflicts(evidence);
+    if (detail::hasDefinition(evidence) || !evidence.policy.repairs.isEmpty()) {
+        a.service = detail::judgeService(evidence, a);
+    }
     return a;
 }
 

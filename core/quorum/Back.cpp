@@ -2,6 +2,7 @@
 #include "core/quorum/Back.h"
 
 #include "core/quorum/Evidence.h"
+#include "core/quorum/Problems.h"
 #include "core/quorum/Rules.h"
 
 #include <algorithm>
@@ -46,7 +47,8 @@ void readVersion(const Observation& answer, const BackCriteria& criteria, const 
     reading.wrongVersion = restarted && settled;
 }
 
-void readTroubles(const Observation& answer, const QString& name, BackReading& reading)
+void readTroubles(const Observation& answer, const Policy& policy, const QString& name,
+                  BackReading& reading)
 {
     if (answer.self.verification == QLatin1String("failed")) {
         reading.failed = true;
@@ -55,7 +57,7 @@ void readTroubles(const Observation& answer, const QString& name, BackReading& r
         reading.missing.append(Text::tr("verification is still running on %1").arg(name));
     }
     for (const Condition& condition : answer.self.conditions) {
-        if (condition.severity == Severity::Error) {
+        if (condition.severity == Severity::Error && !toleratesErrors(policy)) {
             // While the node starts or updates, an error may still clear by itself.
             reading.failed = reading.failed || !isInTransition(answer.self.state);
             reading.missing.append(Text::tr("%1 reports: %2").arg(name, condition.text));
@@ -124,6 +126,27 @@ void readLag(const Evidence& evidence, const Observation& answer, const BackCrit
     }
 }
 
+void readService(const Reading& look, const BackCriteria& criteria, BackReading& reading)
+{
+    const Policy& policy = look.evidence.policy;
+    const Assessment faults = findFaults(look);
+    if (std::ranges::none_of(faults.service.problems, [&](const Problem& problem) {
+            return isQuorumRule(problem.id) && policy.repairs.contains(problem.id);
+        })) {
+        reading.missing += detail::brokenRules(look.evidence, look.numbers);
+    }
+    if (!reading.missing.isEmpty()) {
+        return; // the service's problems would only repeat these
+    }
+    for (const Problem& problem : openProblems(faults, policy)) {
+        const bool isOfDrain = problem.id == kNoSuccessor
+                               || (problem.id == kNotServing && problem.node == criteria.node);
+        if ((criteria.mustServe || !isOfDrain) && !reading.missing.contains(problem.text)) {
+            reading.missing.append(problem.text);
+        }
+    }
+}
+
 } // namespace
 
 BackReading readBack(const Reading& look, const BackCriteria& criteria)
@@ -145,11 +168,13 @@ BackReading readBack(const Reading& look, const BackCriteria& criteria)
         return reading;
     }
     readVersion(*answer, criteria, name, reading);
-    readTroubles(*answer, name, reading);
+    readTroubles(*answer, evidence.policy, name, reading);
     readServices(evidence, known, name, reading);
     readPeers(evidence, *answer, name, reading);
     readLag(evidence, *answer, criteria, name, reading);
-    reading.missing += detail::brokenRules(evidence, look.numbers);
+    if (detail::hasDefinition(evidence)) {
+        readService(look, criteria, reading);
+    }
     reading.green = reading.missing.isEmpty();
     return reading;
 }

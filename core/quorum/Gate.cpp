@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Problems.h"
 #include "core/quorum/Rules.h"
 
 #include <algorithm>
@@ -23,7 +24,15 @@ struct Case {
     QString name{};
     int cost = 0;                                ///< ready voters that the act takes away
     std::optional<detail::RulesWithout> rules{}; ///< set if they replace the majority of voters
+    std::vector<Problem> problems{};             ///< of the service, as far as they forbid the act
 
+    /// Whether the node itself says that it does nothing for clients.
+    [[nodiscard]] bool isDownAlready() const
+    {
+        const Observation* own = evidence.freshOf(request.leaving);
+        return own != nullptr && own->self.state == NodeState::NotReady
+               && !own->self.service.serving.value_or(false);
+    }
     [[nodiscard]] bool isOnlyNode() const { return assessment.voters == 1 && leaving; }
     /// Voters that must be ready afterwards.
     [[nodiscard]] int needed() const
@@ -51,6 +60,7 @@ public:
         }
         if (m_verdict != Verdict::No || verdict == Verdict::No) {
             m_verdict = verdict;
+            m_texts.removeAll(text);
             m_texts.append(text);
         }
     }
@@ -92,10 +102,14 @@ bool isSeenWorker(const Evidence& evidence, const NodeId& node)
 /// Someone took the node out of service on purpose, so it may be switched off at any moment.
 bool isCordoned(const Known& node) { return node.answer && node.answer->self.cordoned; }
 
-/// Visits every voter except the one that is leaving.
+/// Visits every voter except the one that is leaving. None matters to the repair of a node that is
+/// down.
 template <typename Each>
 void forOthers(const Case& c, Each each)
 {
+    if (c.evidence.policy.repairs.contains(kNotReady) && c.isDownAlready()) {
+        return;
+    }
     for (std::size_t index = 0; index < c.judgements.size(); ++index) {
         if (c.evidence.voters[index].id != c.request.leaving) {
             each(c.evidence.voters[index], c.judgements[index]);
@@ -256,9 +270,15 @@ GateReason noConflict(const Case& c)
 {
     Finding finding(GateRule::NoConflict);
     for (const Disagreement& conflict : detail::findConflicts(c.evidence)) {
-        if (conflict.severity != Severity::Info) {
+        if (conflict.severity != Severity::Info
+            && !(conflict.kind == DisagreementKind::Leader
+                 && c.evidence.policy.repairs.contains(kTwoOwners))) {
             finding.add(Verdict::Unknown, conflict.text);
         }
+    }
+    for (const Problem& problem : c.problems) {
+        // Views of a handover or a restart take a moment to agree.
+        finding.add(isQuorumRule(problem.id) ? Verdict::Unknown : Verdict::No, problem.text);
     }
     return finding.finish(Text::tr("the nodes agree"));
 }
@@ -338,6 +358,11 @@ Text cureFor(GateRule rule, const Case& c)
         }
         return Text::tr("Complete the other nodes in the plan first.");
     case GateRule::NoConflict:
+        for (const Problem& problem : c.problems) {
+            if (!isQuorumRule(problem.id)) {
+                return Text::tr("Fix this first, or override the check \"%1\".").arg(problem.id);
+            }
+        }
         return Text::tr("Wait until the nodes agree, or resolve the conflict on the nodes.");
     }
     return {};
@@ -380,6 +405,21 @@ Text couldNotTell(const Case& c, const GateVerdict& gate)
     return {};
 }
 
+/// A node's own problem does not forbid work on it, because that may be the repair.
+std::vector<Problem> problemsInTheWay(const Reading& reading, const NodeId& leaving)
+{
+    const Assessment faults = findFaults(reading);
+    const Policy& policy = reading.evidence.policy;
+    std::vector<Problem> problems = openProblems(faults, policy);
+    std::ranges::copy_if(
+        faults.service.problems, std::back_inserter(problems),
+        [&](const Problem& one) { return one.id == kNodeError && !toleratesErrors(policy); });
+    std::erase_if(problems, [&](const Problem& one) {
+        return one.node == leaving || one.id == kNoSuccessor || one.id == kTwoOwners;
+    });
+    return problems;
+}
+
 } // namespace
 
 GateVerdict decideLeave(const ClusterSnapshot& snapshot, TimePoint now, const GateRequest& request,
@@ -401,9 +441,16 @@ GateVerdict decideLeave(const Reading& reading, const GateRequest& request)
     if (!numbers.rules.empty()) {
         c.rules = detail::rulesWithout(evidence, numbers, request, c.cost > 0);
     }
-    const GateReason available =
+    GateReason available =
         c.rules ? GateReason{GateRule::KeepsMajority, c.rules->verdict, c.rules->text}
                 : keepsMajority(c);
+    if (const Observation* own = evidence.freshOf(request.leaving);
+        own != nullptr && detail::hasDefinition(evidence) && !c.isDownAlready()) {
+        c.problems = problemsInTheWay(reading, request.leaving);
+        if (const Text why = detail::whyNoSuccessor(evidence, *own); !why.isEmpty()) {
+            available = {GateRule::KeepsMajority, Verdict::No, why};
+        }
+    }
     GateVerdict gate;
     gate.reasons = {freshness(c), nodeKnown(c),  nobodyElse(c),
                     available,    leaderLast(c), noConflict(c)};

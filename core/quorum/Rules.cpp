@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Rules.h"
 
+#include "core/quorum/Problems.h"
+
 #include <algorithm>
 
 namespace quorate::quorum::detail {
@@ -82,7 +84,7 @@ RuleCount countRule(const Evidence& evidence, const std::vector<Judgement>& judg
             : rule.role.isEmpty() ? isReady
                                   : answer->self.roles.contains(rule.role)) {
             count.holders.push_back(answer->node);
-        } else if (isReady) {
+        } else if (isReady && canSucceed(evidence, *answer)) {
             ++standbys;
         }
     }
@@ -256,19 +258,25 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
     const Observation* own = evidence.freshOf(request.leaving);
     const bool owns =
         own != nullptr && own->self.leader && std::ranges::any_of(a.rules, isOwnerRule);
+    const bool isStandby = isReady && own != nullptr && canSucceed(evidence, *own);
+    const QStringList& repairs = evidence.policy.repairs;
     for (const RuleCount& count : a.rules) {
         const bool holds = std::ranges::find(count.holders, request.leaving) != count.holders.end();
         // The owner's successor gives up its present role, such as that of a replica.
         const bool costs =
             holds
-            || (isOwnerRule(count) ? isReady && count.rule.counts(kindOf(a.kinds, request.leaving))
-                                   : owns && countsSuccessor(evidence, count.rule));
+            || (isOwnerRule(count)
+                    ? isStandby && count.rule.counts(kindOf(a.kinds, request.leaving))
+                    : owns && countsSuccessor(evidence, count.rule));
         const int after = count.margin - (costs ? 1 : 0);
         const int reserve = std::max(evidence.policy.reserve, 0);
         margin = std::min(margin, after);
         all.append(ruleText(evidence, count));
         if (isOwnerRule(count) && count.margin < 0) {
-            unclear.append(all.last()); // a handover may be under way
+            if (!repairs.contains(count.holders.empty() ? kNoOwner : kTwoOwners)
+                && (isReady || !repairs.contains(kNotReady))) {
+                unclear.append(all.last()); // a handover may be under way
+            }
         } else if (isOwnerRule(count) && holds && count.margin <= reserve) {
             refusing.append(Text::tr("%1: too few nodes are ready to take over from %2")
                                 .arg(roleText(count), name));

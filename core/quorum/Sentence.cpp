@@ -169,15 +169,11 @@ TextList ofSeveral(const Evidence& evidence, const Assessment& a, const Text& ou
                                            : toleranceText(a.margin, a.ready < a.voters)};
 }
 
-} // namespace
-
-Sentence makeSentence(const Evidence& evidence, const Assessment& a,
-                      const std::vector<Judged>& judged, const std::vector<NodeId>& planned)
+Sentence countSentence(const Evidence& evidence, const Assessment& a, const Text& out)
 {
     if (evidence.fresh.empty() || evidence.voters.empty()) {
         return cutOff(evidence);
     }
-    const Text out = whoIsOut(judged, planned);
     if (const TextList& conflicts = evidence.inventoryConflicts; !conflicts.isEmpty()) {
         return {Text::tr("These hosts do not form one cluster"),
                 Text::sentences(
@@ -197,6 +193,20 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
     }
     return {votersReady(a.ready, a.voters, a.proofMissing.isEmpty()),
             Text::sentences(ofSeveral(evidence, a, out))};
+}
+
+} // namespace
+
+Sentence makeSentence(const Evidence& evidence, const Assessment& a,
+                      const std::vector<Judged>& judged, const std::vector<NodeId>& planned)
+{
+    const Text out = whoIsOut(judged, planned);
+    Sentence count = countSentence(evidence, a, out);
+    if (a.service.headline.isEmpty()) {
+        return count;
+    }
+    // With such a problem, the count does not tell how many failures the cluster tolerates.
+    return {a.service.headline, Text::sentences({count.head, a.margin < 0 ? count.rest : out})};
 }
 
 } // namespace quorate::quorum::detail

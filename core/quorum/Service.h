@@ -21,13 +21,13 @@ inline constexpr QLatin1String kNodeError("node-error");
 /// "Operational", "Degraded", "Not serving", "Quorum lost".
 [[nodiscard]] Text verdictWord(const Assessment& assessment);
 
-/// Whether the problem comes from comparing answers, which may describe different moments.
-[[nodiscard]] bool isFromComparison(const Problem& problem);
-
 /// Whether this problem or check is part of the quorum rule, which no operator can override.
 [[nodiscard]] bool isQuorumRule(const QString& id);
 [[nodiscard]] Policy withOverrides(Policy policy, const QStringList& overrides);
 
+/// Whether the cluster has a problem that the policy repairs.
+[[nodiscard]] bool isUnderRepair(const Assessment& assessment, const Policy& policy);
+[[nodiscard]] bool toleratesErrors(const Policy& policy);
 /// The problems that the policy does not repair, apart from "not-ready" and "node-error", which
 /// have checks of their own.
 [[nodiscard]] std::vector<Problem> openProblems(const Assessment& assessment, const Policy& policy);
