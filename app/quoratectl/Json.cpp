@@ -2,6 +2,7 @@
 #include "app/quoratectl/Json.h"
 
 #include "core/domain/ControlPlane.h"
+#include "core/quorum/Service.h"
 
 namespace quorate::ctl {
 namespace {
@@ -30,6 +31,9 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
         if (!self.version.isNull()) {
             node[QStringLiteral("version")] = self.version.toString();
         }
+        if (record.isReachable() && self.service.serving) {
+            node[QStringLiteral("serving")] = *self.service.serving;
+        }
         if (!self.roles.isEmpty()) {
             node[QStringLiteral("roles")] = QJsonArray::fromStringList(self.roles);
         }
@@ -52,6 +56,22 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
     node[QStringLiteral("error")] =
         record.error ? QJsonValue(toJson(*record.error)) : QJsonValue(QJsonValue::Null);
     return node;
+}
+
+QJsonObject serviceJson(const quorum::Assessment& assessment)
+{
+    QJsonArray problems;
+    for (const quorum::Problem& problem : assessment.service.problems) {
+        problems.append(QJsonObject{
+            {QStringLiteral("id"), problem.id},
+            {QStringLiteral("node"), problem.node.isEmpty() ? QJsonValue() : problem.node.value},
+            {QStringLiteral("text"), problem.text.english()},
+            {QStringLiteral("effect"), QLatin1String(problem.isOutage ? "outage" : "degraded")}});
+    }
+    return {{QStringLiteral("state"), toString(assessment.service.state)},
+            {QStringLiteral("verified"), assessment.service.isVerified},
+            {QStringLiteral("headline"), assessment.sentence.head.english()},
+            {QStringLiteral("problems"), problems}};
 }
 
 QJsonObject stepJson(const run::StepView& step)
@@ -151,6 +171,7 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
     }
     return {{QStringLiteral("cluster"), cluster},
             {QStringLiteral("quorum"), quorum},
+            {QStringLiteral("service"), serviceJson(assessment)},
             {QStringLiteral("nodes"), nodesJson(status, now)},
             {QStringLiteral("disagreements"), disagreements},
             {QStringLiteral("observedAt"), timeOrNull(status.snapshot->oldestAnswer())}};

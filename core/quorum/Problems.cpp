@@ -171,6 +171,33 @@ void addPartition(const Evidence& evidence, Problems& list)
     }
 }
 
+/// A peer that is not a node, such as a backend, may simply be down, unless another node reaches
+/// it.
+void addUnreached(const Evidence& evidence, Problems& list)
+{
+    const auto isReachedByAnother = [&](const QString& peer) {
+        const auto isIt = [&](const NodeRecord& node) { return peerKeysOf(node).contains(peer); };
+        return std::ranges::none_of(evidence.snapshot->nodes, isIt)
+               && std::ranges::any_of(evidence.fresh, [&](const Observation* other) {
+                      const auto& peers = other->self.service.peers;
+                      return saysReady(other) && peers.contains(peer) && peers.at(peer);
+                  });
+    };
+    for (const Observation* answer : evidence.fresh) {
+        QStringList missed;
+        for (const auto& [peer, isReached] : answer->self.service.peers) {
+            if (!isReached && saysReady(answer) && isServing(answer) && isReachedByAnother(peer)) {
+                missed.append(peer);
+            }
+        }
+        if (!missed.isEmpty()) {
+            list.push_back({kPartition, answer->node,
+                            Text::tr("%1 cannot reach %2")
+                                .arg(evidence.nameOf(answer->node), Text::list(missed))});
+        }
+    }
+}
+
 /// Without a majority for one value, every node that was compared is suspect.
 void addDiverged(const Evidence& evidence, Problems& list)
 {
@@ -267,6 +294,11 @@ ServiceLevel levelOf(const Evidence& evidence, const Assessment& a, const Proble
 
 } // namespace
 
+QStringList peerKeysOf(const NodeRecord& node)
+{
+    return {node.last ? node.last->self.memberKey : node.id.value, node.id.value, node.name};
+}
+
 bool canSucceed(const Evidence& evidence, const Observation& answer)
 {
     return saysReady(&answer)
@@ -316,6 +348,7 @@ ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)
         if (hasDefinition(evidence)) {
             addOwners(evidence, a, list);
             addPartition(evidence, list);
+            addUnreached(evidence, list);
             addDiverged(evidence, list);
             addNotServing(evidence, list);
             addNodeErrors(evidence, list);

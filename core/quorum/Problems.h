@@ -9,6 +9,9 @@ namespace quorate::quorum::detail {
 /// `a` needs its counts, verdicts and disagreements.
 [[nodiscard]] ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a);
 
+/// The names by which `peers` may refer to this node.
+[[nodiscard]] QStringList peerKeysOf(const NodeRecord& node);
+
 /// Whether the node could become an owner, and would then serve.
 [[nodiscard]] bool canSucceed(const Evidence& evidence, const Observation& answer);
 /// Why no ready node can take over from this one. Empty if one can, or if it owns nothing.

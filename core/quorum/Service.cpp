@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Service.h"
 
+#include "core/quorum/Problems.h"
+
 #include <algorithm>
 
 namespace quorate::quorum {
@@ -83,8 +85,7 @@ std::vector<Problem> openProblems(const Assessment& assessment, const Policy& po
 std::optional<bool> reaches(const Observation& from, const NodeRecord& peer)
 {
     const std::map<QString, bool>& peers = from.self.service.peers;
-    for (const QString& key :
-         {peer.last ? peer.last->self.memberKey : QString(), peer.id.value, peer.name}) {
+    for (const QString& key : detail::peerKeysOf(peer)) {
         if (const auto found = peers.find(key); found != peers.end()) {
             return found->second;
         }

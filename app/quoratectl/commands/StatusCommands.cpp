@@ -4,6 +4,7 @@
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/VoterCommands.h"
 #include "core/domain/Workers.h"
+#include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
 
 #include <QJsonDocument>
@@ -12,9 +13,9 @@ namespace quorate::ctl {
 namespace {
 
 /// Scripts rely on these codes, so they do not depend on the order of quorum::ClusterState.
-int exitCodeOf(quorum::ClusterState state)
+int exitCodeOf(const quorum::Assessment& assessment)
 {
-    switch (state) {
+    switch (overallState(assessment)) {
     case quorum::ClusterState::Quorate: return 0;
     case quorum::ClusterState::AtRisk: return 1;
     case quorum::ClusterState::Lost: return 2;
@@ -32,7 +33,7 @@ Text noteOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
     if (!record.isReachable()) {
         return record.error ? record.error->message : Text();
     }
-    TextList notes;
+    TextList notes{record.last->self.service.servingReason};
     for (const Condition& condition : record.last->self.conditions) {
         if (condition.severity != Severity::Info) {
             notes.append(condition.text);
@@ -52,6 +53,9 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
     if (record.isReachable()) {
         const NodeSelf& self = record.last->self;
         state = self.state == NodeState::Unrecognised ? self.stateText : displayName(self.state);
+        if (self.state == NodeState::Ready && !self.service.serving.value_or(true)) {
+            state = Text::tr("Not serving");
+        }
     } else if (record.error && !status.identity.rules.empty() && !record.error->retryable) {
         state = Text::tr("Unknown"); // it was reached; the note says what went wrong
     } else if (!record.attemptedAt) {
@@ -132,15 +136,15 @@ void printStatus(Session& session, const service::ClusterStatus& status)
     }
     const quorum::Sentence& sentence = status.assessment.sentence;
     printHead(Text::sentences({sentence.head}), Text::layout(" %1").arg(sentence.rest));
-    const bool isRuleBroken =
-        status.assessment.state == quorum::ClusterState::Lost && !status.assessment.rules.empty();
     print(Text::join({status.identity.name, displayName(status.identity.system),
-                      isRuleBroken ? Text::tr("Rule broken") : displayName(status.assessment.state),
+                      verdictWord(status.assessment),
                       status.practice ? Text::tr("practice cluster") : Text()},
                      " · "));
     const auto printNote = [](const Text& note) { print(Text::layout("  %1").arg(note)); };
     for (const Text& reason : status.assessment.reasons) {
-        printNote(reason);
+        if (reason != sentence.head) {
+            printNote(reason);
+        }
     }
     if (const Text hint = votersHint(status); !hint.isEmpty()) {
         printNote(hint);
@@ -171,6 +175,11 @@ QByteArray essence(const service::ClusterStatus& status)
         nodes.append(node);
     }
     object[QStringLiteral("nodes")] = nodes;
+    QJsonArray service{toString(status.assessment.service.state)};
+    for (const quorum::Problem& problem : status.assessment.service.problems) {
+        service.append(QJsonArray{problem.id, problem.node.value});
+    }
+    object[QStringLiteral("service")] = service;
     object[QStringLiteral("quorum")] = QJsonObject{
         {QStringLiteral("state"), object[QStringLiteral("quorum")][QStringLiteral("state")]},
         {QStringLiteral("ready"), object[QStringLiteral("quorum")][QStringLiteral("ready")]}};
@@ -194,7 +203,7 @@ void watch(Session& session, service::ClusterService& cluster)
                      });
     auto* interrupts = new Signals(&session);
     QObject::connect(interrupts, &Signals::interrupted, &session, [&session, &cluster] {
-        session.end(exitCodeOf(cluster.status()->assessment.state));
+        session.end(exitCodeOf(cluster.status()->assessment));
     });
 }
 
@@ -206,7 +215,7 @@ void showStatus(Session& session)
             if (session.arguments().has("--watch") && !hasOutputFailed()) {
                 watch(session, cluster);
             } else {
-                session.end(exitCodeOf(status->assessment.state));
+                session.end(exitCodeOf(status->assessment));
             }
         });
 }

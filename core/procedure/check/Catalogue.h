@@ -17,6 +17,11 @@ struct CheckInput {
     {
         return kindOf(assessment.kinds, node).isUpgraded;
     }
+    /// Its nodes report only what their system definition polls.
+    [[nodiscard]] bool isPolled() const
+    {
+        return !snapshot.identity.rules.empty() && context.policy.judgesService;
+    }
     /// An integer parameter of the spec; 0 if absent.
     [[nodiscard]] qint64 number(const char* key) const;
     [[nodiscard]] QString nameOf(const NodeId& node) const;
@@ -31,6 +36,7 @@ struct Finding {
     Text text;
     Text cure{}; ///< if not empty, replaces the procedure's
     QString code{};
+    QString problem{}; ///< the ID of a problem of the service, which becomes the result's
 };
 
 /// Either all failed and unknown findings, or a single passed one.
@@ -40,6 +46,7 @@ using CheckFunction = Findings (*)(const CheckInput&);
 Finding passed(const Text& text);
 Finding failed(const Text& text, const std::optional<NodeId>& node = std::nullopt);
 Finding unknown(const Text& text, const std::optional<NodeId>& node = std::nullopt);
+Finding notVerified(const Text& text);
 
 // About single nodes (ChecksNodes.cpp).
 Findings checkConditions(const CheckInput& in);

@@ -2,7 +2,7 @@
 #include "core/procedure/check/Checks.h"
 
 #include "core/procedure/check/Catalogue.h"
-#include "core/quorum/Reading.h"
+#include "core/quorum/Service.h"
 
 #include <algorithm>
 #include <array>
@@ -46,6 +46,7 @@ Finding unknown(const Text& text, const std::optional<NodeId>& node)
 {
     return {CheckOutcome::Unknown, node, text};
 }
+Finding notVerified(const Text& text) { return {CheckOutcome::NotVerified, std::nullopt, text}; }
 
 } // namespace detail
 
@@ -82,11 +83,42 @@ const CatalogueEntry* entryOf(const QString& id)
     return found == kCatalogue.end() ? nullptr : &*found;
 }
 
-CheckResult resultOf(const CheckSpec& spec, const detail::Finding& finding)
+/// Whether the procedure exists to put this right, or the operator has overridden it.
+bool isExcused(const detail::CheckInput& in, const detail::Finding& finding)
 {
-    return CheckResult{spec.id,
-                       spec.title,
-                       spec.severity,
+    const quorum::Policy& policy = in.context.policy;
+    const QString& id = in.spec.id;
+    if (finding.outcome == CheckOutcome::Passed || !finding.problem.isEmpty()) {
+        return false;
+    }
+    if (policy.repairs.contains(id) || (id == u"node-conditions" && toleratesErrors(policy))) {
+        return true;
+    }
+    if (!isUnderRepair(in.assessment, policy)) {
+        return false;
+    }
+    if (id == u"quorum-margin") {
+        return true; // the gate still decides for each node
+    }
+    if (id == u"no-disagreements" && policy.repairs.contains(finding.code)) {
+        return true;
+    }
+    const bool isUnknown = finding.outcome == CheckOutcome::Unknown;
+    const quorum::VoterVerdict* voter = in.assessment.verdictOf(finding.node.value_or(NodeId{}));
+    return policy.repairs.contains(quorum::kNotReady)
+           && (voter == nullptr
+                   ? isUnknown && (id == u"no-disagreements" || id == u"mixed-versions")
+                   : voter->state != quorum::VoterState::Ready
+                         && (isUnknown || id == u"all-nodes-ready" || id == u"node-conditions"));
+}
+
+CheckResult resultOf(const detail::CheckInput& in, const detail::Finding& finding)
+{
+    const CheckSpec& spec = in.spec;
+    const bool isNotice = finding.outcome == CheckOutcome::NotVerified || isExcused(in, finding);
+    return CheckResult{finding.problem.isEmpty() ? spec.id : finding.problem,
+                       finding.problem.isEmpty() ? spec.title : Text::tr("The service is healthy"),
+                       isNotice ? Severity::Info : spec.severity,
                        finding.outcome,
                        finding.node,
                        finding.text,
@@ -148,14 +180,15 @@ std::vector<CheckResult> runChecks(const std::vector<CheckSpec>& specs,
             continue;
         }
         const CatalogueEntry* entry = entryOf(spec.id);
+        const detail::CheckInput in{spec, snapshot, context, assessment};
         const detail::Findings findings =
             entry != nullptr
-                ? entry->check(detail::CheckInput{spec, snapshot, context, assessment})
+                ? entry->check(in)
                 : detail::Findings{detail::unknown(
                     Text::tr("This version of Quorate does not support the check \"%1\"")
                         .arg(spec.id))};
         for (const detail::Finding& finding : findings) {
-            out.push_back(resultOf(spec, finding));
+            out.push_back(resultOf(in, finding));
         }
     }
     return out;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/check/Catalogue.h"
 
+#include "core/quorum/Service.h"
+
 #include <algorithm>
 #include <set>
 
@@ -65,6 +67,19 @@ Findings checkAllReady(const CheckInput& in)
             }
         }
     }
+    // While a node is silent the check waits for it, and what follows from that is no finding yet.
+    const bool isWaiting = !in.context.policy.repairs.contains(quorum::kNotReady)
+                           && std::ranges::count(out, CheckOutcome::Unknown, &Finding::outcome) > 0;
+    for (const quorum::Problem& problem : openProblems(in.assessment, in.context.policy)) {
+        if (!isWaiting && std::ranges::count(out, problem.text, &Finding::text) == 0) {
+            out.push_back(
+                {.outcome = CheckOutcome::Failed,
+                 .node = problem.node.isEmpty() ? std::nullopt : std::optional(problem.node),
+                 .text = problem.text,
+                 .cure = Text::tr("Fix this first, or choose a procedure that repairs it."),
+                 .problem = problem.id});
+        }
+    }
     if (out.empty() && in.snapshot.nodes.empty()) {
         out.push_back(unknown(Text::tr("No nodes are known")));
     } else if (out.empty()) {
@@ -119,9 +134,19 @@ Findings checkDisagreements(const CheckInput& in)
     Findings out;
     for (const quorum::Disagreement& disagreement : in.assessment.disagreements) {
         out.push_back(failed(disagreement.text));
+        if (disagreement.kind == quorum::DisagreementKind::Leader) {
+            out.back().code = quorum::kTwoOwners;
+        }
     }
     if (out.empty() && in.assessment.state == quorum::ClusterState::Unknown) {
         out.push_back(unknown(Text::tr("Too few nodes are responding to compare their reports")));
+    }
+    const auto countsMembers = [](const NodeRecord& node) {
+        return node.last && node.last->cluster.voters;
+    };
+    if (out.empty() && in.isPolled() && std::ranges::none_of(in.snapshot.nodes, countsMembers)) {
+        out.push_back(notVerified(Text::tr(
+            "The nodes do not report their members, so a missing host would go unnoticed")));
     }
     if (out.empty()) {
         out.push_back(passed(Text::tr("All nodes report the same members and leader")));
@@ -156,7 +181,9 @@ Findings checkForeignWork(const CheckInput& in)
         }
     }
     if (out.empty()) {
-        out.push_back(passed(Text::tr("No node is busy with another operation")));
+        out.push_back(in.isPolled() ? notVerified(
+                          Text::tr("The nodes do not report work that is done outside Quorate"))
+                                    : passed(Text::tr("No node is busy with another operation")));
     }
     return out;
 }

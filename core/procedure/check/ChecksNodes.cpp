@@ -82,6 +82,9 @@ Findings checkConditions(const CheckInput& in)
 /// Obsolete activation files left next to newer ones can cut users off. Source: docs/domain.md.
 Findings checkActivations(const CheckInput& in)
 {
+    if (in.isPolled()) {
+        return {notVerified(Text::tr("The nodes do not report their activation files"))};
+    }
     return eachNode(
         in, Text::tr("No node has an obsolete activation file"),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
@@ -97,6 +100,10 @@ Findings checkActivations(const CheckInput& in)
 
 Findings checkVerification(const CheckInput& in)
 {
+    if (in.isPolled()) {
+        return {
+            notVerified(Text::tr("The nodes do not report whether an installation was verified"))};
+    }
     return eachNode(
         in, Text::tr("No installation has a pending or failed verification"),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/ClusterServiceImpl.h"
 
+#include "core/quorum/Service.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/StatusWords.h"
 
@@ -101,6 +102,10 @@ Async<StatusPtr> ClusterServiceImpl::refreshReady()
                 return;
             }
             publish();
+            if (m_doubtSince) {
+                again();
+                return;
+            }
             out.resolve(m_status);
         };
         if (const auto search = m_link.searchNodes()) {
@@ -123,6 +128,33 @@ void ClusterServiceImpl::publishSoon()
     }
 }
 
+/// Answers from just before and after a handover can add up to two owners, or to none. A new
+/// problem is therefore published only when the responding nodes have been asked again.
+bool ClusterServiceImpl::holdsBack(const ClusterStatus& status)
+{
+    const auto isNew = [this](const quorum::Problem& problem) {
+        const bool isOfSilence = problem.id == quorum::kNotReady
+                                 || (problem.id == quorum::kNoOwner && !problem.isOutage);
+        return !isOfSilence
+               && std::ranges::none_of(m_status->assessment.service.problems, [&](const auto& old) {
+                      return old.id == problem.id && old.isOutage == problem.isOutage;
+                  });
+    };
+    const auto isAskedAgain = [this](const NodeRecord& node) {
+        return !node.isReachable() || node.attemptedAt >= m_doubtSince;
+    };
+    if (m_status == nullptr || status.identity.rules.empty()
+        || std::ranges::none_of(status.assessment.service.problems, isNew)
+        || (m_doubtSince
+            && (status.assessedAt < m_doubtSince
+                || std::ranges::all_of(status.snapshot->nodes, isAskedAgain)))) {
+        m_doubtSince.reset();
+    } else if (!m_doubtSince) {
+        m_doubtSince = status.assessedAt;
+    }
+    return m_doubtSince.has_value();
+}
+
 void ClusterServiceImpl::publish()
 {
     m_publishSoon.stop();
@@ -133,6 +165,9 @@ void ClusterServiceImpl::publish()
     status->identity = status->snapshot->identity;
     status->assessment = quorum::assess(*status->snapshot, now, m_link.policy());
     status->assessedAt = now;
+    if (holdsBack(*status)) {
+        return;
+    }
     status->nodesReachable = static_cast<int>(
         std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));
     status->connectionError = worstError();
@@ -212,10 +247,14 @@ void ClusterServiceImpl::keepHistory(const ClusterStatus& status)
     if (!m_link.polls()->isEveryNodeTried()) {
         return;
     }
+    const quorum::Assessment& now = status.assessment;
+    const bool isDownWithQuorum = now.service.state == quorum::ServiceLevel::NotServing
+                                  && now.state != quorum::ClusterState::Lost;
     const store::HistoryPoint point{.at = status.assessedAt,
                                     .ready = status.assessment.ready,
                                     .voters = status.assessment.voters,
-                                    .state = quorum::toString(status.assessment.state)};
+                                    .state = isDownWithQuorum ? toString(now.service.state)
+                                                              : toString(now.state)};
     if (!m_history.empty()) {
         store::HistoryPoint last = m_history.back();
         const bool recent = point.at - last.at < kHistoryInterval;

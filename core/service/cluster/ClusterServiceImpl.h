@@ -74,6 +74,7 @@ private:
     [[nodiscard]] Async<StatusPtr> refreshReady();
     void publishSoon();
     void publish();
+    [[nodiscard]] bool holdsBack(const ClusterStatus& status);
     void readLease();
     [[nodiscard]] SnapshotPtr makeSnapshot(TimePoint now) const;
     [[nodiscard]] ConnectionState connectionOf(const ClusterStatus& status) const;
@@ -84,6 +85,7 @@ private:
     StatusPtr m_status;
     std::optional<platform::Lease> m_lease;
     std::vector<store::HistoryPoint> m_history;
+    std::optional<TimePoint> m_doubtSince; ///< set while a new problem awaits a second poll
     QTimer m_tick;
     QTimer m_publishSoon;
     QTimer m_leaseTimer;
