@@ -8,6 +8,7 @@
 # Its variables start with q_, which those of a definition cannot.
 # shellcheck shell=sh disable=SC2154 # variables.sh sets the rest
 q_job=$1
+q_gave_up=215 # the exit status of give_up
 cd "$q_job" || exit
 q_environment=.
 if [ "$3" -gt 0 ]; then
@@ -40,7 +41,7 @@ perform() {
   q_limit=
   ! command -v timeout >/dev/null || q_limit="timeout $q_check_seconds"
   until q_said=$($q_limit sh -e "$q_job/check.sh" 2>&1); do
-    if [ "$(date +%s)" -ge "$q_deadline" ]; then
+    if [ $? = "$q_gave_up" ] || [ "$(date +%s)" -ge "$q_deadline" ]; then
       q_result=check
       break
     fi

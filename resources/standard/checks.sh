@@ -1,9 +1,47 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+# For preflight checks. Each of these ends the script unless its condition holds.
 # shellcheck shell=sh
 
-# FOLDER BYTES. Ends the script unless the folder's file system has that much free space.
-require_space() {
-  set -- "$1" "$2" "$(df -Pk "$1" | awk 'NR == 2 { print $4 }')"
+# core/system/HostChecks.h has the same exit statuses.
+not_verified() { printf '%s\n' "$*" >&2; exit 213; }
+not_applicable() { exit 214; }
+
+# NAME…
+need_tools() {
+  set -- "$(for name; do
+    case $name in */*) [ -x "$name" ] ;; *) have "$name" ;; esac || printf '%s, ' "$name"
+  done)"
+  [ -z "$1" ] || die "Not installed: ${1%, }."
+}
+
+# PATH. Prints it, or the nearest folder above it that exists.
+existing_path() { if [ -e "$1" ]; then printf '%s\n' "$1"; else existing_path "$(dirname -- "$1")"; fi; }
+
+# PATH OPTION
+mounted_with() { findmnt -no OPTIONS -T "$(existing_path "$1")" | tail -n 1 | tr , '\n' | grep -x "$2" >/dev/null; }
+
+# FOLDER BYTES
+need_space() {
+  set -- "$1" "$2" "$(df -Pk "$(existing_path "$1")" | awk 'NR == 2 { print $4 }')"
   [ -n "$3" ] || die "The free space of $1 cannot be read."
   [ $(($3 * 1024)) -ge "$2" ] || die "$1 needs $(($2 / 1000000)) MB of free space, but has $(($3 * 1024 / 1000000)) MB."
+}
+
+require_space() { need_space "$@"; }
+
+# FOLDER
+need_exec() {
+  have findmnt || not_verified "findmnt is not installed."
+  ! mounted_with "$1" noexec || die "$1 is on a file system that is mounted with noexec, so programs cannot run there."
+}
+
+# FILE… The first certificate in each has not expired. Empty names are skipped.
+certificates_valid() {
+  for q_file; do
+    [ -n "$q_file" ] || continue
+    [ -f "$q_file" ] || die "The certificate $q_file does not exist."
+    have openssl || not_verified "openssl is not installed, so $q_file was not read."
+    q_end=$(openssl x509 -noout -enddate -in "$q_file" 2>/dev/null) || die "$q_file is not readable or contains no PEM certificate."
+    [ "$(date -d "${q_end#*=}" +%s)" -gt "$(date +%s)" ] || die "The certificate $q_file expired on ${q_end#*=}."
+  done
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # apt, dnf and zypper, without questions.
-# shellcheck shell=sh disable=SC2154,SC2016,SC2119,SC2120 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2016,SC2119,SC2120,SC2030,SC2031 # settings are variables
 
 package_manager() {
   if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ] && have apt-get; then echo apt
@@ -111,21 +111,39 @@ package_family() {
   fi | awk -v names=" $* " 'NF == 3 { from[$1 " " $3] = $2; if (index(names, " " $1 " ")) held[$2] } END { for (p in from) if (from[p] in held) print p }'
 }
 
-# NAME… Installs all updates except those of these packages and their families. No hold outlives it, even after a power cut.
+# PREFERENCES HELD. Prints the updates that apt has left out, unless they are held, need a held package, or are still being phased in.
+apt_pending() (
+  export LC_ALL=C
+  plan=$(apt-get -s --with-new-pkgs -o Dir::Etc::preferences="$1" upgrade) || exit
+  held=$(echo "$2" | cut -d ' ' -f 1; apt-mark showhold)
+  echo "$plan" | awk '$1 == "Inst" { print $2 }'
+  for name in $(echo "$plan" | awk '!/^ / { kept = /kept back/; next } kept'); do
+    { echo "$name"; apt-get -s --ignore-hold --allow-change-held-packages install "$name" 2>/dev/null | awk '/^(Inst|Remv) / { print $2 }'; } |
+      grep -xF "$held" >/dev/null || apt-cache policy "$name" | grep '(phased' >/dev/null || echo "$name"
+  done
+)
+
+# NAME… Installs all updates except those of these packages, of other clusters on the host, and of their families. No hold
+# outlives it, even after a power cut. All three package managers can skip an update and still report success.
 patch_os() (
-  repository_refresh && held=$(package_family "$@") && pins=$(mktemp -d) || exit
+  repository_refresh && held=$(package_family "$@" "${shared_packages-}") && pins=$(mktemp -d) || exit
   trap 'rm -rf "$pins"' EXIT
   case $(package_manager) in
     apt)
       echo "$held" | awk 'NF { print "Package: " $1 "\nPin: version " $2 "\nPin-Priority: 1001\n" }' >"$pins/list" || exit
       [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins/list" || exit
-      apt_keep_holds apt_run --with-new-pkgs -o Dir::Etc::preferences="$pins/list" upgrade ;;
-    dnf) dnf_run ${held:+"--exclude=$(echo "$held" | cut -d ' ' -f 1 | paste -sd ,)"} upgrade ;;
+      [ -n "$(apt-get indextargets --no-release-info)" ] || die "This host has no package repository, so it cannot be patched."
+      apt_keep_holds apt_run --with-new-pkgs -o Dir::Etc::preferences="$pins/list" upgrade && pending=$(apt_pending "$pins/list" "$held") ;;
+    dnf)
+      set -- ${held:+"--exclude=$(echo "$held" | cut -d ' ' -f 1 | paste -sd ,)"}
+      dnf_run "$@" upgrade && pending=$(with_proxy dnf -q -y "$@" repoquery --upgrades --qf '%{name}\n') ;;
     zypper)
       echo "$held" | awk 'NF { print "type: package\nmatch_type: exact\nsolvable_name: " $1 "\n" }' >"$pins/list" || exit
       [ ! -f /etc/zypp/locks ] || cat /etc/zypp/locks >>"$pins/list" || exit
       { cat /etc/zypp/zypp.conf 2>/dev/null || true; printf '\n[main]\nlocksfile.path = %s\n' "$pins/list"; } >"$pins/zypp.conf" || exit
       export ZYPP_CONF="$pins/zypp.conf"
-      zypper_run update ;;
-  esac
+      zypper_run update && pending=$(zypper_run --no-refresh --xmlout list-updates) &&
+        pending=$(echo "$pending" | sed -n 's/.*<update .*name="\([^"]*\)".*/\1/p') ;;
+  esac || exit
+  [ -z "$pending" ] || die "These updates are still pending: $(echo "$pending" | sort -u | xargs). Install them by hand to see why, or hold them back."
 )

@@ -16,15 +16,15 @@ reboot_needed() {
 
 service_state() {
   if reboot_needed; then echo RebootNeeded=yes; fi
-  [ -z "${1:-$unit}" ] || systemctl show -p LoadState -p ActiveState -p InvocationID -- "${1:-$unit}"
+  [ -n "${1:-$unit}" ] || return 0
+  q_state=$(systemctl show -p LoadState -p ActiveState -p InvocationID -p Result -- "${1:-$unit}") || return
+  echo "$q_state"
+  case $q_state in *Result=exit-code*) echo "Error=$(service_error "$@" 2>/dev/null)" ;; esac
 }
 
-# Prints the end of the log, then the program's own error, which a usage text or stack trace may have pushed out of it. Fails.
-service_failure() (
+# Prints the program's own error from its last start, which a usage text or stack trace may have pushed out of sight.
+service_error() (
   name=$(service_property Id "$@")
-  journalctl --sync 2>/dev/null || true
-  journalctl -q --no-pager -n 10 -u "$name" | cut -c 1-300
-  echo "The service ${name%.service} is $(service_property ActiveState "$name") ($(service_property SubState "$name"))."
   start=$(service_property InvocationID "$name")
   [ -n "$start" ] || start=$(journalctl -q -n 1 -o export "UNIT=$name" | value_of INVOCATION_ID)
   # The journal cannot tell the unit of a process that has already ended.
@@ -35,7 +35,54 @@ service_failure() (
     { last = $0; rank = line ~ /fatal|panic|emerg|\[alert/ ? 3 : $0 ~ /ERROR|Error:|"level":"error"/ ? 2 : line ~ /error|fail|invalid|unknown|denied|cannot/ }
     rank > best { best = rank; error = $0 }
     END { if (last != "") print "It reported: " substr(error != "" ? error : last, 1, 400) }'
+)
+
+# Prints the end of the log, then that error. Fails; for good if systemd has given up, or keeps restarting the service.
+service_failure() (
+  restarts_max=3
+  name=$(service_property Id "$@")
+  journalctl --sync 2>/dev/null || true
+  journalctl -q --no-pager -n 10 -u "$name" | cut -c 1-300
+  state="$(service_property ActiveState "$name") ($(service_property SubState "$name"))"
+  echo "The service ${name%.service} is $state."
+  service_error "$name"
+  case $state in
+    failed*) service_property Job "$name" | grep '^[1-9]' >/dev/null || ! systemctl -q is-failed -- "$name" || give_up ;;
+    *auto-restart*) [ "0$(service_property NRestarts "$name")" -lt "$restarts_max" ] || give_up ;;
+  esac
   exit 1
+)
+
+# Fails an action's check without further attempts. resources/node/job.sh knows this exit status.
+give_up() { exit 215; }
+
+# Fails with the reason if systemd could not start it.
+service_startable() (
+  [ -n "${1:-$unit}" ] || not_applicable
+  name=$(service_property Id "$@") || exit
+  case $(systemctl is-enabled -- "$name" 2>/dev/null || true):$(service_property LoadState "$name") in
+    masked* | *:masked) die "$name is masked." ;;
+    *:not-found) die "$name has no unit file." ;;
+    *:loaded) ;;
+    *) die "The unit file of $name is invalid: $(service_property LoadError "$name" | cut -d '"' -f 2)" ;;
+  esac
+  for other in $(service_property Requires "$name"); do
+    case $other in *.service) [ "$(service_property LoadState "$other")" = loaded ] || die "$name requires $other, which is masked or missing." ;; esac
+  done
+  if [ "$(service_property NeedDaemonReload "$name")" = yes ] && ! said=$(cd / && systemd-analyze verify --man=no -- "$name" 2>&1); then
+    ! echo "$said" | grep -F "$name" || exit 1
+  fi
+  user=$(service_property User "$name")
+  case $user:$(service_property DynamicUser "$name") in
+    [!0-9:]*:no) id -- "$user" >/dev/null 2>&1 || die "$name runs as the user $user, who does not exist." ;;
+  esac
+  [ -z "$(service_property RootDirectory "$name")$(service_property RootImage "$name")" ] || exit 0
+  systemctl show -p ExecStartPre,ExecStart,EnvironmentFiles,WorkingDirectory -- "$name" |
+    sed -n 's|^Exec[A-Za-z]*={ path=\(/[^;]*\) ; .*ignore_errors=no.*|-x \1|p; s|^EnvironmentFiles*=\([^*?]*\) (ignore_errors=no)|-e \1|p; s|^WorkingDirectory=/|-d /|p' |
+    while read -r kind path; do
+      case $path in /run/*) continue ;; "${program-}") ! is_occasion install || continue ;; esac
+      test "$kind" "$path" || [ "$(id -u)" != 0 ] || die "$name needs $path, which $([ -e "$path" ] && echo cannot be run || echo does not exist)."
+    done
 )
 
 # Succeeds while it runs or starts, but not between two failed starts.
@@ -48,7 +95,7 @@ service_check() {
 
 service_restart() {
   systemctl reset-failed -- "${1:-$unit}" 2>/dev/null || true
-  systemctl restart -- "${1:-$unit}" || service_failure "$@"
+  systemctl restart -- "${1:-$unit}" || service_failure "$@" || return 1
 }
 
 # COMMAND… Some packages restart their service and some do not. Either way, it restarts once.

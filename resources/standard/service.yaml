@@ -39,7 +39,7 @@ poll:
         "This host has no service \($settings.unit). Correct the setting unit." as $missing
         | if .ready then .errors += [$missing] else .unknown //= $missing end
       else .services //= [{id: $settings.unit, running: $runs}]
-        | if $runs | not then del(.unknown) + {ready: false, reason: "The service \($settings.unit) is \($service.ActiveState)."}
+        | if $runs | not then del(.unknown) + {ready: false, reason: ("The service \($settings.unit) is \($service.ActiveState). \($service.Error // "")" | rtrimstr(" "))}
           elif $silent | not then .
           elif $service.Units | split(" ") | .[1:] - .[:1] | any(. == $settings.unit) then .ready = true
           else .unknown = "The service \($settings.unit) runs, but cannot be asked: \([$own[].error | strings | split("\n")[0] | values][0] // "no response")"
@@ -62,6 +62,14 @@ actions:
   start-service:
     run: systemctl start --no-block -- "$service"
     check: service_check "$service"
+    takes-node-away: false
+    repeatable: true
+
+  start-stopped:
+    run: |
+      systemctl reset-failed -- "$unit" 2>/dev/null || true
+      systemctl start --no-block -- "$unit"
+    check: service_check
     takes-node-away: false
     repeatable: true
 

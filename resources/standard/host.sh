@@ -1,0 +1,190 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What a host runs, and whether that would return after a restart. core/system/HostChecks.cpp lists the checks.
+# shellcheck shell=sh disable=SC2154,SC2016 # settings are variables
+
+has_systemd() { [ -d /run/systemd/system ] && have systemctl; }
+is_occasion() { case " ${occasions-} " in *" $1 "*) ;; *) return 1 ;; esac; }
+
+# Prints "tcp/PORT SERVICE" for each listening socket, except on ports that the kernel chose, of pods, and of SSH forwardings.
+host_ports() (
+  ephemeral_min=32768
+  sockets=$(ss -lntup) || exit
+  echo "$sockets" | awk -v usual="$ephemeral_min" -v range="$(cat /proc/sys/net/ipv4/ip_local_port_range)" '
+    BEGIN { split(range, limit) }
+    $1 == "tcp" || $1 == "udp" {
+      port = $5; sub(/.*:/, "", port); port += 0; group = ""
+      if (port >= limit[1] && port <= limit[2] && ($1 == "udp" || port >= usual)) next
+      if ($1 == "udp" && (port == 68 || port == 546 || (/"rpc/ && port != 111))) next
+      if (!/pid=1,/ && match($0, /pid=[0-9]+/)) {
+        file = "/proc/" substr($0, RSTART + 4, RLENGTH - 4) "/cgroup"
+        while ((getline line <file) > 0) if (line ~ /^0::\/.|name=systemd/) group = line
+        close(file)
+      }
+      if (group ~ /kubepods/ || (/"sshd/ && (group ~ /user\.slice/ || $5 ~ /^(127\.|\[::1)/))) next
+      print $1 "/" port, match(group, /[^\/]*\.service/) ? substr(group, RSTART, RLENGTH) : "-"
+    }'
+)
+
+# PORTS, as host_ports prints them. Prints "UNIT CLASS STATE" for each running service and socket. The class is boot (starts at
+# boot), manual (does not), or demand (comes and goes by itself). "Enabled" does not decide that; the dependencies do.
+host_units() (
+  short_lived_seconds=600
+  units=$(systemctl show --all -p Id,Names,LoadState,SubState,UnitFileState,FragmentPath,DropInPaths,BusName,RuntimeMaxUSec \
+    -p WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,ActiveEnterTimestampMonotonic '*.service' '*.socket' '*.target') || exit
+  {
+    echo "$1" | sed 's/.* /Listens=/'
+    printf 'Link=%s\n' /etc/systemd/system/*.target.*/* /lib/systemd/system/*.target.*/* /usr/lib/systemd/system/*.target.*/* \
+      /run/systemd/generator*/*.target.*/* /usr/share/dbus-1/system-services/*
+    printf '%s\n\n' "$units"
+  } | awk -v goal="$(systemctl get-default)" -v own="${unit-}" -v now="$(cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
+    function spread(kind,  more, id, n, by) {
+      do {
+        more = 0
+        for (id in parents) for (n = split(parents[id], by, " "); n && !(id in class); n--)
+          if ((by[n] in class) || by[n] ~ /\.(device|mount|swap)$/) { class[id] = kind; more = 1 }
+      } while (more)
+    }
+    /^Link=/ { sub(/.*\//, ""); linked[$0]; next }
+    /^Listens=/ { listens[substr($0, 9)]; next }
+    NF { at = index($0, "="); p[substr($0, 1, at - 1)] = substr($0, at + 1); next }
+    { id = p["Id"]; state[id] = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]; stays = state[id] !~ /^enabled/
+      for (n = split(id " " p["Names"], names, " "); n; n--) {
+        if (names[n] == goal) class[id] = "boot"
+        if (names[n] in linked) stays = 1
+      }
+      if (!stays && sub(/multi-user\.target/, "", p["WantedBy"])) state[id] = "enabled until the next boot"
+      if (p["LoadState"] == "loaded") parents[id] = p["WantedBy"] " " p["RequiredBy"] " " p["BoundBy"] " " p["UpheldBy"]
+      if (p["SubState"] ~ /^(running|listening|reload)/) runs[id]
+      vital = id == own || id == own ".service"
+      if (id ~ /getty|^(user@|quorate-)/ || p["DropInPaths"] ~ /pacemaker/ || (id ~ /socket$/ && state[id] == "static")) passing[id]
+      if (!vital && (p["TriggeredBy"] ~ /\.(timer|path)/ || (p["RuntimeMaxUSec"] ~ /^[1-9]/ && !(id in listens)))) passing[id]
+      if (p["LoadState"] == "loaded" && (p["TriggeredBy"] != "" || ((p["BusName"] ".service") in linked))) called[id]
+      if (!vital && state[id] ~ /^(static|indirect)/ && p["FragmentPath"] ~ /^(\/usr)?\/lib\//) called[id]
+      young = now - p["ActiveEnterTimestampMonotonic"] / 1000000 < short
+      if (!vital && !(id in listens) && (state[id] == "transient" || (state[id] == "static" && young))) called[id]
+      split("", p) }
+    END {
+      spread("boot")
+      for (id in runs) if (id ~ /socket$/ && state[id] == "disabled") delete parents[id]
+      for (id in called) if ((id in runs) && !(id in class)) class[id] = "demand"
+      spread("demand")
+      for (id in runs) print id, (id in passing) ? "demand" : (id in class) ? class[id] : "manual", state[id]
+    }' | sort
+)
+
+# Prints "TYPE FOLDER" for each mount, except those of the kernel, containers, sessions and the automounter.
+host_mounts() (
+  mounts=$(findmnt -ln -o FSTYPE,TARGET) || exit
+  echo "$mounts" | awk '
+    { type = $1; sub(/^[^ ]+ +/, ""); sub(/ +$/, ""); for (at in automatic) if (index($0 "/", at "/") == 1) next }
+    type == "autofs" { automatic[$0] }
+    type ~ /^(overlay|nsfs|squashfs|rpc_pipefs|ecryptfs|fuse\.(gvfs.*|portal|lxcfs|snapfuse))$/ || /^\/((proc|sys|dev|run|snap)(\/|$)|$|tmp\/)/ { next }
+    /\/(docker|containers|containerd|kubelet|lx[cd]|incus|machines|snapd|schroot)\/|\/pods\// { next }
+    !seen[$0]++ { print type, $0 }'
+)
+
+# Prints one item a line. With an argument, it includes the units that come and go.
+host_inventory() (
+  has_systemd || not_verified "This host does not run systemd."
+  lacking=$(need_tools ss findmnt 2>&1) || not_verified "$lacking"
+  ports=$(host_ports) && units=$(host_units "$ports") && mounts=$(host_mounts) || exit
+  printf '%s\n' "$units" "$ports" | awk -v all="${1-}" '$2 == "demand" && !all { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
+  echo "$mounts" | cut -d ' ' -f 2-
+)
+
+# NAME… These services are started by a later step.
+check_boot_services() (
+  has_systemd || not_verified "This host does not run systemd."
+  units=$(host_units "$(host_ports 2>/dev/null)") || not_verified "systemd did not list its units."
+  lost=$(echo "$units" | awk -v later=" $* " '
+    { name = id = $1; sub(/\.service$/, "", name) }
+    $2 == "manual" && !index(later, " " name " ") && !index(later, " " id " ") { sub(/^[^ ]+ [^ ]+ /, ""); printf "%s (%s), ", id, $0 }')
+  [ -z "$lost" ] || die "Running, but would not start at boot: ${lost%, }."
+)
+
+# What was mounted during the boot will be mounted again, unless fstab has changed since then.
+check_boot_mounts() (
+  { has_systemd && mounts=$(host_mounts); } || not_verified "This needs systemd and findmnt."
+  stage=multi-user.target
+  [ -z "$(find /etc/fstab -newer /run/systemd/inaccessible 2>/dev/null)" ] || stage=systemd-journald.socket
+  booted=$(service_property ActiveEnterTimestampMonotonic "$stage")
+  lost=$(echo "$mounts" | while read -r type at; do
+    case $type in '' | zfs | autofs) continue ;; esac
+    if options=$(findmnt -sn -o OPTIONS -M "$at"); then
+      case ,$options, in *,noauto,*) ;; *) continue ;; esac
+    fi
+    name=$(systemd-escape -p --suffix=mount "$at")
+    case $(service_property UnitFileState "$name"):$(service_property RequiredBy "$name") in enabled:* | static:?* | disabled:?*) continue ;; esac
+    case $(service_property UnitFileState "$name") in
+      disabled) ;;
+      *) [ "$(service_property ActiveEnterTimestampMonotonic "$name")" -gt "$booted" ] || continue ;;
+    esac
+    printf '%s, ' "$at"
+  done)
+  absent=$(findmnt -sln -o SOURCE,OPTIONS,FSTYPE,TARGET | while read -r source options type at; do
+    case ,$options,$type,$at, in *,noauto,* | *,x-systemd.automount,* | *,swap,* | *,/,) continue ;; *,nofail,*) mountpoint -q "$at" || continue ;; esac
+    case $source in /dev/*) [ -e "$source" ] ;; *UUID=* | *LABEL=*) findfs "$source" >/dev/null 2>&1 ;; esac || printf '%s for %s, ' "$source" "$at"
+  done)
+  [ -z "$lost" ] || echo "Mounted, but would not be mounted at boot: ${lost%, }."
+  [ -z "$absent" ] || echo "/etc/fstab names a device that does not exist: ${absent%, }."
+  [ -z "$lost$absent" ]
+)
+
+check_packages() (
+  if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ]; then
+    all=$(dpkg-query --show --showformat '${Package} ${Status}\n') || exit
+    broken=$(echo "$all" | awk '$3 != "ok" || $4 ~ /^half|unpacked/ { print $1 " is " $4 }')
+  elif have rpm; then
+    all=$(rpm -qa --qf '%{NAME} %{ARCH}\n') || exit
+    broken=$(echo "$all" | awk '!/kernel|kmod|-kmp|^gpg-pubkey/ && seen[$0]++ == 1 { print $1 " is installed twice" }')
+  else
+    not_applicable
+  fi
+  [ -n "$broken" ] || exit 0
+  summary="The package $(echo "$broken" | paste -sd , | sed 's/,/, /g')."
+  # shellcheck disable=SC2086
+  if is_occasion install && ! echo "$broken" | cut -d ' ' -f 1 | grep -vxF "$(package_family ${packages-} | cut -d ' ' -f 1
+    for file in "${package_dir:-/nonexistent}"/*.deb; do dpkg-deb --field "$file" Package 2>/dev/null || true; done)" >/dev/null; then
+    not_verified "$summary The installation will replace it."
+  fi
+  (lock_seconds=0 package_wait) 2>/dev/null || die "$summary A package manager is running; wait until it has finished."
+  die "$summary"
+)
+
+# Prints the folders in which the service has files open for writing.
+service_folders() (
+  processes_max=50
+  [ -n "${unit-}" ] && group=$(service_property ControlGroup | grep .) || exit 0
+  grep -lsF ":$group" /proc/[0-9]*/cgroup | cut -d / -f 3 | sort -n | head -n "$processes_max" | while read -r pid; do
+    find "/proc/$pid/fd" -type l -perm -200 -lname '/*' -printf '%l\n' 2>/dev/null || true
+  done | sed -E '/^\/(dev|proc|sys)\/| \(deleted\)$/d; s|/[^/]*$||' | sort -u
+)
+
+# A small file system, such as /run or /boot, is full only if it is also nearly used up.
+check_space() (
+  free_bytes_min=100000000 used_percent_max=90 free_inodes_min=100 installed_ratio=3
+  if is_occasion install && [ -f "${package-}" ] && [ -f "${program-}" ]; then
+    need_space "$(dirname "$(readlink -f "$program")")" $((installed_ratio * $(wc -c <"$package")))
+  fi
+  {
+    service_folders
+    existing_path "$QUORATE_DIR"
+    ! is_occasion patch-os || printf '%s\n' /usr /boot /var/cache
+  } | tr '\n' '\0' | { xargs -0 stat -fc '%S %a %b %c %d %i %n' 2>/dev/null || true; } |
+    awk -v bytes="$free_bytes_min" -v percent="$used_percent_max" -v inodes="$free_inodes_min" '
+      seen[$3 " " $6]++ { next }
+      { at = substr($0, index($0, "/")) }
+      $1 * $2 < bytes && 100 * $2 < (100 - percent) * $3 { printf "%s has only %d MB of free space.\n", at, $1 * $2 / 1000000; full = 1 }
+      $4 && $5 < inodes { print at " has only " $5 " free inodes."; full = 1 }
+      END { exit NR ? full : 2 }' || { [ $? = 2 ] && not_verified "The free space could not be read."; }
+)
+
+# FOLDER… Later steps run programs in these. dpkg runs the scripts of packages in its own folder.
+check_exec() (
+  [ "${installed_by-}" = container ] || [ ! -f "${program-}" ] || set -- "$@" "$(readlink -f "$program")"
+  if is_occasion patch-os || { is_occasion install && [ "${installed_by-}" = deb ]; }; then
+    [ ! -s /var/lib/dpkg/status ] || apt-config dump DPkg::Pre-Invoke | grep remount >/dev/null || set -- "$@" /var/lib/dpkg/info
+  fi
+  [ $# -gt 0 ] || not_applicable
+  for folder; do need_exec "$folder"; done
+)

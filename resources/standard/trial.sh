@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Trying a program without affecting the one that is running.
+# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031 # settings are variables
+
+# BYTES. Creates a temporary folder in which programs can run, and prints its path.
+trial_folder() (
+  for place in /var/tmp /tmp /opt /usr/local; do
+    (need_exec "$place" && need_space "$place" "$1") 2>/dev/null && mktemp -d "$place/quorate-trial.XXXXXX" 2>/dev/null && exit
+  done
+  not_verified "No temporary folder has room for the new program and allows it to run."
+)
+
+# Prints the files that will be installed: the staged ones, or those that the package manager has downloaded.
+trial_files() (
+  case ${package:+staged}:$installed_by in
+    staged:deb | staged:rpm) ls -d "$package_dir"/*."$installed_by" ;;
+    staged:pip) ls -d "$package_dir"/*.whl ;;
+    staged:tarball) ls -d "$package" ;;
+    :deb | :rpm) for name in $packages; do
+      find /var/cache/apt/archives /var/cache/dnf /var/cache/zypp -name partial -prune -o -name "${name}[-_]*${target_version}[-+~_]*.$installed_by" -print
+    done ;;
+  esac 2>/dev/null | grep .
+)
+
+# FILE FOLDER
+trial_unpack() {
+  case $installed_by in
+    deb) dpkg-deb --extract "$1" "$2" ;;
+    rpm) if have cpio; then rpm2cpio "$1" | (cd "$2" && cpio -idu --quiet --no-absolute-filenames); else rpm2archive - <"$1" | tar -xzC "$2"; fi ;;
+    pip) python3 -I -m zipfile -e "$1" "$2/usr/lib/python3/site-packages" ;;
+    *) tar --no-same-owner --no-same-permissions -xf "$1" -C "$2" ;;
+  esac
+}
+
+# COMMAND… Runs it with $program set to the program that will run after the restart. If the new one is not at hand, the
+# installed one can still find a fault, but cannot prove that there is none.
+with_next_program() (
+  unpacked_ratio=8
+  [ -n "${package-}${target_version-}" ] || { "$@"; exit; }
+  if ! files=$(trial_files); then
+    ("$@") || exit
+    not_verified "Only the installed version was tested. The new one is not on this host yet, or cannot be unpacked."
+  fi
+  trial=$(trial_folder $((unpacked_ratio * $(echo "$files" | tr '\n' '\0' | xargs -0 cat | wc -c)))) || exit
+  trap 'rm -rf "$trial"' EXIT
+  trap 'exit 143' HUP INT TERM
+  mkdir "$trial/tree" || exit
+  echo "$files" | while read -r file; do trial_unpack "$file" "$trial/tree" || exit; done || not_verified "The package could not be unpacked."
+  chmod -R ug-s,go-w,a+rX "$trial/tree" && chmod 755 "$trial" || exit
+  next=$(find "$trial/tree" -type f -perm -100 \( -name "${program##*/}" -o -name "$(basename "$(readlink -f "$program")")" \) ! -path "$trial/tree/etc/*")
+  [ "$installed_by" != pip ] || next=$program # its script only imports the module
+  program=$(echo "$next" | grep -xF "$trial/tree$program" || echo "$next" | head -n 1 | grep .) || not_verified "The package does not contain ${program##*/}."
+  for folder in "$trial"/tree/usr/lib64 "$trial"/tree/usr/lib/*-linux-* "$trial"/tree/lib/*-linux-*; do
+    [ ! -d "$folder" ] || [ -e "$folder/libc.so.6" ] || export LD_LIBRARY_PATH="$folder${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
+  done
+  for folder in "$trial"/tree/usr/lib*/python3*/*-packages; do
+    [ ! -d "$folder" ] || export PYTHONPATH="$folder${PYTHONPATH:+:$PYTHONPATH}"
+  done
+  if [ "$installed_by" != tarball ] && [ "$installed_by" != pip ] && ldd "$program" 2>&1 | grep 'not found' >/dev/null; then
+    not_verified "The new ${program##*/} cannot be tried before its libraries are installed."
+  fi
+  ("$@")
+)
+
+# PROGRAM ARGUMENT… Runs it without the host's network and processes. Only $scratch, an empty folder in memory, is writable.
+# Like run_trusted, it gives no more rights than those of whoever could have replaced PROGRAM or $program.
+isolated() (
+  export scratch=/dev/shm
+  path=$(command -v -- "$1") || die "The program $1 was not found."
+  user=$(path_owner "$path" "${program:-$path}") || not_verified "$path was not run, because other users could replace it."
+  [ "$user" = 0 ] || set -- setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups --no-new-privs -- "$@"
+  private='unshare --mount --net --ipc --pid --fork --kill-child --mount-proc'
+  $private true 2>/dev/null || not_verified "This host does not allow a private namespace for a trial start."
+  # A mount that another one hides cannot be changed, but cannot be reached either.
+  TMPDIR=$scratch $private sh -c '
+    mounts=$(findmnt -ln -O rw -o TARGET) && echo "$mounts" | while read -r at; do
+      case $at in /proc | /proc/* | /sys | /sys/*) continue ;; esac
+      mount -n -o remount,bind,ro "$at" 2>/dev/null || ! mountpoint -q "$at" || exit
+    done && [ ! -w / ] && mount -n -t tmpfs tmpfs "$scratch" && cd "$scratch" && ip link set lo up ||
+      { echo "A private namespace for a trial start could not be prepared." >&2; exit 213; }
+    for family in ipv4 ipv6; do { echo 1 >"/proc/sys/net/$family/ip_nonlocal_bind"; } 2>/dev/null; done
+    "$@"
+    exit' sh "$@"
+)
