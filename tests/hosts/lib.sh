@@ -166,6 +166,23 @@ is_unhealthy() {
 }
 await_healthy() { await "all nodes to be ready" is_healthy; }
 
+status_says() { # exit status, pattern
+  local status=0
+  run_ctl status >"$output" 2>&1 || status=$?
+  head -n 12 "$output" | paste -sd ' '
+  ((status == $1)) && grep -qE -- "$2" "$output"
+}
+await_status() { # exit status, pattern
+  await "the status $1 with '${2:-}'" status_says "$1" "${2:-}"
+  head -n 3 "$output"
+}
+
+preflight_finds() { # patterns…
+  local pattern
+  exits 1 ctl preflight
+  for pattern; do expect_output "$pattern"; done
+}
+
 connect() { # system [options…]
   # shellcheck disable=SC2046,SC2086
   ctl connect --system "$1" --ssh-config "$folder/lab/ssh_config" --environment test "${@:2}" $(printf 'host-%s ' $hosts)
