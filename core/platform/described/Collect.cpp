@@ -21,7 +21,9 @@ bool failsPoll(const Instruction& asked, const Error& error)
     }
     return error.code.startsWith(QLatin1String("certificate-"))
            && std::ranges::any_of(systems::requestsOf(asked).value_or(systems::Requests{}),
-                                  &systems::Request::isRelative);
+                                  [](const systems::Request& request) {
+                                      return request.isRelative() && request.node.isEmpty();
+                                  });
 }
 
 Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& questions,

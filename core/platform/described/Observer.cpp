@@ -60,6 +60,11 @@ QJsonObject withDetails(QJsonObject output, const Observation& seen)
         nodes.append(QJsonObject{{QStringLiteral("name"), member.name},
                                  {QStringLiteral("ready"), member.state == PeerState::Ready}});
     }
+    QJsonObject conditions;
+    for (const Condition& condition : seen.self.conditions) {
+        conditions[condition.id] = condition.text.english();
+    }
+    output[QStringLiteral("conditions")] = conditions;
     output[QStringLiteral("nodes")] = nodes;
     output[QStringLiteral("instance")] = seen.self.bootId;
     return output;

@@ -9,6 +9,7 @@ namespace quorate::platform::described {
 namespace {
 
 constexpr qint64 kBodyBytesMax = 1024LL * 1024;
+constexpr qint64 kPageBytesMax = 16 * kBodyBytesMax; ///< one page may hold the whole list
 constexpr qint64 kDownloadBytesMax = 64LL * 1024 * 1024 * 1024;
 constexpr Millis kDownloadIdle = std::chrono::minutes(5); ///< an export may be slow to begin
 constexpr Millis kSignInTimeout = Seconds(7);
@@ -121,10 +122,11 @@ Async<Answer> WebClient::transmit(const WebCall& call)
         if (!built) {
             return ready<Answer>(fail(built.error()));
         }
+        const qint64 bytesMax = call.request.nextPage.isEmpty() ? kBodyBytesMax : kPageBytesMax;
         built->limits = {.connect = std::min(call.timeout, net::HttpLimits{}.connect),
                          .total = call.timeout,
                          .idle = call.sink ? kDownloadIdle : Millis(0),
-                         .bodyBytesMax = call.sink ? kDownloadBytesMax : kBodyBytesMax};
+                         .bodyBytesMax = call.sink ? kDownloadBytesMax : bytesMax};
         built->plainHttp = built->plainHttp || base.scheme() == QLatin1String("http");
         built->sink = call.sink;
         built->isPoll = call.readsOnly;

@@ -65,13 +65,13 @@ Text aboutFormat(const Plan& plan)
 Text aboutPaths(const Plan& plan, const Procedure& procedure)
 {
     TextList texts;
-    for (const SupportedPath& path : procedure.paths) {
-        const auto takesIt = [&](const NodeId& node) {
-            return supportsPath({path}, plan.sourceVersions.at(node), plan.targetVersion);
-        };
-        if (!path.notice.isEmpty() && !texts.contains(path.notice)
-            && std::ranges::any_of(plan.order, takesIt)) {
-            texts.append(path.notice);
+    for (const NodeId& node : plan.order) {
+        const auto path = std::ranges::find_if(procedure.paths, [&](const SupportedPath& each) {
+            return supportsPath({each}, plan.sourceVersions.at(node), plan.targetVersion);
+        });
+        if (path != procedure.paths.end() && !path->notice.isEmpty()
+            && !texts.contains(path->notice)) {
+            texts.append(path->notice);
         }
     }
     return Text::sentences(texts);
