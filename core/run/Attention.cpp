@@ -40,6 +40,22 @@ constexpr Wording kWordings[] = {
          "Text", "Make sure that every node responds, then resume to repeat the quorum check.")},
     {"checks-failed", QT_TRANSLATE_NOOP("Text", "The checks for %1 did not pass"),
      QT_TRANSLATE_NOOP("Text", "Fix these problems, then resume to repeat the checks.")},
+    {"preflight-failed", QT_TRANSLATE_NOOP("Text", "The preflight checks failed on %1"),
+     QT_TRANSLATE_NOOP("Text", "Fix these problems, then resume to repeat the checks.")},
+    {"not-whole",
+     QT_TRANSLATE_NOOP("Text", "%1 is back, but failed the checks after its maintenance"),
+     QT_TRANSLATE_NOOP("Text", "Fix these problems and resume, or accept each one by name.")},
+    {"inspection-silent", QT_TRANSLATE_NOOP("Text", "The checks on %1 timed out"),
+     QT_TRANSLATE_NOOP("Text", "Check the node and its network connection, then resume.")},
+    {"not-repaired", QT_TRANSLATE_NOOP("Text", "All steps have finished, but the problem remains"),
+     QT_TRANSLATE_NOOP(
+         "Text", "Inspect these nodes and resume to check again, or end this run and plan again.")},
+    {"service-interrupted",
+     QT_TRANSLATE_NOOP("Text", "The service was interrupted for longer than the procedure allows"),
+     QT_TRANSLATE_NOOP("Text",
+                       "Find the cause before you resume, because the next node may do the same.")},
+    {"point-of-no-return", QT_TRANSLATE_NOOP("Text", "The run is paused at the point of no return"),
+     QT_TRANSLATE_NOOP("Text", "Test your applications. Then resume, or roll back.")},
     {"warnings-not-accepted", QT_TRANSLATE_NOOP("Text", "The checks for %1 reported warnings"),
      QT_TRANSLATE_NOOP("Text", "Fix these problems and check again, or accept the warnings.")},
     {"node-silent",
@@ -130,6 +146,8 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
     const procedure::PlanStep& step = state.current >= 0 && state.current < std::ssize(plan.steps)
                                           ? stepAt(plan, state.current)
                                           : none;
+    const bool isOfHost = state.stage == Stage::Preflight || state.stage == Stage::Compare;
+    const QString place = isOfHost ? state.watch.asked.value : placeOf(plan, step);
     Attention attention;
     attention.code = code;
     attention.error = std::move(error);
@@ -142,7 +160,7 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
             continue;
         }
         if (const Text title = Text::tr(wording.title); !title.isEmpty()) {
-            attention.title = Text::join({title.arg(placeOf(plan, step), step.title), what}, ": ");
+            attention.title = Text::join({title.arg(place, step.title), what}, ": ");
         }
         attention.next = Text::tr(wording.next);
     }

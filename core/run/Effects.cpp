@@ -31,6 +31,8 @@ QString toString(Stage stage)
     case Stage::Ask: return QStringLiteral("ask");
     case Stage::Value: return QStringLiteral("value");
     case Stage::Window: return QStringLiteral("window");
+    case Stage::Preflight: return QStringLiteral("preflight");
+    case Stage::Compare: return QStringLiteral("compare");
     case Stage::Target: return QStringLiteral("target");
     }
     return {};
@@ -61,6 +63,9 @@ QString toText(const Effect& value)
             },
             [](const effect::AcquireLease& e) {
                 return QStringLiteral("acquire-lease \"%1\"").arg(e.owner);
+            },
+            [](const effect::Inspect& e) {
+                return QStringLiteral("inspect %1").arg(e.request.node.value);
             },
             [](const effect::RenewLease&) { return QStringLiteral("renew-lease"); },
             [](const effect::ReleaseLease&) { return QStringLiteral("release-lease"); },

@@ -10,8 +10,14 @@ namespace quorate::run {
 namespace {
 
 constexpr std::array kCommands{
-    RunCommand::Resume,   RunCommand::Pause,       RunCommand::Cancel,        RunCommand::RetryStep,
-    RunCommand::SkipStep, RunCommand::ConfirmDone, RunCommand::ConfirmNotDone};
+    RunCommand::Resume,         RunCommand::Pause,    RunCommand::Cancel,
+    RunCommand::RetryStep,      RunCommand::SkipStep, RunCommand::ConfirmDone,
+    RunCommand::ConfirmNotDone, RunCommand::Override, RunCommand::CancelNow};
+constexpr std::array<std::pair<procedure::CheckOutcome, const char*>, 4> kCheckOutcomes{
+    {{procedure::CheckOutcome::Unknown, "unknown"},
+     {procedure::CheckOutcome::Passed, "passed"},
+     {procedure::CheckOutcome::Failed, "failed"},
+     {procedure::CheckOutcome::NotVerified, "not-verified"}}};
 constexpr std::array<std::pair<ProbeOutcome, const char*>, 6> kOutcomes{
     {{ProbeOutcome::Done, "done"},
      {ProbeOutcome::NotDone, "not-done"},
@@ -77,6 +83,48 @@ QJsonObject statusJson(const OperationStatus& status)
     return object;
 }
 
+QJsonObject inspectionJson(const procedure::Inspection& inspection)
+{
+    QJsonArray checks;
+    for (const procedure::CheckResult& result : inspection.checks) {
+        QJsonObject check{{QStringLiteral("id"), result.id},
+                          {QStringLiteral("code"), result.code},
+                          {QStringLiteral("severity"), toString(result.severity)},
+                          {QStringLiteral("outcome"), nameIn(kCheckOutcomes, result.outcome)}};
+        if (result.node) {
+            check[QStringLiteral("node")] = result.node->value;
+        }
+        putText(check, "title", result.title);
+        putText(check, "text", result.text);
+        putText(check, "cure", result.cure);
+        checks.append(check);
+    }
+    QJsonObject object{{QStringLiteral("checks"), checks}};
+    if (inspection.inventory) {
+        object[QStringLiteral("inventory")] = QJsonArray::fromStringList(*inspection.inventory);
+    }
+    return object;
+}
+
+procedure::Inspection inspectionFrom(JsonReader& in)
+{
+    procedure::Inspection inspection;
+    for (JsonReader& check : in.objects("checks")) {
+        const std::optional<QString> node = check.optionalString("node");
+        inspection.checks.push_back(
+            {check.string("id"), textIn(check, "title"),
+             severityFrom(check.string("severity")).value_or(Severity::Error),
+             valueIn(kCheckOutcomes, check, "outcome"),
+             node ? std::optional(NodeId{*node}) : std::nullopt, textIn(check, "text"),
+             textIn(check, "cure"), check.string("code")});
+        in.absorb(check);
+    }
+    if (in.has("inventory")) {
+        inspection.inventory = in.strings("inventory");
+    }
+    return inspection;
+}
+
 /// {"serial":…, "error":{…}} or {"serial":…, …answer}
 template <typename T, typename Put>
 QJsonObject answerJson(int serial, const Result<T>& answer, Put put)
@@ -126,23 +174,38 @@ Memory memoryFrom(JsonReader& in)
     return memory;
 }
 
+QJsonObject startedJson(const event::Started& started)
+{
+    QJsonArray accepted;
+    for (const QString& id : started.acceptedWarnings) {
+        accepted.append(id);
+    }
+    QJsonObject object{{QStringLiteral("run"), started.run.value},
+                       {QStringLiteral("by"), started.startedBy},
+                       {QStringLiteral("accepted"), accepted},
+                       {QStringLiteral("engine"), static_cast<int>(started.engine)}};
+    if (!started.planHash.isEmpty()) {
+        object[QStringLiteral("planHash")] = started.planHash;
+    }
+    if (started.inspects) {
+        object[QStringLiteral("inspects")] = true;
+    }
+    if (!started.overrides.isEmpty()) {
+        object[QStringLiteral("overrides")] = QJsonArray::fromStringList(started.overrides);
+    }
+    return object;
+}
+
 QJsonObject bodyJson(const EventBody& body)
 {
     return std::visit(
         Overloaded{
-            [](const event::Started& e) {
-                QJsonArray accepted;
-                for (const QString& id : e.acceptedWarnings) {
-                    accepted.append(id);
-                }
-                QJsonObject object{{QStringLiteral("run"), e.run.value},
-                                   {QStringLiteral("by"), e.startedBy},
-                                   {QStringLiteral("accepted"), accepted},
-                                   {QStringLiteral("engine"), static_cast<int>(e.engine)}};
-                if (!e.planHash.isEmpty()) {
-                    object[QStringLiteral("planHash")] = e.planHash;
-                }
-                return object;
+            [](const event::Started& e) { return startedJson(e); },
+            [](const event::Inspected& e) {
+                return answerJson(e.serial, e.answer, inspectionJson);
+            },
+            [](const event::Sampled& e) {
+                return QJsonObject{{QStringLiteral("probe"), toJson(e.record)}};
             },
             [](const event::Observed& e) {
                 return QJsonObject{
@@ -209,6 +272,8 @@ event::Started startedFrom(JsonReader& in)
     event::Started started{RunId{in.string("run")}, in.string("by"), {}, {}};
     started.planHash = in.stringOr("planHash", {});
     started.engine = engineFrom(in);
+    started.inspects = in.booleanOr("inspects", false);
+    started.overrides = in.strings("overrides");
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());
     return started;
@@ -282,6 +347,13 @@ EventBody bodyFrom(const QString& name, JsonReader& in)
             in, [&]() -> Result<ProbeOutcome> { return valueIn(kOutcomes, in, "outcome"); });
         return event::Probed{serial(), std::move(answer)};
     }
+    if (name == QLatin1String("inspected")) {
+        return event::Inspected{
+            serial(), answerFrom<procedure::Inspection>(in, [&in] { return inspectionFrom(in); })};
+    }
+    if (name == QLatin1String("sampled")) {
+        return event::Sampled{probeRecordFrom(in.optionalObject("probe").value_or(QJsonObject()))};
+    }
     if (name == QLatin1String("lease-answered")) {
         auto answer = answerFrom<std::optional<TimePoint>>(
             in, [&]() -> Result<std::optional<TimePoint>> { return in.optionalTime("expiresAt"); });
@@ -315,8 +387,9 @@ EventBody bodyFrom(const QString& name, JsonReader& in)
 QString eventName(const RunEvent& value)
 {
     static constexpr std::array kNames{
-        "started",        "observed", "performed", "followed", "probed",      "lease-answered",
-        "lease-released", "woke",     "commanded", "resumed",  "interrupted", "journal-failed"};
+        "started",        "observed",       "performed", "followed",  "probed",
+        "lease-answered", "lease-released", "woke",      "commanded", "resumed",
+        "interrupted",    "journal-failed", "inspected", "sampled"};
     static_assert(kNames.size() == std::variant_size_v<EventBody>);
     return QString::fromLatin1(kNames[value.body.index()]);
 }

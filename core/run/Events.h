@@ -18,11 +18,10 @@ enum class EngineVersion {
     /// 04b68de4: a missing fact pauses the run, a cancel keeps manual cleanup steps, and one cancel
     /// ends a run that stopped for a wrong version.
     NeedsFacts = 3,
-    /// Succeeds only if the nodes run the target version, and never repeats an `on-one` block.
-    VerifiesTarget = 4,
-    /// Lets the cluster settle after a handover, and waits for a host whose kind has changed.
-    Settles = 5,
-    Current = Settles
+    /// Verifies the target version, the service and each host's kind, lets a handover settle, never
+    /// repeats an `on-one` block, and leaves an unhealthy node alone when it is cancelled.
+    Verifies = 4,
+    Current = Verifies
 };
 
 /// What can happen to a run. Responses carry the `serial` of the requesting effect, so that late
@@ -34,6 +33,8 @@ struct Started {
     std::vector<QString> acceptedWarnings;
     QString planHash{}; ///< hash of the plan being run; empty in older journals
     EngineVersion engine = EngineVersion::Current;
+    bool inspects = false;   ///< the driver answers effect::Inspect
+    QStringList overrides{}; ///< IDs of checks
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.
@@ -60,6 +61,16 @@ struct Probed {
     Result<ProbeOutcome> answer;
     bool operator==(const Probed&) const = default;
 };
+struct Inspected {
+    int serial = 0;
+    Result<procedure::Inspection> answer;
+    bool operator==(const Inspected&) const = default;
+};
+/// What a client has seen of the service since the last such event.
+struct Sampled {
+    ProbeRecord record{};
+    bool operator==(const Sampled&) const = default;
+};
 /// When our lease expires; nullopt: this platform has no lease and needs none.
 struct LeaseAnswered {
     bool renewal = false;
@@ -75,9 +86,11 @@ struct Woke {
 struct Commanded {
     RunCommand command = RunCommand::Resume;
     QString by;
-    std::optional<QString> value{}; ///< for CommandOffer::asks
+    std::optional<QString> value{}; ///< for CommandOffer::asks or CommandOffer::check
     bool operator==(const Commanded&) const = default;
 };
+/// The value of a CancelNow that makes way for a rollback, restore or recovery. The run has failed.
+inline constexpr QLatin1String kReplaced("replaced");
 /// The coordinator is back after an interruption or a failed journal write.
 struct Resumed {
     QString by;
@@ -95,10 +108,10 @@ struct JournalFailed {
 };
 } // namespace event
 
-using EventBody =
-    std::variant<event::Started, event::Observed, event::Performed, event::Followed, event::Probed,
-                 event::LeaseAnswered, event::LeaseReleased, event::Woke, event::Commanded,
-                 event::Resumed, event::Interrupted, event::JournalFailed>;
+using EventBody = std::variant<event::Started, event::Observed, event::Performed, event::Followed,
+                               event::Probed, event::LeaseAnswered, event::LeaseReleased,
+                               event::Woke, event::Commanded, event::Resumed, event::Interrupted,
+                               event::JournalFailed, event::Inspected, event::Sampled>;
 
 /// State that is kept between events without journalling every change. It is stored with each
 /// journalled event, so that a replay makes the same decisions.

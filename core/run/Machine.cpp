@@ -104,7 +104,8 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.pausedBefore == right.pausedBefore && left.postponed == right.postponed
            && left.engine == right.engine && left.nodesDown == right.nodesDown
            && left.values == right.values && left.windowWaivedUntil == right.windowWaivedUntil
-           && left.conditionWaived == right.conditionWaived;
+           && left.conditionWaived == right.conditionWaived && left.watch == right.watch
+           && left.probe == right.probe;
 }
 
 } // namespace quorate::run

@@ -37,6 +37,12 @@ struct Probe {
     Millis after{0};
     bool operator==(const Probe&) const = default;
 };
+struct Inspect {
+    procedure::InspectionRequest request;
+    int serial = 0;
+    Millis after{0};
+    bool operator==(const Inspect&) const = default;
+};
 struct AcquireLease {
     QString owner;
     QString note;
@@ -53,8 +59,9 @@ struct ReleaseLease {
 };
 } // namespace effect
 
-using Effect = std::variant<effect::LookNow, effect::Perform, effect::Follow, effect::Probe,
-                            effect::AcquireLease, effect::RenewLease, effect::ReleaseLease>;
+using Effect =
+    std::variant<effect::LookNow, effect::Perform, effect::Follow, effect::Probe,
+                 effect::AcquireLease, effect::RenewLease, effect::ReleaseLease, effect::Inspect>;
 /// True for effects that change the cluster: they are journalled as intents before they start. A
 /// renewal repeats an intent that is in the journal already.
 bool isIntent(const Effect& value);
@@ -76,9 +83,11 @@ enum class Stage {
     WaitReady,
     Verify,
     Ask,
-    Value,  ///< the step is done, but the value that it captures is missing
-    Window, ///< until the maintenance window opens
-    Target  ///< after the last step, until every node has reported the target version
+    Value,     ///< the step is done, but the value that it captures is missing
+    Window,    ///< until the maintenance window opens
+    Preflight, ///< a host is inspected before the step disturbs it
+    Compare,   ///< between steps: a host that is back is inspected
+    Target     ///< after the last step, until every node has reported the target version
 };
 QString toString(Stage stage);
 
@@ -95,6 +104,30 @@ struct StepProgress {
 };
 
 enum class LeaseState { None, Held, Expired, Lost };
+
+/// A host from its first inspection until it has come back whole.
+struct HostWatch {
+    std::optional<QStringList> inventory{}; ///< before it was disturbed
+    int clearedAt = -1;   ///< the step before which it last passed; -1: it must be inspected again
+    int disturbedAt = -1; ///< the first step that disturbed it
+    bool isDeferred = false; ///< it has passed, but its inventory waits for a cleanup step
+    bool operator==(const HostWatch&) const = default;
+};
+
+/// The state of a run's safeguards.
+struct Watch {
+    bool inspects = false; ///< as in event::Started
+    std::map<NodeId, HostWatch> hosts{};
+    NodeId asked{}; ///< the host that is being inspected
+    std::vector<InspectionView> inspections{};
+    std::vector<OverrideView> overrides{};
+    std::vector<NodeId> silent{};    ///< as RunView::nodesSilent
+    std::vector<NodeId> leftAlone{}; ///< unhealthy, so a cancel does not return them to service
+    TimePoint servedSince{};         ///< earlier interruptions were planned, or have been reported
+    Millis interruption{0}; ///< longer than allowed; the run stops before it disturbs another node
+    bool isPastNoReturn = false; ///< a person has let the run go on at the point of no return
+    bool operator==(const Watch&) const = default;
+};
 
 /// Built by folding events; callers read it through viewOf. Everything except `live` is determined
 /// by the journalled events alone.
@@ -141,6 +174,8 @@ struct RunState {
     std::map<StepId, QString> values; ///< by the step that captures them
     int windowWaivedUntil = -1;       ///< a person let the steps up to this one overrun the window
     bool conditionWaived = false; ///< a person wants the current step although a fact is missing
+    Watch watch;
+    ProbeRecord probe;
 
     struct Live {
         Memory memory;

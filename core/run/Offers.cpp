@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
 
@@ -41,9 +42,14 @@ bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
     return !(detail::isReboot(step) && state.nodeOut == step.node) && !plan.steps.empty();
 }
 
-Text skipConsequence(const Plan& plan, const PlanStep& step)
+Text skipConsequence(const Plan& plan, const RunState& state, const PlanStep& step)
 {
     const QString node = detail::placeOf(plan, step);
+    if (detail::isInstall(step) && detail::progressAt(state, state.current).attempts > 0) {
+        return Text::tr("The installation on %1 may be incomplete, so its version is uncertain. "
+                        "The run continues with the next step, which may restart the node")
+            .arg(node);
+    }
     if (detail::isInstall(step) && step.span != procedure::Span::Spread) {
         return Text::tr("%1 will stay on its current version. The cluster will be on mixed "
                         "versions until it is upgraded")
@@ -59,10 +65,10 @@ Text skipConsequence(const Plan& plan, const PlanStep& step)
     return Text::tr("\"%1\" will be skipped on %2").arg(step.title, node);
 }
 
-CommandOffer skipOffer(const Plan& plan, const PlanStep& step)
+CommandOffer skipOffer(const Plan& plan, const RunState& state, const PlanStep& step)
 {
     return {RunCommand::SkipStep, Text::tr("Skip \"%1\"").arg(step.title),
-            skipConsequence(plan, step)};
+            skipConsequence(plan, state, step)};
 }
 
 Text rechecks() { return Text::tr("Quorate checks the cluster again before it continues"); }
@@ -121,7 +127,7 @@ Text mixedVersionsText(const Plan& plan, const RunState& state)
                : Text();
 }
 
-/// Whether a cancel still carries out the restart that follows an installation, even a failed one.
+/// Whether a cancel still carries out the restart that follows an installation.
 bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId& node)
 {
     for (int index = state.current; index < static_cast<int>(plan.steps.size()); ++index) {
@@ -137,13 +143,26 @@ bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId
     return false;
 }
 
+bool isReturnInDoubt(const Plan& plan, const RunState& state)
+{
+    return state.engine >= EngineVersion::Verifies && state.nodeOut
+           && (detail::hasFailedWork(plan, state, *state.nodeOut)
+               || (state.stage == Stage::WaitBack && state.attention && state.attention->isFailure()
+                   && !detail::isInService(state, *state.nodeOut)));
+}
+
 Text cancelConsequence(const Plan& plan, const RunState& state)
 {
     TextList parts;
     if (!state.nodesDown.empty()) {
         parts.append(Text::tr("Quorate will end the outage first"));
     }
-    if (state.nodeOut) {
+    const bool isCareful = state.engine >= EngineVersion::Verifies;
+    if (isReturnInDoubt(plan, state)) {
+        parts.append(Text::tr("Quorate will return %1 to service only if it is healthy. Otherwise "
+                              "that is left to you as a cleanup task")
+                         .arg(state.nodeOut->value));
+    } else if (state.nodeOut) {
         const bool isBack = detail::stepAt(plan, state.current).kind == StepKind::WaitBack
                             && detail::isInService(state, *state.nodeOut);
         parts.append((isBack ? Text::tr("Quorate will verify that %1 is in service, then stop")
@@ -156,14 +175,25 @@ Text cancelConsequence(const Plan& plan, const RunState& state)
         installed = {*state.nodeOut};
     }
     for (const NodeId& node : installed) {
-        if (restartsWhenCancelled(plan, state, node)) {
-            parts.append(
-                Text::tr("%1 will be restarted, even if its installation failed").arg(node.value));
+        if (isCareful && detail::hasFailedInstall(plan, state, node)) {
+            parts.append(Text::tr("%1 will not be restarted, because its installation failed")
+                             .arg(node.value));
+        } else if (restartsWhenCancelled(plan, state, node)) {
+            parts.append((isCareful
+                              ? Text::tr("%1 will be restarted, unless its installation fails")
+                              : Text::tr("%1 will be restarted, even if its installation failed"))
+                             .arg(node.value));
         }
     }
     for (const ObligationView& obligation : state.obligations) {
-        if (obligation.isOpen()) {
+        if (obligation.isOpen()
+            && !(isReturnInDoubt(plan, state) && obligation.node == state.nodeOut)) {
             parts.append(Text::tr("Quorate will clean up: %1").arg(obligation.text()));
+        }
+    }
+    for (const ObligationView& task : detail::tasksLeft(plan, state, {})) {
+        if (!task.node) {
+            parts.append(task.title);
         }
     }
     if (const Text mixed = mixedVersionsText(plan, state); !mixed.isEmpty()) {
@@ -217,7 +247,7 @@ std::vector<CommandOffer> decisionOffers(const Plan& plan, const RunState& state
     offers.push_back({RunCommand::RetryStep, Text::tr("Run step"),
                       Text::tr("The step runs as if its condition were met")});
     if (!step.closesObligation) {
-        offers.push_back(skipOffer(plan, step));
+        offers.push_back(skipOffer(plan, state, step));
     }
     return offers;
 }
@@ -258,7 +288,7 @@ std::vector<CommandOffer> failureOffers(const Plan& plan, const RunState& state)
                       "version is still verified, and your name is recorded")});
     }
     if (state.returnTo != RunPhase::Cancelling && isSkippable(plan, state, step)) {
-        offers.push_back(skipOffer(plan, step));
+        offers.push_back(skipOffer(plan, state, step));
     }
     return offers;
 }
@@ -293,13 +323,17 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
             Text::tr("The timeout restarts. The step is not repeated, and the run continues once "
                      "it has finished"));
         if (state.returnTo != RunPhase::Cancelling && step->kind == StepKind::WaitAllReady) {
-            add(RunCommand::SkipStep, Text::tr("Stop waiting"), skipConsequence(plan, *step));
+            add(RunCommand::SkipStep, Text::tr("Stop waiting"),
+                skipConsequence(plan, state, *step));
         }
     } else if (code == QLatin1String("outcome-unknown")) {
         add(RunCommand::Resume, Text::tr("Check again"),
             Text::tr("Quorate checks again whether the step was completed"));
         add(RunCommand::RetryStep, Text::tr("Retry step"), retriesAfterCheck());
         add(RunCommand::ConfirmDone, Text::tr("Mark as done"), overrules);
+    } else if (code == QLatin1String("point-of-no-return")) {
+        add(RunCommand::Resume, Text::tr("Resume"),
+            Text::tr("The run passes the point of no return and can no longer be rolled back"));
     } else if (isWrongVersion(state)) {
         add(RunCommand::Resume, Text::tr("Check again"),
             Text::tr("Quorate checks the version again. The installation is not repeated"));
@@ -309,6 +343,30 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
                                             : rechecks());
     }
     return offers;
+}
+
+CommandOffer overrideOffer(const RunState& state, const procedure::CheckResult& check)
+{
+    const bool isOfHost = state.stage == Stage::Preflight || state.stage == Stage::Compare;
+    return {.command = RunCommand::Override,
+            .title = check.id.startsWith(QLatin1String("missing:"))
+                         ? Text::tr("Continue without %1").arg(check.id.section(u':', 1))
+                         : Text::tr("Override \"%1\"").arg(check.id),
+            .consequence =
+                isOfHost
+                    ? Text::tr("The run ignores this check on %1. Your name is recorded")
+                          .arg(state.watch.asked.value)
+                    : Text::tr("The rest of the run ignores this check. Your name is recorded"),
+            .check = check.id};
+}
+
+CommandOffer endOffer(const RunState& state, RunCommand command)
+{
+    return {
+        command, Text::tr("End run now"),
+        state.nodeOut
+            ? Text::tr("The run ends immediately. %1 is left as it is").arg(state.nodeOut->value)
+            : Text::tr("The run ends immediately. The cluster is left as it is")};
 }
 
 std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
@@ -324,12 +382,13 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
             {RunCommand::SkipStep, Text::tr("Continue without this step"),
              Text::tr("The remaining steps will run. You must complete this one manually")});
     }
+    if (state.attention) {
+        for (const procedure::CheckResult& check : state.attention->overridable) {
+            offers.push_back(overrideOffer(state, check));
+        }
+    }
     if (state.returnTo == RunPhase::Cancelling) {
-        offers.push_back(
-            {RunCommand::Cancel, Text::tr("End run now"),
-             state.nodeOut ? Text::tr("The run ends immediately. %1 is left as it is")
-                                 .arg(state.nodeOut->value)
-                           : Text::tr("The run ends immediately. The cluster is left as it is")});
+        offers.push_back(endOffer(state, RunCommand::Cancel));
     } else {
         offers.push_back(cancelOffer(plan, state));
     }
@@ -386,8 +445,8 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
         offers.push_back(cancelOffer(plan, state));
         break;
     case RunPhase::Resuming: offers.push_back(cancelOffer(plan, state)); break;
+    case RunPhase::Cancelling: offers.push_back(endOffer(state, RunCommand::CancelNow)); break;
     case RunPhase::Ready:
-    case RunPhase::Cancelling:
     case RunPhase::Succeeded:
     case RunPhase::Failed:
     case RunPhase::Cancelled: break;

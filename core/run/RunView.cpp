@@ -82,6 +82,8 @@ QString toString(RunCommand command)
     case RunCommand::SkipStep: return QStringLiteral("skip-step");
     case RunCommand::ConfirmDone: return QStringLiteral("confirm-done");
     case RunCommand::ConfirmNotDone: return QStringLiteral("confirm-not-done");
+    case RunCommand::Override: return QStringLiteral("override");
+    case RunCommand::CancelNow: return QStringLiteral("cancel-now");
     }
     return {};
 }
@@ -92,7 +94,9 @@ bool answersStep(RunCommand command)
     case RunCommand::RetryStep:
     case RunCommand::SkipStep:
     case RunCommand::ConfirmDone:
+    case RunCommand::Override:
     case RunCommand::ConfirmNotDone: return true;
+    case RunCommand::CancelNow:
     case RunCommand::Resume:
     case RunCommand::Pause:
     case RunCommand::Cancel: return false;
@@ -107,7 +111,8 @@ bool Attention::isFailure() const
         QStringLiteral("verification-failed"), QStringLiteral("outcome-unknown"),
         QStringLiteral("limit-passed"),        QStringLiteral("obligation-unverified"),
         QStringLiteral("connection-lost"),     QStringLiteral("job-lost"),
-        QStringLiteral("target-not-reached")};
+        QStringLiteral("target-not-reached"),  QStringLiteral("not-whole"),
+        QStringLiteral("not-repaired"),        QStringLiteral("service-interrupted")};
     return problems.contains(code);
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/check/Inspection.h"
 #include "core/run/Phases.h"
+#include "core/run/ProbeRecord.h"
 
 namespace quorate::run {
 
@@ -53,6 +55,11 @@ struct StepView {
     bool operator==(const StepView&) const = default;
 };
 
+/// Prefixes of the IDs of the cleanup tasks that a run adds when it ends early: a node to repair,
+/// and a final step that was not reached.
+inline constexpr QLatin1String kRepairTask("repair:");
+inline constexpr QLatin1String kStepTask("step:");
+
 struct ObligationView {
     QString id{};
     Text title;
@@ -67,7 +74,17 @@ struct ObligationView {
 };
 
 /// A decision that a person can make about a run.
-enum class RunCommand { Resume, Pause, Cancel, RetryStep, SkipStep, ConfirmDone, ConfirmNotDone };
+enum class RunCommand {
+    Resume,
+    Pause,
+    Cancel,
+    RetryStep,
+    SkipStep,
+    ConfirmDone,
+    ConfirmNotDone,
+    Override, ///< comes with the ID of a check
+    CancelNow ///< ends the run without contacting a node; accepted even where it is not offered
+};
 QString toString(RunCommand command);
 bool answersStep(RunCommand command); ///< true if only valid for the step it was meant for
 struct CommandOffer {
@@ -76,6 +93,7 @@ struct CommandOffer {
     Text consequence;                           ///< one sentence
     std::optional<NodeId> bringsBack{};         ///< the node that this command returns to service
     std::optional<procedure::ValueSpec> asks{}; ///< the command must come with this value
+    QString check{};                            ///< of Override; there is one offer for each check
     bool operator==(const CommandOffer&) const = default;
 };
 
@@ -86,6 +104,7 @@ struct Attention {
     Text unharmed; ///< what is unharmed
     Text next;     ///< the safe next step
     std::optional<Error> error;
+    std::vector<procedure::CheckResult> overridable{};
     /// Whether the work itself went wrong. A run that is ended during such a pause has failed.
     [[nodiscard]] bool isFailure() const;
     bool operator==(const Attention&) const = default;
@@ -106,6 +125,24 @@ struct CapturedValue {
     std::optional<NodeId> node{};
     QString value{}; ///< untrusted
     bool operator==(const CapturedValue&) const = default;
+};
+
+/// The latest result of the checks on a host, before or after its maintenance.
+struct InspectionView {
+    NodeId node{};
+    procedure::InspectionRequest::Moment moment = procedure::InspectionRequest::Moment::Before;
+    TimePoint at{};
+    std::vector<procedure::CheckResult> checks{};
+    StepId step{}; ///< the step that was current
+    bool operator==(const InspectionView&) const = default;
+};
+
+struct OverrideView {
+    QString check{};
+    std::optional<NodeId> node{}; ///< nullopt: on every node
+    QString by{};
+    TimePoint at{};
+    bool operator==(const OverrideView&) const = default;
 };
 
 /// What lists and reminders show of a run. Stored once the run has ended.
@@ -164,6 +201,10 @@ struct RunView : RunSummary {
     QStringList morePackagePaths{};
     bool isUpgrade = false; ///< maintenance that installs a version
     Text undo{};            ///< as in the plan
+    std::vector<InspectionView> inspections{};
+    std::vector<OverrideView> overrides{};
+    std::vector<NodeId> nodesSilent{}; ///< out for this run, but no step explains their silence
+    ProbeRecord probe{};
     bool operator==(const RunView&) const = default;
 };
 /// When the run's planned outage began, if it did.

@@ -63,6 +63,11 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
     case Stage::Ask: return Text::tr("Waiting for an operator to mark the step as done");
     case Stage::Value: return Text::tr("Waiting for an operator to enter the value");
     case Stage::Window: return Text::tr("Waiting for the maintenance window to open");
+    case Stage::Preflight:
+        return Text::join(
+            {Text::tr("Checking that %1 can come back").arg(state.watch.asked.value), missing},
+            ": ");
+    case Stage::Compare:
     case Stage::Target:
     case Stage::Idle:
     case Stage::Between: return {};
@@ -114,8 +119,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         && !isEnded(state.phase)) {
         view.state = StepState::Next;
     }
-    if (index == state.current && !isEnded(state.phase) && state.stage != Stage::Between
-        && state.stage != Stage::Target) {
+    if (index == state.current && !isEnded(state.phase) && !detail::isBetweenSteps(state.stage)) {
         if (view.state == StepState::Failed && state.phase == RunPhase::Running) {
             view.state = StepState::Waiting; // for the checks before its retry
             view.result = {};
@@ -233,8 +237,8 @@ Text leftBehind(const Plan& plan, const RunState& state)
     }
     for (std::size_t at = 0; at < state.steps.size(); ++at) {
         const PlanStep& step = plan.steps[at];
-        if (state.steps[at].state == StepState::Failed && commandIn(step.act) != nullptr
-            && detail::isInstall(step)) {
+        if (state.engine < EngineVersion::Verifies && state.steps[at].state == StepState::Failed
+            && commandIn(step.act) != nullptr && detail::isInstall(step)) {
             parts.append(Text::tr("The installation on %1 may be incomplete")
                              .arg(detail::placeOf(plan, step)));
         }
@@ -281,6 +285,15 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
     case RunPhase::Resuming:
         return Text::tr("Resuming: Quorate is checking every node before it continues");
     case RunPhase::Running:
+        if (state.stage == Stage::Compare) {
+            return Text::join(
+                {Text::tr("Checking that nothing is missing on %1").arg(state.watch.asked.value),
+                 state.live.memory.missing},
+                ": ");
+        }
+        if (state.stage == Stage::Target && targetNodes(plan).empty()) {
+            return Text::join({Text::tr("Verifying the repair"), state.live.memory.missing}, ": ");
+        }
         if (state.stage == Stage::Target) {
             return Text::join(
                 {Text::tr("Verifying that the nodes run %1").arg(plan.targetVersion.toString()),
@@ -333,6 +346,14 @@ Text adviceOf(const Plan& plan, const RunState& state)
         lost.node != nullptr) {
         return Text::tr("%1 is not responding. %2").arg(lost.node->id.value, lost.advice);
     }
+    for (const NodeId& node : state.watch.silent) {
+        if (const NodeRecord* record = state.live.snapshot->node(node);
+            record != nullptr && record->error) {
+            return Text::tr("%1 has stopped responding, although this step does not reboot it. Its "
+                            "state is unknown. Check its power and network.")
+                .arg(node.value);
+        }
+    }
     if (state.stage != Stage::Ask || !detail::takesAway(detail::stepAt(plan, state.current))) {
         return {};
     }
@@ -374,6 +395,10 @@ void addGuidance(const Plan& plan, const RunState& state, RunView& view)
 {
     view.values = detail::capturedValues(plan, state);
     view.nodesDown = state.nodesDown;
+    view.inspections = state.watch.inspections;
+    view.overrides = state.watch.overrides;
+    view.nodesSilent = state.watch.silent;
+    view.probe = state.probe;
     view.window = plan.window;
     view.waitsUntil = state.stage == Stage::Window ? plan.window.earliestStart : std::nullopt;
     view.advice = adviceOf(plan, state);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Commands.h"
 
+#include "core/run/HostChecks.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Spans.h"
 
@@ -17,8 +18,6 @@ bool goesOnByItself(const Attention& attention)
            || attention.code == QLatin1String("paused");
 }
 
-} // namespace
-
 Result<void> checkValue(const CommandOffer& offer, const std::optional<QString>& value)
 {
     if (offer.asks && !value) {
@@ -34,6 +33,47 @@ Result<void> checkValue(const CommandOffer& offer, const std::optional<QString>&
                     Text::tr("Correct the value and confirm the step again"));
     }
     return {};
+}
+
+Result<void> checkOverride(const std::vector<CommandOffer>& offers, const QString& check)
+{
+    QStringList offered;
+    for (const CommandOffer& offer : offers) {
+        if (offer.command == RunCommand::Override) {
+            offered.append(offer.check);
+        }
+    }
+    if (offered.contains(check)) {
+        return {};
+    }
+    return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                (isOverridable(check)
+                     ? Text::tr("The run is not stopped by a check named \"%1\"")
+                     : Text::tr("The check \"%1\" protects quorum and cannot be overridden"))
+                    .arg(check),
+                offered.isEmpty()
+                    ? Text::tr("Check the run's status to see the available commands")
+                    : Text::tr("You can override: %1").arg(offered.join(QStringLiteral(", "))));
+}
+
+} // namespace
+
+Result<void> checkCommand(const std::vector<CommandOffer>& offers, RunCommand command,
+                          const std::optional<QString>& value)
+{
+    if (command == RunCommand::CancelNow) {
+        return {};
+    }
+    if (command == RunCommand::Override) {
+        return checkOverride(offers, value.value_or(QString()));
+    }
+    const auto offer = std::ranges::find(offers, command, &CommandOffer::command);
+    if (offer == offers.end()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                    Text::tr("The command \"%1\" is not available now").arg(toString(command)),
+                    Text::tr("Check the run's status to see the available commands"));
+    }
+    return checkValue(*offer, value);
 }
 
 bool Commands::takeUp()
@@ -58,12 +98,11 @@ bool Commands::takeUp()
 
 bool Commands::obey(const event::Commanded& commanded)
 {
-    if (m_state.live.overlay) {
+    if (m_state.live.overlay && commanded.command != RunCommand::CancelNow) {
         return false; // no coordinator: the run needs a Resumed event first
     }
-    const std::vector<CommandOffer> offers = offersOf(m_plan, m_state);
-    const auto offer = std::ranges::find(offers, commanded.command, &CommandOffer::command);
-    if (offer == offers.end() || !checkValue(*offer, commanded.value)) {
+    if (m_state.phase == RunPhase::Ready || isEnded(m_state.phase)
+        || !checkCommand(offersOf(m_plan, m_state), commanded.command, commanded.value)) {
         return false;
     }
     m_flow.touch();
@@ -74,6 +113,15 @@ bool Commands::obey(const event::Commanded& commanded)
         m_state.phase = RunPhase::Pausing;
         break;
     case RunCommand::Cancel: cancelCommanded(); break;
+    case RunCommand::CancelNow: endNow(commanded.value == event::kReplaced); break;
+    case RunCommand::Override: {
+        const bool isOfHost = m_state.stage == Stage::Preflight || m_state.stage == Stage::Compare;
+        m_state.watch.overrides.push_back(
+            {*commanded.value, isOfHost ? std::optional(m_state.watch.asked) : std::nullopt,
+             commanded.by, m_flow.now()});
+        resumeCommanded();
+        break;
+    }
     case RunCommand::RetryStep:
         m_state.phase = m_state.returnTo;
         m_state.tries = 0;
@@ -115,6 +163,9 @@ void Commands::resumeCommanded()
         return;
     }
     m_state.phase = m_state.returnTo;
+    if (m_state.attention && m_state.attention->code == QLatin1String("point-of-no-return")) {
+        m_state.watch.isPastNoReturn = true;
+    }
     if (m_state.stage == Stage::Lease || m_state.lease != LeaseState::Held) {
         const bool midway = m_state.stage == Stage::Lease || m_state.stage == Stage::LookAll;
         m_flow.takeLease(midway ? m_state.stageBefore : m_state.stage, m_state.current >= 0);
@@ -123,15 +174,56 @@ void Commands::resumeCommanded()
     m_flow.reenter(m_state.stage);
 }
 
+/// A run that is ended while it waits after a failure has failed.
+void Commands::noteFailure()
+{
+    const bool wasPaused = m_state.phase == RunPhase::Paused
+                           || (m_state.phase == RunPhase::Resuming && m_state.pausedBefore);
+    if (m_state.problem || !wasPaused || !m_state.attention || !m_state.attention->isFailure()) {
+        return;
+    }
+    m_state.problem = true;
+    m_state.cause = m_state.attention->title;
+    if (m_state.engine >= EngineVersion::Verifies
+        && m_flow.step().kind == procedure::StepKind::WaitBack
+        && m_flow.progress().state == StepState::Waiting) {
+        m_flow.progress().state = StepState::Failed; // so an unhealthy node is not waited for again
+        m_flow.progress().result = m_state.cause;
+    }
+}
+
+void Commands::endNow(bool isReplaced)
+{
+    noteFailure();
+    m_state.problem = m_state.problem || isReplaced;
+    m_state.live.overlay.reset();
+    m_state.attention.reset();
+    if (m_state.current >= 0 && !m_flow.progress().endedAt) {
+        const StepProgress last = m_flow.progress();
+        if (last.state == StepState::Failed) {
+            m_flow.finishStep(StepState::Failed, last.result);
+        } else if (last.attempts > 0) {
+            m_flow.finishStep(StepState::Failed,
+                              Text::tr("The run was ended before the outcome was known"));
+            m_state.obligations.push_back(
+                {.id = kStepTask + m_flow.step().id.value,
+                 .title = Text::tr("\"%1\" may still be in progress on %2; check its outcome")
+                              .arg(m_flow.step().title, placeOf(m_plan, m_flow.step())),
+                 .openedAt = m_flow.now(),
+                 .node = m_flow.step().node});
+        } else {
+            m_flow.finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
+        }
+    }
+    m_state.lease = LeaseState::Held; // a request for it may be in flight; only our own is released
+    m_flow.finish(m_state.problem ? RunPhase::Failed : RunPhase::Cancelled);
+}
+
 void Commands::cancelCommanded()
 {
     const bool paused = m_state.phase == RunPhase::Paused;
     const QString code = m_state.attention ? m_state.attention->code : QString();
-    const bool wasPaused = paused || (m_state.phase == RunPhase::Resuming && m_state.pausedBefore);
-    if (!m_state.problem && wasPaused && m_state.attention && m_state.attention->isFailure()) {
-        m_state.problem = true;
-        m_state.cause = m_state.attention->title;
-    }
+    noteFailure();
     m_state.pauseWished = false;
     if (m_state.phase == RunPhase::Resuming) {
         m_state.pausedBefore = false;
@@ -182,6 +274,7 @@ void Commands::cancelAtWork()
     switch (m_state.stage) {
     case Stage::Idle:
     case Stage::Target:
+    case Stage::Compare:
     case Stage::Between: m_flow.nextStep(); return;
     case Stage::Lease:
     case Stage::LookAll:
@@ -195,6 +288,7 @@ void Commands::cancelAtWork()
         }
         return;
     case Stage::Look:
+    case Stage::Preflight:
     case Stage::WaitBack:
     case Stage::WaitReady:
     case Stage::RetryPause:

@@ -5,9 +5,10 @@
 
 namespace quorate::run::detail {
 
-/// Checks the value that comes with a command. Validation errors "value-needed" and "bad-value".
-[[nodiscard]] Result<void> checkValue(const CommandOffer& offer,
-                                      const std::optional<QString>& value);
+/// Checks a command and its value. Errors: Precondition "not-offered"; Validation "value-needed"
+/// and "bad-value".
+[[nodiscard]] Result<void> checkCommand(const std::vector<CommandOffer>& offers, RunCommand command,
+                                        const std::optional<QString>& value);
 
 /// Handles the operator's commands to a run.
 class Commands {
@@ -23,6 +24,8 @@ private:
     void resumeCommanded();
     void cancelCommanded();
     void cancelAtWork();
+    void noteFailure();
+    void endNow(bool isReplaced);
     void confirmCommanded(const event::Commanded& commanded);
     void skipCommanded(const QString& by);
 

@@ -37,6 +37,9 @@ bool Conditions::lacks(const Text& what, const Text& whyItWasSkipped)
 bool Conditions::isNotOnTarget()
 {
     Version version = m_own->self.version;
+    if (repairsNodes(m_plan) && m_own->self.state == NodeState::NotReady) {
+        return true; // what a failed node last ran says nothing about what is installed
+    }
     if (version.isNull() && m_state.engine >= EngineVersion::NeedsFacts
         && m_flow.progress().attempts == 0) {
         // A service that this run has stopped reports no version, and some systems never do.
@@ -144,6 +147,12 @@ bool Conditions::areMet()
         return hasValues();
     }
     if (m_own == nullptr) {
+        const NodeRecord* record = m_state.live.snapshot->node(*m_step.node);
+        if (repairsNodes(m_plan) && m_step.when == When::NotOnTarget
+            && m_step.kind == procedure::StepKind::Manual && record != nullptr && record->error
+            && record->attemptedAt >= m_state.stageSince) {
+            return hasValues();
+        }
         m_flow.waitFor(whyNoStatus(m_state, *m_step.node));
         return false;
     }

@@ -3,8 +3,10 @@
 
 #include "core/base/Refusal.h"
 #include "core/base/Text.h"
+#include "core/run/HostChecks.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Commands.h"
+#include "core/run/detail/Inspector.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/StepStart.h"
 #include "core/run/detail/Timing.h"
@@ -71,6 +73,13 @@ bool Engine::handle(const event::Started& started)
     m_state.startedBy = started.startedBy;
     m_state.engine = started.engine;
     m_state.acceptedWarnings = started.acceptedWarnings;
+    m_state.watch.inspects = started.inspects;
+    for (const QString& check : started.overrides) {
+        if (isOverridable(check)) {
+            m_state.watch.overrides.push_back(
+                {check, std::nullopt, started.startedBy, m_flow.now()});
+        }
+    }
     m_state.startedAt = m_flow.now();
     m_state.phase = RunPhase::Running;
     m_flow.takeLease(Stage::Between, false);
@@ -115,6 +124,8 @@ bool Engine::handle(const event::Observed& observed)
     case Stage::RetryPause:
     case Stage::Value:
     case Stage::Window:
+    case Stage::Preflight:
+    case Stage::Compare:
     case Stage::Ask: break;
     }
     m_flow.checkDeadline();
@@ -254,6 +265,36 @@ bool Engine::handle(const event::Probed& probed)
         break;
     }
     m_flow.checkDeadline();
+    return true;
+}
+
+bool Engine::handle(const event::Inspected& inspected)
+{
+    if (!isWaitedFor(inspected.serial, Stage::Preflight)
+        && !isWaitedFor(inspected.serial, Stage::Compare)) {
+        return false;
+    }
+    Inspector(m_flow).judge(inspected.answer);
+    return true;
+}
+
+bool Engine::handle(const event::Sampled& sampled)
+{
+    if (m_state.phase == RunPhase::Ready || isEnded(m_state.phase) || m_state.live.overlay) {
+        return false;
+    }
+    m_flow.touch();
+    m_state.probe.add(sampled.record);
+    Watch& watch = m_state.watch;
+    const bool isReported =
+        m_state.attention && m_state.attention->code == QLatin1String("service-interrupted");
+    const bool hasBegun = std::ranges::any_of(m_state.steps, &StepProgress::attempts);
+    if (isReported || !hasBegun || !m_state.nodesDown.empty()) {
+        watch.servedSince = m_flow.now();
+    } else if (const Millis longest = m_state.probe.longestInterruption(watch.servedSince);
+               m_plan.interruptionMax > Millis(0) && longest > m_plan.interruptionMax) {
+        watch.interruption = longest;
+    }
     return true;
 }
 

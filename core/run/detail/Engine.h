@@ -22,6 +22,8 @@ private:
     bool handle(const event::Performed& performed);
     bool handle(const event::Followed& followed);
     bool handle(const event::Probed& probed);
+    bool handle(const event::Inspected& inspected);
+    bool handle(const event::Sampled& sampled);
     bool handle(const event::LeaseAnswered& answered);
     bool handle(const event::LeaseReleased& released);
     bool handle(const event::Woke& woke);

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Flow.h"
 
+#include "core/quorum/Service.h"
+#include "core/run/HostChecks.h"
+#include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
+#include "core/run/detail/Inspector.h"
+#include "core/run/detail/Silence.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
@@ -11,6 +16,8 @@
 namespace quorate::run::detail {
 
 using procedure::StepKind;
+
+constexpr QLatin1String kUnrepaired("unrepaired:");
 
 Flow::Flow(const Guards& guards, const procedure::Plan& made, RunState& state, TimePoint at)
     : m_guards(guards)
@@ -74,10 +81,13 @@ void Flow::reenter(Stage stage)
     m_state.attention.reset();
     m_state.limitFrom = m_at;
     m_state.live.memory.back = {};
+    for (auto& [node, host] : m_state.watch.hosts) {
+        host.clearedAt = -1;
+    }
     const bool sent = stage == Stage::Sent || stage == Stage::Follow || stage == Stage::Probe
                       || stage == Stage::RetryPause || stage == Stage::Value;
-    if (m_state.phase == RunPhase::Cancelling && m_state.current >= 0 && stage != Stage::Between
-        && stage != Stage::Target && !sent && !isWantedWhenCancelling(m_state.current)) {
+    if (m_state.phase == RunPhase::Cancelling && m_state.current >= 0 && !isBetweenSteps(stage)
+        && !sent && !isWantedWhenCancelling(m_state.current)) {
         finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
         nextStep();
         return;
@@ -87,10 +97,13 @@ void Flow::reenter(Stage stage)
     case Stage::Lease:
     case Stage::LookAll:
     case Stage::Target:
+    case Stage::Compare:
     case Stage::Between: nextStep(); return;
+    case Stage::WaitBack:
+        lookIn(progress().state == StepState::Failed ? Stage::Look : stage);
+        return;
     case Stage::Look:
     case Stage::Verify:
-    case Stage::WaitBack:
     case Stage::WaitReady: lookIn(stage); return;
     case Stage::Sent:
     case Stage::Follow:
@@ -98,6 +111,7 @@ void Flow::reenter(Stage stage)
     case Stage::RetryPause: startProbe(Millis(0)); return;
     case Stage::Ask: enterStage(Stage::Ask); return;
     case Stage::Value: operationSucceeded(progress().result); return;
+    case Stage::Preflight:
     case Stage::Window: lookIn(Stage::Look); return;
     }
 }
@@ -135,6 +149,11 @@ void Flow::finishStep(StepState outcome, const Text& result)
         && (commandIn(step().act) != nullptr || step().guide.restarts) && restarts(step())) {
         m_state.bootIdBeforeReboot.clear(); // a restart that was given up is not waited for
     }
+    if (m_state.engine >= EngineVersion::Verifies && m_guards.leavesAlone
+        && outcome != StepState::Done && done.attempts > 0 && !done.onTarget
+        && changesSoftware(step())) {
+        m_state.installedInHold = false;
+    }
     m_state.stage = Stage::Between;
     m_state.stageSince = m_at;
     ++m_state.serial;
@@ -146,8 +165,38 @@ bool Flow::isWantedWhenCancelling(int index) const
     return detail::isWantedWhenCancelling(m_plan, m_state, index, m_guards.restores);
 }
 
+bool Flow::stopsForInterruption()
+{
+    if (m_state.watch.interruption == Millis(0) || m_state.nodeOut || !m_state.nodesDown.empty()
+        || m_state.phase == RunPhase::Cancelling) {
+        return false;
+    }
+    m_state.watch.servedSince = m_at;
+    pause(QStringLiteral("service-interrupted"),
+          Text::tr("it lasted %1, and the limit is %2")
+              .arg(toDurationText(std::chrono::ceil<Seconds>(
+                       std::exchange(m_state.watch.interruption, Millis(0)))),
+                   toDurationText(m_plan.interruptionMax)));
+    return true;
+}
+
+bool Flow::stopsBetweenSteps()
+{
+    if (m_state.phase == RunPhase::Cancelling || m_state.current < 0
+        || m_state.engine < EngineVersion::Verifies) {
+        return false;
+    }
+    m_state.stage = Stage::Between;
+    const int next = m_state.current + 1;
+    const bool cleansUp = next < std::ssize(m_plan.steps) && stepAt(m_plan, next).closesObligation;
+    return (!cleansUp && stopsForInterruption()) || Inspector(*this).inspectsAfter();
+}
+
 void Flow::nextStep()
 {
+    if (stopsBetweenSteps()) {
+        return;
+    }
     const int count = static_cast<int>(m_plan.steps.size());
     for (int index = m_state.current + 1; index < count; ++index) {
         if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(index)) {
@@ -179,18 +228,40 @@ void Flow::nextStep()
 
 void Flow::succeed()
 {
-    if (m_state.engine < EngineVersion::VerifiesTarget || !m_guards.versionCheck
-        || targetNodes(m_plan).empty()
-        || (m_isObserved && offTarget(m_plan, m_state).code.isEmpty())) {
+    const bool isOnTarget = m_state.engine < EngineVersion::Verifies || !m_guards.versionCheck
+                            || targetNodes(m_plan).empty()
+                            || (m_isObserved && offTarget(m_plan, m_state).code.isEmpty());
+    if (isOnTarget && m_plan.policy.repairs.isEmpty()) {
         finish(RunPhase::Succeeded);
     } else {
         lookIn(Stage::Target);
     }
 }
 
+/// The problems that the procedure set out to repair and that are still there.
+Wait Flow::unrepaired()
+{
+    Wait left;
+    if (m_plan.policy.repairs.isEmpty()) {
+        return left;
+    }
+    if (!isRoundComplete()) {
+        return {QStringLiteral("polling"), Text::tr("Not all nodes have been polled yet")};
+    }
+    const quorum::Assessment now = quorum::assess(*m_state.live.snapshot, m_at, policy());
+    for (const quorum::Problem& problem : now.service.problems) {
+        if (m_plan.policy.repairs.contains(problem.id)
+            && !overridesFor(m_state).contains(problem.id)) {
+            left.add({kUnrepaired + problem.id, problem.text});
+        }
+    }
+    return left;
+}
+
 void Flow::judgeTarget()
 {
-    const Wait off = offTarget(m_plan, m_state);
+    Wait off = offTarget(m_plan, m_state);
+    off = off.code.isEmpty() ? unrepaired() : off;
     if (off.code.isEmpty()) {
         finish(RunPhase::Succeeded);
     } else {
@@ -207,8 +278,14 @@ void Flow::waitFor(const Wait& wait)
 void Flow::noteObserved()
 {
     m_isObserved = true;
+    if (std::vector<NodeId> silent = silentWithoutCause(m_plan, m_state, m_at);
+        m_state.engine >= EngineVersion::Verifies && silent != m_state.watch.silent) {
+        m_state.watch.silent = std::move(silent);
+        touch();
+    }
     const bool isOverdue = m_state.nodeOut && !isInService(m_state, *m_state.nodeOut)
-                           && (m_state.isNodeOverdue || m_state.phase == RunPhase::Paused);
+                           && (m_state.isNodeOverdue || m_state.phase == RunPhase::Paused
+                               || !m_state.watch.silent.empty());
     if (std::exchange(m_state.isNodeOverdue, isOverdue) != isOverdue) {
         touch();
     }
@@ -220,6 +297,9 @@ void Flow::finish(RunPhase phase)
     m_state.endedAt = m_at;
     if (phase == RunPhase::Succeeded) {
         m_state.attention.reset();
+    } else {
+        std::ranges::move(tasksLeft(m_plan, m_state, m_at),
+                          std::back_inserter(m_state.obligations));
     }
     enterStage(Stage::Idle);
     m_state.live.memory.leaseRenewAt.reset();
@@ -243,6 +323,20 @@ void Flow::pause(const QString& code, const Text& what, std::optional<Error> err
     m_state.phase = RunPhase::Paused;
     m_state.attention = std::move(attention);
     touch();
+}
+
+void Flow::offerOverrides(const std::vector<procedure::CheckResult>& failed)
+{
+    if (m_state.phase != RunPhase::Paused || m_state.engine < EngineVersion::Verifies) {
+        return;
+    }
+    std::vector<procedure::CheckResult>& offered = m_state.attention->overridable;
+    for (const procedure::CheckResult& result : failed) {
+        if (isOverridable(result.id)
+            && std::ranges::count(offered, result.id, &procedure::CheckResult::id) == 0) {
+            offered.push_back(result);
+        }
+    }
 }
 
 void Flow::limitPassed()
@@ -272,7 +366,12 @@ void Flow::limitPassed()
         }
         return;
     case Stage::Verify: stop("obligation-unverified"); return;
-    case Stage::Target: stop("target-not-reached"); return;
+    case Stage::Target:
+        stop(m_state.live.memory.reason.startsWith(kUnrepaired) ? "not-repaired"
+                                                                : "target-not-reached");
+        return;
+    case Stage::Preflight:
+    case Stage::Compare: stop("inspection-silent"); return;
     case Stage::Sent:
     case Stage::Follow:
     case Stage::WaitBack:
@@ -445,14 +544,24 @@ bool Flow::isRoundComplete() const
     return !snapshot.nodes.empty() && std::ranges::all_of(snapshot.nodes, asked);
 }
 
+quorum::Policy Flow::policy() const
+{
+    quorum::Policy policy = m_plan.policy;
+    policy.judgesService = m_state.engine >= EngineVersion::Verifies && m_guards.service;
+    if (!policy.repairs.isEmpty() && isWorkOver(m_plan, m_state)) {
+        policy.repairs.clear();
+    }
+    return quorum::withOverrides(std::move(policy), overridesFor(m_state));
+}
+
 const quorum::Reading& Flow::reading()
 {
     if (!m_reading) {
-        quorum::Policy policy = m_plan.policy;
+        quorum::Policy judged = policy();
         if (!m_guards.gateFresh) {
-            policy.freshnessMax = std::chrono::hours(24);
+            judged.freshnessMax = std::chrono::hours(24);
         }
-        m_reading = quorum::read(*m_state.live.snapshot, m_at, policy);
+        m_reading = quorum::read(*m_state.live.snapshot, m_at, judged);
     }
     return *m_reading;
 }

@@ -23,6 +23,10 @@ public:
     void finish(RunPhase phase);
     /// Waits for a person. The codes are those of attentionFor.
     void pause(const QString& code, const Text& what, std::optional<Error> error = {});
+    /// Lets the operator override those of the checks that may be, if the run has just paused.
+    void offerOverrides(const std::vector<procedure::CheckResult>& failed);
+    /// Pauses if the service was interrupted for too long, unless that would keep a node out.
+    bool stopsForInterruption();
     void checkDeadline();
     void waitFor(const Wait& wait);
     /// The event is a new snapshot. Only then does a replay see the same snapshot as the live run.
@@ -51,6 +55,8 @@ public:
 
     bool isWantedWhenCancelling(int index) const;
     bool isRoundComplete() const;
+    /// The plan's, with the overrides, and without its repairs once the work is over.
+    quorum::Policy policy() const;
     /// The current snapshot, evaluated on the first call.
     const quorum::Reading& reading();
     const procedure::PlanStep& step() const { return stepAt(m_plan, m_state.current); }
@@ -65,6 +71,8 @@ public:
 private:
     void limitPassed();
     void succeed();
+    bool stopsBetweenSteps();
+    Wait unrepaired();
 
     const Guards& m_guards;
     const procedure::Plan& m_made;

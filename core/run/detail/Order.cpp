@@ -45,7 +45,7 @@ int nextNodesStep(const Plan& plan, int from, const NodeId& node)
 int afterOnOne(const Plan& plan, EngineVersion engine, int first, int next)
 {
     // Earlier engines did this only for a system definition.
-    if ((engine < EngineVersion::VerifiesTarget && plan.cluster.rules.empty())
+    if ((engine < EngineVersion::Verifies && plan.cluster.rules.empty())
         || stepAt(plan, first).group != 0 || next >= std::ssize(plan.steps)) {
         return first;
     }
@@ -76,6 +76,18 @@ int endOfTurns(const Plan& made, int from)
     return end;
 }
 
+/// The point of no return belongs to the first or the last installation, whichever node that is on.
+void keepNoReturnInPlace(const Plan& before, Plan& after)
+{
+    auto old = before.steps.begin();
+    for (procedure::PlanStep& step : after.steps) {
+        if (isInstall(step)) {
+            old = std::find_if(old, before.steps.end(), isInstall);
+            step.pointOfNoReturn = (old++)->pointOfNoReturn;
+        }
+    }
+}
+
 } // namespace
 
 void letOthersGoFirst(Flow& flow)
@@ -83,6 +95,7 @@ void letOthersGoFirst(Flow& flow)
     RunState& state = flow.state();
     const NodeId node = *flow.step().node;
     state.postponed.push_back(node);
+    state.watch.hosts.erase(node);
     const int middle = nextNodesStep(flow.plan(), state.current, node);
     const int first =
         std::min(state.current, afterOnOne(flow.plan(), state.engine,
@@ -99,6 +112,7 @@ void letOthersGoFirst(Flow& flow)
         auto plan = std::make_shared<Plan>(flow.plan());
         rotate(plan->steps);
         rotate(state.steps);
+        keepNoReturnInPlace(flow.plan(), *plan);
         std::erase(plan->order, node);
         plan->order.push_back(node);
         state.rearranged = std::move(plan); // flow.plan() is the old one until the next event

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Progress.h"
 
+#include "core/quorum/Service.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
@@ -16,6 +17,57 @@ using procedure::StepKind;
 const PlanStep& stepAt(const Plan& plan, int index)
 {
     return plan.steps[static_cast<std::size_t>(index)];
+}
+
+const StepProgress& progressAt(const RunState& state, int index)
+{
+    return state.steps[static_cast<std::size_t>(index)];
+}
+
+bool repairsNodes(const Plan& plan) { return plan.policy.repairs.contains(quorum::kNotReady); }
+
+QStringList overridesFor(const RunState& state, const std::optional<NodeId>& node)
+{
+    QStringList checks;
+    for (const OverrideView& given : state.watch.overrides) {
+        if (!given.node || given.node == node) {
+            checks.append(given.check);
+        }
+    }
+    return checks;
+}
+
+bool isWorkOver(const Plan& plan, const RunState& state)
+{
+    return state.phase != RunPhase::Cancelling
+           && std::none_of(plan.steps.begin() + std::max(state.current, 0), plan.steps.end(),
+                           [](const PlanStep& step) {
+                               const act::Command* command = commandIn(step.act);
+                               return command != nullptr ? !command->run.isEmpty()
+                                                         : step.act.has_value();
+                           });
+}
+
+std::vector<int> stepsOfHold(const Plan& plan, const RunState& state, const NodeId& node)
+{
+    std::vector<int> steps;
+    for (int index = state.current; index >= 0; --index) {
+        const PlanStep& step = stepAt(plan, index);
+        if (step.node.value_or(node) != node) {
+            continue;
+        }
+        if ((step.kind == StepKind::WaitBack || step.endsSpan())
+            && progressAt(state, index).state == StepState::Done) {
+            break;
+        }
+        steps.push_back(index);
+    }
+    return steps;
+}
+
+bool isBetweenSteps(Stage stage)
+{
+    return stage == Stage::Between || stage == Stage::Compare || stage == Stage::Target;
 }
 
 bool takesAway(const PlanStep& step)
@@ -80,6 +132,11 @@ bool isVersionUnverified(const Plan& plan)
            > 0;
 }
 
+bool changesSoftware(const PlanStep& step)
+{
+    return isInstall(step) || (step.act && std::holds_alternative<act::InstallUpdates>(*step.act));
+}
+
 bool takesBackup(const PlanStep& step)
 {
     const act::Command* command = commandIn(step.act);
@@ -123,11 +180,6 @@ bool followsHandover(const Plan& plan, int index)
 
 namespace {
 
-const StepProgress& progressAt(const RunState& state, int index)
-{
-    return state.steps[static_cast<std::size_t>(index)];
-}
-
 int sizeOf(const Plan& plan) { return static_cast<int>(plan.steps.size()); }
 
 /// Probing must outlast whatever the unanswered act may have started. A restart may take as long as
@@ -149,7 +201,7 @@ Millis probeLimit(const Plan& plan, const RunState& state)
 
 bool isHandingOver(const Plan& plan, const RunState& state, TimePoint now)
 {
-    if (state.engine < EngineVersion::Settles || plan.cluster.rules.empty()) {
+    if (state.engine < EngineVersion::Verifies || plan.cluster.rules.empty()) {
         return false;
     }
     for (int index = state.current; index >= 0; --index) {
@@ -171,7 +223,7 @@ bool isHandingOver(const Plan& plan, const RunState& state, TimePoint now)
 TextList changedKinds(const Plan& plan, const RunState& state)
 {
     TextList texts;
-    if (state.engine < EngineVersion::Settles || plan.cluster.rules.empty()) {
+    if (state.engine < EngineVersion::Verifies || plan.cluster.rules.empty()) {
         return texts;
     }
     const NodeKinds kinds = state.live.snapshot->kinds();
@@ -200,6 +252,8 @@ std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state)
         return state.stageSince
                + (state.nodeOut || !state.nodesDown.empty() ? probeLimit(plan, state)
                                                             : lookLimit(plan));
+    case Stage::Preflight:
+    case Stage::Compare: return state.stageSince + kInspectLimit;
     case Stage::Target:
     case Stage::LookAll: return state.stageSince + lookLimit(plan);
     case Stage::Look: {

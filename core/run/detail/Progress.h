@@ -20,6 +20,18 @@ inline constexpr QLatin1String kRefreshing("refreshing");
 
 /// Read-only queries about a plan and a run's position in it.
 const procedure::PlanStep& stepAt(const procedure::Plan& plan, int index);
+const StepProgress& progressAt(const RunState& state, int index);
+/// Whether the plan may work on nodes that are down.
+bool repairsNodes(const procedure::Plan& plan);
+/// The checks that the operator has overridden for this node, or for all nodes.
+QStringList overridesFor(const RunState& state, const std::optional<NodeId>& node = {});
+/// Whether nothing but checks and waits is left, so that every repair must have taken effect.
+bool isWorkOver(const procedure::Plan& plan, const RunState& state);
+/// The steps that have concerned the node since it was last back, the current one first.
+std::vector<int> stepsOfHold(const procedure::Plan& plan, const RunState& state,
+                             const NodeId& node);
+/// Whether the current step has ended and the next one has not begun.
+bool isBetweenSteps(Stage stage);
 /// Whether the step takes its node away after a gate. False in an outage.
 bool takesAway(const procedure::PlanStep& step);
 /// True if this step is a drain, or a gate after which only a drain takes the node away (up to the
@@ -38,6 +50,7 @@ Wait offTarget(const procedure::Plan& plan, const RunState& state);
 /// Whether a cancelled run still carries out this step.
 bool isWantedWhenCancelling(const procedure::Plan& plan, const RunState& state, int index,
                             bool restores = true);
+bool changesSoftware(const procedure::PlanStep& step); ///< an installation or an update
 bool takesBackup(const procedure::PlanStep& step);
 /// Whether the node is back only once its boot id has changed.
 bool restarts(const procedure::PlanStep& step);

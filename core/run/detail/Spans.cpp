@@ -3,6 +3,9 @@
 
 #include "core/run/detail/Progress.h"
 
+#include <algorithm>
+#include <span>
+
 namespace quorate::run::detail {
 
 using procedure::Plan;
@@ -60,10 +63,37 @@ Millis timeToEndOfWork(const Plan& plan, int index)
     return time;
 }
 
+std::vector<NodeId> disturbedBy(const Plan& plan, int index)
+{
+    const PlanStep& step = stepAt(plan, index);
+    if (!step.act) {
+        return {};
+    }
+    if (step.takesVoterAway || takesAway(step) || restarts(step) || isInstall(step)) {
+        return installedBy(plan, step);
+    }
+    const act::Command* command = commandIn(step.act);
+    if (command == nullptr || !step.node || step.closesObligation) {
+        return {};
+    }
+    bool prepares = command->handsOver;
+    if (!command->cluster.isEmpty() || (step.opensObligation && step.span == Span::None)) {
+        const std::span<const PlanStep> rest(plan.steps.begin() + index,
+                                             plan.steps.begin() + endOfWork(plan, index) + 1);
+        prepares =
+            prepares
+            || (std::ranges::any_of(rest, &PlanStep::takesVoterAway)
+                && (!step.opensObligation
+                    || std::ranges::count(rest, step.opensObligation, &PlanStep::closesObligation)
+                           > 0));
+    }
+    return prepares ? std::vector{*step.node} : std::vector<NodeId>();
+}
+
 LostConnection lostConnection(const Plan& plan, const RunState& state)
 {
     LostConnection lost;
-    for (std::size_t at = 0; state.live.snapshot && at < state.obligations.size(); ++at) {
+    for (std::size_t at = 0; state.live.snapshot && at < plan.obligations.size(); ++at) {
         const ObligationView& obligation = state.obligations[at];
         const Text& advice = plan.obligations[at].ifConnectionLost;
         if (advice.isEmpty() || !obligation.isOpen()) {

@@ -16,6 +16,9 @@ int endOfWork(const procedure::Plan& plan, int index);
 /// The expected time from this step to endOfWork.
 Millis timeToEndOfWork(const procedure::Plan& plan, int index);
 
+/// The nodes that the step restarts, changes, drains or takes a role from.
+std::vector<NodeId> disturbedBy(const procedure::Plan& plan, int index);
+
 /// A node that does not answer while an obligation says that it accepts no new connections.
 struct LostConnection {
     const NodeRecord* node = nullptr; ///< null: no such connection is lost

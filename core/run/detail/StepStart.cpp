@@ -3,10 +3,15 @@
 
 #include "core/domain/FindStaged.h"
 #include "core/procedure/check/Checks.h"
+#include "core/quorum/Service.h"
+#include "core/run/HostChecks.h"
+#include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Conditions.h"
+#include "core/run/detail/Inspector.h"
 #include "core/run/detail/Order.h"
 #include "core/run/detail/Spans.h"
+#include "core/run/detail/Timing.h"
 #include "core/run/detail/Waits.h"
 
 #include <algorithm>
@@ -63,16 +68,49 @@ bool isOnlyForLeading(const quorum::GateVerdict& gate)
     });
 }
 
-/// Pauses the run, unless a handover has just ended and the problem may pass by itself.
+/// Whether a node was returned to service a moment ago, and no wait has followed.
+bool hasJustReturned(Flow& flow)
+{
+    const RunState& state = flow.state();
+    for (int index = state.current - 1; index >= 0 && state.watch.inspects
+                                        && stepAt(flow.plan(), index).kind != StepKind::WaitBack;
+         --index) {
+        if (stepAt(flow.plan(), index).closesObligation
+            && progressAt(state, index).state == StepState::Done) {
+            return flow.now() - *progressAt(state, index).endedAt < kSettleLimit;
+        }
+    }
+    return false;
+}
+
+/// Pauses the run, unless roles have just moved and the problem may pass by itself.
 void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
 {
     if (isHandingOver(flow.plan(), flow.state(), flow.now())) {
         flow.waitFor(
             {QStringLiteral("settling"),
              Text::join({Text::tr("The cluster has not settled since the handover"), what}, ". ")});
+    } else if (hasJustReturned(flow)) {
+        flow.waitFor({QStringLiteral("settling"), what});
     } else {
         flow.pause(code, what);
     }
+}
+
+std::vector<procedure::CheckResult> problemsAsChecks(Flow& flow)
+{
+    std::vector<procedure::CheckResult> results;
+    for (const quorum::Problem& problem :
+         quorum::openProblems(quorum::findFaults(flow.reading()), flow.policy())) {
+        results.push_back({problem.id,
+                           problem.text,
+                           Severity::Error,
+                           procedure::CheckOutcome::Failed,
+                           std::nullopt,
+                           problem.text,
+                           {}});
+    }
+    return results;
 }
 
 } // namespace
@@ -89,7 +127,8 @@ const Observation* StepStart::freshOwn() const
 
 void StepStart::judgeLook()
 {
-    if (waitsForWindow() || !Conditions(m_flow, freshOwn()).areMet() || !mayBeginOutage()) {
+    if (waitsForWindow() || pausesAtNoReturn() || leavesNodeAlone(m_flow)
+        || !Conditions(m_flow, freshOwn()).areMet() || !mayBeginOutage()) {
         return;
     }
     switch (m_flow.step().kind) {
@@ -148,13 +187,38 @@ bool StepStart::mayBeginOutage()
     }
     Wait silent;
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
-        if (!record.address.isEmpty()
+        const bool isNeeded =
+            !repairsNodes(m_plan)
+            || std::ranges::any_of(m_plan.steps, [&](const procedure::PlanStep& step) {
+                   return step.node == record.id && step.span == Span::Outage
+                          && step.kind == StepKind::Act && step.takesVoterAway;
+               });
+        if (isNeeded && !record.address.isEmpty()
             && (!record.isReachable() || record.attemptedAt < m_state.stageSince)) {
             silent.add(whyNoStatus(m_state, record.id));
         }
     }
     m_flow.waitFor(silent);
     return silent.code.isEmpty() && fitsWindow();
+}
+
+/// The pause comes before the node's turn, so its checks are fresh however long the pause lasts.
+bool StepStart::pausesAtNoReturn()
+{
+    if (!m_plan.pausesAtNoReturn || m_state.watch.isPastNoReturn
+        || m_state.phase == RunPhase::Cancelling) {
+        return false;
+    }
+    const auto point =
+        std::ranges::find_if(m_plan.steps.begin() + m_state.current, m_plan.steps.end(),
+                             &procedure::PlanStep::pointOfNoReturn);
+    if (point - m_plan.steps.begin() > endOfWork(m_plan, m_state.current)) {
+        return false;
+    }
+    m_flow.pause(
+        QStringLiteral("point-of-no-return"),
+        Text::tr("\"%1\" on %2 cannot be rolled back").arg(point->title, placeOf(m_plan, *point)));
+    return true;
 }
 
 void StepStart::judgeChecks()
@@ -168,7 +232,7 @@ void StepStart::judgeChecks()
     context.nextNode = m_flow.step().node;
     context.doneNodes = doneNodes(m_plan, m_state);
     context.targetVersion = m_plan.targetVersion;
-    context.policy = m_plan.policy;
+    context.policy = m_flow.policy();
     context.haveBackup = true;
     for (int index = 0; index < static_cast<int>(m_plan.steps.size()); ++index) {
         const StepState state = m_state.steps[static_cast<std::size_t>(index)].state;
@@ -180,36 +244,55 @@ void StepStart::judgeChecks()
         context.packageSha256 = m_plan.package->sha256;
         context.packageBytes = m_plan.package->sizeBytes;
     }
-    TextList blocking;
+    judgeResults(procedure::runChecks(m_plan.checks, *m_state.live.snapshot, context));
+}
+
+void StepStart::judgeResults(const std::vector<procedure::CheckResult>& results)
+{
+    using procedure::CheckOutcome;
+    const QStringList excused = m_flow.policy().repairs + overridesFor(m_state);
+    std::vector<procedure::CheckResult> failed;
+    Wait blocking;
     Wait unknown;
     TextList warnings;
+    TextList notes;
     QStringList accepted;
-    for (const procedure::CheckResult& result :
-         procedure::runChecks(m_plan.checks, *m_state.live.snapshot, context)) {
-        if (result.outcome == procedure::CheckOutcome::Passed) {
+    for (const procedure::CheckResult& result : results) {
+        const Text line = Text::join({result.text, result.cure}, ". ");
+        if (result.outcome == CheckOutcome::Passed) {
             continue;
         }
-        const Text line = Text::join({result.text, result.cure}, ". ");
-        if (result.blocks()) {
-            result.outcome == procedure::CheckOutcome::Unknown ? unknown.add({result.id, line})
-                                                               : blocking.append(line);
+        if (result.outcome == CheckOutcome::NotVerified) {
+            notes.append(Text::tr("Not verified: %1").arg(result.title));
+        } else if (stillBlocks(result, excused)) {
+            (result.outcome == CheckOutcome::Unknown ? unknown : blocking).add({result.id, line});
+            failed.push_back(result);
+        } else if (result.blocks() || excused.contains(result.id)) {
+            notes.append(Text::tr("Continuing despite: %1").arg(result.text));
         } else if (result.severity == Severity::Warning) {
-            const bool known = std::ranges::find(m_state.acceptedWarnings, result.id)
-                               != m_state.acceptedWarnings.end();
-            known ? accepted.append(result.id) : warnings.append(line);
+            std::ranges::count(m_state.acceptedWarnings, result.id) > 0 ? accepted.append(result.id)
+                                                                        : warnings.append(line);
         }
     }
-    if (!blocking.isEmpty()) {
-        pauseOnceSettled(m_flow, QStringLiteral("checks-failed"), Text::join(blocking, "; "));
-    } else if (!unknown.code.isEmpty()) {
-        m_flow.waitFor(unknown);
+    // A repair may take a moment to show.
+    const bool isSettling = !m_plan.policy.repairs.isEmpty() && isWorkOver(m_plan, m_state)
+                            && m_flow.now() - m_state.stageSince < lookLimit(m_plan) / 2;
+    if (!blocking.code.isEmpty() && !isSettling) {
+        pauseOnceSettled(m_flow, QStringLiteral("checks-failed"), blocking.text);
+        m_flow.offerOverrides(failed);
+    } else if (!failed.empty()) {
+        m_flow.waitFor(blocking.code.isEmpty() ? unknown : blocking);
     } else if (!warnings.isEmpty()) {
         m_flow.pause(QStringLiteral("warnings-not-accepted"), Text::join(warnings, "; "));
     } else {
-        m_flow.finishStep(StepState::Done, accepted.isEmpty()
-                                               ? Text::tr("All checks passed")
-                                               : Text::tr("Passed with accepted warnings: %1")
-                                                     .arg(accepted.join(QStringLiteral(", "))));
+        if (!accepted.isEmpty()) {
+            notes.prepend(Text::tr("Passed with accepted warnings: %1")
+                              .arg(accepted.join(QStringLiteral(", "))));
+        } else if (!notes.isEmpty()) {
+            notes.prepend(Text::tr("No check blocks the run"));
+        }
+        m_flow.finishStep(StepState::Done, notes.isEmpty() ? Text::tr("All checks passed")
+                                                           : Text::join(notes, ". "));
         m_flow.nextStep();
     }
 }
@@ -222,7 +305,9 @@ bool StepStart::isOutdated()
     const Observation* own = freshOwn();
     if (!m_plan.installs() || own == nullptr || own->self.version.isNull()
         || planned == m_plan.sourceVersions.end() || own->self.version == planned->second
-        || m_state.nodeOut == m_flow.step().node) {
+        || m_state.nodeOut == m_flow.step().node
+        || (repairsNodes(m_plan)
+            && (planned->second.isNull() || own->self.state != NodeState::Ready))) {
         return false;
     }
     const auto isOnTarget = [this](const NodeId& node) {
@@ -315,6 +400,7 @@ bool StepStart::mayLeave(Text* sentence)
             return false;
         }
         pauseOnceSettled(m_flow, QStringLiteral("gate-refused"), verdict.refusal);
+        m_flow.offerOverrides(problemsAsChecks(m_flow));
         return false;
     case quorum::Verdict::Unknown: m_flow.waitFor(undecided(verdict)); return false;
     }
@@ -402,6 +488,10 @@ void StepStart::prepareAct()
         && own != nullptr && !isStagedAsPlanned(*own)) {
         return;
     }
+    if ((!m_flow.step().closesObligation && m_flow.stopsForInterruption())
+        || Inspector(m_flow).inspectsBefore()) {
+        return;
+    }
     const std::optional<TimePoint>& expires = m_state.live.memory.leaseExpiresAt;
     if (m_state.lease == LeaseState::Lost) {
         m_flow.pause(QStringLiteral("lease-lost"), {});
@@ -433,13 +523,13 @@ void StepStart::send()
     if (sending.span == Span::Outage) {
         procedure::addStopped(m_plan, sending, m_state.nodesDown);
     } else if (sending.act && own != nullptr) {
-        m_state.installedInHold = m_state.installedInHold || isInstall(sending)
-                                  || std::holds_alternative<act::InstallUpdates>(*sending.act);
+        m_state.installedInHold = m_state.installedInHold || changesSoftware(sending);
         if (restarts(sending)) {
             m_state.bootIdBeforeReboot = own->self.bootId;
         }
         m_state.bootIdAtGate.try_emplace(*sending.node, own->self.bootId);
     }
+    Inspector(m_flow).noteSent();
     m_flow.openObligation();
     if (sending.kind == StepKind::Manual) {
         m_flow.enterStage(Stage::Ask);

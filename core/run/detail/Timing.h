@@ -32,6 +32,14 @@ constexpr Millis kHeldSilenceMax = Seconds(30);
 /// How long the other nodes may take to follow a new leader. Our own choice; below kLookLimit.
 constexpr Millis kSettleLimit = Seconds(30);
 
+/// How long a host's inspection may take, and how long its other clusters may take to recover.
+constexpr Millis kInspectLimit = std::chrono::minutes(10);
+/// How long services, ports and mounts may take to appear once their node is back.
+constexpr Millis kSlowStartGrace = Seconds(30);
+/// A longer silence is unplanned, unless a step restarts the host. With the timeout of the poll
+/// that notices it, this stays below 30 s.
+constexpr Millis kUnplannedSilence = Seconds(10);
+
 /// A system definition's jobs often take under a second, and a held connection makes a poll cheap.
 constexpr Millis kPollOverSsh = Millis(500);
 

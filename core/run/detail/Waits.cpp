@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Waits.h"
 
+#include "core/quorum/Service.h"
+
 #include <algorithm>
 
 namespace quorate::run::detail {
@@ -121,6 +123,10 @@ void Waits::judgeWaitBack()
     const NodeId node = *m_flow.step().node;
     quorum::BackCriteria criteria;
     criteria.node = node;
+    criteria.mustServe =
+        std::ranges::none_of(m_state.obligations, [&node](const ObligationView& task) {
+            return task.node == node && task.isOpen();
+        });
     criteria.version = expectedVersion(m_plan, m_state, node);
     criteria.stabilisation = m_plan.stabilisation;
     criteria.greenInterval = m_plan.greenInterval;
@@ -223,6 +229,9 @@ void Waits::judgeWaitReady()
                 Text::tr("The rule \"%1\" is not met").arg(count.rule.toString()));
         }
     }
+    for (const quorum::Problem& problem : quorum::openProblems(now, m_flow.policy())) {
+        reading.missing.append(problem.text);
+    }
     reading.missing += changedKinds(m_plan, m_state);
     if (now.voters < m_plan.voters) {
         reading.missing.append(
@@ -264,6 +273,7 @@ void Waits::judgeWaitReady()
         if (endsSpan) {
             releaseNode();
             m_state.nodesDown.clear();
+            m_state.watch.servedSince = m_flow.now();
         }
         m_flow.finishStep(StepState::Done, (now.rules.empty() ? Text::tr("%1 of %2 voters ready")
                                                               : Text::tr("%1 of %2 nodes ready"))

@@ -27,12 +27,14 @@ Text staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
 Result<QString> forwardedText(const run::RunView* view, run::RunCommand command,
                               const std::optional<QString>& value)
 {
-    for (const run::CommandOffer& offer :
-         view != nullptr ? view->offers : std::vector<run::CommandOffer>()) {
-        if (const auto checked = run::detail::checkValue(offer, value);
-            offer.command == command && !checked) {
-            return fail(checked.error());
-        }
+    // The other process may offer more by the time that it gets the command.
+    if (const auto checked = view != nullptr
+                                 ? run::detail::checkCommand(view->offers, command, value)
+                                 : Result<void>();
+        !checked
+        && (checked.error().kind == ErrorKind::Validation
+            || command == run::RunCommand::Override)) {
+        return fail(checked.error());
     }
     return value ? QString(run::toString(command) + u'=' + *value) : run::toString(command);
 }
@@ -43,7 +45,8 @@ Text obeyForwarded(Runner& runner, const store::RunCommandRow& wish, qint64 wish
         return stale;
     }
     const QString name = wish.command.section(u'=', 0, 0);
-    const run::RunView view = runner.view();
+    run::RunView view = runner.view();
+    view.offers.push_back({run::RunCommand::CancelNow, {}, {}});
     const auto offer = std::ranges::find(view.offers, name, [](const run::CommandOffer& each) {
         return run::toString(each.command);
     });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/run/Runner.h"
+#include "core/store/Runs.h"
 
 /// Commands for a run that another process drives. They travel through the store, as text.
 namespace quorate::service {

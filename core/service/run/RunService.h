@@ -64,6 +64,11 @@ public:
     {
         return command(id, run::RunCommand::ConfirmDone);
     }
+    /// Override, for a check that one of the run's offers names. Precondition "not-offered".
+    [[nodiscard]] virtual Result<void> overrideCheck(const RunId& id, const QString& /*check*/)
+    {
+        return command(id, run::RunCommand::Override);
+    }
     /// Withdraws the commands forwarded to another process that it has not picked up yet. Returns
     /// false if there are none.
     [[nodiscard]] virtual Result<bool> withdraw(const RunId& id) = 0;

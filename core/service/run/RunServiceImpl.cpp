@@ -3,6 +3,7 @@
 
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/run/Inspect.h"
 #include "core/service/run/RunForwarding.h"
 #include "core/service/run/Runner.h"
 #include "core/service/run/UpgradeServiceImpl.h"
@@ -39,6 +40,15 @@ bool stagesPackage(const procedure::Plan& plan)
     });
 }
 
+/// Only a system definition has checks that run on its hosts.
+Runner::Inspect inspectorOf(Context& context, ClusterService& cluster)
+{
+    if (cluster.status()->snapshot->identity.rules.empty()) {
+        return {};
+    }
+    return std::bind_front(inspect, std::ref(context), std::ref(cluster));
+}
+
 /// Describes a command for the activity log.
 Text doneText(run::RunCommand command, const std::optional<run::Attention>& answered)
 {
@@ -50,6 +60,8 @@ Text doneText(run::RunCommand command, const std::optional<run::Attention>& answ
     case run::RunCommand::Resume: return Text::tr("resumed");
     case run::RunCommand::Pause: return Text::tr("pause requested");
     case run::RunCommand::Cancel: return Text::tr("cancelled");
+    case run::RunCommand::CancelNow: return Text::tr("ended without cleanup");
+    case run::RunCommand::Override: return Text::tr("check overridden");
     case run::RunCommand::RetryStep: return Text::tr("retried");
     case run::RunCommand::SkipStep: return Text::tr("skipped");
     case run::RunCommand::ConfirmDone: return Text::tr("marked as done");
@@ -158,7 +170,8 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
         return entry->problem ? fail(unreadableElsewhere(id)) : askElsewhere(id, command, value);
     }
     if (!entry->view && entry->problem) {
-        return m_book.commandUnreadable(*entry, command);
+        return m_book.commandUnreadable(
+            *entry, command == run::RunCommand::CancelNow ? run::RunCommand::Cancel : command);
     }
     return takeOver(entry->row, command, value);
 }
@@ -239,7 +252,8 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
     Result<void> started = m_context.store.journal().createRun(row);
     m_book.entries().insert(m_book.entries().begin(), {row, {}});
     if (started) {
-        started = (*driven)->runner->start(request.acceptedWarnings, row.startedBy);
+        started =
+            (*driven)->runner->start(request.acceptedWarnings, row.startedBy, request.overrides);
     }
     if (!started) {
         m_driven.erase(row.id);
@@ -292,13 +306,15 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
             nodes.push_back(std::move(record));
         }
     }
-    auto runner = std::make_unique<Runner>(Runner::Options{.platform = service->platform(),
-                                                           .journal = m_journal,
-                                                           .clock = *m_context.clock,
-                                                           .nodes = std::move(nodes),
-                                                           .package = std::move(package),
-                                                           .home = m_context.store.copyMark()},
-                                           std::move(plan), row.id);
+    auto runner =
+        std::make_unique<Runner>(Runner::Options{.platform = service->platform(),
+                                                 .journal = m_journal,
+                                                 .clock = *m_context.clock,
+                                                 .nodes = std::move(nodes),
+                                                 .package = std::move(package),
+                                                 .home = m_context.store.copyMark(),
+                                                 .inspect = inspectorOf(m_context, *service)},
+                                 std::move(plan), row.id);
     const RunId id = row.id;
     connect(runner.get(), &Runner::changed, this, [this, id] { onRunnerChanged(id); });
     connect(runner.get(), &Runner::ended, this, [this, id] { onRunnerEnded(id); });
@@ -317,7 +333,7 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
     }
     const RunViewPtr seen = view(row.id);
     const StepId step = seen ? run::currentStepId(*seen) : StepId{};
-    if (!stagesPackage(*plan) || !plan->package) {
+    if (!stagesPackage(*plan) || !plan->package || command == run::RunCommand::CancelNow) {
         return takeOverNow(row, *plan, std::nullopt, command, value, step);
     }
     // Re-read the package first; later errors are reported through `commandFailed`.

@@ -16,6 +16,8 @@ namespace quorate::service {
 namespace {
 
 constexpr Millis kLeaseLifeMin = Seconds(1);
+/// How long a run that is ended at once waits for the release of its lease.
+constexpr Millis kHurriedRelease = Seconds(2);
 
 Error notOffered(run::RunCommand command)
 {
@@ -41,6 +43,7 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     , m_scheduler(std::move(options.scheduler))
     , m_package(std::move(options.package))
     , m_home(std::move(options.home))
+    , m_inspect(std::move(options.inspect))
     , m_plan(std::move(plan))
     , m_planHash(procedure::planHash(m_plan))
     , m_state(run::initialState(m_plan, id))
@@ -58,7 +61,8 @@ Runner::~Runner()
     m_stop.request_stop();
 }
 
-Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const QString& startedBy)
+Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const QString& startedBy,
+                           const QStringList& overrides)
 {
     if (m_loaded || m_state.phase != run::RunPhase::Ready) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-started"),
@@ -66,7 +70,8 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
     }
     m_loaded = true;
     m_driver = startedBy;
-    if (!feed(run::event::Started{m_state.id, startedBy, acceptedWarnings, m_planHash})) {
+    if (!feed(run::event::Started{m_state.id, startedBy, acceptedWarnings, m_planHash,
+                                  run::EngineVersion::Current, m_inspect != nullptr, overrides})) {
         return fail(
             m_journalError.value_or(makeError(ErrorKind::Internal, QStringLiteral("not-started"),
                                               Text::tr("The run did not start"))));
@@ -123,15 +128,13 @@ Result<void> Runner::command(run::RunCommand command, const QString& by,
                              const std::optional<QString>& value)
 {
     noticeGap();
-    const std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
-    const auto offer = std::ranges::find(offers, command, &run::CommandOffer::command);
-    if (offer == offers.end()) {
-        return fail(notOffered(command));
-    }
-    if (auto checked = run::detail::checkValue(*offer, value); !checked) {
+    if (auto checked = run::detail::checkCommand(run::offersOf(m_plan, m_state), command, value);
+        !checked) {
         return checked;
     }
-    if (m_state.live.overlay || m_old) {
+    const bool endsNow = command == run::RunCommand::CancelNow;
+    m_isHurried = endsNow && !value; // a run that replaces this one needs the lease
+    if (!endsNow && (m_state.live.overlay || m_old)) {
         return takeUp(command, by, value);
     }
     m_journalError.reset();
@@ -429,6 +432,17 @@ void Runner::start(const run::effect::Probe& effect)
     });
 }
 
+void Runner::start(const run::effect::Inspect& effect)
+{
+    later(effect.after, [this, effect] {
+        whenAnswered(m_inspect ? m_inspect(effect.request, m_stop.get_token())
+                               : ready<procedure::Inspection>(fail(cancelledError())),
+                     [this, serial = effect.serial](Result<procedure::Inspection> answer) {
+                         feed(run::event::Inspected{serial, std::move(answer)});
+                     });
+    });
+}
+
 void Runner::start(const run::effect::AcquireLease& effect)
 {
     later(effect.after, [this, effect] {
@@ -440,6 +454,9 @@ void Runner::start(const run::effect::AcquireLease& effect)
 
 void Runner::acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked)
 {
+    if (run::isEnded(m_state.phase)) {
+        return;
+    }
     const platform::Capabilities able = m_platform.capabilities();
     if (!asked) {
         feed(run::event::LeaseAnswered{false, fail(asked.error())});
@@ -487,11 +504,16 @@ void Runner::start(const run::effect::ReleaseLease&)
         return;
     }
     m_releasing = true;
-    deliver(giveLeaseBack(), this, [this](const Result<bool>& given) {
-        m_releasing = false;
-        m_leaseLeft = !given;
-        report();
-    });
+    const auto finish = [this](const Result<bool>& given) {
+        if (std::exchange(m_releasing, false)) {
+            m_leaseLeft = !given;
+            report();
+        }
+    };
+    deliver(giveLeaseBack(), this, finish);
+    if (m_isHurried) {
+        later(kHurriedRelease, [finish] { finish(fail(cancelledError())); });
+    }
 }
 
 } // namespace quorate::service

@@ -31,6 +31,8 @@ inline constexpr RetryPolicy kReleaseRetry{
 class Runner final : public QObject {
     Q_OBJECT
 public:
+    using Inspect = std::function<Async<procedure::Inspection>(const procedure::InspectionRequest&,
+                                                               const std::stop_token&)>;
     struct Options {
         platform::Platform& platform;
         run::Journal& journal;
@@ -39,6 +41,7 @@ public:
         std::vector<NodeRecord> nodes;  ///< id, name, address; empty: those of the plan
         std::optional<Package> package; ///< the verified file, for plans that stage it
         QString home{};                 ///< store::Store::copyMark
+        Inspect inspect{};              ///< empty: the hosts cannot be inspected
     };
     Runner(Options options, procedure::Plan plan, RunId id, QObject* parent = nullptr);
     ~Runner() override;
@@ -46,7 +49,7 @@ public:
     /// Begins a new run. Storage error "journal-failed" when it cannot be recorded: then nothing
     /// was sent.
     [[nodiscard]] Result<void> start(const std::vector<QString>& acceptedWarnings,
-                                     const QString& startedBy);
+                                     const QString& startedBy, const QStringList& overrides = {});
     /// Reads the journal and shows the run as having no driver, without contacting the cluster.
     /// Errors: Storage "journal-broken", "journal-of-another-plan"; NotFound "no-journal".
     [[nodiscard]] Result<void> load(run::ReplayCache* cache = nullptr);
@@ -98,6 +101,7 @@ private:
     void start(const run::effect::Perform& effect);
     void start(const run::effect::Follow& effect);
     void start(const run::effect::Probe& effect);
+    void start(const run::effect::Inspect& effect);
     void start(const run::effect::AcquireLease& effect);
     void start(const run::effect::RenewLease& effect);
     void start(const run::effect::ReleaseLease& effect);
@@ -128,6 +132,7 @@ private:
     Scheduler m_scheduler;
     std::optional<Package> m_package;
     QString m_home;
+    Inspect m_inspect;
     procedure::Plan m_plan;
     QString m_planHash;
     run::RunState m_state;
@@ -142,6 +147,7 @@ private:
     bool m_old = false; ///< a gap occurred while waiting for a person: must be resumed first
     Millis m_leaseLife{0};
     bool m_loaded = false;
+    bool m_isHurried = false; ///< by CancelNow
     bool m_releasing = false;
     bool m_leaseLeft = false;
     bool m_endReported = false;

@@ -91,7 +91,7 @@ TEST(Jobs, TheClusterMaySettleAfterAHandover)
     runToEnd(bench);
     EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
     EXPECT_EQ(quorumNoticeOf(viewOf(bench.plan, bench.state, bench.now)).english(), QString());
-    EXPECT_EQ(benchAfterHandover(EngineVersion::VerifiesTarget).attention(),
+    EXPECT_EQ(benchAfterHandover(EngineVersion::NeedsFacts).attention(),
               QStringLiteral("gate-refused"));
 }
 

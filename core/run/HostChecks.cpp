@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/HostChecks.h"
+
+#include "core/quorum/Service.h"
+#include "core/run/detail/Progress.h"
+#include "core/run/detail/Spans.h"
+
+#include <set>
+
+namespace quorate::run {
+namespace {
+
+/// A manual step is inspected like an action with the same effects.
+Act inspectedAct(const procedure::PlanStep& step)
+{
+    if (step.kind != procedure::StepKind::Manual) {
+        return *step.act;
+    }
+    return act::Command{.isJob = false,
+                        .takesNodeAway = step.takesVoterAway,
+                        .installs = detail::isInstall(step),
+                        .restarts = step.guide.restarts ? act::Command::Restarts::Host
+                                                        : act::Command::Restarts::Nothing};
+}
+
+Text missingItemText(const QString& item)
+{
+    return item.startsWith(u'/') ? Text::tr("%1 is no longer mounted")
+           : item.contains(u'/') ? Text::tr("Nothing listens on %1 any more")
+                                 : Text::tr("%1 is no longer running");
+}
+
+} // namespace
+
+bool isOverridable(const QString& check)
+{
+    return !quorum::isQuorumRule(check) && check != QLatin1String("shared-host");
+}
+
+bool stillBlocks(const procedure::CheckResult& result, const QStringList& excused)
+{
+    const bool isRepaired =
+        result.id == QLatin1String("host") && excused.contains(quorum::kNotReady);
+    return result.blocks() && !isRepaired
+           && !(excused.contains(result.id) && isOverridable(result.id));
+}
+
+std::vector<NodeId> nodesToInspect(const procedure::Plan& plan)
+{
+    std::set<NodeId> nodes;
+    for (int index = 0; index < std::ssize(plan.steps); ++index) {
+        const std::vector<NodeId> own = detail::disturbedBy(plan, index);
+        nodes.insert(own.begin(), own.end());
+    }
+    return {nodes.begin(), nodes.end()};
+}
+
+procedure::InspectionRequest inspectionRequest(const procedure::Plan& plan, const NodeId& node,
+                                               const std::function<bool(int)>& isWanted)
+{
+    procedure::InspectionRequest request{.node = node};
+    for (int index = 0; index < std::ssize(plan.steps); ++index) {
+        const procedure::PlanStep& step = detail::stepAt(plan, index);
+        if (step.act && (!isWanted || isWanted(index))
+            && (step.node == node
+                || std::ranges::count(detail::disturbedBy(plan, index), node) > 0)) {
+            request.acts.push_back(inspectedAct(step));
+        }
+    }
+    if (plan.installs() && !plan.targetVersion.isNull()) {
+        request.variables[QStringLiteral("target_version")] = plan.targetVersion.toString();
+    }
+    return request;
+}
+
+std::vector<procedure::CheckResult> compareInventories(const NodeId& node,
+                                                       const std::optional<QStringList>& before,
+                                                       const std::optional<QStringList>& after)
+{
+    using procedure::CheckOutcome;
+    const auto result = [&node](CheckOutcome outcome, const Text& text) {
+        return procedure::CheckResult{QStringLiteral("inventory"),
+                                      Text::tr("Services, ports and mounts are back"),
+                                      Severity::Error,
+                                      outcome,
+                                      node,
+                                      text,
+                                      {}};
+    };
+    if (!before || !after) {
+        return {result(before ? CheckOutcome::Unknown : CheckOutcome::NotVerified,
+                       Text::tr("Cannot list the host's services, ports and mounts"))};
+    }
+    std::vector<procedure::CheckResult> results;
+    for (const QString& item : *before) {
+        if (!after->contains(item)) {
+            results.push_back(result(CheckOutcome::Failed, missingItemText(item).arg(item)));
+            results.back().id = QLatin1String("missing:") + item;
+        }
+    }
+    if (results.empty()) {
+        results.push_back(result(CheckOutcome::Passed, {}));
+    }
+    return results;
+}
+
+} // namespace quorate::run

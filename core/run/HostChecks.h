@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/procedure/check/Inspection.h"
+
+namespace quorate::run {
+
+/// Whether an operator may override this check. The quorum rule cannot be overridden.
+[[nodiscard]] bool isOverridable(const QString& check);
+/// Whether the result blocks although the procedure repairs, or the operator overrides, `excused`.
+[[nodiscard]] bool stillBlocks(const procedure::CheckResult& result, const QStringList& excused);
+
+/// The nodes that some step of the plan disturbs.
+[[nodiscard]] std::vector<NodeId> nodesToInspect(const procedure::Plan& plan);
+/// Asks whether the node can come back from the steps for whose index `isWanted` holds, or from
+/// all.
+[[nodiscard]] procedure::InspectionRequest
+inspectionRequest(const procedure::Plan& plan, const NodeId& node,
+                  const std::function<bool(int)>& isWanted = {});
+
+/// A failed result "missing:ITEM" for each item that is gone, or else one result "inventory".
+[[nodiscard]] std::vector<procedure::CheckResult>
+compareInventories(const NodeId& node, const std::optional<QStringList>& before,
+                   const std::optional<QStringList>& after);
+
+} // namespace quorate::run

@@ -1,0 +1,337 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/detail/Inspector.h"
+
+#include "core/run/HostChecks.h"
+#include "core/run/detail/Spans.h"
+#include "core/run/detail/Timing.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace quorate::run::detail {
+
+using procedure::CheckOutcome;
+using procedure::CheckResult;
+
+namespace {
+
+constexpr QLatin1String kHostCheck("host");
+
+/// Updates `stopped`, the units and mounts that scripts have stopped by name and not started again.
+void noteStopsByName(const act::Command& command, QStringList& stopped)
+{
+    static const QRegularExpression verb(QStringLiteral(
+        R"(\b(?:systemctl(?: +-\S+)* +(?:(stop|disable|mask)|start|restart|enable)|(umount)|mount) +([^;&|\n]+))"));
+    static const QRegularExpression quoting(QStringLiteral("[\"'{}]"));
+    for (const QRegularExpressionMatch& match : verb.globalMatch(command.run.text)) {
+        for (QString name : match.captured(3).remove(quoting).split(u' ', Qt::SkipEmptyParts)) {
+            if (name.startsWith(u'$') && command.variables.contains(name.mid(1))) {
+                name = command.variables.at(name.mid(1));
+            }
+            for (const QString& item : {name, QString(name + QLatin1String(".service"))}) {
+                stopped.removeAll(item);
+                if (match.capturedLength(1) + match.capturedLength(2) > 0) {
+                    stopped.append(item);
+                }
+            }
+        }
+    }
+}
+
+/// What the procedure has stopped is not missing. An inventory does not say whose a port is, so a
+/// port that closed with such a service is reported, but does not block.
+void excuseStopped(const std::vector<Act>& done, std::vector<CheckResult>& results)
+{
+    QStringList stopped;
+    for (const Act& each : done) {
+        if (const auto* command = std::get_if<act::Command>(&each)) {
+            noteStopsByName(*command, stopped);
+        }
+    }
+    const auto itemOf = [](const CheckResult& result) { return result.id.section(u':', 1); };
+    const bool closesPorts = std::ranges::any_of(results, [&](const CheckResult& result) {
+        return stopped.contains(itemOf(result)) && !itemOf(result).contains(u'/');
+    });
+    for (CheckResult& result : results) {
+        if (stopped.contains(itemOf(result))) {
+            result.outcome = CheckOutcome::Passed;
+            result.text = Text::tr("The procedure stopped %1").arg(itemOf(result));
+        } else if (closesPorts && itemOf(result).indexOf(u'/') > 0) {
+            result.outcome = CheckOutcome::NotVerified;
+            result.text =
+                Text::tr("%1 is closed; it may belong to a service that the procedure stopped")
+                    .arg(itemOf(result));
+        }
+    }
+}
+
+} // namespace
+
+/// An outage begins only if all of its nodes can come back.
+std::vector<NodeId> Inspector::nodesAtStake() const
+{
+    const int last = beginsOutage(m_plan, m_state, m_state.current)
+                         ? endOfWork(m_plan, m_state.current)
+                         : m_state.current;
+    std::vector<NodeId> nodes;
+    for (int index = m_state.current; index <= last; ++index) {
+        std::ranges::move(disturbedBy(m_plan, index), std::back_inserter(nodes));
+    }
+    return nodes;
+}
+
+bool Inspector::inspectsBefore()
+{
+    if (!m_watch.inspects) {
+        return false;
+    }
+    const bool reboots = isReboot(m_flow.step()) && m_flow.progress().attempts == 0;
+    // Half-done work would fail checks that the remaining steps are about to satisfy.
+    const bool isMidway =
+        m_state.nodeOut || !m_state.nodesDown.empty() || m_state.phase == RunPhase::Cancelling;
+    for (const NodeId& node : nodesAtStake()) {
+        const int clearedAt = m_watch.hosts.contains(node) ? m_watch.hosts.at(node).clearedAt : -1;
+        if (reboots ? clearedAt != m_state.current : clearedAt < 0 && !isMidway) {
+            begin(Stage::Preflight, node);
+            return true;
+        }
+    }
+    return false;
+}
+
+void Inspector::noteSent()
+{
+    for (auto& [node, host] : m_watch.hosts) {
+        if (std::ranges::count(disturbedBy(m_plan, m_state.current), node) > 0) {
+            host.disturbedAt = host.disturbedAt < 0 ? m_state.current : host.disturbedAt;
+            host.isDeferred = false;
+        }
+    }
+}
+
+/// Whether the node has more steps before the run turns to another one.
+bool Inspector::hasWorkLeft(const NodeId& node) const
+{
+    for (int index = m_state.current + 1; index < std::ssize(m_plan.steps); ++index) {
+        const procedure::PlanStep& step = stepAt(m_plan, index);
+        if (step.span == procedure::Span::Outage) {
+            return hasStopped(m_plan, m_state, index);
+        }
+        if (step.node == node || step.kind == procedure::StepKind::WaitAllReady) {
+            return true;
+        }
+        if (!disturbedBy(m_plan, index).empty()) {
+            break;
+        }
+    }
+    return false;
+}
+
+/// Whether a later step undoes something that was done to the node after its inventory was taken.
+bool Inspector::awaitsCleanup(const NodeId& node) const
+{
+    for (int index = m_watch.hosts.at(node).disturbedAt; index <= m_state.current; ++index) {
+        const procedure::PlanStep& step = stepAt(m_plan, index);
+        if (step.node == node
+            && std::ranges::any_of(m_state.obligations, [&](const ObligationView& task) {
+                   return task.id == step.opensObligation && task.isOpen();
+               })) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool Inspector::inspectsAfter()
+{
+    for (const auto& [node, host] : m_watch.hosts) {
+        if (host.disturbedAt >= 0 && !isHeld(m_state, node) && !hasWorkLeft(node)
+            && !(host.isDeferred && awaitsCleanup(node))) {
+            begin(Stage::Compare, node);
+            return true;
+        }
+    }
+    return false;
+}
+
+/// The checks that failed beforehand, and were let pass because the procedure repairs them.
+QStringList Inspector::unprovedRepairs() const
+{
+    QStringList checks;
+    for (const InspectionView& seen : m_watch.inspections) {
+        for (const CheckResult& result : seen.checks) {
+            if (seen.node == m_watch.asked && m_plan.policy.repairs.contains(result.id)) {
+                if (!stillBlocks(result, overridesFor(m_state, seen.node))) {
+                    checks.removeAll(result.id);
+                } else if (seen.moment == Moment::Before) {
+                    checks.append(result.id);
+                }
+            }
+        }
+    }
+    return checks;
+}
+
+void Inspector::begin(Stage stage, const NodeId& node)
+{
+    m_watch.asked = node;
+    m_flow.enterStage(stage);
+    ask(Millis(0));
+}
+
+void Inspector::ask(Millis after)
+{
+    const bool isBack = m_state.stage == Stage::Compare;
+    procedure::InspectionRequest request = inspectionRequest(m_plan, m_watch.asked, [&](int index) {
+        return isBack ? progressAt(m_state, index).state == StepState::Done
+                      : index >= m_state.current;
+    });
+    request.moment = isBack && unprovedRepairs().isEmpty() ? Moment::After : Moment::Before;
+    m_flow.request(effect::Inspect{std::move(request), m_state.serial, after});
+}
+
+void Inspector::judge(const Result<procedure::Inspection>& answer)
+{
+    procedure::Inspection found = answer.value_or(procedure::Inspection{});
+    if (!answer) {
+        found.checks.push_back({kHostCheck, Text::tr("The host can be inspected"), Severity::Error,
+                                CheckOutcome::Unknown, m_watch.asked, answer.error().message,
+                                answer.error().cure});
+    }
+    if (m_state.stage == Stage::Preflight) {
+        judgeBefore(found);
+    } else if (unprovedRepairs().isEmpty()) {
+        judgeAfter(found);
+    } else {
+        judgeRepairs(found.checks);
+    }
+}
+
+void Inspector::judgeBefore(const procedure::Inspection& found)
+{
+    if (m_flow.guards().preflight
+        && !passes(found.checks, m_plan.policy.repairs + overridesFor(m_state, m_watch.asked),
+                   Moment::Before)) {
+        return;
+    }
+    HostWatch& host = m_watch.hosts[m_watch.asked];
+    host.clearedAt = m_state.current;
+    if (host.disturbedAt < 0) {
+        host.inventory = found.inventory;
+    }
+    m_flow.lookIn(Stage::Look); // the quorum check needs answers that are newer than the inspection
+}
+
+void Inspector::judgeRepairs(const Results& found)
+{
+    const auto silent = std::ranges::find(found, kHostCheck, &CheckResult::id);
+    Results results;
+    for (const QString& id : unprovedRepairs()) {
+        auto result = std::ranges::find(found, id, &CheckResult::id);
+        result =
+            result == found.end() && silent != found.end() && silent->blocks() ? silent : result;
+        results.push_back(result != found.end()
+                              ? *result
+                              : CheckResult{id,
+                                            id,
+                                            Severity::Error,
+                                            CheckOutcome::NotVerified,
+                                            m_watch.asked,
+                                            Text::tr("The check no longer applies"),
+                                            {}});
+        results.back().id = id;
+    }
+    if (passes(results, overridesFor(m_state, m_watch.asked), Moment::After)) {
+        m_flow.nextStep();
+    }
+}
+
+void Inspector::judgeAfter(const procedure::Inspection& found)
+{
+    const NodeId node = m_watch.asked;
+    HostWatch& host = m_watch.hosts.at(node);
+    const bool isSilent = std::ranges::any_of(found.checks, [](const CheckResult& result) {
+        return result.id == kHostCheck && result.blocks();
+    });
+    Results results =
+        isSilent ? Results() : compareInventories(node, host.inventory, found.inventory);
+    excuseStopped(inspectionRequest(m_plan, node,
+                                    [this](int index) {
+                                        return progressAt(m_state, index).state == StepState::Done;
+                                    })
+                      .acts,
+                  results);
+    const bool defers = awaitsCleanup(node) && std::ranges::any_of(results, &CheckResult::blocks);
+    for (CheckResult& result : results) {
+        result.outcome = defers ? CheckOutcome::NotVerified : result.outcome;
+    }
+    results.insert(results.begin(), found.checks.begin(), found.checks.end());
+    if (m_flow.guards().whole && !passes(results, overridesFor(m_state, node), Moment::After)) {
+        return;
+    }
+    host.clearedAt = -1;
+    host.isDeferred = defers;
+    if (!defers) {
+        m_watch.hosts.erase(node);
+    }
+    m_flow.enterStage(Stage::Between);
+    m_flow.nextStep();
+}
+
+bool Inspector::passes(const Results& results, const QStringList& excused, Moment moment)
+{
+    const bool isBefore = moment == Moment::Before;
+    Results blocking;
+    Wait wait;
+    Millis patience = isBefore ? kLookLimit : kInspectLimit - kLookLimit;
+    for (const CheckResult& result : results) {
+        if (stillBlocks(result, excused)) {
+            blocking.push_back(result);
+            wait.add({result.id, result.text});
+            if (result.outcome == CheckOutcome::Failed) {
+                patience = isBefore ? Millis(0) : kSlowStartGrace;
+            }
+        }
+    }
+    if (!blocking.empty() && m_flow.now() - m_state.stageSince < patience) {
+        m_flow.waitFor(wait);
+        ask(kPoll);
+        return false;
+    }
+    keep(results, moment);
+    if (!blocking.empty()) {
+        TextList lines;
+        for (const CheckResult& result : blocking) {
+            lines.append(Text::join(
+                {result.text.isEmpty() ? result.title : result.text, result.cure}, ". "));
+        }
+        m_flow.pause(isBefore ? QStringLiteral("preflight-failed") : QStringLiteral("not-whole"),
+                     Text::join(lines, "; "));
+        m_flow.offerOverrides(blocking);
+    }
+    return blocking.empty();
+}
+
+/// A later inspection has fewer checks, as fewer steps remain, so earlier results are kept. A
+/// failure that is no longer reported has been fixed, unless it was excused.
+void Inspector::keep(const Results& results, Moment moment)
+{
+    auto kept = std::ranges::find_if(m_watch.inspections, [&](const InspectionView& seen) {
+        return seen.node == m_watch.asked && seen.moment == moment;
+    });
+    if (kept == m_watch.inspections.end()) {
+        kept = m_watch.inspections.insert(
+            kept, {.node = m_watch.asked, .moment = moment, .step = m_flow.step().id});
+    }
+    const QStringList excused = m_plan.policy.repairs + overridesFor(m_state, m_watch.asked);
+    std::erase_if(kept->checks, [&](const CheckResult& old) {
+        return stillBlocks(old, excused)
+               || std::ranges::count(results, old.id, &CheckResult::id) > 0
+               || (moment == Moment::After && !m_plan.policy.repairs.contains(old.id));
+    });
+    kept->checks.insert(kept->checks.end(), results.begin(), results.end());
+    kept->at = m_flow.now();
+}
+
+} // namespace quorate::run::detail
