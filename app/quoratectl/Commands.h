@@ -27,6 +27,7 @@ namespace quorate::ctl {
 [[nodiscard]] Commands propertyCommands();
 [[nodiscard]] Commands webServerCommands();
 [[nodiscard]] Commands backupCommands();
+[[nodiscard]] Commands recoveryCommands();
 [[nodiscard]] Commands replicationCommands();
 [[nodiscard]] Commands memberCommands();
 [[nodiscard]] Commands meterCommands();

@@ -55,10 +55,12 @@ QString workOf(const PlanStep& step)
 
 bool Plan::installs() const
 {
-    return package || std::ranges::any_of(steps, [](const PlanStep& step) {
-               const act::Command* command = commandIn(step.act);
-               return command != nullptr ? command->installs : step.guide.installs.value_or(false);
-           });
+    return (package && purpose != Purpose::Restore)
+           || std::ranges::any_of(steps, [](const PlanStep& step) {
+                  const act::Command* command = commandIn(step.act);
+                  return command != nullptr ? command->installs
+                                            : step.guide.installs.value_or(false);
+              });
 }
 
 int Plan::readyWithout(const std::vector<NodeId>& nodes) const

@@ -20,6 +20,10 @@ BackupState judgeBackups(const std::vector<Backup>& backups, TimePoint now)
                                      : Text::tr("There is no complete backup on this computer. If "
                                                 "the nodes are lost, their backups are lost too")};
     }
+    if (newest->lastTest && !newest->lastTest->hasPassed) {
+        return {Severity::Error, Text::tr("The latest backup failed its test restore: %1")
+                                     .arg(newest->lastTest->result)};
+    }
     const Millis age = now - newest->createdAt;
     return {age > kBackupOldAfter ? Severity::Warning : Severity::Info,
             Text::tr("The latest complete backup on this computer is from %1 and is %2 old")

@@ -14,7 +14,7 @@ namespace quorate::product {
 
 /// The cluster that a backup was taken from. Empty if that was not recorded.
 struct BackupOrigin {
-    ClusterId connection{};
+    QStringList hosts{};
     QString name{};
     QString system{};
     QString clusterKey{}; ///< as in ClusterView

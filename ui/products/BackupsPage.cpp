@@ -169,12 +169,11 @@ void BackupsPage::showBackups()
 void BackupsPage::take()
 {
     const auto status = cluster()->status();
-    for (const NodeRecord& node : status->snapshot->nodes) {
-        if (node.isReachable() && service::holdsAllData(*status, node.id)) { // one is enough
-            carryOut(service::takeBackups(*status, {node.id}, folderOf(*cluster(), m_context.home)),
-                     tr("Create backup"));
-            return;
-        }
+    if (const auto source = service::backupSource(*status)) {
+        carryOut(service::takeBackups(*status, {*source}, folderOf(*cluster(), m_context.home)),
+                 tr("Create backup"));
+    } else {
+        m_notice->setError(source.error());
     }
 }
 

@@ -2,8 +2,11 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
+#include "app/quoratectl/commands/recovery/RecoveryCommands.h"
 #include "core/base/Text.h"
+#include "core/product/BackupRecord.h"
 #include "core/service/change/BackupChanges.h"
+#include "core/service/recovery/BackupFiles.h"
 
 #include <QJsonArray>
 
@@ -28,6 +31,13 @@ void withBackups(Session& session, const UseBackups& use)
     });
 }
 
+QJsonObject testJson(const product::RestoreTest& test)
+{
+    return {{QStringLiteral("at"), toIso(test.at)},
+            {QStringLiteral("passed"), test.hasPassed},
+            {QStringLiteral("result"), test.result}};
+}
+
 QJsonObject backupJson(const product::Backup& backup)
 {
     return {{QStringLiteral("node"), backup.node.value},
@@ -38,7 +48,9 @@ QJsonObject backupJson(const product::Backup& backup)
             {QStringLiteral("sizeBytes"), backup.sizeBytes},
             {QStringLiteral("path"),
              backup.path.isEmpty() ? QJsonValue(QJsonValue::Null) : QJsonValue(backup.path)},
-            {QStringLiteral("complete"), backup.complete}};
+            {QStringLiteral("complete"), backup.complete},
+            {QStringLiteral("lastTest"),
+             backup.lastTest ? QJsonValue(testJson(*backup.lastTest)) : QJsonValue()}};
 }
 
 void listBackups(Session& session)
@@ -56,7 +68,8 @@ void listBackups(Session& session)
                  toBytesText(backup.sizeBytes),
                  backup.complete         ? Text::tr("On this computer")
                  : backup.path.isEmpty() ? Text::tr("On the node only")
-                                         : Text::tr("Incomplete on this computer")});
+                                         : Text::tr("Incomplete on this computer"),
+                 service::lastTestText(backup, session.now())});
         }
         if (session.arguments().json()) {
             printJson({{QStringLiteral("folder"), folder},
@@ -65,7 +78,7 @@ void listBackups(Session& session)
                        {QStringLiteral("sentence"), state.text.english()}});
         } else {
             printTable({Text::tr("NODE"), Text::tr("BACKUP"), Text::tr("AGE"), Text::tr("VERSION"),
-                        Text::tr("SIZE"), Text::tr("LOCATION")},
+                        Text::tr("SIZE"), Text::tr("LOCATION"), Text::tr("TEST RESTORE")},
                        rows);
             print(state.text);
         }
@@ -78,11 +91,11 @@ void takeBackup(Session& session)
     withBackups(session, [&session](service::ClusterService& cluster, const QString& folder,
                                     const Backups&) {
         const QString wanted = session.arguments().positional(0);
+        const auto source = service::backupSource(*cluster.status());
         std::vector<NodeId> nodes;
         for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
-            const bool isMeant = wanted.isEmpty()
-                                     ? service::holdsAllData(*cluster.status(), node.id)
-                                     : node.name == wanted || node.id.value == wanted;
+            const bool isMeant = wanted.isEmpty() ? source == node.id
+                                                  : node.name == wanted || node.id.value == wanted;
             if (isMeant && node.isReachable()) {
                 nodes.push_back(node.id);
             }
@@ -93,11 +106,57 @@ void takeBackup(Session& session)
                                       Text::tr("Run \"quoratectl nodes\" to see the nodes")));
             return;
         }
-        if (wanted.isEmpty()) { // all hold the same data; one is enough
-            nodes.resize(1);
-        }
         carryOut(session, cluster, service::takeBackups(*cluster.status(), nodes, folder));
     });
+}
+
+void withChosenBackup(
+    Session& session,
+    const std::function<void(service::ClusterService&, const product::Backup&)>& use)
+{
+    withBackups(session, [&session, use](service::ClusterService& cluster, const QString& folder,
+                                         const Backups& backups) {
+        const auto backup =
+            service::chooseBackup(backups, session.arguments().positional(0), folder);
+        if (backup) {
+            use(cluster, *backup);
+        } else {
+            session.endWith(backup.error());
+        }
+    });
+}
+
+void testBackup(Session& session)
+{
+    withChosenBackup(session,
+                     [&session](service::ClusterService& cluster, const product::Backup& backup) {
+                         const auto change = service::testRestore(cluster, backup, session.now());
+                         if (!change) {
+                             session.endWith(change.error());
+                             return;
+                         }
+                         if (!session.arguments().json()) {
+                             printHead(change->steps.front().title);
+                             print(change->consequence);
+                         }
+                         session.whenReady<int>(cluster.carryOut(*change), [&session, backup](int) {
+                             const product::Backup tested = product::withRecord(backup);
+                             if (session.arguments().json()) {
+                                 printJson(backupJson(tested));
+                             } else {
+                                 print(service::testPassedText(tested));
+                             }
+                             session.end(kDone);
+                         });
+                     });
+}
+
+void restoreBackup(Session& session)
+{
+    withChosenBackup(session,
+                     [&session](service::ClusterService& cluster, const product::Backup& backup) {
+                         recover(session, cluster, {.backup = backup});
+                     });
 }
 
 void pruneBackups(Session& session)
@@ -121,6 +180,8 @@ Commands backupCommands()
 {
     const OptionSpec backupFolderOption{"--backup-folder", "DIR",
                                         Text::tr("the folder that backups are downloaded to")};
+    std::vector<OptionSpec> restoreOptions = recoveryOptions();
+    restoreOptions.push_back(backupFolderOption);
     return {
         {"backup list",
          "",
@@ -132,6 +193,14 @@ Commands backupCommands()
          Text::tr("Create a backup, and download it with its key"),
          {backupFolderOption, kYesOption},
          inSession(takeBackup)},
+        {"backup test",
+         "BACKUP",
+         Text::tr("Start a backup (latest, a name or a file) apart from the cluster"),
+         {backupFolderOption, kYesOption},
+         inSession(testBackup)},
+        {"backup restore", "BACKUP",
+         Text::tr("Replace the cluster's data with a backup (latest, a name or a file)"),
+         restoreOptions, inSession(restoreBackup)},
         {"backup prune",
          "",
          Text::tr("Remove old backups from the nodes; downloaded copies are not deleted"),

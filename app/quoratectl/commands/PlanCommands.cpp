@@ -20,22 +20,6 @@ namespace {
 constexpr qint64 kPlanBytesMax = 16 * 1024 * 1024;
 
 /// Parses each --param, such as "grace=30 s".
-Result<std::map<QString, QString>> parametersOf(const Arguments& arguments)
-{
-    std::map<QString, QString> parameters;
-    for (const QString& given : arguments.values("--param")) {
-        const qsizetype equals = given.indexOf(QLatin1Char('='));
-        if (equals < 1) {
-            return fail(usage(Text::tr("--param needs NAME=VALUE, not \"%1\"").arg(given)));
-        }
-        if (!parameters.try_emplace(given.left(equals), given.mid(equals + 1)).second) {
-            return fail(
-                usage(Text::tr("--param %1 is specified more than once").arg(given.left(equals))));
-        }
-    }
-    return parameters;
-}
-
 Result<int> reserveOf(const Arguments& arguments)
 {
     bool isNumber = false;
@@ -367,6 +351,22 @@ void simulatePlan(Session& session)
 }
 
 } // namespace
+
+Result<std::map<QString, QString>> parametersOf(const Arguments& arguments)
+{
+    std::map<QString, QString> parameters;
+    for (const QString& given : arguments.values("--param")) {
+        const qsizetype equals = given.indexOf(QLatin1Char('='));
+        if (equals < 1) {
+            return fail(usage(Text::tr("--param needs NAME=VALUE, not \"%1\"").arg(given)));
+        }
+        if (!parameters.try_emplace(given.left(equals), given.mid(equals + 1)).second) {
+            return fail(
+                usage(Text::tr("--param %1 is specified more than once").arg(given.left(equals))));
+        }
+    }
+    return parameters;
+}
 
 Commands planCommands()
 {

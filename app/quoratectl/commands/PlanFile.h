@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/quoratectl/Session.h"
 #include "core/procedure/Plan.h"
 
 namespace quorate::ctl {
@@ -10,5 +11,10 @@ namespace quorate::ctl {
 
 /// The plan's check that the operator has taken snapshots; null if it has none.
 [[nodiscard]] const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan);
+
+/// The values of --param.
+[[nodiscard]] Result<std::map<QString, QString>> parametersOf(const Arguments& arguments);
+/// With what the options confirm, accept and override.
+[[nodiscard]] service::StartRequest startRequestOf(Session& session, const procedure::Plan& plan);
 
 } // namespace quorate::ctl

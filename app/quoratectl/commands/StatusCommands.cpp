@@ -3,6 +3,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/VoterCommands.h"
+#include "app/quoratectl/commands/recovery/RecoveryCommands.h"
 #include "core/domain/Workers.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
@@ -131,7 +132,11 @@ void printStatus(Session& session, const service::ClusterStatus& status)
 {
     const TimePoint now = session.now();
     if (session.arguments().json()) {
-        printJson(toJson(status, now));
+        QJsonObject object = toJson(status, now);
+        if (const QJsonArray ways = waysOutJson(session, status.identity.id); !ways.isEmpty()) {
+            object[u"recovery"] = ways;
+        }
+        printJson(object);
         return;
     }
     const quorum::Sentence& sentence = status.assessment.sentence;
@@ -159,6 +164,7 @@ void printStatus(Session& session, const service::ClusterStatus& status)
         }
     }
     printNodes(status, now);
+    printWaysOut(session, status.identity.id);
 }
 
 /// The status without its times. --watch prints a new line when this changes.

@@ -43,24 +43,13 @@ void sayAdmitted(const service::Admission& admission, const QStringList& known)
 
 void startPlan(Session& session, const procedure::Plan& plan)
 {
-    const QStringList accepted = session.arguments().values("--accept");
-    service::StartRequest request;
-    request.plan = plan;
-    request.consented = session.arguments().has("--yes");
-    request.startedBy = session.services().userName();
-    request.acceptedWarnings.assign(accepted.begin(), accepted.end());
-    QStringList known = accepted;
-    if (const auto* check = snapshotCheckOf(plan);
-        check != nullptr && !accepted.contains(check->id)) {
-        printError(Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
-                            "exist. Without them, this upgrade cannot be rolled back.")
-                       .arg(check->id));
-        known.append(check->id);
+    if (plan.purpose == procedure::Purpose::Restore
+        && session.arguments().value("--confirm") != plan.cluster.name) {
+        session.endWith(usage(Text::tr("A restore must be confirmed with the cluster's name"),
+                              Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
+        return;
     }
-    request.onAdmitted = [known](const service::Admission& admission) {
-        sayAdmitted(admission, known);
-    };
-    session.whenReady<RunId>(session.services().runs().start(std::move(request)),
+    session.whenReady<RunId>(session.services().runs().start(startRequestOf(session, plan)),
                              [&session](const RunId& id) { followRun(session, id, From::Start); });
 }
 
@@ -97,6 +86,29 @@ void startUpgrade(Session& session)
 
 } // namespace
 
+service::StartRequest startRequestOf(Session& session, const procedure::Plan& plan)
+{
+    const QStringList accepted = session.arguments().values("--accept");
+    service::StartRequest request;
+    request.plan = plan;
+    request.consented = session.arguments().has("--yes");
+    request.startedBy = session.services().userName();
+    request.acceptedWarnings.assign(accepted.begin(), accepted.end());
+    QStringList known = accepted;
+    if (const auto* check = snapshotCheckOf(plan);
+        check != nullptr && !accepted.contains(check->id)) {
+        printError(Text::tr("Warning: you have not confirmed with --accept %1 that snapshots "
+                            "exist. Without them, this upgrade cannot be rolled back.")
+                       .arg(check->id));
+        known.append(check->id);
+    }
+    request.onAdmitted = [known](const service::Admission& admission) {
+        sayAdmitted(admission, known);
+    };
+    request.overrides = session.arguments().values("--override");
+    return request;
+}
+
 Commands upgradeCommands()
 {
     return {
@@ -106,6 +118,7 @@ Commands upgradeCommands()
          {{"--plan", "FILE", Text::tr("the plan file")},
           kPackageOption,
           kYesOption,
+          kConfirmOption,
           {"--accept", "WARNING-ID", Text::tr("continue despite this warning (may be repeated)")},
           kReportOption},
          inSession(startUpgrade)},

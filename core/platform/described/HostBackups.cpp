@@ -4,6 +4,7 @@
 #include "core/base/ShellQuote.h"
 #include "core/platform/described/Download.h"
 #include "core/platform/described/Jobs.h"
+#include "core/product/BackupRecord.h"
 #include "core/ssh/Diagnosis.h"
 #include "core/system/Request.h"
 
@@ -58,6 +59,7 @@ std::vector<product::Backup> backupsFrom(const QString& listing, const NodeId& n
                            .sizeBytes = size,
                            .path = copy.isFile() ? copy.filePath() : QString(),
                            .complete = copy.isFile() && copy.size() == size});
+        backups.back() = product::withRecord(backups.back());
     }
     return backups;
 }
@@ -112,6 +114,27 @@ std::vector<product::Backup> savedBackups(const Hosts& hosts, const NodeId& node
 }
 
 } // namespace
+
+Async<QString> recordBackup(Hosts& hosts, const NodeId& node, const QString& path,
+                            const QString& sha256)
+{
+    return hosts.then<QString>(hosts.trials().trial(node), [=, &hosts](const Result<Trial>& trial) {
+        product::Backup backup = product::backupAt(path);
+        backup.node = node;
+        backup.sha256 = QByteArray::fromHex(sha256.toLatin1());
+        for (const ClusterFileNode& each : hosts.file().nodes) {
+            backup.origin.hosts.append(each.id.value);
+        }
+        backup.origin.hosts.removeDuplicates();
+        backup.origin.name = hosts.file().name;
+        backup.origin.system = hosts.definition()->id;
+        if (trial && trial->observation && backup.version.isNull()) {
+            backup.version = trial->observation->self.version;
+            backup.origin.clusterKey = trial->observation->cluster.clusterKey;
+        }
+        return product::saveRecord(backup).map([&sha256] { return sha256; });
+    });
+}
 
 QStringList HostBackups::namesIn(const systems::Definition& definition)
 {

@@ -6,6 +6,11 @@
 
 namespace quorate::platform::described {
 
+/// Records the node's cluster and version beside a backup that was just downloaded from it. Returns
+/// `sha256`.
+[[nodiscard]] Async<QString> recordBackup(Hosts& hosts, const NodeId& node, const QString& path,
+                                          const QString& sha256);
+
 /// The files that a definition's backup actions have left on the nodes. A backup's id is its file
 /// name, on the node and on this computer.
 class HostBackups final : public KeptBackups {

@@ -2,7 +2,9 @@
 #include "core/platform/described/Jobs.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/domain/BackupPackage.h"
 #include "core/platform/described/Download.h"
+#include "core/platform/described/HostBackups.h"
 #include "core/platform/described/Secrets.h"
 #include "core/platform/described/Substitution.h"
 #include "core/ssh/Diagnosis.h"
@@ -178,9 +180,12 @@ Async<OperationId> Jobs::start(const NodeId& node, const act::Command& command, 
 Async<OperationId> Jobs::launch(const NodeId& node, const act::Command& command, const QString& key,
                                 const QByteArray& exports, std::stop_token stop)
 {
-    // The lease is kept on the nodes only.
+    // The lease is kept on the nodes only. A stopped run may hold it while a backup is made or
+    // tested.
+    const bool isHarmless =
+        !command.takesNodeAway && (!command.backup.isEmpty() || command.action == kTestRestore);
     const QByteArray guard =
-        m_hosts.listed(node) != nullptr ? m_leases.verifyCommand() : QByteArray(":");
+        m_hosts.listed(node) != nullptr && !isHarmless ? m_leases.verifyCommand() : QByteArray(":");
     const QByteArray environment =
         shellQuote(exports)
         + (m_hosts.definition()->format > 1 ? "\"$(q_login_environment)\"" : "");
@@ -238,14 +243,17 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
     const QString name = backupName(node, command, key);
     const QString path = QDir(command.folder).filePath(name);
     if (m_downloads.try_emplace(key).second) {
-        deliver(downloadBackup(m_hosts, node, name, path), &m_hosts,
-                [this, key](const Result<QString>& sha256) {
-                    if (sha256 || !sha256.error().retryable) {
-                        m_downloads[key] = sha256;
-                    } else {
-                        m_downloads.erase(key); // the next poll starts it again
-                    }
-                });
+        auto recorded = andThen(downloadBackup(m_hosts, node, name, path),
+                                [this, node, path](const QString& sha256) {
+                                    return recordBackup(m_hosts, node, path, sha256);
+                                });
+        deliver(std::move(recorded), &m_hosts, [this, key](const Result<QString>& sha256) {
+            if (sha256 || !sha256.error().retryable) {
+                m_downloads[key] = sha256;
+            } else {
+                m_downloads.erase(key); // the next poll starts it again
+            }
+        });
     }
     const std::optional<Result<QString>>& download = m_downloads.at(key);
     if (!download) {

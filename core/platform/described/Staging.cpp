@@ -3,6 +3,7 @@
 
 #include "core/base/Retry.h"
 #include "core/base/ShellQuote.h"
+#include "core/domain/BackupPackage.h"
 #include "core/platform/described/Substitution.h"
 #include "core/ssh/Diagnosis.h"
 
@@ -24,7 +25,19 @@ Variables packageVariables(const Hosts& hosts, const NodeId& node, const Package
     variables.try_emplace(QStringLiteral("package_name"), package.files.front().name);
     variables[QStringLiteral("package_dir")] = folder;
     variables[QStringLiteral("package")] = folder + u'/' + package.files.front().name;
+    variables.try_emplace(QStringLiteral("target_version"), package.manifest.version.toString());
     return variables;
+}
+
+/// A backup is no package of the system's. The action "check-backup" checks it instead.
+systems::PackageRules rulesFor(const Hosts& hosts, const Package& package)
+{
+    const systems::Definition& definition = *hosts.definition();
+    if (!isBackupPackage(package.manifest.name)) {
+        return definition.package;
+    }
+    const auto found = definition.actions.find(QStringLiteral("check-backup"));
+    return {.check = found == definition.actions.end() ? QString() : found->second.check.text};
 }
 
 /// The upload to one node, one file after another.
@@ -48,6 +61,8 @@ public:
     }
 
 private:
+    [[nodiscard]] bool isBackup() const { return isBackupPackage(m_package.manifest.name); }
+
     [[nodiscard]] StagedPackage staged() const
     {
         return {m_package.id(),      m_package.manifest.name, m_package.manifest.version,
@@ -60,6 +75,7 @@ private:
         const VendorFile& file = m_package.files[m_index];
         QByteArray code = nodeScript()
                           + assignments(packageVariables(m_hosts, m_progress.node, m_package))
+                          + (isBackup() ? "mkdir -p \"$QUORATE_DIR/packages\"\numask 077\n" : "")
                           + "q_receive " + shellQuote(folder) + ' ' + shellQuote(file.name) + ' '
                           + QByteArray::number(file.sizeBytes) + ' ' + file.sha256.toHex();
         if (m_index + 1 < m_package.files.size()) {
@@ -69,7 +85,7 @@ private:
         for (const VendorFile& each : m_package.files) {
             listing += each.sha256.toHex() + "  " + each.name.toUtf8() + '\n';
         }
-        const systems::PackageRules& rules = m_hosts.definition()->package;
+        const systems::PackageRules rules = rulesFor(m_hosts, m_package);
         return code + " && q_seal " + shellQuote(listing.chopped(1)) + ' '
                + shellQuote(stagedRecord(staged())) + ' ' + shellQuote(rules.check) + ' '
                + shellQuote(rules.verify) + ' ' + QByteArray::number(kKeptDays);
@@ -97,6 +113,12 @@ private:
     {
         if (!output) {
             finish(fail(output.error()));
+        } else if (output->status != 0 && isBackup()) {
+            finish(fail(
+                ErrorKind::Precondition, QStringLiteral("backup-refused"),
+                Text::tr("%1 cannot use this backup: %2")
+                    .arg(m_progress.node.value, ssh::lastLines(QString::fromUtf8(output->text))),
+                Text::tr("Correct this, or choose another backup")));
         } else if (output->status != 0) {
             const QString said = ssh::lastLines(QString::fromUtf8(output->text), 3);
             finish(fail(
@@ -165,7 +187,7 @@ private:
 Async<bool> acceptedByAll(Hosts& hosts, const Package& package, const std::vector<NodeId>& nodes,
                           const std::stop_token& stop)
 {
-    const QString script = hosts.definition()->package.accept;
+    const QString script = rulesFor(hosts, package).accept;
     if (script.isEmpty()) {
         return ready<bool>(true);
     }

@@ -64,7 +64,8 @@ Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan
 {
     std::vector<NodeId> all = plan.order;
     for (const auto& [node, version] : plan.sourceVersions) {
-        if (std::ranges::count(plan.order, node) == 0
+        // A recovery keeps to the chosen nodes, because the others may be off.
+        if (std::ranges::count(plan.order, node) == 0 && plan.purpose != Purpose::Recovery
             && (kindOf(plan.kinds, node).isUpgraded || !choice.kinds.isEmpty())) {
             all.push_back(node);
         }

@@ -300,6 +300,16 @@ Result<void> scopeByChoice(Plan& plan, const Procedure& procedure, const Cluster
     return detail::judgeTested(procedure, plan);
 }
 
+/// The package is a backup, and the target is its version. Nothing is installed.
+Result<void> scopeByBackup(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
+                           const quorum::Assessment& assessment, const Package& backup)
+{
+    return scopeByChoice(plan, procedure, snapshot, assessment, {}).map([&] {
+        plan.package = packageOf(backup);
+        plan.targetVersion = backup.manifest.version;
+    });
+}
+
 /// The version that a parameter pins, as a package without files. The nodes fetch it themselves.
 Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& values)
 {
@@ -380,6 +390,9 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
                               left);
     };
     const auto scoped = setStabilisation(plan, procedure, *values).and_then([&] {
+        if (procedure.needsPackage && procedure.purpose == Purpose::Restore) {
+            return scopeByBackup(plan, procedure, snapshot, assessment, *package);
+        }
         return procedure.needsPackage ? toTarget(*package)
                : procedure.targetFrom.isEmpty()
                    ? scopeByChoice(plan, procedure, snapshot, assessment, options.nodes)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/PlannerJudge.h"
 
+#include "core/domain/BackupPackage.h"
 #include "core/domain/ControlPlane.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
@@ -118,6 +119,11 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
     }
     if (auto fits = judgeRequirements(procedure, snapshot); !fits) {
         return fits;
+    }
+    if (procedure.needsPackage && procedure.purpose == Purpose::Restore
+        && !(package && isBackupPackage(package->manifest.name))) {
+        return refuse("not-a-backup", Text::tr("\"%1\" needs a backup").arg(procedure.title),
+                      Text::tr("Use the Backups page, or quoratectl backup restore"));
     }
     if (procedure.needsPackage && !package) {
         return refuse(
@@ -330,11 +336,12 @@ Result<void> judgePackage(const std::vector<Procedure>& procedures, const Cluste
         }
     }
     Result<void> verdict;
-    if (versions.empty()) {
+    if (versions.empty() || isBackupPackage(package.manifest.name)) {
         return verdict;
     }
     for (const Procedure& procedure : procedures) {
-        if (!procedure.needsPackage || procedure.system != snapshot.identity.system) {
+        if (!procedure.needsPackage || procedure.purpose == Purpose::Restore
+            || procedure.system != snapshot.identity.system) {
             continue;
         }
         const auto judged = detail::judgeVersions(procedure, package, versions);

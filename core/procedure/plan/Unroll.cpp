@@ -8,6 +8,7 @@
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/PlannerJudge.h"
 #include "core/procedure/plan/Scale.h"
+#include "core/quorum/Service.h"
 
 #include <algorithm>
 #include <utility>
@@ -96,13 +97,21 @@ private:
                    || node->last->self.state != NodeState::Ready);
     }
 
+    [[nodiscard]] bool hasDiverged(const NodeId& node) const
+    {
+        const auto now = quorum::assess(m_input.snapshot, m_input.snapshot.takenAt, m_plan.policy);
+        return std::ranges::any_of(now.service.problems, [&node](const quorum::Problem& problem) {
+            return problem.id == quorum::kDiverged && problem.node == node;
+        });
+    }
+
     /// The node for `on-one`. A witness or learner cannot act for the cluster, as in a backup.
     [[nodiscard]] NodeId fullMember() const
     {
         for (const std::vector<NodeId>* nodes : {&std::as_const(m_plan.order), &m_input.voters}) {
             for (const NodeId& node : *nodes) {
                 if (const NodeKind& kind = kindOf(m_plan.kinds, node);
-                    kind.isVoter && kind.isUpgraded && !awaitsRepair(node)) {
+                    kind.isVoter && kind.isUpgraded && !awaitsRepair(node) && !hasDiverged(node)) {
                     return node;
                 }
             }
@@ -411,7 +420,8 @@ private:
         const QString name = node ? nameOf(*node) : QString();
         const bool votes = node && isVoter(*node) && kindOf(m_plan.kinds, *node).isVoter
                            && countsVoters(m_plan.cluster.rules);
-        if (m_plan.package || !m_procedure.targetFrom.isEmpty()) {
+        if ((m_plan.package && m_plan.purpose != Purpose::Restore)
+            || !m_procedure.targetFrom.isEmpty()) {
             return (votes ? Text::tr("%1 ready and voting on %2, stable for %3")
                           : Text::tr("%1 ready on %2, stable for %3"))
                 .arg(name, m_plan.targetVersion.toString(), stableTime());

@@ -3,8 +3,12 @@
 
 #include "core/domain/PlatformFacts.h"
 #include "core/platform/feature/KeptBackups.h"
+#include "core/product/BackupRecord.h"
+#include "core/quorum/Service.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/system/Definition.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -12,6 +16,80 @@
 namespace quorate::service {
 
 using Backups = std::vector<product::Backup>;
+
+namespace {
+
+/// Downloaded backups outlive their nodes. Those of earlier releases have no record, but their
+/// names start with that of the node.
+Backups downloadedBackups(ClusterService& cluster, const QDir& folder)
+{
+    static const QRegularExpression unsafe(QStringLiteral("[^A-Za-z0-9._-]"));
+    const auto definition = cluster.platform().capabilities().definition;
+    const StatusPtr status = cluster.status();
+    Backups found;
+    if (!definition) {
+        return found;
+    }
+    for (const auto& [id, action] : definition->actions) {
+        if (!action.isJob || action.backup.isEmpty()) {
+            continue;
+        }
+        for (const QFileInfo& file :
+             folder.entryInfoList({QLatin1String("*-") + action.backup}, QDir::Files)) {
+            product::Backup backup = product::backupAt(file.filePath());
+            for (const NodeRecord& node : status->snapshot->nodes) {
+                const QString prefix = QString(node.id.value).replace(unsafe, QStringLiteral("-"));
+                if (backup.id.startsWith(prefix + u'-') && prefix.size() > backup.nodeName.size()) {
+                    backup.node = node.id;
+                    backup.nodeName = node.id.value;
+                }
+            }
+            if (backup.origin.name.isEmpty() ? !backup.node.isEmpty()
+                                             : backup.origin.name == status->identity.name) {
+                found.push_back(std::move(backup));
+            }
+        }
+    }
+    return found;
+}
+
+/// A witness or a learner may not have the cluster's data.
+bool holdsAllData(const ClusterStatus& status, const NodeId& node)
+{
+    const NodeKind& kind = kindOf(status.assessment.kinds, node);
+    return kind.isVoter && kind.isUpgraded;
+}
+
+bool hasCurrentData(const NodeRecord* node)
+{
+    return node != nullptr && node->isReachable()
+           && (node->last->self.state == NodeState::Ready
+               || node->last->self.service.serving.value_or(false));
+}
+
+/// If no node is ready, a backup of any is better than none.
+std::optional<Error> sourceRefusal(const ClusterStatus& status, const NodeId& node)
+{
+    const auto refusal = [](const Text& why) {
+        return makeError(ErrorKind::Precondition, QStringLiteral("backup-source"), why,
+                         Text::tr("Create the backup on a node that agrees with the majority"));
+    };
+    for (const quorum::Problem& problem : status.assessment.service.problems) {
+        if (problem.id == quorum::kDiverged && problem.node == node) {
+            return refusal(problem.text);
+        }
+    }
+    const auto isBetter = [&status](const NodeRecord& other) {
+        return holdsAllData(status, other.id) && hasCurrentData(&other);
+    };
+    if (factsOf(status.identity.platform).usesSsh && !hasCurrentData(status.snapshot->node(node))
+        && std::ranges::any_of(status.snapshot->nodes, isBetter)) {
+        return refusal(Text::tr("%1 is not ready, so its data may be out of date").arg(node.value));
+    }
+    return std::nullopt;
+}
+
+} // namespace
 
 QString backupFolder(const QString& home, const ClusterIdentity& cluster)
 {
@@ -37,22 +115,30 @@ Async<Backups> lookAtBackups(ClusterService& cluster, const QString& folder)
         }
     }
     Resolver<Backups> out;
-    all<Backups>(std::move(asked)).then([out, folder](const std::vector<Result<Backups>>& answers) {
-        Backups together;
-        std::optional<Error> error;
-        for (const Result<Backups>& answer : answers) {
-            if (answer) {
-                together.insert(together.end(), answer->begin(), answer->end());
-            } else {
-                error = answer.error();
-                error->cure = Text::tr("Downloaded backups are stored in %1").arg(folder);
+    const Backups local = downloadedBackups(cluster, folder);
+    all<Backups>(std::move(asked))
+        .then([out, folder, local](const std::vector<Result<Backups>>& answers) {
+            Backups together;
+            std::optional<Error> error;
+            for (const Result<Backups>& answer : answers) {
+                if (answer) {
+                    together.insert(together.end(), answer->begin(), answer->end());
+                } else {
+                    error = answer.error();
+                    error->cure = Text::tr("Downloaded backups are stored in %1").arg(folder);
+                }
             }
-        }
-        std::ranges::stable_sort(together, std::greater<>{}, &product::Backup::createdAt);
-        const bool nobody = std::ranges::none_of(
-            answers, [](const Result<Backups>& answer) { return answer.has_value(); });
-        out.resolve(nobody && error ? Result<Backups>(fail(*error)) : std::move(together));
-    });
+            for (const product::Backup& copy : local) {
+                if (std::ranges::count(together, copy.id, &product::Backup::id) == 0) {
+                    together.push_back(copy);
+                }
+            }
+            std::ranges::stable_sort(together, std::greater<>{}, &product::Backup::createdAt);
+            const bool nobody = std::ranges::none_of(
+                answers, [](const Result<Backups>& answer) { return answer.has_value(); });
+            out.resolve(nobody && error && local.empty() ? Result<Backups>(fail(*error))
+                                                         : std::move(together));
+        });
     return out.future();
 }
 
@@ -68,10 +154,25 @@ product::BackupState backupState(const Backups& backups, const ClusterStatus& st
     return state;
 }
 
-bool holdsAllData(const ClusterStatus& status, const NodeId& node)
+Result<NodeId> backupSource(const ClusterStatus& status)
 {
-    const NodeKind& kind = kindOf(status.assessment.kinds, node);
-    return kind.isVoter && kind.isUpgraded;
+    std::vector<const NodeRecord*> nodes;
+    for (const NodeRecord& node : status.snapshot->nodes) {
+        if (node.isReachable() && holdsAllData(status, node.id)) {
+            nodes.push_back(&node);
+        }
+    }
+    if (nodes.empty()) {
+        return fail(ErrorKind::NotFound, QStringLiteral("node-unknown"),
+                    Text::tr("No matching node is responding"),
+                    Text::tr("Check that the nodes are running, then try again"));
+    }
+    const auto rank = [&status](const NodeRecord* node) {
+        const Version& version = node->last->self.version;
+        return std::tuple(sourceRefusal(status, node->id).has_value(), !hasCurrentData(node),
+                          version.isNull(), version);
+    };
+    return std::ranges::min(nodes, {}, rank)->id;
 }
 
 Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,
@@ -80,6 +181,7 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
     Change change;
     change.title = nodes.size() == 1 ? Text::tr("Create a backup")
                                      : Text::tr("Back up %1 nodes").arg(nodes.size());
+    change.isHarmless = true;
     const bool usesSsh = factsOf(status.identity.platform).usesSsh;
     change.consequence =
         (usesSsh ? Text::tr("The service is not interrupted. The backup will be downloaded to %1. "
@@ -97,6 +199,11 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
         step.target.node = id;
         step.act = act::TakeBackup{folder};
         step.whom = name;
+        step.refusal = [id](const ClusterStatus& fresh) { return sourceRefusal(fresh, id); };
+        if (!hasCurrentData(node)) {
+            change.risks.append(
+                Text::tr("%1 is not ready, so its backup may lack recent changes.").arg(name));
+        }
         change.steps.push_back(std::move(step));
     }
     return change;

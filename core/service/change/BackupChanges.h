@@ -9,15 +9,16 @@ namespace quorate::service {
 /// The default folder for a cluster's backups: HOME/backups/NAME.
 [[nodiscard]] QString backupFolder(const QString& home, const ClusterIdentity& cluster);
 
-/// Lists the backups on all responding nodes, newest first, with their copies in `folder`.
+/// Lists the backups on all responding nodes and the copies in `folder`, newest first.
 [[nodiscard]] Async<std::vector<product::Backup>> lookAtBackups(ClusterService& cluster,
                                                                 const QString& folder);
 /// The result of `product::judgeBackups`, plus the nodes whose backups it does not cover.
 [[nodiscard]] product::BackupState backupState(const std::vector<product::Backup>& backups,
                                                const ClusterStatus& status, const QString& folder,
                                                TimePoint now);
-/// False for a host such as a witness or learner, which may not have the cluster's data.
-[[nodiscard]] bool holdsAllData(const ClusterStatus& status, const NodeId& node);
+/// The responding node whose backup is worth most: one that is ready and agrees with the others,
+/// on the oldest version. NotFound error "node-unknown".
+[[nodiscard]] Result<NodeId> backupSource(const ClusterStatus& status);
 /// Takes a backup on each node and downloads it and its key into `folder`.
 [[nodiscard]] Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,
                                  const QString& folder);

@@ -71,7 +71,7 @@ void ChangeRun::begin()
 {
     m_awakeSince = m_environment.clock.awakeSince();
     m_progress.step = step().title;
-    if (!m_environment.platform.capabilities().lease) {
+    if (!m_environment.platform.capabilities().lease || m_environment.leaseOwner.isEmpty()) {
         onHeld();
         return;
     }
@@ -293,6 +293,12 @@ void ChangeRun::onFollowed(const Result<OperationStatus>& answer)
 
 void ChangeRun::take(const OperationStatus& status)
 {
+    if (step().onEnd && status.state != OperationStatus::State::Running) {
+        if (const auto taken = step().onEnd(status); !taken) {
+            finish(fail(taken.error()));
+            return;
+        }
+    }
     switch (status.state) {
     case OperationStatus::State::Running:
         if (isAct<act::Redeploy>(step()) && status.progress > m_farthest) {

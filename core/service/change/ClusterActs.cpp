@@ -280,7 +280,8 @@ std::optional<Error> ClusterActs::changeRefusal(const Change& change) const
     if (m_link.profile().readOnly) {
         return readOnlyError();
     }
-    if (m_context.hasActiveRun && m_context.hasActiveRun(m_link.profile().id)) {
+    const auto& isBlocked = change.isHarmless ? m_context.isRunMoving : m_context.hasActiveRun;
+    if (isBlocked && isBlocked(m_link.profile().id)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
                          Text::tr("A run on this cluster has not finished"),
                          Text::tr("Wait for the run to finish, or cancel it"));
@@ -394,6 +395,10 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change)
                 return findOpen(target.node.value_or(NodeId{}), act);
             },
     };
+    if (change.isHarmless && m_context.hasActiveRun
+        && m_context.hasActiveRun(m_link.profile().id)) {
+        environment.leaseOwner.clear(); // no lease, because the stopped run may still hold it
+    }
     return new ChangeRun(std::move(environment), std::move(change), this);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/VendorPackages.h"
 
+#include "core/domain/BackupPackage.h"
 #include "core/package/VendorFiles.h"
 #include "core/procedure/Paths.h"
 #include "core/service/cluster/Systems.h"
@@ -166,9 +167,19 @@ Async<Package> inspectVendorFiles(Pool& pool, Context& context, const ClusterFil
     };
     const auto finish = [maker =
                              VendorPackageMaker(context, *definition, request.version.trimmed()),
-                         planned](const CheckedFiles& files) {
+                         system = cluster.system, planned](const CheckedFiles& files) {
         if (!planned) {
             return maker.make(files);
+        }
+        if (isBackupPackage(planned->name)) {
+            return judgeAsPlanned(files, planned->files).map([&] {
+                return Package{.path = planned->path,
+                               .manifest = {planned->name, system, planned->version},
+                               .sizeBytes = planned->sizeBytes,
+                               .sha256 = package::combinedSha256(planned->files),
+                               .signedBy = planned->signedBy,
+                               .files = planned->files};
+            });
         }
         return judgeAsPlanned(files, planned->files)
             .and_then([&] { return maker.make(files); })

@@ -95,6 +95,7 @@ void lintProcedures(const Subject& subject, Outcome& out)
             flag("checks", Text::tr("the list of checks is empty; add at least all-nodes-ready"));
         }
         if ((each.needsPackage || !each.targetFrom.isEmpty())
+            && each.purpose != procedure::Purpose::Restore
             && std::ranges::none_of(steps, mayInstall)) {
             flag("steps", Text::tr("the procedure has a target version, but runs no action with "
                                    "\"installs: true\""));

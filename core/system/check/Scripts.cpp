@@ -55,6 +55,9 @@ QStringList parametersIn(const yaml::Node& node)
         for (const yaml::Node& item : entry.value.items) {
             if (const yaml::Node* id = item.find(word("id"))) {
                 names.append(variableName(id->text));
+                if (entry.key == word("values")) {
+                    names.append(word("all_") + variableName(id->text));
+                }
             }
         }
     }

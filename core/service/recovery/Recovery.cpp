@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/recovery/Recovery.h"
+
+#include "core/service/cluster/StatusWords.h"
+#include "core/service/recovery/BackupFiles.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+constexpr QLatin1String kBackupTime("backup-time");
+
+bool takesParameter(const procedure::Procedure& procedure, const QString& id)
+{
+    return std::ranges::count(procedure.parameters, id, &procedure::ParameterSpec::id) > 0;
+}
+
+Result<procedure::Procedure> recoveryProcedure(const Recovery& of, const ProcedureId& id)
+{
+    const SystemKind system = of.cluster.status()->identity.system;
+    for (const procedure::Procedure& each : of.upgrades.procedures(system)) {
+        if (id.isEmpty() ? restoresBackup(each)
+                         : each.id == id && each.purpose != procedure::Purpose::Maintenance
+                               && !each.needsPackage) {
+            return each;
+        }
+    }
+    return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                id.isEmpty() ? Text::tr("Quorate cannot restore the backups of %1 automatically")
+                                   .arg(displayName(system))
+                             : Text::tr("\"%1\" is not a recovery procedure of %2")
+                                   .arg(id.value, displayName(system)),
+                Text::tr("See the list of procedures, and this system's page in the guide"));
+}
+
+bool hasBeenRestored(const RunService& runs, const ClusterId& cluster)
+{
+    return std::ranges::any_of(runs.runs(), [&](const RunSummaryPtr& run) {
+        const auto plan = run->cluster.id == cluster ? runs.planOf(run->id) : std::nullopt;
+        return plan && plan->purpose == procedure::Purpose::Restore;
+    });
+}
+
+/// The hosts that neither respond nor are confirmed to be off.
+Result<QStringList> unaccountedHosts(const ClusterSnapshot& snapshot, const QStringList& off)
+{
+    for (const QString& name : off) {
+        const NodeRecord* node = snapshot.node(NodeId{name});
+        if (node == nullptr) {
+            return fail(ErrorKind::Validation, QStringLiteral("node-unknown"),
+                        Text::tr("This cluster has no node \"%1\"").arg(name),
+                        Text::tr("Check the name in the list of nodes"));
+        }
+        if (node->cannotBeAsked() || (node->isReachable() && !hasStoppedService(*node))) {
+            return fail(ErrorKind::Precondition, QStringLiteral("host-running"),
+                        Text::tr("%1 is not off: it responds, and its service runs").arg(name),
+                        Text::tr("Switch it off, or let it take part"));
+        }
+    }
+    QStringList missing;
+    bool isAnyLeft = false;
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (node.address.isEmpty() || off.contains(node.id.value)) {
+            continue;
+        }
+        if (node.cannotBeAsked()) {
+            return fail(*node.error);
+        }
+        isAnyLeft = isAnyLeft || node.isReachable();
+        if (!node.isReachable()) {
+            missing.append(node.id.value);
+        }
+    }
+    if (!isAnyLeft) {
+        return fail(ErrorKind::Precondition, QStringLiteral("no-answer"),
+                    Text::tr("No responding host is left to form the cluster"),
+                    Text::tr("Check that the nodes are running, then try again"));
+    }
+    return missing;
+}
+
+PlanRequest recoveryPlanRequest(const ClusterStatus& status, const procedure::Procedure& procedure,
+                                const RecoveryRequest& request)
+{
+    PlanRequest made;
+    made.cluster = status.identity.id;
+    made.procedure = procedure.id;
+    made.parameters = request.parameters;
+    made.parameters.erase(kHostsOff);
+    if (!request.hostsOff.isEmpty()) {
+        made.parameters[kHostsOff] = request.hostsOff.join(u' ');
+    }
+    if (request.backup && takesParameter(procedure, kBackupTime)) {
+        made.parameters[kBackupTime] = toIso(request.backup->createdAt);
+    }
+    for (const NodeRecord& node : status.snapshot->nodes) {
+        if (procedure.id == startProcedureOf(procedure.system) && node.isReachable()) {
+            made.nodes.push_back(node.id);
+        }
+    }
+    return made;
+}
+
+Async<RunId> uploadAndStart(const Recovery& of, const RecoveryRequest& request,
+                            const std::optional<Package>& backup, const procedure::Plan& plan)
+{
+    StartRequest start = request.start;
+    start.plan = plan;
+    start.consented = true;
+    // They are about taking nodes out of a running cluster, one at a time.
+    if (std::ranges::count(plan.steps, procedure::StepKind::Gate, &procedure::PlanStep::kind)
+        == 0) {
+        std::ranges::transform(plan.warnings, std::back_inserter(start.acceptedWarnings),
+                               &procedure::PlanWarning::id);
+    }
+    if (!backup) {
+        return of.runs.start(start);
+    }
+    return andThen(of.upgrades.stage(plan.cluster.id, *backup, plan.order, request.onUpload, {}),
+                   [of, start](const std::vector<StagedPackage>&) { return of.runs.start(start); });
+}
+
+Async<RunId> startWithoutHostsOff(const Recovery& of, const RecoveryRequest& request,
+                                  const PlanRequest& planned)
+{
+    const std::vector<ClusterFileNode> before = of.cluster.clusterFile().nodes;
+    std::vector<ClusterFileNode> hosts = before;
+    const bool shrinks = std::erase_if(hosts,
+                                       [&request](const ClusterFileNode& node) {
+                                           return request.hostsOff.contains(node.id.value);
+                                       })
+                         > 0;
+    if (const auto saved = shrinks ? of.cluster.saveHosts(hosts) : Result<void>(); !saved) {
+        return ready<RunId>(fail(saved.error()));
+    }
+    auto started = andThen(of.upgrades.plan(planned), [=](const procedure::Plan& plan) {
+        return uploadAndStart(of, request, planned.package, plan);
+    });
+    const Resolver<RunId> out;
+    deliver(std::move(started), &of.cluster, [=](const Result<RunId>& run) {
+        const auto undone = shrinks && !run ? of.cluster.saveHosts(before) : Result<void>();
+        out.resolve(undone.and_then([&run] { return run; }));
+    });
+    return out.future();
+}
+
+} // namespace
+
+Error missingHostsError(const QStringList& hosts)
+{
+    return makeError(ErrorKind::Precondition, QStringLiteral("host-missing"),
+                     Text::tr("%1 do not respond, and may still be running with newer data",
+                              "%1 does not respond, and may still be running with newer data",
+                              hosts.size())
+                         .arg(Text::list(hosts)),
+                     Text::tr("Bring every host back, or confirm by name that it is switched off"));
+}
+
+bool Recovery::canRestore() const { return recoveryProcedure(*this, {}).has_value(); }
+
+Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePoint now) const
+{
+    const StatusPtr status = cluster.status();
+    const auto procedure = recoveryProcedure(*this, request.procedure);
+    if (!procedure || status->readOnly) {
+        return fail(procedure ? readOnlyError() : procedure.error());
+    }
+    if (restoresBackup(*procedure) && !request.backup) {
+        return fail(ErrorKind::Validation, QStringLiteral("backup-unknown"),
+                    Text::tr("Choose a backup or a procedure"));
+    }
+    if (hasMovingRun(runs, status->identity.id)) {
+        return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
+                    Text::tr("A run on this cluster has not finished"),
+                    Text::tr("Pause the run, or wait for it to finish"));
+    }
+    RecoveryPreview shown{.title = procedure->title,
+                          .consequence = Text::sentences({procedure->userImpact, procedure->undo}),
+                          .needsTypedName = procedure->purpose == procedure::Purpose::Restore};
+    if (const auto& backup = request.backup) {
+        const auto fits = judgeBackup(*backup, *status, hasBeenRestored(runs, status->identity.id));
+        if (!fits) {
+            return fail(fits.error());
+        }
+        shown.risks.append(
+            Text::tr("This backup is %1 old. Every change since %2 will be lost.")
+                .arg(toDurationText(now - backup->createdAt), toIso(backup->createdAt)));
+        if (backup->origin.name.isEmpty()) {
+            shown.risks.append(Text::tr("Its cluster and version were not recorded, and its age is "
+                                        "that of the file. The data may be older."));
+        }
+        if (const auto level = status->assessment.service.state;
+            level == quorum::ServiceLevel::Serving || level == quorum::ServiceLevel::Degraded) {
+            shown.risks.append(Text::tr("The cluster is still serving. If only one member has lost "
+                                        "its data, replace that member instead."));
+        }
+    }
+    if (takesParameter(*procedure, kHostsOff)) {
+        const auto missing = unaccountedHosts(*status->snapshot, request.hostsOff);
+        if (!missing) {
+            return fail(missing.error());
+        }
+        shown.missing = *missing;
+    } else if (!request.hostsOff.isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
+                    Text::tr("\"%1\" forms no new cluster, so no host has to be confirmed as off")
+                        .arg(procedure->title));
+    }
+    for (const QString& host : request.hostsOff) {
+        shown.risks.append(
+            Text::tr("%1 is left out of the new cluster and removed from this connection. Changes "
+                     "that only it has will be lost. Do not start it with its old data.")
+                .arg(host));
+    }
+    if (const auto stopped = runs.activeRun(status->identity.id)) {
+        shown.risks.append(Text::tr("The stopped run %1 will end as failed.").arg(stopped->value));
+    }
+    return shown;
+}
+
+Async<RunId> Recovery::start(const RecoveryRequest& request, TimePoint now) const
+{
+    return andThen(cluster.refresh(), [of = *this, request, now](const StatusPtr& status) {
+        const auto shown = of.preview(request, now);
+        if (!shown || !shown->missing.isEmpty()) {
+            return ready<RunId>(fail(shown ? missingHostsError(shown->missing) : shown.error()));
+        }
+        if (shown->needsTypedName && request.typedName != status->identity.name) {
+            return ready<RunId>(
+                fail(ErrorKind::Precondition, QStringLiteral("no-consent"),
+                     Text::tr("A restore must be confirmed with the cluster's name")));
+        }
+        const PlanRequest planned =
+            recoveryPlanRequest(*status, *recoveryProcedure(of, request.procedure), request);
+        if (!request.backup) {
+            return startWithoutHostsOff(of, request, planned);
+        }
+        return andThen(backupPackage(&of.cluster, *request.backup, status->identity.system),
+                       [of, request, planned](const Package& package) {
+                           PlanRequest withBackup = planned;
+                           withBackup.package = package;
+                           return startWithoutHostsOff(of, request, withBackup);
+                       });
+    });
+}
+
+} // namespace quorate::service

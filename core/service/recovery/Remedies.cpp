@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/recovery/Remedies.h"
+
+#include "core/system/Definition.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+constexpr QLatin1String kWhenStopped("stopped");
+constexpr QLatin1String kWhenDown("down");
+
+QStringList presentTroubles(const ClusterStatus& status)
+{
+    const quorum::ServiceVerdict& verdict = status.assessment.service;
+    QStringList ids;
+    for (const quorum::Problem& problem : verdict.problems) {
+        ids.append(problem.id);
+    }
+    if (verdict.state == quorum::ServiceLevel::NotServing) {
+        ids.append(kWhenDown);
+    }
+    if (std::ranges::any_of(status.snapshot->nodes, hasStoppedService)) {
+        ids.append(kWhenStopped);
+    }
+    return ids;
+}
+
+WayOut::Start howToStart(const procedure::Procedure& procedure)
+{
+    const auto needsValue = [](const procedure::ParameterSpec& parameter) {
+        return parameter.defaultValue.isEmpty() && parameter.id != kHostsOff;
+    };
+    if (restoresBackup(procedure)) {
+        return WayOut::Start::WithBackup;
+    }
+    return procedure.needsPackage || procedure.purpose == procedure::Purpose::Maintenance
+                   || std::ranges::any_of(procedure.parameters, needsValue)
+               ? WayOut::Start::WithPlan
+               : WayOut::Start::Directly;
+}
+
+} // namespace
+
+ProcedureId startProcedureOf(const SystemKind& system)
+{
+    return ProcedureId{system.id + QLatin1String("-start")};
+}
+
+bool restoresBackup(const procedure::Procedure& procedure)
+{
+    return procedure.purpose == procedure::Purpose::Restore && procedure.needsPackage;
+}
+
+bool hasStoppedService(const NodeRecord& node)
+{
+    return node.isReachable() && node.last->self.state != NodeState::Ready
+           && !std::ranges::all_of(node.last->self.services, &ServiceState::running);
+}
+
+bool hasMovingRun(const RunService& runs, const ClusterId& cluster)
+{
+    const auto active = runs.activeRun(cluster);
+    const RunViewPtr view = active ? runs.view(*active) : nullptr;
+    return view && view->phase != run::RunPhase::Paused;
+}
+
+std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgrades,
+                            const RunService& runs)
+{
+    const StatusPtr status = cluster.status();
+    const QStringList troubles = presentTroubles(*status);
+    const auto definition =
+        troubles.isEmpty() ? nullptr : cluster.platform().capabilities().definition;
+    if (!definition || hasMovingRun(runs, status->identity.id)) {
+        return {};
+    }
+    std::vector<systems::Remedy> remedies = definition->recovery;
+    const QString start = startProcedureOf(status->identity.system).value;
+    if (std::ranges::count(remedies, start, &systems::Remedy::procedure) == 0) {
+        remedies.insert(remedies.begin(),
+                        {Text::tr("Start the stopped nodes"),
+                         Text::tr("Starts the service on every host that responds."),
+                         {kWhenStopped},
+                         start});
+    }
+    std::erase_if(remedies, [&troubles](const systems::Remedy& remedy) {
+        return std::ranges::none_of(remedy.when.isEmpty() ? QStringList(kWhenDown) : remedy.when,
+                                    [&](const QString& id) { return troubles.contains(id); });
+    });
+    if (remedies.empty()) { // loading the procedures takes time
+        return {};
+    }
+    const auto procedures = upgrades.procedures(status->identity.system);
+    std::vector<WayOut> ways;
+    for (const systems::Remedy& remedy : remedies) {
+        const auto found =
+            std::ranges::find(procedures, ProcedureId{remedy.procedure}, &procedure::Procedure::id);
+        if (found != procedures.end()) {
+            ways.push_back({remedy.title, remedy.text, found->id, howToStart(*found)});
+        } else if (remedy.procedure != start) {
+            ways.push_back({remedy.title, remedy.text});
+        }
+    }
+    return ways;
+}
+
+} // namespace quorate::service
