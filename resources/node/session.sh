@@ -42,6 +42,38 @@ q_answer() {
   } 3>&1
 }
 
+# NAME SCRIPT. Repeats SCRIPT in the background, until its results are no longer taken.
+q_probe_start() {
+  q_interval=0.5 q_seconds_max=2 q_untaken_max=20
+  q_dir=$q_lease_dir/probe.$1 q_untaken=0
+  read -r q_from _ </proc/uptime && mkdir -p "$q_dir" || return
+  {
+    while [ "$q_untaken" -lt "$q_untaken_max" ]; do
+      { sleep "$q_interval" || sleep 1; } &
+      # Through standard input, because the script may hold secrets.
+      printf '{ %s\n} </dev/null' "$2" | timeout -s KILL "$q_seconds_max" sh
+      case $? in
+        0) q_result=served ;;
+        125 | 126 | 127 | 213 | 214) q_result=unknown ;; # a missing program, not_verified, not_applicable
+        *) q_result=refused ;;
+      esac
+      wait
+      read -r q_until _ </proc/uptime
+      if [ -e "$q_dir/new" ]; then q_untaken=$((q_untaken + 1)); else q_untaken=0; fi
+      echo "$q_result $q_from $q_until" >>"$q_dir/new" || break
+      q_from=$q_until
+    done
+    rm -rf "$q_dir"
+  } >/dev/null 2>&1 &
+}
+
+q_probe_take() { # NAME [last]
+  q_dir=$q_lease_dir/probe.$1
+  read -r q_now _ </proc/uptime && echo "now $q_now"
+  [ -e "$q_dir/new" ] && mv -f "$q_dir/new" "$q_dir/taken" && cat "$q_dir/taken"
+  [ $# = 1 ] || rm -rf "$q_dir"
+}
+
 q_facts() { # MARKER
   printf '\n%s:.machine\n%s' "$1" "${q_machine-}"
   printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/Availability.h"
+
+#include <algorithm>
+
+namespace quorate::run {
+namespace {
+
+// Source: docs/limits.md.
+constexpr Millis kUnwatchedMin = Seconds(3);  ///< starting or moving the probe takes less
+constexpr Millis kResultsDelay = Seconds(10); ///< until a run's results are in its journal
+constexpr Millis kBriefInterruption = Seconds(2);
+constexpr double kInterruptionWidthMin = 0.004; ///< keeps it visible in a long run
+
+Text subjectOf(const ProbeRecord& probe)
+{
+    QStringList sources;
+    for (const ProbeSpan& span : probe.spans) {
+        sources.append(span.source.value);
+    }
+    sources.removeDuplicates();
+    sources.sort();
+    return sources.first().isEmpty()
+               ? Text::tr("%1 from the computer running Quorate").arg(probe.title)
+               : Text::tr("%1 from %2").arg(probe.title, Text::list(sources));
+}
+
+Text verdictOn(const ProbeRecord& probe, bool hasGaps)
+{
+    if (std::ranges::none_of(probe.spans, &ProbeSpan::isServed)) {
+        return Text::tr("%1 were not served").arg(subjectOf(probe));
+    }
+    const Millis longest = probe.longestInterruption();
+    Text verdict = (!probe.spans.back().isServed   ? Text::tr("%1 were failing when last tested")
+                    : longest > kBriefInterruption ? Text::tr("%1 were interrupted")
+                    : hasGaps ? Text::tr("%1 were served whenever they were tested")
+                              : Text::tr("%1 were served throughout"))
+                       .arg(subjectOf(probe));
+    if (longest == Millis(0)) {
+        return verdict;
+    }
+    const double seconds = std::chrono::duration<double>(longest).count();
+    return Text::tr("%1; the longest interruption was %2")
+        .arg(verdict, longest < std::chrono::minutes(2)
+                          ? QStringLiteral("%1 s").arg(seconds, 0, 'f', 1)
+                          : toDurationText(longest));
+}
+
+} // namespace
+
+Availability availabilityOf(const RunView& view, TimePoint now)
+{
+    const ProbeRecord& probe = view.probe;
+    if (probe.title.isEmpty() || !view.startedAt) {
+        return {};
+    }
+    const TimePoint start = *std::max(view.startedAt, view.window.earliestStart);
+    if (probe.spans.empty()) {
+        return {.sentence = Text::tr("%1 have not been tested, so availability is not verified.")
+                                .arg(probe.title),
+                .unwatched = std::max(view.endedAt.value_or(now) - start, Millis(0))};
+    }
+    const TimePoint end =
+        std::max(view.endedAt.value_or(now - kResultsDelay), probe.spans.back().until);
+    const auto share = [whole = std::max(end - start, Millis(1))](Millis part) {
+        return std::clamp(double(part.count()) / double(whole.count()), 0.0, 1.0);
+    };
+    Availability out;
+    const auto addGap = [&out](Millis gap) {
+        out.unwatched += gap < kUnwatchedMin ? Millis(0) : gap;
+    };
+    TimePoint reached = start;
+    for (const ProbeSpan& span : probe.spans) {
+        addGap(span.from - std::exchange(reached, span.until));
+        const double width =
+            std::max(share(span.until - span.from), span.isServed ? 0 : kInterruptionWidthMin);
+        out.bars.push_back({std::min(share(span.from - start), 1 - width), width, span.isServed});
+    }
+    addGap(end - reached);
+    std::ranges::stable_sort(out.bars, std::greater{}, &AvailabilityBar::isServed);
+    const bool hasGaps = out.unwatched > Millis(0);
+    out.sentence = Text::sentences(
+        {verdictOn(probe, hasGaps),
+         hasGaps ? Text::tr("There is no data for %1 of the run").arg(toDurationText(out.unwatched))
+                 : Text()});
+    return out;
+}
+
+QJsonValue availabilityJson(const RunView& view, TimePoint now)
+{
+    const Availability shown = availabilityOf(view, now);
+    if (shown.sentence.isEmpty()) {
+        return {};
+    }
+    const qint64 longest = view.probe.longestInterruption().count();
+    return QJsonObject{{QStringLiteral("asked"), view.probe.title.english()},
+                       {QStringLiteral("sentence"), shown.sentence.english()},
+                       {QStringLiteral("longestInterruptionMs"),
+                        view.probe.spans.empty() ? QJsonValue() : longest},
+                       {QStringLiteral("noDataMs"), qint64(shown.unwatched.count())},
+                       {QStringLiteral("spans"), toJson(view.probe).value(u"spans")}};
+}
+
+} // namespace quorate::run

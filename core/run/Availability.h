@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/run/RunView.h"
+
+namespace quorate::run {
+
+/// A part of the availability strip, whose whole width is 1. What no bar covers is unknown.
+struct AvailabilityBar {
+    double left = 0;
+    double width = 0;
+    bool isServed = true;
+    bool operator==(const AvailabilityBar&) const = default;
+};
+
+/// What windows and reports show of RunView::probe. Empty without a probe.
+struct Availability {
+    Text sentence{};
+    std::vector<AvailabilityBar> bars{}; ///< in the order of painting
+    Millis unwatched{0};
+};
+
+[[nodiscard]] Availability availabilityOf(const RunView& view, TimePoint now);
+/// Null without a probe.
+[[nodiscard]] QJsonValue availabilityJson(const RunView& view, TimePoint now);
+
+} // namespace quorate::run
