@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Shared by the tests of products with a REST API (tests/lab/stand-ins/appliance.py): a keychain, and the operator's part.
+# Shared by the tests of the vendors' products: a keychain, the stand-ins' state (appliance.py), and the operator's part.
 # shellcheck shell=bash source=lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
@@ -91,3 +91,11 @@ expect_new_certificate() {
       "$(openssl x509 -in new.crt -noout -fingerprint -sha256 | cut -d = -f 2)"
   done
 }
+
+has_verdict() { # exit status, pattern in the field "service"
+  local status=0
+  ctl_json status >"$folder/status.json" || status=$?
+  echo "exit status $status: $(jq -c .service "$folder/status.json")"
+  ((status == $1)) && jq -e --arg pattern "$2" '.service | tostring | test($pattern)' "$folder/status.json"
+}
+await_verdict() { await "the verdict '$2'" has_verdict "$@"; }

@@ -8,7 +8,7 @@ readonly v8=2.8.1+7031 v9=2.9.0+7577 v10=2.10.0+7973 v11=2.11.0+9432
 
 # shellcheck disable=SC2086 # one name for each host
 connect_managers() { # options…
-  ctl connect --system ciphertrust --ssh-config lab/ssh_config --environment test --user admin --password-stdin \
+  ctl connect --system ciphertrust --name vault --ssh-config lab/ssh_config --environment test --user admin --password-stdin \
     --secret backup-password=key-password "$@" $(printf 'host-%s ' $hosts) <lab/password
 }
 
@@ -97,9 +97,12 @@ case_single() {
 case_more_space_for_a_new_database() {
   start_managers 1 2.15.0+12000 2.16.0+12500
   prepare single 2.16.0+12500
-  exits 1 ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
-  expect_stop operation-failed 'needs 35000 MB'
-  expect_history backup:1 backup-key:1
+  on 1 "sed -i 's|, /usr/sbin/reboot||' /etc/sudoers.d/ksadmin; systemctl -q disable keysecure"
+  refused checks-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_output 'needs 35000 MB'
+  expect_output 'may not run reboot'
+  expect_output 'keysecure.*(enabled|boot)|(enabled|boot).*keysecure'
+  expect_equal "backups" "$(events backup)" ''
 }
 
 case_downgrade() {
@@ -243,6 +246,84 @@ case_panes() {
   on_each "$hosts" 'systemctl stop ssh'
   expect_json '[.nodes[].state] == ["ready", "ready"]' status
   expect_output 'need SSH, which is unavailable'
+}
+
+case_leaving_long_term_support() {
+  start_managers 1 2.11.6+9900 2.14.3+11000
+  on 1 'echo 40000000 >/etc/free-kib'
+  prepare single 2.14.3+11000
+  exits 1 ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_stop operation-failed 'parameter force'
+  cancel_failed_run
+  plan ciphertrust-single --package "$(archive 2.14.3+11000)" --backup-folder backups --param force=true
+  ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_version 2.14.3+11000
+}
+
+plan_rejoin() { ctl plan --procedure ciphertrust-rejoin --param={member=host-2,first-node=host-1} "$@" --backup-folder backups -o plan.yaml; }
+
+case_rejoin() {
+  local members
+  start_managers 2 $v10
+  ctl preflight
+  note "a critical alarm on the second page, and a partition"
+  stand_in 1 "$(jq -nc '{alarms: [(range(25) | {severity: "info"}), {name: "HSM Offline", severity: "critical"} | .state = "on"]}')" >/dev/null
+  await_verdict 1 'HSM Offline'
+  stand_in 1 '{"alarms": []}' >/dev/null
+  on 1 "ip route add blackhole $(address_of 2)"
+  await_verdict 1 partition
+  on 1 "ip route del blackhole $(address_of 2)"
+  await_healthy
+
+  note "a healthy member is not erased"
+  plan_rejoin
+  exits 1 ctl upgrade --plan plan.yaml --yes --accept manual-steps
+  expect_stop operation-failed 'needs no rejoin'
+  cancel_failed_run
+
+  note "one member is out of step, and another no longer exists"
+  members=$(stand_in 1 | jq -c '{members: (.members + [{nodeID: ("9" * 32), host: "10.78.0.19", port: 5432}])}')
+  stand_in 1 "$members" >/dev/null
+  stand_in 2 "$(jq -c '.code = "x"' <<<"$members")" >/dev/null
+  plan_rejoin --param obsolete=10.78.0.19
+  ctl_start upgrade --plan plan.yaml --yes --accept manual-steps
+  guided 'is switched off'
+  guided 'may lose its data'
+  ctl_wait
+  expect_history backup:2 backup-key:2 remove:1 remove:1 delete:2 join:2
+  expect_one_cluster
+
+  note "a listed member is lost"
+  on 2 'systemctl stop keysecure nginx ssh'
+  ctl plan --procedure ciphertrust-remove --param obsolete=host-2 -o plan.yaml
+  ctl_start upgrade --plan plan.yaml --yes --accept manual-steps
+  guided 'is switched off'
+  guided 'from Quorate'
+  ctl_wait
+  hosts=1 expect_one_cluster
+}
+
+restoring_operator() { # title host
+  case $1 in
+    Reset*) on "$2" "curl -fsS -d '{\"version\": \"$v10\"}' 127.0.0.1:5432/stand-in/reset" ;;
+    Enter*) value="host-$2 5432 https://cm-$2.example.test" ;;
+  esac
+}
+
+# No node starts after an upgrade. The second one keeps its data until the restore on the first is verified.
+case_restore() {
+  start_managers 2 $v11
+  for host in $hosts; do stand_in "$host" '{"services": "error"}' >/dev/null; done
+  exits 2 ctl status
+  expect_output ciphertrust-restore
+  ctl plan --procedure ciphertrust-restore --param version=2.10.0 -o plan.yaml
+  exits 1 operate restoring_operator upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps) --confirm vault
+  expect_stop operation-failed 'no completed restore'
+  on 1 "curl -fsS -d '{}' 127.0.0.1:5432/stand-in/restore"
+  operate restoring_operator run retry
+  expect_history reset:1 restore:1 new:1 reset:2 join:2
+  expect_one_cluster
+  expect_version $v10
 }
 
 run_case "$@"

@@ -15,6 +15,15 @@ has_running_job() { [[ $(sql "select count(*) from jobs where state = 'running'"
 operator() { # title host
   case $1 in
     "${stop_at:-}") walks_away=1 ;;
+    'Compare the list of servers') value=$(gui servers) ;;
+    'Uninstall the new version'*) on "$2" 'systemctl stop supervisord; rpm --force-debian -e sshmgr' ;;
+    'Restore the database')
+      sql 'drop table settings, servers, jobs'
+      on 1 'psql -q -h host-1 -U postgres -f /var/tmp/database.sql' ;;
+    'Install 6.2.0'*)
+      lab put "$2" /var/tmp "$(find backups -name "host-$2-*.tar.gz")"
+      on "$2" 'cd /var/tmp; tar -xf old.tar; rpm --force-debian -U --force --noscripts ./*.rpm; tar -xf host-*.tar.gz -C /' ;;
+    'Allow jobs again') link=https://10.78.0.11/ gui maximum-processes -d 12 ;;
     'Remove all hotfixes') sql "update settings set value = '' where name = 'hotfix'" ;;
     'Read Maximum processes') value=$(gui maximum-processes) ;;
     'Set Maximum processes to 0')
@@ -103,10 +112,19 @@ case_prerequisites() {
   start_key_manager second-sshd
   on 1 'rm /usr/local/bin/ssh-mgr-client'
   on 2 'cp -a /opt/sshmgr /var/tmp; mount -t tmpfs -o size=10m small /opt/sshmgr; cp -a /var/tmp/sshmgr /opt'
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
-  expect_stop operation-failed '/opt/sshmgr needs 200 MB'
+  on 3 'echo nonsense >/etc/nginx/conf.d/broken.conf; mv /etc/sysconfig/sshmgr /var/tmp/sysconfig'
+  refused checks-failed upgrade --plan plan.yaml --yes "${warnings[@]}"
+  expect_output '/opt/sshmgr needs 200 MB'
+  expect_output 'broken.conf'
+  expect_output '/etc/sysconfig/sshmgr'
   on 2 'umount -l /opt/sshmgr'
-  exits 1 operate operator run retry
+  on 3 'rm /etc/nginx/conf.d/broken.conf; mv /var/tmp/sysconfig /etc/sysconfig/sshmgr'
+  sql "insert into servers values ('forgotten', '6.2.0', true)"
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  expect_stop operation-failed 'has 4 servers, but 3 are connected'
+  cancel_failed_run
+  sql "delete from servers where name = 'forgotten'"
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'cannot run ssh-mgr-client'
   expect_nothing_owed
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
@@ -128,6 +146,16 @@ case_no_second_way() {
   expect_stop '.*' 'service ssh-server-g3 start'
   on_each '2 3' 'service ssh-server-g3 start'
   operate operator run cancel
+  expect_serving 6.2.0
+}
+
+# The upgrade script fails after the database was migrated, while everything is stopped.
+case_rollback() {
+  start_key_manager second-sshd
+  on 2 'touch /run/fail-upgrade'
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  expect_equal "migrations" "$(events migrate)" 1
+  operate operator run rollback --yes "${warnings[@]}"
   expect_serving 6.2.0
 }
 

@@ -9,6 +9,10 @@ readonly master=10.78.0.11
 operator() { # title address
   local host=${2#10.78.0.1} slave
   case $1 in
+    'Compare the list of servers') value=$(($(on "$host" 'wc -l </MSSData/peers') + 1)) ;;
+    'Switch off'*) on_each '2 3' 'sed -i /host-1/d /MSSData/servers' ;;
+    Promote*) on "$host" 'webstation role master secret' ;;
+    'Point the other'*) on 3 'webstation role slave secret; webstation add host-2' ;;
     'Disable replication'*) on "$host" 'webstation role standalone' ;;
     Upgrade*) on "$host" "webstation upgrade ${1##* }" || walks_away=1 ;;
     'Make the master'*) for slave in $(tail -n +2 <<<"$hosts"); do import "$slave" "$host"; done ;;
@@ -93,6 +97,31 @@ case_replicate() {
   import 1 3
   operate operator run resume
   expect_replicating 12.4.0
+}
+
+case_lost_master() {
+  start_legacy 3
+  on 1 'echo forgotten >>/MSSData/peers'
+  plan_upgrade 12.4.1
+  exits 1 upgrade
+  expect_stop operation-failed 'has 4 servers, but 3 are connected'
+  cancel_failed_run
+
+  note "no second master is made while the first one responds"
+  ctl plan --procedure mss-legacy-promote --param new-master=10.78.0.12 -o plan.yaml
+  exits 1 operate operator upgrade --plan plan.yaml --yes --accept={no-lease,manual-steps}
+  expect_stop operation-failed 'still responds'
+  cancel_failed_run
+
+  on 1 'systemctl stop nginx'
+  exits 1 ctl status
+  expect_output "The master, $master, is down"
+  expect_output mss-legacy-promote
+  ctl plan --procedure mss-legacy-promote --param new-master=10.78.0.12 -o plan.yaml
+  operate operator upgrade --plan plan.yaml --yes --accept={no-lease,manual-steps}
+  expect_vendor_order
+  on 2 'webstation test host-3'
+  on 3 'webstation test host-2'
 }
 
 run_case "$@"

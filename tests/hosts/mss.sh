@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The definitions mss-linux and mss-vm against the stand-in for MSS 14, with real etcd members and Kubernetes API servers.
-source "$(dirname "$0")/lib.sh"
+source "$(dirname "$0")/appliance.sh"
 
 readonly installer=lab/install-mss-14.1.0.sh
-readonly warnings=(--accept={users-cut-off,manual-steps,no-lease,snapshot-taken})
+readonly warnings=(--accept={users-cut-off,manual-steps,no-lease,snapshot-taken,outage})
 
 # The operator knows nothing but what the steps say.
 operator() { # title host
@@ -18,6 +18,10 @@ operator() { # title host
     Check*) if [[ $(on "$2" 'appliance-console updates') == 0 ]]; then value=no; else value=yes; fi ;;
     'Start SSH'*) on "$2" 'appliance-console start-ssh' ;;
     'Stop SSH'*) on "$2" 'appliance-console stop-ssh' ;;
+    'Power off'*) on_each "$hosts" 'systemctl stop csp csp-etcd nginx' ;;
+    Revert*) on_each "$hosts" 'rm -r /var/opt/opentext/csp /var/lib/rpm; rm -rf /var/lib/quorate/*; tar -xf /var/tmp/snapshot.tar -C /' ;;
+    'Power on'*) on_each "$hosts" 'systemctl enable -q --now csp nginx' ;;
+    Delete*) on "$2" "appliance-console delete ${1#Delete }" ;;
     Join*)
       told=$instructions
       join_as_told || note "the join failed" ;;
@@ -136,5 +140,82 @@ join_node() { # linux|vm
 }
 case_linux_join() { join_node linux; }
 case_vm_join() { join_node vm; }
+
+take_snapshots() {
+  on_each "$hosts" 'systemctl kill -s STOP csp-etcd; tar -cf /var/tmp/snapshot.tar -C / var/opt/opentext/csp var/lib/rpm
+    systemctl kill -s CONT csp-etcd'
+}
+
+expect_reverted() {
+  on_each "$hosts" 'rpm -q mss-14.0.1; curl -fksS https://localhost/ping'
+  expect_equal "scalings" "$(events scale)" ''
+}
+
+# Host 3 is lost. No healthy node may be removed in its place.
+remove_node() { # linux|vm
+  on 3 'systemctl stop csp csp-etcd nginx ssh'
+  await "host-3 to be missed" on 1 'cspctl status | grep -x "host-3 NotReady"'
+  ctl plan --procedure "mss-$1-remove" --param old-node=host-2 -o plan.yaml
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  expect_stop operation-failed 'host-3 first'
+  cancel_failed_run
+  ctl plan --procedure "mss-$1-remove" --param old-node=host-3 -o plan.yaml
+  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  expect_equal "the nodes" "$(on 1 'cspctl status' | xargs)" 'host-1 Ready host-2 Ready'
+}
+
+case_linux_cancelled() {
+  start_mss linux 3
+  plan_installer
+  note "nodes of different versions are not scaled"
+  on 2 'rm /etc/csp/vendor-key'
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  cancel_failed_run
+  expect_output 'cspctl cluster scale'
+  exits 1 ctl recover mss-linux-scale --yes
+  expect_stop operation-failed 'cannot be scaled yet'
+  cancel_failed_run
+  expect_equal "scalings" "$(events scale)" ''
+  await_verdict 2 '503'
+
+  note "after the last node, only the scaling is left"
+  on 2 'touch /etc/csp/vendor-key'
+  plan mss-linux-upgrade --package "$installer"
+  ctl_start upgrade --plan plan.yaml --yes "${warnings[@]}"
+  guided 'Remove obsolete activation files'
+  await_event install 3
+  ctl run cancel
+  exits 1 ctl_wait
+  expect_phase cancelled
+  expect_output 'cspctl cluster scale'
+  ctl recover mss-linux-scale --yes
+  expect_upgraded install
+}
+
+case_linux_revert_and_remove() {
+  start_mss linux 3
+  take_snapshots
+  plan_installer
+  on 1 'touch /run/fail-verify'
+  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  operate operator run rollback --yes "${warnings[@]}"
+  expect_reverted
+  remove_node linux
+}
+
+case_vm_revert_and_remove() {
+  start_mss vm 3
+  take_snapshots
+  connect_stand_in mss-vm "${with_kubeconfig[@]}"
+  plan mss-vm-update
+  stop_at='Reboot host-1' operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ctl run deny
+  exits 1 ctl_wait
+  await_verdict 2 '503'
+  on 1 'systemctl stop csp csp-etcd nginx' # the kubeconfig names this node
+  operate operator run rollback --yes "${warnings[@]}"
+  expect_reverted
+  remove_node vm
+}
 
 run_case "$@"

@@ -132,6 +132,11 @@ case_old_release_in_two_hops() {
   expect_equal "mistakes" "$(cat lab/host-*/upper/var/log/mistakes 2>/dev/null || true)" ""
 }
 
+expect_sessions() { # jq condition
+  expect_json "$1" system try pulse-secure "$(address_of 1)" --setting utc-offset=+02:00 --ca lab/ca.crt --user admin \
+    --password-stdin <lab/password
+}
+
 case_panes() {
   start_gateways 2 active-passive 22.6R2.3
   ctl service list
@@ -140,10 +145,15 @@ case_panes() {
   expect_output 'Concurrent users.*500'
   ctl backup take "$(address_of 1)" --backup-folder backups --yes
   expect_export 1
-  note "the second page holds one session, as an object in place of a list"
-  expect_json "(.sessions | map(.id) | unique | length) == 201 and (.sessions[200] | .user == \"user200\" and .host == \"host-1\"
-    and (.since | startswith(\"$(date -u -d "$(stand_in 1 | jq -r .signed_in) +0200" +%FT%T)\")))" \
-    system try pulse-secure "$(address_of 1)" --setting utc-offset=+02:00 --ca lab/ca.crt --user admin --password-stdin <lab/password
+  note "the list of users is complete, also above 1 MiB, or it is refused"
+  stand_in 1 '{"users": 6000}' >/dev/null
+  expect_sessions "(.sessions | map(.id) | unique | length) == 6000 and (.sessions[200] | .user == \"user200\" and .host == \"host-1\"
+    and (.since | startswith(\"$(date -u -d "$(stand_in 1 | jq -r .signed_in) +0200" +%FT%T)\")))"
+  stand_in 1 '{"users": 1}' >/dev/null
+  expect_sessions '.sessions | map(.user) == ["user0"]'
+  stand_in 1 '{"users": 450}' >/dev/null
+  fault 1 cap
+  expect_sessions 'tostring | test("only 200 of 450")'
 
   note "the operator replaces the certificate"
   issue_new_certificate
@@ -160,9 +170,49 @@ case_panes() {
   stand_in 2 '{"code": 4098}' >/dev/null
   expect_json '.nodes[1].reason | test("disabled.*0x00001002")' status
   stand_in 2 '{"code": 200708}' >/dev/null
-  await_healthy
+  await_verdict 1 'internal gateway'
+}
+
+case_broken_pair() {
+  start_gateways 2 active-passive 22.6R2.3 --setting mode=active-passive
+  plan pulse-active-passive --param version=22.7R2.3 --backup-folder backups
+  note "the passive node has lost its gateway"
+  stand_in 2 '{"code": 200708}' >/dev/null
+  await_verdict 1 'internal gateway'
+  refused checks-failed upgrade --plan plan.yaml --yes $(accepting manual-steps no-lease)
+  stand_in 2 '{"code": 0}' >/dev/null
+  stand_in 1 '{"vip": false}' >/dev/null
+  await_verdict 2 no-owner
+  stand_in 1 '{"vip": true}' >/dev/null
+  on 1 "ip route add blackhole $(address_of 2)"
+  await_verdict 1 partition
+  refused checks-failed upgrade --plan plan.yaml --yes $(accepting manual-steps no-lease)
+  stand_in 2 '{"vip": true}' >/dev/null
+  await_verdict 2 two-owners
+}
+
+roll_back_on_serial_console() { on 2 "curl -fsS -d '{}' 127.0.0.1:5432/dana-admin/roll-back; systemctl start nginx"; }
+
+# The new version does not serve on the passive node.
+case_rollback() {
+  start_gateways 2 active-passive 22.6R2.3
+  start_upgrade active-passive 22.7R2.3 --param keep-logs=true
+  stage_by_hand
+  stage_by_hand
+  guided 'is the passive node'
+  await_guided 'Install the staged package'
+  stand_in 2 '{"version": "22.7R2.3", "previous": "22.5R2.4"}' >/dev/null
+  ctl run deny
+  exits 1 ctl_wait
+  exits 1 ctl run rollback --yes $(accepting manual-steps no-lease users-cut-off outage)
+  expect_output 'previous version is 22.5R2.4'
+  stand_in 2 '{"previous": "22.6R2.3"}' >/dev/null
+  on 2 'systemctl stop nginx'
+  ctl_start run rollback --yes $(accepting manual-steps no-lease users-cut-off outage)
+  guided 'Roll back the members' roll_back_on_serial_console
+  ctl_wait
+  expect_version 22.6R2.3
   ctl status
-  expect_output 'internal gateway'
 }
 
 run_case "$@"

@@ -14,6 +14,12 @@ method: {keeps-cluster: true, skips-versions: false}
 # The target must be a long-term support release, and its release notes name the paths.
 versions:
   - {from: ">=2.10.0 <2.11.0", to: ">=2.11.0 <2.12.0"}
+  - from: ">=2.11.0 <2.12.0"
+    to: ">=2.11.0 <2.12.0"
+    notice: This path is inferred. Check in the release notes that Thales supports it.
+  - from: ">=2.15.0 <3.0.0"
+    to: ">=2.15.0 <3.0.0"
+    notice: This path is inferred. Check in the release notes that the target is a long-term support release, and that Thales supports the path.
 users:
   cut-off: true
   impact: cmupdate switches off the REST API of all nodes, so clients cannot use the cluster during part of the upgrade.
@@ -24,6 +30,7 @@ stabilisation: $stabilisation
 undo: >-
   Nothing has to be undone until cmupdate upgrade starts. After that, going back means a factory reset, an upgrade to the old
   version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.
+  The procedure ciphertrust-restore guides you.
 
 parameters:
   - id: stabilisation

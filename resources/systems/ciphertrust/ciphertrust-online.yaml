@@ -11,11 +11,26 @@ requires:
   fact: clustered
   reason: This method is for a cluster of two or more nodes.
 method: {keeps-cluster: true, skips-versions: false}
+# The first path that fits applies. A patch of 2.11 cannot be upgraded to 2.12.
 versions:
-  - {from: ">=2.8.0 <2.9.0", to: ">=2.8.0 <2.10.0"}
-  - {from: ">=2.9.0 <2.10.0", to: ">=2.9.0 <2.11.0"}
-  - {from: ">=2.10.0 <2.11.0", to: ">=2.10.0 <2.12.0"}
-  - {from: ">=2.11.0 <3.0.0", to: ">=2.11.0 <3.0.0", one-minor-at-a-time: true}
+  - {from: ">=2.10.0 <2.11.0", to: ">=2.11.0 <2.12.0"}
+  - {from: ">=2.11.0 <2.11.1", to: ">=2.12.0 <2.13.0"}
+  - {from: ">=2.12.0 <2.13.0", to: ">=2.13.0 <2.14.0"}
+  - {from: ">=2.13.0 <2.14.0", to: ">=2.14.0 <2.15.0"}
+  - {from: ">=2.15.0 <2.16.0", to: ">=2.16.0 <2.17.0"}
+  - {from: ">=2.16.1 <2.17.0", to: ">=2.17.0 <2.18.0"}
+  - {from: ">=2.17.0 <2.18.0", to: ">=2.18.0 <2.19.0"}
+  - from: ">=2.8.0 <2.11.0"
+    to: ">=2.8.0 <2.11.0"
+    one-minor-at-a-time: true
+    notice: This path is inferred. Check in the release notes that Thales supports it.
+  - from: ">=2.11.0 <2.12.0"
+    to: ">=2.11.0 <2.12.0"
+    notice: This path is inferred. Check in the release notes that Thales supports it.
+  - from: ">=2.12.0 <3.0.0"
+    to: ">=2.12.0 <3.0.0"
+    one-minor-at-a-time: true
+    notice: This path is inferred. Check in the release notes that Thales supports it.
 users:
   cut-off: false
   impact: >-
@@ -27,6 +42,7 @@ stabilisation: $stabilisation
 undo: >-
   Nothing has to be undone until ks_upgrade.sh starts. After that, going back means a factory reset, an upgrade to the old
   version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.
+  The procedure ciphertrust-restore guides you.
 
 parameters:
   - id: stabilisation
@@ -50,7 +66,6 @@ steps:
       steps:
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
         - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 10 min}
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 1 min, limit: 15 min}
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - do: run
           action: install

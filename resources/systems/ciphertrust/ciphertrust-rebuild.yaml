@@ -11,12 +11,36 @@ requires:
   fact: clustered
   reason: This method is for a cluster of two or more nodes.
 method: {keeps-cluster: false, skips-versions: true}
+# The first path that fits applies. A patch of 2.11 cannot be upgraded to a release that is older than the patch.
 versions:
-  - {from: ">=2.8.0 <2.12.0", to: ">=2.11.0 <2.12.0"}
-  - {from: ">=2.13.0 <2.17.0", to: ">=2.16.0 <2.17.0"}
+  - {from: ">=2.8.0 <2.11.0", to: ">=2.11.0 <2.12.0"}
+  - {from: ">=2.9.0 <2.11.1", to: ">=2.12.0 <2.13.0"}
+  - {from: ">=2.10.0 <2.11.2", to: ">=2.13.1 <2.14.0"}
+  - {from: ">=2.11.2 <2.11.3", to: ">=2.14.0 <2.15.0"}
+  - {from: ">=2.12.0 <2.13.0", to: ">=2.13.0 <2.15.0"}
+  - {from: ">=2.13.0 <2.14.0", to: ">=2.14.0 <2.15.0"}
+  - {from: ">=2.13.0 <2.16.0", to: ">=2.16.0 <2.17.0"}
+  - {from: ">=2.14.0 <2.17.0", to: ">=2.17.0 <2.18.0"}
   - {from: ">=2.15.0 <2.16.0", to: ">=2.18.0 <2.19.0"}
-  - {from: ">=2.16.1 <2.19.0", to: ">=2.18.0 <2.19.0"}
-  - {from: ">=2.8.0 <3.0.0", to: ">=2.8.0 <3.0.0", one-minor-at-a-time: true}
+  - {from: ">=2.16.1 <2.18.0", to: ">=2.18.0 <2.19.0"}
+  - from: ">=2.11.2 <2.11.3"
+    to: ">=2.15.0 <2.15.1"
+    notice: Thales publishes this path only for 2.11.2-tct. Upgrade any other edition to 2.14 first.
+  - from: ">=2.11.3 <2.12.0"
+    to: ">=2.14.1 <2.15.0"
+    via: 2.14.3
+    notice: This path needs the parameter force. The patch of 2.14 is inferred, so check it in the vendor's upgrade instructions for 2.16.
+  - from: ">=2.8.0 <2.11.0"
+    to: ">=2.8.0 <2.11.0"
+    one-minor-at-a-time: true
+    notice: This path is inferred. Check in the release notes that Thales supports it.
+  - from: ">=2.11.0 <2.12.0"
+    to: ">=2.11.0 <2.12.0"
+    notice: This path is inferred. Check in the release notes that Thales supports it.
+  - from: ">=2.12.0 <3.0.0"
+    to: ">=2.12.0 <3.0.0"
+    one-minor-at-a-time: true
+    notice: This path is inferred. Check in the release notes that Thales supports it.
 users:
   cut-off: true
   impact: >-
@@ -27,12 +51,17 @@ stabilisation: $stabilisation
 undo: >-
   Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once
   it is upgraded, and going back means a factory reset and a restore of the backup that this run took.
+  The procedure ciphertrust-restore guides you.
 
 parameters:
   - id: stabilisation
     type: duration
     title: How long a node must stay healthy before the run continues (at least 10 s)
     default: 2 min
+  - id: force
+    type: flag
+    title: Run ks_upgrade.sh with -o (only where the vendor tells you to)
+    default: false
   - id: shared-hsm-partition
     type: flag
     title: All nodes use the same HSM partition
@@ -58,7 +87,7 @@ steps:
   - on-nodes:
       steps:
         - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 10 min}
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 1 min, limit: 15 min}
+        - {do: run, action: needs-no-force, title: Check that the path needs no override, only-without: force, expected: 2 s, limit: 2 min}
         - {do: run, action: read-addresses, title: Record the node's addresses, capture: addresses, expected: 2 s, limit: 2 min}
   - once:
       steps:

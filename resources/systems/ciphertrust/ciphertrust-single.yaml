@@ -11,12 +11,36 @@ requires:
   without-fact: clustered
   reason: This method is for a single appliance that is not in a cluster.
 method: {keeps-cluster: true, skips-versions: true}
+# The first path that fits applies. A patch of 2.11 cannot be upgraded to a release that is older than the patch.
 versions:
-  - {from: ">=2.8.0 <2.12.0", to: ">=2.11.0 <2.12.0"}
-  - {from: ">=2.13.0 <2.17.0", to: ">=2.16.0 <2.17.0"}
+  - {from: ">=2.8.0 <2.11.0", to: ">=2.11.0 <2.12.0"}
+  - {from: ">=2.9.0 <2.11.1", to: ">=2.12.0 <2.13.0"}
+  - {from: ">=2.10.0 <2.11.2", to: ">=2.13.1 <2.14.0"}
+  - {from: ">=2.11.2 <2.11.3", to: ">=2.14.0 <2.15.0"}
+  - {from: ">=2.12.0 <2.13.0", to: ">=2.13.0 <2.15.0"}
+  - {from: ">=2.13.0 <2.14.0", to: ">=2.14.0 <2.15.0"}
+  - {from: ">=2.13.0 <2.16.0", to: ">=2.16.0 <2.17.0"}
+  - {from: ">=2.14.0 <2.17.0", to: ">=2.17.0 <2.18.0"}
   - {from: ">=2.15.0 <2.16.0", to: ">=2.18.0 <2.19.0"}
-  - {from: ">=2.16.1 <2.19.0", to: ">=2.18.0 <2.19.0"}
-  - {from: ">=2.8.0 <3.0.0", to: ">=2.8.0 <3.0.0", one-minor-at-a-time: true}
+  - {from: ">=2.16.1 <2.18.0", to: ">=2.18.0 <2.19.0"}
+  - from: ">=2.11.2 <2.11.3"
+    to: ">=2.15.0 <2.15.1"
+    notice: Thales publishes this path only for 2.11.2-tct. Upgrade any other edition to 2.14 first.
+  - from: ">=2.11.3 <2.12.0"
+    to: ">=2.14.1 <2.15.0"
+    via: 2.14.3
+    notice: This path needs the parameter force. The patch of 2.14 is inferred, so check it in the vendor's upgrade instructions for 2.16.
+  - from: ">=2.8.0 <2.11.0"
+    to: ">=2.8.0 <2.11.0"
+    one-minor-at-a-time: true
+    notice: This path is inferred. Check in the release notes that Thales supports it.
+  - from: ">=2.11.0 <2.12.0"
+    to: ">=2.11.0 <2.12.0"
+    notice: This path is inferred. Check in the release notes that Thales supports it.
+  - from: ">=2.12.0 <3.0.0"
+    to: ">=2.12.0 <3.0.0"
+    one-minor-at-a-time: true
+    notice: This path is inferred. Check in the release notes that Thales supports it.
 users:
   cut-off: true
   impact: Clients cannot use the appliance during the upgrade and the reboot, which can take 10 minutes or more.
@@ -25,12 +49,17 @@ stabilisation: $stabilisation
 undo: >-
   Nothing has to be undone until ks_upgrade.sh starts. After that, going back means a factory reset, an upgrade to the old
   version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.
+  The procedure ciphertrust-restore guides you.
 
 parameters:
   - id: stabilisation
     type: duration
     title: How long a node must stay healthy before the run continues (at least 10 s)
     default: 2 min
+  - id: force
+    type: flag
+    title: Run ks_upgrade.sh with -o (only where the vendor tells you to)
+    default: false
 
 checks:
   - standard
@@ -43,7 +72,7 @@ steps:
   - on-one:
       steps:
         - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 1 min, limit: 15 min}
+        - {do: run, action: needs-no-force, title: Check that the path needs no override, only-without: force, expected: 2 s, limit: 2 min}
   - outage:
       steps:
         - on-nodes:

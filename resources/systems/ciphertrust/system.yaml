@@ -33,7 +33,13 @@ poll:
     info: {request: {url: /api/v1/system/info}}
     cluster: {request: {url: /api/v1/cluster}}
     members: {request: {url: "/api/v1/nodes?limit=256"}}
-    alarms: {request: {url: "/api/v1/system/alarms?state=on&limit=20"}}
+    errors: {request: {url: /api/v1/cluster/errors}}
+    alarms:
+      request:
+        url: /api/v1/system/alarms?state=on&limit=100
+        pages:
+          items: .json.resources // []
+          next: select(.count < .json.total) | "/api/v1/system/alarms?state=on&limit=100&skip=\(.count)"
     host:
       run: |
         echo "unit=$(systemctl is-active keysecure)"
@@ -54,7 +60,21 @@ poll:
        else "The cluster status is \"\($state)\" (code \($cluster.status.code)). "
          + if $state | startswith("joining") then "Wait until the node has joined." else "Rejoin the node if this persists." end
        end) as $reason
+    | [$services.services[]? | select(.status | IN("started", "disabled") | not) | .name] as $stopped
+    | ([.members | body | .resources[]? | select(.isThisNode | not)
+        | {(.nodeID): (.status.description // "" | test("^\\s*(ready|joining)"; "i"))}] | add // {}) as $peers
+    | [.alarms | select(.ok) | .json[]? | select(.severity | IN("info", "notice") | not)
+       | {id: (if .name == "Cluster Node Down" then "cluster-error" else "alarm" end),
+          critical: (.severity | IN("critical", "alert", "emergency")),
+          text: "The alarm \"\(.name)\" is on (\(.severity), from \(.source))."}] as $alarms
     | {ready: ($reason == null), reason: $reason,
+       serving: (if $reason then null else all($stopped[]; test("^(web|nae|kmip)") | not) end),
+       servingReason: "Not started: \($stopped | join(", "))",
+       peers: $peers,
+       # A peer that is down explains the cluster's errors, and may be the node that a run is working on.
+       problems: [($alarms[] | select(.critical)),
+         first(.errors | select(.ok) | .json | .. | .errorMessage? | strings | {id: "cluster-error", text: "The cluster reports an error: \(.)"})
+         | select(.id != "cluster-error" or ($peers | all)) | {id, text, effect: "degraded"}],
        version: (($info.version | strings | sub("\\+.*"; "") | sub("-"; "~")) // null),
        cluster: ([.members | body | .resources[]?.nodeID] | min),
        member: ($cluster.nodeID | select(. != "") // null),
@@ -64,8 +84,9 @@ poll:
          + [$services.services[]? | select(.status != "disabled") | {id: .name, running: (.status == "started")}]),
        warnings: ([select($reboot) | "The upgrade is not complete until the node has been rebooted."]
          + [.host | select(.status == null) | "Upgrades and reboots need SSH, which is unavailable: \(.error)"]
-         + [.alarms | body | .resources[]? | select(.severity | IN("info", "notice") | not)
-            | "The alarm \"\(.name)\" is on (\(.severity), from \(.source))."]),
+         + [select($reason == null) | {alarms} + if $alone then {} else {members, errors} end | to_entries[] | select(.value.ok | not)
+            | "Not verified: the cluster's \(.key) cannot be read (\(.value | problem))."]
+         + [$alarms[] | select(.critical | not) | .text]),
        rebootNeeded: $reboot}
 
 # Every member accepts requests, so there is no leader, and one ready node serves the clients.
@@ -97,6 +118,54 @@ certificate:
 
 procedures: {upgrade: ~} # the standard steps are not the vendor's
 
+probe:
+  title: Status requests
+  request: {url: /api/v1/system/services/status, expect: '.json.status? == "started"'}
+
+preflight:
+  space:
+    title: There is enough space for this version
+    before: [install]
+    run: need_upgrade_space
+    cure: Delete old archives and backups from the node.
+  rights:
+    title: The SSH account may run the vendor's commands
+    before: [install, reboot]
+    run: |
+      for action in $actions; do
+        case $action in
+          install) set -- /opt/keysecure/ks_upgrade.sh -f "$package" ;;
+          reboot) set -- reboot ;;
+          *) continue ;;
+        esac
+        sudo -n -l "$@" >/dev/null || die "$(id -un) may not run $1 with sudo."
+      done
+    cure: Connect as ksadmin.
+  unattended-boot:
+    title: The node boots without a passphrase
+    before: [reboot]
+    severity: info
+    request:
+      url: /api/v1/locker/diskenc/status
+      expect: .ok and (.json.attendedBoot != true or error("The encrypted disk needs its passphrase at boot."))
+    cure: Open the node's console before the reboot, so that you can enter the passphrase.
+
+recovery:
+  - title: Check the network between the members
+    text: The members must reach each other on TCP port 5432. A member that was cut off catches up by itself.
+    when: [partition, cluster-error]
+  - title: Rejoin a member
+    text: Use this if a member does not catch up. It loses its own data, and gets that of a healthy member.
+    when: [not-ready, partition, cluster-error]
+    procedure: ciphertrust-rejoin
+  - title: Remove an obsolete member
+    text: Use this if a member will not return. Until then, the changes kept for it fill the disks of the others.
+    when: [not-ready]
+    procedure: ciphertrust-remove
+  - title: Restore a backup
+    text: Use this if no member has usable data. Keys created since the backup are lost.
+    procedure: ciphertrust-restore
+
 actions:
   take-backup:
     requests:
@@ -125,12 +194,15 @@ actions:
             else .ok and (.json.resources | length) == ($nodes | split(" ") | length) end
     check-timeout: 5 min
 
-  # The archive is on the disk already, so it is not counted.
-  enough-space:
-    check: |
-      minor=$(echo "$target_version" | cut -d . -f 2)
-      case $minor in 14 | 15 | 16) require_space / 35000000000 ;; *) require_space / 12000000000 ;; esac
-      [ "$minor" -lt 17 ] || require_space / $((5 * $(wc -c <"$package")))
+  enough-space: {check: need_upgrade_space, check-timeout: 2 s} # for copies of the procedures that name it
+
+  needs-no-force:
+    check:
+      request:
+        url: /api/v1/system/info
+        expect: |
+          .ok and ("\(.json.version) \($target_version)" | test("^2\\.11\\.([3-9]|\\d\\d).* 2\\.14\\.") | not
+            or error("This path needs ks_upgrade.sh -o. Cancel the run, and plan it again with the parameter force."))
     check-timeout: 2 s
 
   # The script's exit status is not documented, so its last lines must report the success too. It writes a log to the
@@ -139,7 +211,9 @@ actions:
     run: |
       cd "$HOME"
       said=$QUORATE_DIR/ks_upgrade.out
-      { sudo -n /opt/keysecure/ks_upgrade.sh -f "$package" 2>&1 || echo "ks_upgrade.sh failed with exit status $?."; } | tee "$said"
+      set -- -f "$package"
+      [ "${force:-}" != true ] || set -- "$@" -o
+      { sudo -n /opt/keysecure/ks_upgrade.sh "$@" 2>&1 || echo "ks_upgrade.sh failed with exit status $?."; } | tee "$said"
       if grep -q '^ks_upgrade.sh failed' "$said"; then exit 1; fi
       grep -F "$target_version" "$said" | grep -qi succeeded ||
         die "ks_upgrade.sh did not report that the upgrade to $target_version succeeded."
@@ -192,7 +266,7 @@ actions:
   read-addresses:
     request:
       url: /api/v1/nodes?limit=256
-      print: .json.resources[] | select(.isThisNode) | "\(.host) \(.port) \(.publicAddress // "")"
+      print: (.json.resources[]? | select(.isThisNode) | "\(.host) \(.port) \(.publicAddress // "")") // ""
     takes-node-away: false
     repeatable: true
 
@@ -282,5 +356,85 @@ actions:
           url: /api/v1/nodes?limit=256
           expect: any(.json.resources[]?; .nodeID == $id and .status.code == "r")
     check-timeout: 2 h
+    takes-node-away: false
+    repeatable: true
+
+  # ---- Rejoining and removing a member. $first_node is the healthy member.
+
+  may-rejoin:
+    check:
+      requests:
+        - {url: /api/v1/system/info, set: {own_version: .json.version}}
+        - {url: /api/v1/cluster, set: {id: .json.nodeID, code: .json.status.code}}
+        - node: $first_node
+          url: /api/v1/system/info
+          expect: |
+            .ok and (.json.version == $own_version
+              or error("\($node) runs \($own_version), and \($first_node) runs \(.json.version). Bring them to one version first."))
+        - node: $first_node
+          url: /api/v1/nodes?limit=256
+          expect: |
+            [.json.resources[]? | select(.status.code == "r")]
+            | if any(.isThisNode) | not then error("\($first_node) is not a ready member. Plan again with another one.")
+              elif $code == "r" and any(.nodeID == $id) then error("\($node) is a ready member, and needs no rejoin.")
+              else true end
+    check-timeout: 2 s
+
+  # A node that was reset has lost its ID, so its old entry is found by its address.
+  evict:
+    requests:
+      - {url: /api/v1/cluster, set: {id: .json.nodeID}}
+      - node: $first_node
+        url: /api/v1/nodes?limit=256
+        set:
+          entry: |
+            first(.json.resources[] | select(.nodeID == $id or .host == ($addresses | split(" ")[0]))
+              | if .nodeID != $id and .status.code == "r" then error("\(.host) is the address of another member.") else .nodeID end) // ""
+      - {node: $first_node, method: DELETE, url: /api/v1/nodes/$entry, when: $entry != ""}
+      - {node: $first_node, url: "/api/v1/nodes?limit=256", until: '.ok and all(.json.resources[]?; .nodeID != $entry)'}
+      - {method: DELETE, url: /api/v1/cluster, when: $id != ""}
+    check: {request: {url: /api/v1/cluster, expect: '.json.status.code? == "none"'}}
+    check-timeout: 10 min
+    takes-node-away: false # may-rejoin has shown that it is no working member
+    repeatable: true
+
+  remove-obsolete:
+    requests:
+      - url: /api/v1/nodes?limit=256
+        set:
+          id: |
+            .json.resources // [] | (map(.host) | join(", ")) as $known
+            | first(.[] | select(.host == $obsolete or .nodeID == $obsolete)) // error("\($obsolete) is not a member. The members are \($known).")
+            | if .isThisNode or (.status.description | test("^\\s*(ready|joining)"; "i"))
+              then error("\($obsolete) is running, so it is not obsolete.") else .nodeID end
+      - {method: DELETE, url: /api/v1/nodes/$id}
+    check:
+      request: {url: "/api/v1/nodes?limit=256", expect: '.ok and all(.json.resources[]; .host != $obsolete and .nodeID != $obsolete)'}
+    check-timeout: 10 min
+    takes-node-away: false
+
+  # ---- Restoring a backup
+
+  is-reset:
+    check:
+      request:
+        poll: true
+        expect: |
+          .result | if .ready | not then error(.reason // "The node does not respond.")
+            elif .version != ($version | sub("\\+.*"; "")) then error("The node runs \(.version), not \($version).")
+            else .facts.clustered == false or error("The node is still in a cluster, so it has not been reset.") end
+    check-timeout: 1 min
+
+  is-restored:
+    check:
+      request:
+        url: /api/v1/backupStatus
+        expect: |
+          (.ok and ("\(.json.operation) \(.json.status)" | test("restore.* (completed?|success(ful)?)$"; "i")))
+            or error("The node reports no completed restore. Wait until \"ksctl backup status\" does, then retry.")
+    check-timeout: 10 s
+
+  has-peers:
+    request: {url: /api/v1/cluster, print: '$nodes | contains(" ")'}
     takes-node-away: false
     repeatable: true

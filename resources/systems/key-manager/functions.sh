@@ -17,3 +17,9 @@ programs_are() (
 
 install_rpms() { yum -y install "$@" || die "If packages conflict, remove them, then retry."; }
 lacks_licence() { /opt/sshmgr/bin/ssh-mgr-controller --check-license 2>&1 | grep 'No valid licenses found'; }
+
+# GROUP HOSTS. Whether this server has a role: it is among the hosts or, if none are given, its supervisord has the group.
+# shellcheck disable=SC2154 # Quorate sets $node
+has_group() {
+  if [ -n "$2" ]; then echo "$2" | tr ', ' '\n' | grep -qxF "$node"; else supervisorctl status | grep -q "^$1[: ]"; fi
+}

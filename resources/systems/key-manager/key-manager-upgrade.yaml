@@ -15,6 +15,7 @@ users:
   impact: All servers are stopped together. No jobs run, and the web interface and the API are unavailable until the end.
 wants-backup: true
 stabilisation: $stabilisation
+rollback: key-manager-rollback
 undo: >-
   Until the first server installs the new version, cancelling starts everything again. After that, you can roll back only by
   reinstalling the old version and restoring the database and the settings files.
@@ -29,6 +30,7 @@ parameters:
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
 
 values:
+  - {id: server-count, title: Number of servers, format: '[0-9]+'}
   - {id: max-processes, title: Maximum processes, format: '[0-9]+'}
   - {id: script-output, title: Output of the upgrade script, format: '(?s).*'}
   - {id: licence-missing, title: Is a valid licence missing (yes or no), format: 'yes|no'}
@@ -55,9 +57,6 @@ checks:
   - {id: mixed-versions, cure: Find out why they differ before you continue.}
 
 steps:
-  - on-nodes:
-      steps:
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
   - once:
       steps:
         - do: manual
@@ -73,6 +72,18 @@ steps:
       role: front end
       nodes: first
       steps:
+        - do: manual
+          title: Compare the list of servers
+          instructions: >-
+            Quorate cannot read which servers belong to Key Manager, and one that it does not know would keep running during the
+            database migration. Look up the front ends and back ends in the web interface, or ask the database administrator
+            which hosts connect. Count each host once, and compare them with these: {nodes}
+          question: How many servers does Key Manager have?
+          link: "https://{address}:{port}/"
+          capture: server-count
+          expected: 2 min
+          limit: 24 h
+        - {do: run, action: all-listed, title: Check that every server is connected, expected: 2 s, limit: 2 min}
         - {do: run, action: client-installed, title: Check that ssh-mgr-client is installed, only-without: cancel-jobs-manually, limit: 2 min}
         - do: manual
           title: Remove all hotfixes

@@ -46,6 +46,7 @@ poll:
     | (if .version.ok then .version.text else null end) as $version
     | {ready: ($reason == null),
        reason: $reason,
+       serving: (($front and $reason == null) // null),
        version: $version,
        warnings: [.version | select(.ok | not) | "The version of the package sshmgr cannot be read: \((.text + .error)[:150])"],
        roles: [select($reason == null) | (select($front) | "front end"), (select($back) | "back end")],
@@ -78,6 +79,42 @@ licences:
 
 procedures: {upgrade: ~} # the standard steps are not the vendor's
 
+preflight:
+  space:
+    title: There is enough space where the product is installed
+    before: [unpack]
+    run: |
+      spare_bytes=200000000 package_bytes=0
+      [ ! -f "$package" ] || package_bytes=$(wc -c <"$package")
+      need_space /opt/sshmgr $((spare_bytes + 2 * package_bytes))
+    cure: Free some disk space on the node.
+  tools:
+    title: The tools that the upgrade needs are installed
+    before: [unpack]
+    run: need_tools yum rpm tar gzip service pgrep pkill supervisorctl
+    cure: Install the missing tools.
+  settings-files:
+    title: The files to back up exist
+    before: [unpack]
+    run: ls -d /etc/sysconfig/sshmgr /opt/sshmgr/app/localsettings.py /opt/sshmgr/app/settings.py $backup_paths >/dev/null
+    cure: Restore the missing file, or correct the setting backup-paths.
+  configuration:
+    title: The configuration of nginx is valid
+    before: [stop-nginx]
+    run: |
+      has_group frontend "$front_ends" || not_applicable
+      nginx -tq
+    cure: Correct the configuration, or nginx will not start again.
+
+recovery:
+  - title: Start the stopped services
+    text: >-
+      Check that the database is reachable and the licence is valid. Then run "supervisorctl status" on each server, and
+      start what is stopped. Do not do this while the servers and the database differ in version.
+  - title: Roll back the last upgrade
+    text: This needs the backups from before the upgrade. Everything that Key Manager has recorded since then is lost.
+    procedure: key-manager-rollback
+
 actions:
   verify-fallback-port:
     check: |
@@ -100,8 +137,14 @@ actions:
         die "$client_user cannot run ssh-mgr-client. Install it, or plan again with the parameter cancel-jobs-manually."
     check-timeout: 2 s
 
-  enough-space:
-    check: require_space /opt/sshmgr $((200000000 + 2 * $(wc -c <"$package")))
+  all-listed:
+    check:
+      request:
+        poll: true
+        expect: |
+          ($nodes | split(" ") | length) as $listed
+          | $listed == ($server_count | tonumber)
+            or error("The product has \($server_count) servers, but \($listed) are connected. Cancel the run, and connect each server once.")
     check-timeout: 2 s
 
   stop-tectia:
@@ -258,5 +301,40 @@ actions:
       ! lacks_licence || exit 1
       supervisorctl start backend: || true
     check: "programs_are RUNNING backend:"
+    takes-node-away: false
+    repeatable: true
+
+  # ---- The rollback. A stopped server reports no roles, so these actions find them on the server.
+
+  stop-server:
+    run: |
+      if systemctl -q is-active nginx && [ -e /etc/nginx/sites-available/sshmgr ]; then service nginx stop; fi
+      supervisorctl pid >/dev/null 2>&1 || exit 0
+      supervisorctl stop all
+      programs_are 'STOPPED|EXITED|FATAL'
+    repeatable: true
+
+  is-uninstalled:
+    check: if rpm -q sshmgr; then die "The package sshmgr is still installed."; fi
+    check-timeout: 2 s
+
+  is-reinstalled:
+    check: rpm -q "sshmgr-$target_version" && ls /etc/sysconfig/sshmgr /opt/sshmgr/app/localsettings.py
+    check-timeout: 2 s
+
+  start-server:
+    run: |
+      if systemctl -q is-enabled ssh-server-g3 2>/dev/null; then service ssh-server-g3 start; fi
+      service supervisord restart
+      for _ in $(seq 60); do supervisorctl pid >/dev/null && break; sleep 0.5; done
+      if has_group backend "$back_ends"; then
+        service ssh-server-g3 start
+        supervisorctl start backend: redis || true
+      fi
+      if has_group frontend "$front_ends"; then
+        supervisorctl start frontend: graphupdate redis || true
+        service nginx start
+      fi
+    check: programs_are RUNNING redis
     takes-node-away: false
     repeatable: true

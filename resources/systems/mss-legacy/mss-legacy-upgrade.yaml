@@ -18,6 +18,7 @@ needs-package: false
 from: $running-version
 target: $version
 stabilisation: $stabilisation
+repairs: [master-down] # during its own upgrade
 undo: >-
   Until the first server is upgraded, cancelling guides you through enabling replication again. After that, you can roll back only
   to backups or snapshots of your own.
@@ -26,6 +27,9 @@ parameters:
   - {id: running-version, type: text, title: The version that the servers run now}
   - {id: version, type: text, title: The version that you are going to install}
   - {id: stabilisation, type: duration, title: How long a server must stay healthy before the next one starts (at least 10 s), default: 2 min}
+
+values:
+  - {id: server-count, title: Number of servers, format: '[0-9]+'}
 
 obligations:
   - {id: slave, title: The slave is in standalone mode}
@@ -41,6 +45,17 @@ steps:
   - on-nodes:
       nodes: leader
       steps:
+        - do: manual
+          title: Compare the list of servers
+          instructions: >-
+            Quorate cannot read which servers replicate. In the Administrative WebStation, open Settings > Replication, and
+            compare the master and its table of slaves with these servers: {nodes}
+          question: How many servers are there, including the master?
+          link: "{scheme}://{address}:{port}/{context}/"
+          capture: server-count
+          expected: 2 min
+          limit: 24 h
+        - {do: run, action: all-listed, title: Check that every server is connected, expected: 2 s, limit: 2 min}
         - do: manual
           title: Note the replication settings of {node}
           instructions: >-

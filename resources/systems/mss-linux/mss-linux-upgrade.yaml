@@ -13,6 +13,8 @@ users:
   cut-off: true
   impact: Users cannot work with the cluster from the first node until the cluster has been scaled at the end.
 stabilisation: $stabilisation
+repairs: [not-serving] # the upgrade itself causes this, until the cluster is scaled
+rollback: mss-linux-revert
 undo: >-
   Nothing changes until the installer runs on the first node. The vendor documents no downgrade, so after that you can roll back
   only to snapshots of your own.
@@ -24,12 +26,10 @@ checks:
   - standard
   - quorum-margin
   - odd-voters
+  - {id: snapshot-taken, severity: info}
   - {id: disk-free, parameters: {bytes-min: 200000000, package-copies: 2}}
 
 steps:
-  - on-nodes:
-      steps:
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
   - once:
       steps:
         - do: manual

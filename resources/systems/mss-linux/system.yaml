@@ -30,6 +30,7 @@ poll:
        elif .nodes.ok | not then "The list of nodes cannot be read: \(.nodes | said)"
        elif $self == null then "The node has not reported to its cluster since it booted."
        elif $ready.status != "True" then "Kubernetes does not list the node as Ready. \($ready.message // "")"
+       elif any($self.status.conditions[]; .type == "EtcdIsVoter" and .status != "True") then "The node is not a voter in etcd."
        elif $self.spec.unschedulable then "The node is cordoned."
        elif .kubernetes != null and (.kubernetes.ready | not) then .kubernetes.reason
        else null end) as $reason
@@ -41,7 +42,12 @@ poll:
        cluster: ($nodes | min_by([.metadata.creationTimestamp, .metadata.uid]) | .metadata.uid),
        voters: (if $nodes == [] then null else $nodes | length end),
        # Users are cut off for the whole upgrade, so /ping must not decide whether a node is back.
-       warnings: [(.ping.text | select(startswith("2") | not) | "The node does not serve users: /ping gave HTTP status \(.)."),
+       # Without curl, or if the host cannot resolve its own name (6), nothing is known.
+       serving: (.ping | if .text == "" or .status == 6 then null else .text | startswith("2") end),
+       servingReason: "/ping gave \(.ping.text | if . == "000" then "no response" else "HTTP status \(.)" end).",
+       problems: [$self.status.conditions[]? | select(.status == "True" and (.type | test("Pressure$|^NetworkUnavailable$")))
+         | {id: "pressure", text: "Kubernetes reports \(.type) on \($node).", effect: "degraded"}],
+       warnings: [(.ping | select(.text == "" or .status == 6) | "Not verified: curl cannot ask /ping (exit status \(.status))."),
          (.version | select(.ok | not) | "The version cannot be read; check the setting version-file: \(said)")]}
 
 rules:
@@ -62,6 +68,52 @@ certificate:
 
 procedures: {upgrade: ~} # the standard steps are not the vendor's
 
+probe:
+  title: Requests for /ping
+  run: |
+    curl -fks -m 1 --noproxy '*' -o /dev/null "https://$(uname -n)/ping" ||
+      case $? in 6 | 127) not_verified "curl cannot ask /ping." ;; *) exit 1 ;; esac
+
+preflight:
+  space:
+    title: There is enough space where the product is installed
+    before: [install]
+    run: |
+      spare_bytes=200000000 package_bytes=0
+      [ ! -f "$package" ] || package_bytes=$(wc -c <"$package")
+      for folder in /opt/opentext /var/opt/opentext/csp; do need_space $folder $((spare_bytes + 2 * package_bytes)); done
+    cure: Free some disk space on the node.
+  tools:
+    title: The tools that the upgrade needs are installed
+    before: [install]
+    run: |
+      PATH=$PATH:/opt/opentext/csp/bin
+      need_tools cspctl bash curl rpm
+    cure: Install the missing tools.
+  executable:
+    title: Programs can run in the product's folders
+    before: [install]
+    run: for folder in /opt/opentext /var/opt/opentext/csp; do need_exec $folder; done
+    cure: Mount the folder without noexec.
+
+recovery:
+  - title: Scale the cluster
+    text: After an upgrade, users are cut off until "cspctl cluster scale" has run.
+    when: [not-serving]
+    procedure: mss-linux-scale
+  - title: Start the stopped nodes
+    text: >-
+      Power on every node. If its services do not start, run "cspctl verify" and "cspctl start" on it. A node can take 15
+      minutes to become Ready.
+    when: [not-ready]
+  - title: Remove a lost node
+    text: Use this if a node will not return, and most of the others are Ready.
+    when: [not-ready]
+    procedure: mss-linux-remove
+  - title: Revert to the snapshots
+    text: Everything that has changed since the snapshots is lost.
+    procedure: mss-linux-revert
+
 actions:
   # The installer gets no input: whether to trust a new PGP key is for a person to decide. Its exit status after a failed
   # verification is not documented, so the verification is repeated if Kubernetes does not come up.
@@ -80,9 +132,16 @@ actions:
         "Repeat 'cspctl verify' until it succeeds, run 'cspctl start' and 'cspctl enable', then confirm this step."
     installs: true
 
-  enough-space:
-    check: for folder in /opt/opentext /var/opt/opentext/csp; do require_space $folder $((200000000 + 2 * $(wc -c <"$package"))); done
-    check-timeout: 2 s
+  may-scale:
+    check:
+      requests:
+        - {node: $first_node, poll: true, set: {wanted: '.result.version // ""'}}
+        - poll: true
+          expect: |
+            .result | (.ready and (.version // "") == $wanted)
+              or error("The cluster cannot be scaled yet. \(.reason // "\($node) runs \(.version), and \($first_node) runs \($wanted).")"
+                + " Finish the upgrade first, or roll it back.")
+    check-timeout: 10 s
 
   scale:
     run: PATH=$PATH:/opt/opentext/csp/bin cspctl cluster scale
@@ -113,4 +172,33 @@ actions:
               (.metadata.name | ascii_downcase + "." | startswith($new_node | ascii_downcase + "."))
               and any(.status.conditions[]?; .type == "Ready" and .status == "True"))
           or error("The cluster does not list \($new_node) as Ready.")
+    check-timeout: 15 min
+
+  # Prints a host that stays, and can therefore verify the removal.
+  may-remove:
+    request:
+      poll: true
+      print: |
+        (.result | if .ready then .member else error("\($node) is not Ready. A node can be removed only while the cluster has quorum.") end) as $member
+        | [.answers.nodes.json.items[]? | {name: .metadata.name, ready: any(.status.conditions[]?; .type == "Ready" and .status == "True"),
+                                          self: (.metadata.uid == $member)}]
+        | map(select(.name | ascii_downcase + "." | startswith($old_node | ascii_downcase + "."))) as $old
+        | map(select(.ready | not).name) as $down
+        | if ($old | length) != 1 then error("\($old_node) must name one of these nodes: \(map(.name) | join(", "))")
+          elif length == 1 then error("The last node cannot be removed.")
+          elif $old[0].ready and $down != [] then error("Repair or remove \($down | join(", ")) first.")
+          elif $old[0].self then $nodes | split(" ") - [$node] | first
+          else $node end
+    takes-node-away: false
+    repeatable: true
+
+  is-removed:
+    check:
+      request:
+        node: $witness
+        poll: true
+        expect: |
+          (.result.ready or error("\($witness) is not Ready."))
+          and (all(.answers.nodes.json.items[]?.metadata.name; ascii_downcase + "." | startswith($old_node | ascii_downcase + ".") | not)
+            or error("The cluster still lists \($old_node)."))
     check-timeout: 15 min

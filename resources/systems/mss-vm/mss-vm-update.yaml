@@ -14,6 +14,8 @@ users:
   impact: Users cannot work with the cluster from the first node until the cluster has been scaled at the end.
 needs-package: false
 stabilisation: $stabilisation
+repairs: [not-serving] # the update itself causes this, until the cluster is scaled
+rollback: mss-vm-revert
 undo: Nothing changes until the first node installs its updates. After that, you can roll back only to the snapshots.
 
 parameters:

@@ -36,6 +36,7 @@ target: $version
 from: $running-version
 wants-backup: true
 stabilisation: $stabilisation
+rollback: pulse-rollback
 undo: >-
   Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its
   serial console. Include disabled members, because the cluster refuses a member that runs a newer version.

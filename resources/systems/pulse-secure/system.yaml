@@ -72,13 +72,23 @@ poll:
            else "The member is not communicating with the cluster (\(.code))." end
        end) as $reason
     | (if $settings.mode != "" then $settings.mode == "active-passive"
-       elif $settled and all($members[]; .mask != null and (bit("8") | not)) then any($members[]; bit("2000"))
+       elif $settled and any($members[]; bit("2000")) then true
+       elif $settled and all($members[]; .mask != null and (bit("8") | not)) then false
        else null end) as $pair
+    | ($pair != false and $settled and ($self | bit("2000"))) as $owner
+    | ($self | if bit("20000") then "\($node) cannot reach its internal gateway (\(.code))." else null end) as $unrouted
+    | ($unrouted // (.health | select(.status >= 500) | "The health check page gave \(problem).") // null) as $fault
     | {ready: ($reason == null), reason: $reason,
        version: $info["software-inventory"].software.version,
-       leader: ($pair != false and $settled and ($self // {} | bit("2000"))),
+       leader: $owner,
+       owns: [select($owner) | "the VIP"],
+       needsOwner: [select($pair and $settled) | "the VIP"],
+       serving: (if $reason or ($pair and ($owner | not)) then null elif $fault then false else .health.ok // null end),
+       servingReason: $fault,
+       canTakeOver: (if $pair and $unrouted then false else null end), takeOverReason: $unrouted,
+       peers: ([$members[] | select($self and .name != $self.name and .mask) | {(.name): (bit("8") | not)}] | add),
        cluster: (if ($members | length) > 1 then $members | map(.name) | sort | join(" ") else null end),
-       member: ($info["system-information"]["machine-id"] // $node),
+       member: ((select($members[1]) | $self.name) // $info["system-information"]["machine-id"] // $node),
        voters: (if .overview.ok then [($members | length), 1] | max else null end),
        facts: ({rest: (if $old then false elif .info.ok then true else null end), "active-passive": $pair}
          | with_entries(select(.value != null))),
@@ -86,12 +96,16 @@ poll:
          | if . then "\(.version) (build \(.build))" else "" end)}],
        errors: [select($settings.mode | IN("", "active-passive", "active-active") | not)
          | "The setting mode must be active-passive, active-active or empty."],
-       warnings: [(select(.health.text | test("MAX-LICENSED-USERS-REACHED=YES")) | "All licensed users are signed in."),
-         ($self // empty
-          | (select(bit("20000")) | "The internal gateway is unreachable, or group communication is down (\(.code))."),
-            (select(bit("40000")) | "The external gateway is unreachable, or the management port is disconnected (\(.code))."),
-            (select(bit("80000")) | "A leader is being elected, or the management gateway is unreachable (\(.code))."),
-            (select(bit("80000000")) | "The member reports a problem with the cluster's keystore (\(.code))."))]}
+       problems: [($unrouted // empty | {id: "gateway", text: .}),
+         ($self | select(bit("40000"))
+          | {id: "gateway", text: "\($node) cannot reach its external gateway, or its management port is disconnected (\(.code))."}),
+         ($self | select(bit("80000000")) | {id: "keystore", text: "\($node) has a problem with the cluster's keystore (\(.code))."}),
+         (select(.health.text | test("MAX-LICENSED-USERS-REACHED=YES"))
+          | {id: "licences", text: "New users are refused: all licences are in use."})
+         | .effect = "degraded"],
+       warnings: [($self | select(bit("80000")) | "A leader is being elected, or the management gateway is unreachable (\(.code))."),
+         (select($settings.mode == "" and $pair == false and ($members | length) == 2)
+          | "No member owns a VIP. If this pair is active/passive, users are not served. State its mode in the setting mode.")]}
 
 rules:
   - at-least: 1
@@ -107,13 +121,22 @@ licences:
 
 # Sign-in times are local to the appliance. Only a part of the session ID is kept, because the whole ID can end the session.
 sessions:
-  request:
-    url: /api/v1/system/active-users?start=0&number=200
-    pages:
-      items: '[.json["active-users"]["active-user-records"]["active-user-record"] // empty] | flatten'
-      next: |
-        select(.count < (.json["active-users"]["total-matched-record-number"] | tonumber))
-        | "/api/v1/system/active-users?start=\(.count)&number=200"
+  requests:
+    # Twice the total leaves room for users who sign in between the two requests.
+    - url: /api/v1/system/active-users?number=1
+      set: {total: '.json["active-users"]["total-matched-record-number"]', wanted: '2 * ($total | tonumber) + 1'}
+    # A release that shortens the list may also ignore `start`, and then repeats the same users.
+    - url: /api/v1/system/active-users?number=$wanted
+      pages:
+        items: '[.json["active-users"]["active-user-records"]["active-user-record"] // empty] | flatten'
+        next: |
+          select(.count < (.json["active-users"]["total-matched-record-number"] | tonumber))
+          | if .json["active-users"]["active-user-records"]["active-user-record"] | length > 0
+            then "/api/v1/system/active-users?start=\(.count)&number=\($wanted)"
+            else error("The appliance listed only \(.count) of \($total) users.") end
+      expect: |
+        .ok and (.json | (unique_by(.["session-id"]) | length) as $distinct
+          | $distinct == length or error("The appliance listed only \($distinct) of \($total) users."))
   jq: |
     [.json[] | {id: .["session-id"][:19], user: .["active-user-name"], host: .["login-node"], pool: "Concurrent users",
                 address: (.["source-ip"] // .["network-connect-ip"]),
@@ -124,6 +147,34 @@ certificate:
     - Open https://$address:$port/admin and go to System > Configuration > Certificates > Device Certificates.
     - Import the certificate and its key, and add any intermediate certificates under Intermediate Device CAs.
     - Remove the ports from the old certificate, and assign them to the new one on every member.
+
+probe:
+  title: Health checks
+  request: {url: /dana-na/healthcheck/healthcheck.cgi, sign-in: false}
+
+preflight:
+  previous-version:
+    title: The member has kept the version to return to
+    before: [roll-back]
+    request:
+      poll: true
+      expect: |
+        .answers.info.json["rollback-partition-information"]["os-version"] as $previous
+        | if .result.version == null then error("Not verified: the version cannot be read.")
+          else $target_version == .result.version or $target_version == $previous
+            or error("The previous version is \($previous // "missing"), not \($target_version).") end
+    cure: Install the old service package with "Delete all system and user data", then import the exported configuration.
+
+recovery:
+  - title: Check the network and the cluster status
+    text: >-
+      Restore the connection between the members, and to their gateways. Then check under System > Clustering that every
+      member is enabled and, in an active/passive pair, that one owns the VIP.
+    when: [down, partition, gateway]
+  - title: Roll back the last upgrade
+    text: Use this if the problem began with an upgrade. Changes made since then are lost.
+    when: [down, partition]
+    procedure: pulse-rollback
 
 actions:
   # The ZIP file holds system.cfg and user.cfg.

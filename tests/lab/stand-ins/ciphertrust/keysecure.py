@@ -115,7 +115,7 @@ def services(_: Request) -> Reply:
 
 @route("GET", "/api/v1/system/alarms")
 def alarms(request: Request) -> Reply:
-    known = [{"name": "Disk Full", "state": "off", "severity": "critical", "source": HOST}] + [
+    known = [{"name": "Disk Full", "state": "off", "severity": "critical", "source": HOST}] + state.get("alarms", []) + [
         {"name": "Cluster Node Down", "state": "on", "severity": "critical", "source": peer["host"]}
         for peer in peers() if peer_codes.get(peer["nodeID"]) == "d"]
     return page(request, [alarm for alarm in known if request.query.get("state", alarm["state"]) == alarm["state"]])
@@ -188,7 +188,23 @@ def download_key(request: Request) -> Reply:
     return 200, f"key of {HOST} under a password of {len(request.body['password'])} characters\n".encode()
 
 
+@route("GET", "/api/v1/backupStatus")
+def backup_status(_: Request) -> Reply:
+    return 200, {"operation": "Restore", "status": "Completed"} if state.get("restored") else {}
+
+
+@route("GET", "/api/v1/locker/diskenc/status")
+def disk_encryption(_: Request) -> Reply:
+    return 200, {"attendedBoot": has_fault("attended-boot")}
+
+
 # ---- The cluster
+
+@route("GET", "/api/v1/cluster/errors")
+def cluster_errors(request: Request) -> Reply:
+    errors = [{"errorMessage": f"no route to {peer['host']}"} for peer in peers() if peer_codes.get(peer["nodeID"]) == "d"]
+    return page(request, [{"nodeID": state["id"], "clusterErrors": errors}] if errors else [])
+
 
 @route("GET", "/api/v1/cluster")
 def cluster(_: Request | None) -> Reply:
@@ -320,6 +336,22 @@ def begin_installation(request: Request) -> Reply:
     time.sleep(1)
     update(services="started", installing=False, version=version, needs_reboot=True)
     return 200, "started\n"
+
+
+# ---- What an administrator does on the console, or with ksctl
+
+@route("POST", "/stand-in/reset")
+def reset(request: Request) -> Reply:
+    trace("reset")
+    update(id="", code="none", members=[], version=request.body["version"], services="started", restored=False)
+    return 200, {}
+
+
+@route("POST", "/stand-in/restore")
+def restore(_: Request) -> Reply:
+    trace("restore")
+    update(restored=True)
+    return 200, {}
 
 
 def boot() -> None:

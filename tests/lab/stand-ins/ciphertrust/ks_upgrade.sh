@@ -36,6 +36,9 @@ if [[ $0 == *downgrade* ]]; then
   log "The system was reset and runs $version"
 else
   [[ $newest != "$running" ]] || die "$version is not newer than $running."
+  case "$running $version" in
+    2.11.[1-9]*' '2.12.* | 2.11.[2-9]*' '2.13.* | 2.11.[3-9]*' '2.14.*) [[ $override ]] || die "$running cannot be upgraded to $version." ;;
+  esac
   log "status: error"
   tell begin "{\"version\": \"$version\"}"
   log "Upgrade to $version succeeded"

@@ -121,6 +121,8 @@ class Gui(BaseHTTPRequestHandler):
             self.answer(200, setting("Maximum processes"))
         elif self.path == "/hotfixes":
             self.answer(200, setting("hotfix"))
+        elif self.path == "/servers":
+            self.answer(200, sql("select count(*) from servers")[0])
         elif self.path == "/open-jobs":
             self.answer(200, sql("select count(*) from jobs where state in ('queued', 'running')")[0])
         elif self.path.startswith("/api/"):

@@ -47,7 +47,8 @@ def now() -> datetime:
 def report(node: str, ready: str, **more: object) -> None:
     stamp = now().strftime("%Y-%m-%dT%H:%M:%SZ")
     condition = {"type": "Ready", "status": ready, "lastHeartbeatTime": stamp, "lastTransitionTime": stamp}
-    call("PATCH", f"/api/v1/nodes/{node}/status", {"status": {"conditions": [condition], **more}})
+    conditions = [condition, {"type": "DiskPressure", "status": "False"}, {"type": "EtcdIsVoter", "status": "True"}]  # as k3s has them
+    call("PATCH", f"/api/v1/nodes/{node}/status", {"status": {"conditions": conditions, **more}})
 
 
 def register() -> None:

@@ -30,7 +30,7 @@ from appliance import (
 )
 
 KEY_SECONDS = 20
-PAGE_MAX = 200
+USERS_BY_DEFAULT = 200
 ENABLED, UNREACHABLE, SYNCING, MEMBER, HOLDS_VIP, LEADER, COMMUNICATES = 0x4, 0x8, 0x100, 0x1000, 0x2000, 0x8000, 0x10000
 keys: dict[str, float] = {}
 seen: dict[str, Json | None] = {}
@@ -131,12 +131,12 @@ def user_statistics(_: Request) -> Reply:
 
 @route("GET", "/api/v1/system/active-users")
 def active_users(request: Request) -> Reply:
-    start = int(request.query.get("start", 0))
-    end = min(start + min(int(request.query.get("number", PAGE_MAX)), PAGE_MAX), state["users"])
+    """As in the vendor's guide, there is no `start`. With the fault "cap", `number` is ignored too."""
+    wanted = USERS_BY_DEFAULT if has_fault("cap") else int(request.query.get("number", USERS_BY_DEFAULT))
     records = [{"active-user-name": f"user{number}", "login-node": state["members"][number % len(state["members"])],
                 "session-id": f"sid{uuid.uuid5(uuid.NAMESPACE_OID, str(number)).hex}00000000", "network-connect-ip": None,
                 "source-ip": f"198.51.100.{number % 250}", "user-sign-in-time": state["signed_in"]}
-               for number in range(start, end)]
+               for number in range(min(wanted, state["users"]))]
     return 200, {"active-users": {"active-user-records": {"active-user-record": one_or_list(records)} if records else {},
                                   "total-matched-record-number": state["users"], "total-returned-record-number": len(records)}}
 
@@ -198,6 +198,16 @@ def install_in_console(_: Request) -> Reply:
         notice("the package was not staged on every node")
     update(initiator=True)
     return install(Request("", {}, "", {"version": state["staged"]}))
+
+
+@route("POST", "/dana-admin/roll-back")
+def roll_back(_: Request) -> Reply:
+    if "previous" not in state:
+        return 400, "There is no previous version.\n"
+    trace("roll-back")
+    update(version=state["previous"], previous=state["version"], phase="syncing", initiator=False)
+    later(2, finish_boot)
+    return 200, "Rolled back.\n"
 
 
 @route("GET", "/stand-in/settled")

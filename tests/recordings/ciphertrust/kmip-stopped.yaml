@@ -1,0 +1,5 @@
+like: healthy
+poll:
+  answers:
+    services: {text: '{"status":"started","services":[{"name":"nae-kmip","status":"error"}]}'}
+  expect: {serving: false}

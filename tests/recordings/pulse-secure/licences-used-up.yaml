@@ -1,0 +1,5 @@
+like: healthy
+poll:
+  answers:
+    health: {text: "USER-COUNT=500;MAX-LICENSED-USERS-REACHED=YES;"}
+  expect: {problems: [{id: licences}]}

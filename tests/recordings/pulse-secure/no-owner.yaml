@@ -1,0 +1,6 @@
+like: healthy
+settings: {mode: active-passive}
+poll:
+  answers:
+    overview: {text: '{"cluster-member-status":[{"name":"vpn-1","status-code":"0x19004"},{"name":"vpn-2","status-code":"0x11004"}]}'}
+  expect: {owns: [], needsOwner: [the VIP]}
