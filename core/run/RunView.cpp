@@ -118,12 +118,15 @@ bool Attention::isFailure() const
 
 bool RunSummary::isDoubtful() const
 {
-    return phase == RunPhase::Succeeded && (isUnverified || !quorumNotice.isEmpty());
+    return !rolledBackBy.value.isEmpty()
+           || (phase == RunPhase::Succeeded && (isUnverified || !quorumNotice.isEmpty()));
 }
 
 Text RunSummary::result() const
 {
     return isDamaged                                      ? Text::tr("Damaged")
+           : isRolledBack                                 ? Text::tr("Rolled back")
+           : !rolledBackBy.value.isEmpty()                ? Text::tr("Rollback not finished")
            : phase == RunPhase::Succeeded && isUnverified ? Text::tr("Finished, not verified")
                                                           : displayName(phase);
 }

@@ -418,16 +418,22 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.cluster = plan.cluster;
     view.title = plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
                      ? plan.procedureTitle
-                     : Text::layout("%1 · %2").arg((plan.isDowngrade() ? Text::tr("Downgrade to %1")
+                     : Text::layout("%1 · %2").arg(
+                         (plan.purpose == procedure::Purpose::Rollback ? Text::tr("Rollback to %1")
+                          : plan.isDowngrade()                         ? Text::tr("Downgrade to %1")
                                                                        : Text::tr("Upgrade to %1"))
-                                                       .arg(plan.targetVersion.toString()),
-                                                   plan.procedureTitle);
+                             .arg(plan.targetVersion.toString()),
+                         plan.procedureTitle);
     view.startedBy = state.startedBy;
     view.phase = state.live.overlay ? RunPhase::Paused : state.phase;
     view.startedAt = state.startedAt;
     view.endedAt = state.endedAt;
     view.stepCount = static_cast<int>(plan.steps.size());
     view.order = plan.order;
+    view.rollsBack = plan.rollsBack;
+    view.isUpgrade =
+        plan.purpose == procedure::Purpose::Maintenance && plan.installs() && !plan.isDowngrade();
+    view.undo = plan.undo;
     addChoices(plan, view);
     view.cause = state.cause;
     view.isUnverified = detail::isVersionUnverified(plan);
@@ -443,6 +449,10 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     for (const StepPhase phase : phasesOf(plan)) {
         view.steps.push_back(viewOfStep(plan, state, static_cast<int>(view.steps.size()), now));
         view.steps.back().phase = phase;
+    }
+    if (const auto point = std::ranges::find_if(plan.steps, &procedure::PlanStep::pointOfNoReturn);
+        point != plan.steps.end()) {
+        view.steps[std::size_t(point - plan.steps.begin())].isPointOfNoReturn = true;
     }
     if (view.phase == RunPhase::Paused) {
         view.attention = state.live.overlay ? state.live.overlay : state.attention;

@@ -161,7 +161,9 @@ std::optional<Act> StepReader::command(yaml::MapReader& in)
     const act::Command& action = found->second;
     const bool usesFile = mentionsVariable(action.run.text, word("package"))
                           || mentionsVariable(action.run.text, word("package_dir"));
-    if (usesFile && !m_head.needsPackage) {
+    const bool doesWithout = action.run.text.contains(word("${package_dir-}"))
+                             || action.run.text.contains(word(" package_dir="));
+    if (usesFile && !doesWithout && !m_head.needsPackage) {
         in.reject(word("action"), Text::tr("requires a package, but needs-package is false"));
     } else if (action.installs && !m_head.needsPackage && m_head.targetFrom.isEmpty()) {
         in.reject(word("action"),

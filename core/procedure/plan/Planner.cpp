@@ -141,8 +141,7 @@ std::vector<NodeId> takeOnTarget(Plan& plan, const std::vector<NodeId>& changed)
         const Version& version = plan.sourceVersions.at(node);
         if (std::ranges::count(changed, node) == 0 && version == plan.targetVersion) {
             left.push_back(node);
-        } else if (changed.empty() || std::ranges::count(changed, node) > 0
-                   || version > plan.targetVersion) {
+        } else if (changed.empty() || std::ranges::count(changed, node) > 0) {
             order.push_back(node);
         }
     }
@@ -315,7 +314,11 @@ Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& 
 {
     const QString& text = values.at(procedure.targetFrom);
     const auto version = Version::parseVendor(text).and_then(
-        [&](const Version&) { return runningVersionOf(text, procedure.runningVersion); });
+        [&](const Version& given) { // a rollback is given what the nodes reported
+            return procedure.purpose == Purpose::Rollback
+                       ? Result<Version>(given)
+                       : runningVersionOf(text, procedure.runningVersion);
+        });
     if (!version) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
                     Text::tr("The parameter \"%1\" must be the exact version to install")

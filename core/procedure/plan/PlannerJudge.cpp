@@ -175,7 +175,8 @@ Result<void> judgeDirection(const Procedure& procedure, const Version& target,
                ? refuse("package-not-older", message,
                         Text::tr("Choose an older package or an upgrade procedure"))
                : refuse("package-not-newer", message,
-                        Text::tr("Choose a newer package. An upgrade procedure cannot downgrade"));
+                        Text::tr("Choose a newer package. To go back, roll back the run that "
+                                 "upgraded the cluster"));
 }
 
 } // namespace

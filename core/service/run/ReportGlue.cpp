@@ -3,6 +3,7 @@
 
 #include "core/base/PlainFile.h"
 #include "core/report/Evidence.h"
+#include "core/report/LinkedRuns.h"
 
 #include <QDir>
 #include <QJsonDocument>
@@ -74,6 +75,17 @@ std::vector<report::ActivityLine> activityOf(const ReportInput& input)
     return out;
 }
 
+std::vector<report::ReportedRun> reportedRuns(const ReportInput& input,
+                                              const report::History& history, TimePoint now)
+{
+    std::vector<report::ReportedRun> runs{{input.view, input.plan, history}};
+    for (const ReportInput& linked : input.linked) {
+        const auto run = report::replayRun(linked.plan, linked.row.id, linked.journal, now);
+        runs.push_back({linked.view, linked.plan, run ? run->history : report::History{}});
+    }
+    return runs;
+}
+
 class RunReports final : public ReportMaker {
 public:
     RunReports(std::shared_ptr<const Clock> clock, QString madeBy, QString program)
@@ -96,11 +108,12 @@ public:
                         Text::tr("Choose another folder"));
         }
         const QDir into(folder);
-        const QStringList paths{into.filePath(QStringLiteral("report.html")),
-                                into.filePath(QStringLiteral("report.json")),
-                                into.filePath(QStringLiteral("evidence.zip"))};
-        const QString page = report::runHtml(input.view, input.plan, now, run->history);
-        const QJsonDocument json(report::runJson(input.view, input.plan, now, run->history));
+        QStringList paths{into.filePath(QStringLiteral("report.html")),
+                          into.filePath(QStringLiteral("report.json")),
+                          into.filePath(QStringLiteral("evidence.zip"))};
+        const auto runs = reportedRuns(input, run->history, now);
+        const QString page = report::linkedHtml(runs, now);
+        const QJsonDocument json(report::linkedJson(runs, now));
         if (auto done = savePlainFile(paths[0], page.toUtf8(), "report-not-written"); !done) {
             return fail(std::move(done).error());
         }
@@ -112,6 +125,16 @@ public:
         if (auto done = report::writeEvidence(paths[2], evidenceOf(input, now)); !done) {
             return fail(std::move(done).error());
         }
+        for (const ReportInput& linked : input.linked) {
+            report::EvidenceInput evidence = evidenceOf(input, now);
+            evidence.run = linked.row.id;
+            evidence.plan = linked.plan;
+            evidence.journal = linked.journal;
+            paths.append(into.filePath(QStringLiteral("evidence-%1.zip").arg(linked.row.id.value)));
+            if (auto done = report::writeEvidence(paths.last(), evidence); !done) {
+                return fail(std::move(done).error());
+            }
+        }
         return paths;
     }
 
@@ -119,7 +142,8 @@ public:
     {
         const TimePoint now = m_clock->now();
         const auto run = report::replayRun(input.plan, input.row.id, input.journal, now);
-        return report::runHtml(input.view, input.plan, now, run ? run->history : report::History{});
+        return report::linkedHtml(reportedRuns(input, run ? run->history : report::History{}, now),
+                                  now);
     }
 
 private:

@@ -20,6 +20,7 @@ struct ReportInput {
     std::vector<store::ActivityEntry> activity{}; ///< of all clusters
     report::EvidenceSignerPtr signer{};           ///< null: evidence is not signed
     Text unsignedBecause{};
+    std::vector<ReportInput> linked{}; ///< the other runs of an upgrade and its rollbacks
 };
 
 /// The run service's only interface to core/report. Services::open puts it in the Context.

@@ -8,6 +8,7 @@
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/Admission.h"
 #include "core/service/run/PlanNow.h"
+#include "core/service/run/StoppedRun.h"
 #include "core/service/run/UpgradeServiceImpl.h"
 #include "core/service/shared/Sharers.h"
 
@@ -52,7 +53,7 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
     if (!service) {
         return fail(unknownCluster(plan.cluster.id));
     }
-    if (auto none = checkNoneActive(plan.cluster.id); !none) {
+    if (auto none = checkNoneActive(plan.cluster.id); !none && !runReplacedBy(m_book, plan)) {
         return none;
     }
     if (service->status()->readOnly) {
@@ -158,23 +159,30 @@ void RunAdmission::simulateAndBegin(const StartRequest& request,
     auto work = [plan = request.plan, checks = std::move(checks)](const std::stop_token& stop) {
         return admit(plan, checks, stop);
     };
-    deliver(m_pool.run<Admission>(std::move(work), {}), this,
-            [this, request, package, out](const Result<Admission>& admission) {
-                out.resolve(admission
-                                .and_then([&](const Admission& found) {
-                                    return found.allows(request.acceptedWarnings,
-                                                        request.consented);
-                                })
-                                .and_then([&] {
-                                    return checkNoneActive(request.plan.cluster.id);
-                                }) // all this took time
-                                .and_then([&] {
-                                    if (request.onAdmitted) {
-                                        request.onAdmitted(*admission);
-                                    }
-                                    return m_begin(request, package);
-                                }));
+    deliver(
+        m_pool.run<Admission>(std::move(work), {}), this,
+        [this, request, package, out](const Result<Admission>& admission) {
+            const auto allowed = admission.and_then([&](const Admission& found) {
+                return found.allows(request.acceptedWarnings, request.consented);
             });
+            if (!allowed) {
+                out.resolve(fail(allowed.error()));
+                return;
+            }
+            const auto begin = [this, request, package, admission] {
+                if (request.onAdmitted) {
+                    request.onAdmitted(*admission);
+                }
+                return m_begin(request, package);
+            };
+            deliver(
+                endRunReplacedBy(m_book, request.plan, m_end), this,
+                [this, out, begin, cluster = request.plan.cluster.id](const Result<bool>& ended) {
+                    // All this took time.
+                    out.resolve(ended.and_then([&](bool) { return checkNoneActive(cluster); })
+                                    .and_then(begin));
+                });
+        });
 }
 
 } // namespace quorate::service

@@ -3,7 +3,7 @@
 
 #include "core/procedure/check/Checks.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
-#include "core/service/run/RunBook.h"
+#include "core/service/run/StoppedRun.h"
 
 namespace quorate::service {
 
@@ -14,12 +14,13 @@ public:
     /// Called right after the last check, without returning to the event loop.
     using Begin = std::function<Result<RunId>(const StartRequest&, std::optional<Package>)>;
     RunAdmission(Context& context, ClusterRegistryImpl& registry, Pool& pool, const RunBook& book,
-                 Begin begin)
+                 Begin begin, EndRun end)
         : m_context(context)
         , m_registry(registry)
         , m_pool(pool)
         , m_book(book)
         , m_begin(std::move(begin))
+        , m_end(std::move(end))
     {}
     [[nodiscard]] Async<RunId> start(StartRequest request);
 
@@ -37,6 +38,7 @@ private:
     Pool& m_pool;
     const RunBook& m_book;
     Begin m_begin;
+    EndRun m_end;
 };
 
 } // namespace quorate::service

@@ -8,6 +8,7 @@
 #include "core/run/Replay.h"
 #include "core/run/SnapshotJson.h"
 #include "core/service/run/ReportGlue.h"
+#include "core/service/run/Rollback.h"
 #include "core/service/run/UpgradeServiceImpl.h"
 
 #include <QDir>
@@ -48,6 +49,32 @@ std::shared_ptr<const View> withRestored(const store::RunRow& row,
          Text::tr("%1 confirmed that the cleanup was completed manually").arg(row.restoredBy)},
         ". ");
     return shown;
+}
+
+/// The rollbacks among the entries, the oldest first.
+std::vector<RunSummaryPtr> rollbacksIn(const std::vector<RunBook::Entry>& entries)
+{
+    std::vector<RunSummaryPtr> found;
+    for (const RunBook::Entry& entry : entries) {
+        if (const RunSummaryPtr each = entry.summary(); each && !each->rollsBack.value.isEmpty()) {
+            found.insert(found.begin(), each);
+        }
+    }
+    return found;
+}
+
+template <typename View>
+std::shared_ptr<const View> withRollbacks(const std::vector<RunSummaryPtr>& rollbacks,
+                                          std::shared_ptr<const View> view)
+{
+    for (const RunSummaryPtr& rollback : rollbacks) {
+        if (view && rollback->rollsBack == view->id) {
+            auto shown = std::make_shared<View>(*view);
+            applyRollback(*shown, *rollback);
+            view = std::move(shown);
+        }
+    }
+    return view;
 }
 
 /// Null if there is none, or if it does not fit its run.
@@ -243,9 +270,10 @@ RunBook::Entry* RunBook::entryOf(const RunId& id) const
 std::vector<RunSummaryPtr> RunBook::runs() const
 {
     std::vector<RunSummaryPtr> list;
+    const std::vector<RunSummaryPtr> rollbacks = rollbacksIn(m_entries);
     for (const Entry& entry : m_entries) {
         if (entry.summary()) {
-            list.push_back(entry.summary());
+            list.push_back(withRollbacks(rollbacks, entry.summary()));
         }
     }
     return list;
@@ -254,7 +282,14 @@ std::vector<RunSummaryPtr> RunBook::runs() const
 RunViewPtr RunBook::view(const RunId& id) const
 {
     const Entry* found = entryOf(id);
-    return found == nullptr ? RunViewPtr() : found->view;
+    return found == nullptr ? RunViewPtr() : withRollbacks(rollbacksIn(m_entries), found->view);
+}
+
+std::optional<procedure::Plan> RunBook::planOf(const RunId& id) const
+{
+    const Entry* found = entryOf(id);
+    auto plan = found != nullptr ? storedPlan(found->row) : fail(unknownRun(id));
+    return plan ? std::optional(*std::move(plan)) : std::nullopt;
 }
 
 std::optional<RunId> RunBook::activeRun(const ClusterId& cluster) const
@@ -394,31 +429,59 @@ bool RunBook::wasGivenUp(const ClusterId& cluster) const
 }
 
 /// Like the evidence, a report shows only what the journal proves.
-RunViewPtr RunBook::reportedView(const Entry& entry) const
+Result<ReportInput> RunBook::reportOfOne(const RunId& id) const
 {
-    return entry.row.restoredAt ? viewFromJournal(entry.row, false).value_or(entry.view)
-                                : entry.view;
+    const Entry* entry = entryOf(id);
+    if (!entry || !entry->view) {
+        return fail(problemOf(id).value_or(unknownRun(id)));
+    }
+    auto plan = storedPlan(entry->row);
+    auto records = m_journal.read(id);
+    if (!plan || !records) {
+        return fail(plan ? records.error() : plan.error());
+    }
+    const RunViewPtr proved = entry->row.restoredAt
+                                  ? viewFromJournal(entry->row, false).value_or(entry->view)
+                                  : entry->view;
+    return ReportInput{.row = entry->row,
+                       .plan = *std::move(plan),
+                       .view = *withRollbacks(rollbacksIn(m_entries), proved),
+                       .journal = *std::move(records)};
+}
+
+Result<ReportInput> RunBook::reportOf(const RunId& id) const
+{
+    auto input = reportOfOne(id);
+    if (!input) {
+        return input;
+    }
+    std::vector<RunId> story{input->view.rollsBack.value.isEmpty() ? id : input->view.rollsBack};
+    for (const RunSummaryPtr& rollback : rollbacksIn(m_entries)) {
+        if (rollback->rollsBack == story.front()) {
+            story.push_back(rollback->id);
+        }
+    }
+    std::erase(story, id);
+    for (const RunId& other : story) {
+        if (auto linked =
+                reportOfOne(other)) { // a damaged run must not withhold the other's report
+            input->linked.push_back(*std::move(linked));
+        }
+    }
+    return input;
 }
 
 Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
 {
-    const Entry* entry = entryOf(id);
-    if (!entry || !entry->view) {
-        return ready<QStringList>(fail(problemOf(id).value_or(unknownRun(id))));
+    auto read = reportOf(id);
+    if (!read) {
+        return ready<QStringList>(fail(std::move(read).error()));
     }
     if (!m_context.reports) {
         return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
                                        Text::tr("This build does not support reports")));
     }
-    auto plan = storedPlan(entry->row);
-    auto records = m_journal.read(id);
-    if (!plan || !records) {
-        return ready<QStringList>(fail(plan ? records.error() : plan.error()));
-    }
-    ReportInput input{.row = entry->row,
-                      .plan = *std::move(plan),
-                      .view = *reportedView(*entry),
-                      .journal = *std::move(records)};
+    ReportInput input = *std::move(read);
     auto activity = m_context.store.log().activity(kActivityMax);
     if (!activity) {
         return ready<QStringList>(fail(std::move(activity).error()));
@@ -443,19 +506,8 @@ Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
 
 QString RunBook::reportHtml(const RunId& id) const
 {
-    const Entry* found = entryOf(id);
-    if (found == nullptr || !found->view || !m_context.reports) {
-        return {};
-    }
-    auto plan = storedPlan(found->row);
-    auto records = m_journal.read(id);
-    if (!plan || !records) {
-        return {};
-    }
-    return m_context.reports->html({.row = found->row,
-                                    .plan = *std::move(plan),
-                                    .view = *reportedView(*found),
-                                    .journal = *std::move(records)});
+    const auto input = reportOf(id);
+    return input && m_context.reports ? m_context.reports->html(*input) : QString();
 }
 
 } // namespace quorate::service

@@ -4,6 +4,7 @@
 #include "core/run/Replay.h"
 #include "core/service/Context.h"
 #include "core/service/Pool.h"
+#include "core/service/run/ReportMaker.h"
 #include "core/service/run/RunService.h"
 
 #include <QLockFile>
@@ -51,6 +52,7 @@ public:
     /// Reads the store, not the cache: another process may have just started a run.
     [[nodiscard]] std::optional<RunId> activeInStore(const ClusterId& cluster) const;
     [[nodiscard]] run::ReplayCache& replays() { return m_replays; }
+    [[nodiscard]] RunService& service() const { return m_service; }
     [[nodiscard]] bool isOurs(const RunId& id) const { return m_isOurs(id); }
     [[nodiscard]] bool isDrivenElsewhere(const RunId& id) const;
     [[nodiscard]] std::unique_ptr<QLockFile> lockOf(const RunId& id) const; ///< not locked yet
@@ -60,6 +62,7 @@ public:
     // As in RunService.
     [[nodiscard]] std::vector<RunSummaryPtr> runs() const;
     [[nodiscard]] RunViewPtr view(const RunId& id) const;
+    [[nodiscard]] std::optional<procedure::Plan> planOf(const RunId& id) const;
     [[nodiscard]] std::optional<RunId> activeRun(const ClusterId& cluster) const;
     [[nodiscard]] std::optional<Error> problemOf(const RunId& id) const;
     [[nodiscard]] std::vector<RunId> damagedRuns(const ClusterId& cluster) const;
@@ -74,7 +77,8 @@ private:
     [[nodiscard]] Result<RunViewPtr> viewFromJournal(const store::RunRow& row,
                                                      bool drivenElsewhere) const;
     [[nodiscard]] Result<void> readRestored(Entry& entry);
-    [[nodiscard]] RunViewPtr reportedView(const Entry& entry) const;
+    [[nodiscard]] Result<ReportInput> reportOfOne(const RunId& id) const;
+    [[nodiscard]] Result<ReportInput> reportOf(const RunId& id) const;
 
     Context& m_context;
     run::Journal& m_journal;

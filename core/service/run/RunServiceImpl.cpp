@@ -100,7 +100,10 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
     , m_pool(pool)
     , m_journal(journal)
     , m_book(context, journal, *this, [this](const RunId& id) { return m_driven.contains(id); })
-    , m_admission(context, registry, pool, m_book, std::bind_front(&RunServiceImpl::begin, this))
+    , m_admission(context, registry, pool, m_book, std::bind_front(&RunServiceImpl::begin, this),
+                  [this](const RunId& id) {
+                      return give(id, run::RunCommand::CancelNow, QString(run::event::kReplaced));
+                  })
     , m_leases(context, registry, m_book)
 {
     m_context.hasActiveRun = [this](const ClusterId& cluster) {

@@ -25,6 +25,10 @@ public:
 
     [[nodiscard]] std::vector<RunSummaryPtr> runs() const override { return m_book.runs(); }
     [[nodiscard]] RunViewPtr view(const RunId& id) const override { return m_book.view(id); }
+    [[nodiscard]] std::optional<procedure::Plan> planOf(const RunId& id) const override
+    {
+        return m_book.planOf(id);
+    }
     [[nodiscard]] std::optional<RunId> activeRun(const ClusterId& cluster) const override
     {
         return m_book.activeRun(cluster);
@@ -40,6 +44,10 @@ public:
     [[nodiscard]] Result<void> answer(const RunId& id, const QString& value) override
     {
         return give(id, run::RunCommand::ConfirmDone, value);
+    }
+    [[nodiscard]] Result<void> overrideCheck(const RunId& id, const QString& check) override
+    {
+        return give(id, run::RunCommand::Override, check);
     }
     [[nodiscard]] Result<bool> withdraw(const RunId& id) override;
     [[nodiscard]] Async<bool> leave(RunId id) override;

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/report/Report.h"
+
+namespace quorate::report {
+
+struct ReportedRun {
+    run::RunView view{};
+    procedure::Plan plan{};
+    History history{};
+};
+
+/// One page for an upgrade and its rollbacks, the upgrade first. For a single run, that run's page.
+[[nodiscard]] QString linkedHtml(std::vector<ReportedRun> runs, TimePoint now);
+/// The first run's JSON, with that of any others under "linkedRuns".
+[[nodiscard]] QJsonObject linkedJson(const std::vector<ReportedRun>& runs, TimePoint now);
+
+} // namespace quorate::report

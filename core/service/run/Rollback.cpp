@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/Rollback.h"
+
+#include "core/procedure/plan/NoReturn.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+tl::unexpected<Error> refuseRollback(const char* code, const Text& why, const Text& ways)
+{
+    return fail(ErrorKind::Precondition, QString::fromLatin1(code), why, ways);
+}
+
+std::optional<procedure::Procedure> procedureCalled(const UpgradeService& upgrades,
+                                                    const SystemKind& system, const ProcedureId& id)
+{
+    std::vector<procedure::Procedure> all = upgrades.procedures(system);
+    const auto found = std::ranges::find(all, id, &procedure::Procedure::id);
+    return found == all.end() ? std::nullopt : std::optional(std::move(*found));
+}
+
+bool mayHaveActed(const run::StepView& step)
+{
+    return step.state == run::StepState::Done || step.attempts > 0
+           || (step.kind == procedure::StepKind::Manual && step.startedAt && !step.isUndecided
+               && step.state != run::StepState::Skipped);
+}
+
+/// The nodes that the run has installed on or taken out of service, the latest first.
+std::vector<NodeId> nodesChangedBy(const procedure::Plan& plan, const run::RunView& view)
+{
+    std::vector<NodeId> nodes;
+    for (const run::StepView& shown : view.steps) {
+        const auto step = std::ranges::find(plan.steps, shown.id, &procedure::PlanStep::id);
+        if (step == plan.steps.end() || !mayHaveActed(shown)) {
+            continue;
+        }
+        const act::Command* command = commandIn(step->act);
+        if (!step->takesVoterAway
+            && !(command != nullptr ? command->installs : step->guide.installs.value_or(false))) {
+            continue;
+        }
+        const bool isOnOne = shown.node && step->span != procedure::Span::Spread;
+        for (const NodeId& node : isOnOne ? std::vector{*shown.node} : plan.order) {
+            std::erase(nodes, node);
+            nodes.insert(nodes.begin(), node);
+        }
+    }
+    return nodes;
+}
+
+bool hasFinishedWith(const run::RunView& view, const NodeId& node)
+{
+    const auto isOfNode = [&node](const run::StepView& step) { return step.node == node; };
+    return std::ranges::any_of(view.steps,
+                               [&](const run::StepView& step) {
+                                   return isOfNode(step)
+                                          && step.kind == procedure::StepKind::WaitBack
+                                          && step.state == run::StepState::Done;
+                               })
+           && std::ranges::none_of(view.obligations, [&node](const run::ObligationView& task) {
+                  return task.isOpen() && task.node == node;
+              });
+}
+
+/// The nodes that still have to go back, given the runs since the upgrade.
+Result<std::vector<NodeId>> nodesToRollBack(const RunService& runs, const procedure::Plan& plan,
+                                            const run::RunView& view)
+{
+    std::vector<NodeId> nodes = nodesChangedBy(plan, view);
+    for (const auto& [node, version] : plan.sourceVersions) { // an earlier attempt upgraded these
+        if (plan.installs() && version == plan.targetVersion && kindOf(plan.kinds, node).isUpgraded
+            && std::ranges::count(nodes, node) == 0) {
+            nodes.push_back(node);
+        }
+    }
+    if (nodes.empty()) {
+        return refuseRollback("nothing-to-roll-back",
+                              Text::tr("Run %1 has not changed any node").arg(view.id.value),
+                              run::isEnded(view.phase) ? Text::tr("Nothing needs to be done")
+                                                       : Text::tr("Resume or cancel the run"));
+    }
+    for (const RunSummaryPtr& each : runs.runs()) {
+        if (each->id == view.id) {
+            break;
+        }
+        const RunViewPtr newer =
+            each->cluster.id == view.cluster.id ? runs.view(each->id) : nullptr;
+        const auto itsPlan = newer ? runs.planOf(newer->id) : std::nullopt;
+        if (itsPlan && newer->rollsBack == view.id) {
+            std::erase_if(nodes,
+                          [&newer](const NodeId& node) { return hasFinishedWith(*newer, node); });
+        } else if (itsPlan && newer->isUpgrade && !newer->isRolledBack
+                   && !nodesChangedBy(*itsPlan, *newer).empty()) {
+            return refuseRollback(
+                "newer-upgrade",
+                Text::tr("Run %1 has upgraded the cluster since then").arg(newer->id.value),
+                Text::tr("Roll back that run instead"));
+        }
+    }
+    if (nodes.empty() || view.isRolledBack) {
+        return refuseRollback("nothing-to-roll-back",
+                              Text::tr("Run %1 has already been rolled back").arg(view.id.value),
+                              Text::tr("Nothing needs to be done"));
+    }
+    return nodes;
+}
+
+/// A last node that failed to install has not raised the cluster's version, but a first node that
+/// failed may have converted its data.
+bool hasPassed(const procedure::NoReturn& point, const run::RunView& view)
+{
+    const auto step = std::ranges::find_if(view.steps, &run::StepView::isPointOfNoReturn);
+    return !point.text.isEmpty() && step != view.steps.end()
+           && (point.isAtLast ? view.phase == run::RunPhase::Succeeded : mayHaveActed(*step));
+}
+
+std::map<QString, QString> rollbackParameters(const procedure::Procedure& rollback,
+                                              const procedure::Plan& plan,
+                                              const std::vector<NodeId>& nodes)
+{
+    std::map<QString, QString> values = plan.parameters;
+    // Nodes that an earlier attempt upgraded go back to the version of those that it did not reach.
+    Version former = plan.targetVersion;
+    for (const std::vector<NodeId>* group : {&nodes, &plan.order}) {
+        if (former == plan.targetVersion) {
+            for (const NodeId& node : *group) {
+                const Version& source = plan.sourceVersions.at(node);
+                former = source.isNull() ? former : std::min(former, source);
+            }
+        }
+    }
+    values[rollback.targetFrom] = former.toString();
+    values[rollback.sourceFrom] = plan.targetVersion.toString();
+    std::erase_if(values, [&rollback](const auto& value) {
+        return std::ranges::count(rollback.parameters, value.first, &procedure::ParameterSpec::id)
+               == 0;
+    });
+    return values;
+}
+
+} // namespace
+
+bool offersRollback(const UpgradeService& upgrades, const run::RunView& view)
+{
+    if (!view.rollsBack.value.isEmpty()) {
+        return run::isEnded(view.phase) && view.phase != run::RunPhase::Succeeded;
+    }
+    if (view.isRolledBack || (!run::isEnded(view.phase) && view.phase != run::RunPhase::Paused)) {
+        return false;
+    }
+    const auto used =
+        view.isUpgrade ? std::nullopt : procedureCalled(upgrades, view.cluster.system, view.method);
+    return view.isUpgrade || (used && !used->rollback.value.isEmpty());
+}
+
+Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService& upgrades,
+                                    const RunId& id)
+{
+    const RunViewPtr view = runs.view(id);
+    const std::optional<procedure::Plan> plan = runs.planOf(id);
+    if (!view || !plan) {
+        return refuseRollback(
+            "no-rollback", Text::tr("The run cannot be read"),
+            Text::tr("Plan the system's rollback procedure, or restore a backup"));
+    }
+    if (!run::isEnded(view->phase) && !view->attention) {
+        return refuseRollback("run-active", Text::tr("Run %1 is still active").arg(id.value),
+                              Text::tr("Pause the run, then roll it back"));
+    }
+    if (!view->rollsBack.value.isEmpty()) {
+        return rollbackRequest(runs, upgrades, view->rollsBack);
+    }
+    const auto used = procedureCalled(upgrades, plan->cluster.system, plan->procedure);
+    const auto back = used ? procedureCalled(upgrades, used->system, used->rollback) : std::nullopt;
+    if (!back) {
+        return view->isUpgrade
+                   ? refuseRollback(
+                       "no-rollback",
+                       Text::tr("\"%1\" has no rollback procedure").arg(plan->procedureTitle),
+                       plan->undo)
+                   : refuseRollback(
+                       "not-an-upgrade", Text::tr("Run %1 is not an upgrade").arg(id.value),
+                       Text::sentences(
+                           {plan->undo,
+                            Text::tr("To roll back an earlier upgrade, choose its run")}));
+    }
+    if (hasPassed(used->noReturn, *view)) {
+        return fail(procedure::noReturnError(used->noReturn));
+    }
+    return nodesToRollBack(runs, *plan, *view).map([&](const std::vector<NodeId>& nodes) {
+        PlanRequest request;
+        request.cluster = plan->cluster.id;
+        request.procedure = back->id;
+        request.backupFolder = plan->backupFolder;
+        request.parameters = rollbackParameters(*back, *plan, nodes);
+        request.nodes = nodes;
+        request.rollsBack = id;
+        return request;
+    });
+}
+
+Text noReturnText(const run::RunView& view)
+{
+    const auto step = std::ranges::find_if(view.steps, &run::StepView::isPointOfNoReturn);
+    if (step == view.steps.end() || view.isRolledBack) {
+        return {};
+    }
+    const qsizetype number = step - view.steps.begin() + 1;
+    const Text place = step->node ? Text::tr("step %1, on %2").arg(number).arg(step->node->value)
+                                  : Text::tr("step %1").arg(number);
+    return (step->state == run::StepState::Done
+                ? Text::tr("The point of no return (%1) has been passed.")
+            : mayHaveActed(*step) ? Text::tr("The run has reached the point of no return (%1).")
+                                  : Text::tr("The point of no return (%1) has not been reached."))
+        .arg(place);
+}
+
+void applyRollback(run::RunSummary& upgrade, const run::RunSummary& rollback)
+{
+    upgrade.rolledBackBy = rollback.id;
+    upgrade.isRolledBack = rollback.phase == run::RunPhase::Succeeded;
+    upgrade.sentence =
+        (upgrade.isRolledBack
+             ? Text::tr("The upgrade was rolled back by run %1")
+             : Text::tr("The upgrade was abandoned, and its rollback (run %1) has not finished"))
+            .arg(rollback.id.value);
+    if (upgrade.isRolledBack) {
+        upgrade.nodeOut.reset();
+    }
+    for (run::ObligationView& task : upgrade.obligations) {
+        // The failed node is repaired, and the steps that remained have lost their purpose.
+        if (task.isOpen() && upgrade.isRolledBack
+            && (task.id.startsWith(run::kRepairTask) || task.id.startsWith(run::kStepTask))) {
+            task.closedAt = rollback.endedAt;
+        }
+        for (const run::ObligationView& later : rollback.obligations) {
+            if (task.isOpen() && later.id == task.id && later.node == task.node) {
+                task.closedAt = later.closedAt;
+            }
+        }
+    }
+}
+
+} // namespace quorate::service

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/run/RunService.h"
+#include "core/service/run/UpgradeService.h"
+
+namespace quorate::service {
+
+/// Whether it makes sense to ask for a rollback: the run is an upgrade that has stopped or ended,
+/// or a rollback that was given up. rollbackRequest may still refuse.
+[[nodiscard]] bool offersRollback(const UpgradeService& upgrades, const run::RunView& view);
+
+/// What to plan in order to revert a run. Planning and the checks then judge the cluster's present
+/// state. Precondition errors, which name the ways that remain: "not-an-upgrade", "run-active",
+/// "no-rollback", "newer-upgrade", "nothing-to-roll-back", "past-no-return".
+[[nodiscard]] Result<PlanRequest> rollbackRequest(const RunService& runs,
+                                                  const UpgradeService& upgrades, const RunId& id);
+
+/// Where a run's point of no return is, and whether it has been reached. Empty if it has none.
+[[nodiscard]] Text noReturnText(const run::RunView& view);
+
+/// Adds what a later rollback means for a run, which its own journal cannot know. Call it for each
+/// rollback, the oldest first.
+void applyRollback(run::RunSummary& upgrade, const run::RunSummary& rollback);
+
+} // namespace quorate::service
