@@ -35,6 +35,34 @@ etcd_ask() (
 etcd_status() { etcd_ask maintenance/status endpoint status; }
 etcd_members() { etcd_ask cluster/member/list member list; }
 
+# NAME. Prints a field of the status.
+etcd_field() { etcd_status | json_flatten | sed 's/^0\.Status\.//' | value_of "$1" | grep .; }
+etcd_own_id() { etcd_field header.member_id; }
+
+# Otherwise the JSON gateway does the work.
+has_etcdctl() { etcd_ctl endpoint status >/dev/null 2>&1; }
+
+# PATH JSON ARGUMENT… Sends one change, with etcdctl or else through the gateway.
+etcd_change() (
+  path=$1 body=$2
+  shift 2
+  if has_etcdctl; then
+    reply=$(etcd_ctl --command-timeout "${change_seconds:-30}s" "$@" 2>&1) || die "$(printf '%s\n' "$reply" | tail -n 1)"
+  else
+    reply=$(etcd_http "/v3/$path" -m "${change_seconds:-30}" -w ' %{http_code}' -d "$body") || exit
+    [ "${reply##* }" = 200 ] || die "etcd answered: ${reply% *}"
+  fi
+)
+
+# Prints a line for each alarm: MEMBER NAME.
+etcd_alarms() { etcd_status | grep -o '\(memberID: *[0-9]* *\)\{0,1\}alarm: *[A-Z]*' | sed 's/^alarm/0 &/; s/[a-zA-Z]*: *//g; s/  */ /'; }
+
+etcd_disarm() {
+  etcd_alarms | while read -r id name; do
+    etcd_change maintenance/alarm "{\"action\": \"DEACTIVATE\", \"memberID\": \"$id\", \"alarm\": \"$name\"}" alarm disarm || exit
+  done
+}
+
 # Only this request goes through the quorum. The status still names a leader just after the quorum is lost.
 etcd_health() { etcd_http /health "$@"; }
 
@@ -46,13 +74,20 @@ etcd_pid() (
   [ -n "${unit:-}" ] && [ "$(service_property ActiveState)" = active ] && service_pid "$unit"
 )
 
+# ENVIRONMENT ARGUMENTS. Prints FLAG=VALUE lines, of which the last one counts.
+etcd_given() {
+  printf '%s\n' "$1" | awk -F = 'sub(/^ETCD_/, "") { name = tolower($1); gsub(/_/, "-", name); print name substr($0, length(name) + 1) }'
+  printf '%s\n' "$2" | awk 'name != "" { print name "=" (/^-/ ? "true" : $0); name = "" }
+    sub(/^--?/, "") { if (index($0, "=")) print; else name = $0 } END { if (name != "") print name "=true" }'
+}
+
+etcd_file_options() { yaml_flatten <"$1" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'; }
+
 # PID. Prints FLAG=VALUE lines. With a configuration file, etcd ignores its flags and variables.
 etcd_options() (
-  given=$(process_environment "$1" | awk -F = 'sub(/^ETCD_/, "") { name = tolower($1); gsub(/_/, "-", name); print name substr($0, length(name) + 1) }'
-    process_arguments "$1" | awk 'sub(/^--?/, "") { name = $0; print; next } { print name "=" $0 }')
+  given=$(etcd_given "$(process_environment "$1")" "$(process_arguments "$1")")
   file=$(process_path "$1" "$(printf '%s\n' "$given" | value_of config-file)")
-  [ -n "$file" ] || { printf '%s\n' "$given"; exit; }
-  yaml_flatten <"$file" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'
+  if [ -n "$file" ]; then etcd_file_options "$file"; else printf '%s\n' "$given"; fi
 )
 
 # FLAG [DEFAULT]. These three need $pid, its $options and its $container.
@@ -63,7 +98,11 @@ etcd_option() {
 
 etcd_file() {
   value=$(etcd_option "$@")
-  case $container$value in /*) printf '%s\n' "$value" ;; *) process_path "$pid" "$value" ;; esac
+  case $pid:$container$value in
+    : | "$pid":/*) printf '%s\n' "$value" ;;
+    :*) realpath -ms "${work_dir:-}/$value" ;;
+    *) process_path "$pid" "$value" ;;
+  esac
 }
 
 # Prints the URLs by which this host may reach the listeners, loopback first. A container may have a network of its own.

@@ -1,0 +1,190 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What the etcd member of the service $unit would meet at its next start.
+# shellcheck shell=sh disable=SC2154,SC2030,SC2031,SC2034 # settings are variables, which some functions change for themselves
+
+etcd_is_on() { etcd_option "$1" | grep -qix 'true\|t\|1\|yes\|on'; }
+
+etcd_locate_data() {
+  data_dir=$(etcd_file data-dir "$(etcd_option name default).etcd")
+  wal_dir=$(etcd_file wal-dir)
+  data_dir=${data_dir%/} wal_dir=${wal_dir%/}
+  wal_dir=${wal_dir:-$data_dir/member/wal}
+}
+
+# Sets $options, $data_dir and $wal_dir to those of the running member.
+etcd_read_process() {
+  pid=$(etcd_pid) || return
+  options=$(etcd_options "$pid") container=$(process_container "$pid")
+  etcd_locate_data
+}
+
+# Sets the same from the files, and $binary, $arguments, $environment and $config_file. If they do not tell how etcd starts, $unsure
+# says why, and the running member fills the gaps. $etcd_defaults may have further variables.
+etcd_read_disk() {
+  unsure='' pid='' container='' config_file='' binary='' arguments='' unit_text=''
+  if [ -z "${unit:-}" ] || [ "${installed_by:-}" = container ]; then
+    unsure="etcd is not started directly by a systemd service."
+    etcd_read_process || not_verified "$unsure"
+    return
+  fi
+  case $(service_property LoadState) in
+    not-found) die "This host has no service $unit." ;;
+    masked) die "The service $unit is masked." ;;
+  esac
+  unit_text=$(unit_lines)
+  environment=$(unit_environment) && work_dir=$(as_unit pwd) || exit 1
+  words=$(unit_command)
+  # Red Hat's unit runs: bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd …"
+  case $(printf '%s\n' "$words" | head -n 2 | tr '\n' ' ') in *sh' -c ')
+    words=$(printf '%s\n' "$words" | sed -n 3p | unit_words "$environment" | awk 'found || !/^(exec$|GO[A-Z]*=)/ { found = 1; print }') ;;
+  esac
+  binary=$(printf '%s\n' "$words" | head -n 1) arguments=$(printf '%s\n' "$words" | sed 1d)
+  environment=$(printf '%s\n' "${etcd_defaults:-}" "$environment" | grep '^ETCD_.*=.' || true)
+  case $binary in /*) [ -x "$binary" ] || die "The service $unit starts $binary, which is missing or not executable." ;; esac
+  if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } || [ -n "$(program_interpreter "$(command -v -- "$binary")")" ] ||
+    printf '%s\n' "$arguments" "$environment" | grep -q '%[a-zA-Z]\|[$`;|>]'; then
+    unsure="The options of etcd are computed when the service $unit starts (through $binary)."
+    if running=$(etcd_pid); then
+      arguments=$(process_arguments "$running") environment=$(printf '%s\n' "$environment"; process_environment "$running")
+    fi
+  fi
+  options=$(etcd_given "$environment" "$arguments")
+  config_file=$(etcd_file config-file)
+  if [ -n "$config_file" ]; then
+    as_unit test -r "$config_file" || die "The service $unit cannot read its configuration file $config_file."
+    options=$(etcd_file_options "$config_file")
+  fi
+  etcd_locate_data
+}
+
+etcd_disk_options() ( etcd_read_disk && printf '%s\n' "$options" )
+
+# CHECK. Until systemd is reloaded, a restart uses the unit as it was, and a reboot uses it as it is.
+etcd_for_each_start() (
+  ( etcd_read_disk; "$@" && { [ -z "$unsure" ] || not_verified "$unsure"; } ) || exit
+  [ "$(service_property NeedDaemonReload)" = yes ] || exit 0
+  said=$(exec 2>&1; unit_loaded=yes; etcd_read_disk; "$@") || [ $? != 1 ] ||
+    die "systemd still has an earlier version of the unit; run systemctl daemon-reload. $said"
+)
+
+etcd_check_flags() (
+  places=$({ printf '%s\n' "$config_file" "$binary"; [ -z "$unit_text" ] || { unit_files; unit_values EnvironmentFile | sed 's/^-//'; }; } |
+    xargs -rd '\n' grep -Iils '^[^#;]*force.new.cluster\($\|[ "]\|[=:][ "]*[t1]\)' | xargs)
+  etcd_is_on force-new-cluster || { [ -n "$unsure" ] && [ -n "$places" ]; } || exit 0
+  die "force-new-cluster (ETCD_FORCE_NEW_CLUSTER) is set${places:+ in $places}. At its next start, this member would remove all the others."
+)
+
+etcd_has_data() { [ -f "$data_dir/member/snap/db" ] && [ -n "$(find "$wal_dir/" -maxdepth 1 -name '*.wal' 2>/dev/null)" ]; }
+
+etcd_check_data() (
+  wal_bytes=128000000 # etcd allocates two log files
+  [ -z "$container" ] || exit 0
+  if running=$(etcd_pid); then
+    used=$(find "/proc/$running/fd" \( -lname '*/member/snap/db' -o -lname '*.wal' \) -printf '%l\n' 2>/dev/null | sed 's|/member/snap/db$||; s|/[^/]*\.wal$||' |
+      grep -vxF -m 1 "$(realpath -m "$data_dir" "$wal_dir"; realpath -m "$data_dir/member" | sed 's|/member$||')") &&
+      die "etcd has its data in $used, but would restart with $data_dir and $wal_dir. Check data-dir, wal-dir and name."
+  elif [ -n "$unsure" ]; then
+    exit 0
+  fi
+  etcd_has_data || die "The database or the log of this member is missing from $data_dir."
+  if [ -z "$unsure" ]; then
+    closed=$(as_unit find "$data_dir/" "$data_dir/member/snap" "$data_dir/member/snap/db" "$wal_dir/" -maxdepth 0 ! -writable 2>&1
+      as_unit find "$wal_dir/" -name '*.wal' ! -writable 2>&1) || true
+    [ -z "$closed" ] || die "The service $unit cannot write to its data: $(printf '%s\n' "$closed" | head -n 1)"
+  fi
+  need_space "$wal_dir" "$wal_bytes"
+)
+
+etcd_check_certificates() (
+  etcd_read_disk
+  set --
+  for side in '' client- peer- peer-client-; do
+    case $side in peer*) listener=peer ;; *) listener=client ;; esac
+    etcd_option "listen-$listener-urls" | grep -q https: || continue
+    cert=$(etcd_file "${side}cert-file") key=$(etcd_file "${side}key-file") ca=$(etcd_file "${side}trusted-ca-file")
+    for file in ${cert:+"$cert"} ${key:+"$key"} ${ca:+"$ca"}; do
+      [ -e "$file" ] || die "$file does not exist."
+      [ -n "$unsure" ] || as_unit test -r "$file" || die "The service $unit cannot read $file."
+    done
+    [ -n "$cert" ] || continue
+    ! have openssl || [ "$(openssl x509 -noout -pubkey -in "$cert" 2>&1)" = "$(openssl pkey -passin pass: -pubout -in "$key" 2>&1)" ] ||
+      die "The key $key does not match the certificate $cert."
+    set -- "$@" "$cert"
+    # A bundle may keep a CA that has been replaced.
+    [ -z "$ca" ] || [ "$(grep -c 'BEGIN CERTIFICATE' "$ca")" != 1 ] || set -- "$@" "$ca"
+  done
+  [ $# != 0 ] || not_applicable
+  certificates_valid "$@"
+)
+
+# Prints the words that start a program as the service would start etcd.
+etcd_launcher() { unit_prefix && printf '%s\n' -i "$environment" "$1" | grep . && { [ -z "$arguments" ] || printf '%s\n' "$arguments"; }; }
+
+# Picks the cause from the output of a failed start.
+etcd_complaint() {
+  awk '/^Usage/ { exit } /^[^ \t]/ && !/"level":"info"/ && !fatal { last = $0; fatal = /"level":"(fatal|panic)"| C \| |^panic/ } END { print last }' |
+    sed 's/,"stacktrace".*//; s/^{.*"msg":"//; s/","error":"/: /; s/"}\{0,1\}$//; s/\\"/"/g; s/^[-0-9 :.]* [A-Z] | //' | cut -c 1-400
+}
+
+# etcd has no validator. This starts $program with the real options, but on a private network and with an empty, read-only data
+# folder. It gets as far as that folder only if it accepts its options, certificates and addresses.
+etcd_trial_start() (
+  trial_seconds=15
+  have ip || not_verified "The program ip is not installed."
+  launch=$(etcd_launcher /proc/self/fd/9) addresses=$(ip -o address | awk '$2 != "lo" || $6 != "host" { print $4 }')
+  logs=$(printf '%s\n' "$options" | sed -n 's/^log-outputs[.0-9]*=//p' | tr , '\n' | grep ^/ | grep -v ^/dev/ || true)
+  exec 9<"$program"
+  # The launcher changes to the service's user once the mounts are made.
+  # shellcheck disable=SC2016
+  said=$(program='' isolated sh -ec '
+    echo "$7" >/proc/sys/net/ipv4/ip_nonlocal_bind || true
+    for address in $2; do ip address add "${address%/*}" dev lo 2>/dev/null || true; done
+    for log in $3; do [ ! -f "$log" ] || mount -n --bind /dev/null "$log"; done
+    [ ! -d "$4/member" ] || { mount -n -t tmpfs none "$4/member"; mkdir "$4/member/wal"; }
+    [ ! -d "$5" ] || { mount -n -t tmpfs none "$5"; : >"$5/0.wal"; }
+    echo "trial begins"
+    printf "%s\n" "$1" | xargs -d "\n" timeout -s KILL "$6"' \
+    sh "$launch" "$addresses" "$logs" "$data_dir" "$wal_dir" "$trial_seconds" "$(cat /proc/sys/net/ipv4/ip_nonlocal_bind)" 2>&1) || true
+  complaint=$(printf '%s\n' "$said" | etcd_complaint)
+  case $said in
+    *'cannot access data directory'*) ;;
+    *'trial begins') not_verified "etcd logs elsewhere, so the result of a trial start is not known." ;;
+    *'read-only file system'* | *'terminated by signal'* | *"can't find journal"*) not_verified "A trial start ended early: $complaint" ;;
+    *'trial begins'*) die "etcd would not start: $complaint" ;;
+    *) not_verified "$complaint" ;;
+  esac
+)
+
+etcd_check_start() (
+  [ -z "$unsure" ] || exit 0
+  # The others keep calling the URL that is registered with them.
+  if url=$(etcd_members 2>/dev/null | etcd_member_lines | grep "^$(etcd_own_id 2>/dev/null) " | cut -d ' ' -f 3 | grep .) &&
+    ip -o address | grep -qF " $(echo "$url" | sed 's|.*//\[\{0,1\}||; s|]\{0,1\}:[0-9]*$||')/"; then
+    etcd_option listen-peer-urls http://127.0.0.1:2380 | sed s/localhost/127.0.0.1/ |
+      grep -qF -e "$url" -e "${url%%:*}://0.0.0.0:${url##*:}" -e "${url%%:*}://[::]:${url##*:}" ||
+      die "The other members call $url, but listen-peer-urls does not include it."
+  fi
+  [ -n "${package:-}" ] && [ -n "${program:-}" ] || program=$(command -v -- "$binary")
+  with_next_program etcd_trial_start
+)
+
+# All of these checks, for a system that has an etcd member beside it.
+etcd_can_restart() (
+  doubt=''
+  for check in 'etcd_for_each_start etcd_check_flags' 'etcd_for_each_start etcd_check_data' etcd_check_certificates etcd_check_peers \
+    'etcd_for_each_start etcd_check_start'; do
+    code=0 said=$(package='' target_version='' $check 2>&1) || code=$?
+    case $code in 0 | 214) ;; 213) doubt=$said ;; *) die "$said" ;; esac
+  done
+  [ -z "$doubt" ] || not_verified "$doubt"
+)
+
+# After etcd_read_disk. The data folder itself may be a mount point, so it stays.
+etcd_move_data_aside() (
+  suffix=before-$(date -u +%Y%m%dT%H%M%SZ)
+  for folder in "$data_dir/member" "$wal_dir"; do
+    [ -e "$folder" ] || continue
+    mv -T "$folder" "$folder.$suffix" || exit
+    echo "Moved $folder to $folder.$suffix."
+  done
+)

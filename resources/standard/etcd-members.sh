@@ -1,0 +1,186 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Changing etcd's members. Each of these can be repeated. $cluster_facts and $newcomer_facts are what the first two print.
+# shellcheck shell=sh disable=SC2154,SC2015,SC2030,SC2031,SC2034 # settings are variables, which some functions change for themselves
+
+# Prints the members, and the options that a host without a configuration takes over.
+etcd_describe_cluster() (
+  lines=$(etcd_members | etcd_member_lines) && etcd_read_process || die "etcd did not list its members."
+  printf '%s\n' "$lines" | sed 's/^/member /'
+  printf '%s\n' "version=$(etcd_field version)" "url=$(etcd_own_url)"
+  printf '%s\n' "$options" | grep -E '^([-a-z]*-(urls|auth|auto-tls)|[-a-z]*(cert|key|ca)-file|(quota|auto-compaction|max|election|heartbeat)-[-a-z]*|enable-v2)=' |
+    sed 's/^/option /'
+)
+
+etcd_url_host() { printf '%s\n' "$1" | sed 's|^[a-z]*://||; s/:[0-9]*$//; s/[][]//g'; }
+etcd_addresses() { for name; do printf '%s\n' "$name"; getent ahosts "$name" | cut -d ' ' -f 1; done; }
+etcd_staying() { printf '%s\n' "$cluster_facts" | sed -n 's/^member //p' | awk -v ids=" $staying " 'index(ids, " " $1 " ")'; }
+etcd_new_url() { printf '%s\n' "$newcomer_facts" | sed -n 's/.* will join with the peer URL \([^ ]*\)\.$/\1/p'; }
+etcd_member_at() { awk -v url="$1" '$3 == url'; }
+
+# Like etcd_read_disk. Without a peer URL of its own, the host gets the options of a member, with its own address.
+etcd_read_newcomer() {
+  [ -z "$unit" ] || [ "$(service_property LoadState)" != not-found ] || [ "$(service_property LoadState etcd)" = not-found ] || unit=etcd
+  etcd_defaults=''
+  etcd_read_disk
+  [ -z "$unsure" ] || die "$unsure Add the member with the tool that deployed etcd."
+  [ -z "$(etcd_option initial-advertise-peer-urls)" ] || return 0
+  theirs=$(etcd_url_host "$(printf '%s\n' "$cluster_facts" | value_of url)")
+  ours=$(ip -o route get "$theirs" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
+  [ -z "$config_file" ] && [ -n "$ours" ] || die "Set name, initial-advertise-peer-urls and the other URLs in the configuration of etcd."
+  etcd_defaults=$({ echo "name=$(uname -n)"; printf '%s\n' "$cluster_facts" | sed -n "s|\([[/]\)$theirs\([]:]\)|\1$ours\2|g; s/^option //p"; } |
+    while IFS='=' read -r name given; do
+      [ -n "$(etcd_option "$name")" ] || printf '%s\n' "ETCD_$(echo "$name" | tr '[:lower:]-' '[:upper:]_')=$given"
+    done)
+  etcd_read_disk
+}
+
+# A package may have started an empty cluster of one, which can go.
+etcd_serves_another_cluster() (
+  systemctl -q is-active -- "$unit" && etcd_read_process || exit
+  lines=$(etcd_peer "$(etcd_own_url)/members" 2>/dev/null | etcd_member_lines) || exit 0
+  ! printf '%s\n' "$lines" | grep -qwF "$(etcd_staying | cut -d ' ' -f 1)" || exit 1
+  [ "$(printf '%s\n' "$lines" | wc -l) $(etcd_hash "$(etcd_own_url)" | cut -d ' ' -f 1)" != '1 1' ]
+)
+
+etcd_check_newcomer() (
+  need_tools curl setpriv
+  etcd_read_newcomer
+  url=$(etcd_own_url) name=$(etcd_option name default) wanted=$(printf '%s\n' "$cluster_facts" | value_of version)
+  found=$(as_unit "$binary" --version | sed -n 's/^etcd Version: //p')
+  [ "${found%.*}" = "${wanted%.*}" ] || die "It has etcd ${found:-of an unknown version}, but the cluster runs $wanted."
+  twin=$(etcd_staying | awk -v url="$url" -v name="$name" '$3 == url || $5 == name { print $5 " (" $3 ")"; exit }')
+  [ -z "$twin" ] || die "Its configuration has the name or peer URL of the member $twin."
+  learner=$(printf '%s\n' "$cluster_facts" | awk -v url="$url" -v leaves="$leaving_member" '$3 == "learner" && $4 != url && $2 != leaves "" { print $2; exit }')
+  [ -z "$learner" ] || die "etcd already has a learner. Promote it, or run: etcdctl member remove $(printf %x "$learner")"
+  [ "$leaving" = "$node" ] || ! etcd_serves_another_cluster || die "Its etcd serves another cluster. If that is no longer needed, stop the service $unit."
+  for check in etcd_check_flags etcd_check_certificates etcd_trial_start; do
+    said=$(program=$(command -v -- "$binary"); $check 2>&1) || [ $? != 1 ] || die "$said"
+  done
+  etcd_staying | while read -r _ _ peer _; do
+    said=$(etcd_peer "$peer/version" 2>&1) || die "It cannot reach the member at $peer: $(printf '%s\n' "$said" | head -n 1)"
+  done || exit
+  echo "$name will join with the peer URL $url."
+  [ ! -e "$data_dir/member" ] || echo "Its data in $data_dir will be moved aside."
+  [ -z "$etcd_defaults" ] || echo "It has no peer URL yet, so a drop-in will give the service $unit these options: $(printf '%s\n' "$etcd_defaults" | paste -sd ' ')."
+)
+
+# SECONDS PATH JSON ARGUMENT… etcd refuses a change for a few seconds after a member has connected, or while a learner is behind.
+etcd_insist() (
+  deadline=$(($(date +%s) + $1))
+  shift
+  until said=$(etcd_change "$@" 2>&1); do
+    case $said in *unhealthy* | *'not enough started'* | *'in sync with leader'* | *'no leader'*) ;; *) die "$said" ;; esac
+    [ "$(date +%s)" -lt "$deadline" ] || die "$said"
+    sleep 1
+  done
+)
+
+# Prints the ID of the member on $leaving, which need not respond: by its last ID, by its name or address, or because no other
+# member is unaccounted for. Prints nothing if it has been removed.
+etcd_leaving_id() (
+  lines=$(etcd_members | etcd_member_lines) && etcd_read_process || die "etcd did not list its members."
+  rest=$(printf '%s\n' "$lines" | awk -v ids=" $staying " '!index(ids, " " $1 " ")')
+  [ -n "$rest" ] || exit 0
+  addresses=$(etcd_addresses "$leaving" "$leaving_address")
+  ranks=$(printf '%s\n' "$rest" | while read -r id role url _ name; do
+    if [ "$id" = "$leaving_member" ]; then echo "1 $id"
+    elif [ "$name" = "$leaving" ] || etcd_addresses "$(etcd_url_host "$url")" | grep -qxF "$addresses"; then echo "2 $id"
+    elif [ "$url" = "$(etcd_new_url)" ] && [ "$leaving" = "$newcomer" ]; then echo "2 $id"
+    elif [ "$role" = voter ] && ! etcd_peer "$url/version" >/dev/null 2>&1; then echo "3 $id"
+    elif [ "$url" != "$(etcd_new_url)" ]; then echo "4 $id"
+    fi
+  done | sort)
+  best=$(echo "$ranks" | grep "^${ranks%% *} ") || exit 0
+  case $(echo "$best" | wc -l):${best%% *}:$(($(echo "$nodes" | wc -w) - $(etcd_staying | wc -l))) in
+    1:[12]:* | 1:3:1) echo "${best#* }" ;;
+    *) die "It is not clear which member ran on $leaving. Remove it with etcdctl, and the host with quoratectl cluster edit." ;;
+  esac
+)
+
+etcd_remove_member() (
+  refusal_seconds=60
+  id=$(etcd_leaving_id) || exit
+  [ -n "$id" ] || { echo "$leaving is no longer a member."; exit; }
+  etcd_insist "$refusal_seconds" cluster/member/remove "{\"ID\": \"$id\"}" member remove "$(printf %x "$id")" || exit
+  # An alarm outlasts its member.
+  [ "$(etcd_alarms)" != "$id CORRUPT" ] || etcd_disarm
+)
+
+etcd_add_learner() (
+  refusal_seconds=60 url=$(etcd_new_url)
+  lines=$(etcd_members | etcd_member_lines) && etcd_read_process || die "etcd did not list its members."
+  printf '%s\n' "$lines" | etcd_member_at "$url" | if read -r id role _ client _; then
+    if [ -z "$client" ] || etcd_peer "$url/version" >/dev/null 2>&1; then exit 0; fi
+    [ "$role" = learner ] || die "$url is already a voter, but does not respond. Start it."
+    etcd_insist "$refusal_seconds" cluster/member/remove "{\"ID\": \"$id\"}" member remove "$(printf %x "$id")" && etcd_add_learner
+  else
+    etcd_insist "$refusal_seconds" cluster/member/add "{\"peerURLs\": [\"$url\"], \"isLearner\": true}" member add new --learner --peer-urls "$url"
+  fi
+)
+
+etcd_listed_by_peer() { etcd_peer "$(printf '%s\n' "$cluster_facts" | value_of url)/members"; }
+etcd_has_started() { etcd_listed_by_peer | etcd_member_lines | etcd_member_at "$(etcd_own_url)" | cut -d ' ' -f 4 | grep -q .; }
+
+# etcd reads the initial cluster only while it has no data. So it runs once with the present members until it has copied the data,
+# and the host's own configuration stays as it is.
+etcd_first_start() (
+  copy_seconds=3000
+  cluster=$(etcd_listed_by_peer | json_flatten | awk -F = -v url="$(etcd_own_url)" -v name="$(etcd_option name default)" '
+    $1 ~ /peerURLs/ { printf "%s%s=%s", gap, ($2 == url ? name : "peer-" int($1)), $2; gap = "," }')
+  folder=$(mktemp -d /run/etcd-join.XXXXXX) first=''
+  trap 'set +e; [ -z "$first" ] || { kill "$first" 2>/dev/null; wait; }; rm -rf "$folder"' EXIT
+  environment=$(printf '%s\n' "$environment" | grep -v '^ETCD_\(INITIAL_CLUSTER\|INITIAL_ADVERTISE\|DISCOVERY\|CONFIG_FILE\)' || true)
+  if [ -n "$config_file" ]; then
+    if json_flatten <"$config_file" >/dev/null; then # the last duplicate counts
+      tr '\n' ' ' <"$config_file" | sed "s|}[^}]*\$|, \"initial-cluster\": \"$cluster\", \"initial-cluster-state\": \"existing\"}|"
+    else
+      awk '/^[^ \t#]/ { skip = /^(initial-cluster|discovery|\.\.\.)/ } !skip' "$config_file"
+      printf '%s\n' "initial-cluster: '$cluster'" 'initial-cluster-state: existing'
+    fi >"$folder/etcd.yml"
+    chown -R "$(as_unit id -u)" "$folder"
+    arguments=--config-file=$folder/etcd.yml
+  else
+    arguments=$(printf '%s\n' ${arguments:+"$arguments"} --discovery-srv= "--initial-advertise-peer-urls=$(etcd_own_url)" \
+      "--initial-cluster=$cluster" --initial-cluster-state=existing)
+  fi
+  launch=$(etcd_launcher "$(command -v -- "$binary")")
+  exec 8>"$QUORATE_DIR/etcd-join.log"
+  ( set -f; IFS='
+'
+    # shellcheck disable=SC2086
+    exec timeout "$copy_seconds" $launch ) >&8 2>&1 &
+  first=$!
+  until etcd_has_started; do
+    sleep 0.5
+    kill -0 "$first" 2>/dev/null || die "etcd did not join: $(etcd_complaint <"$QUORATE_DIR/etcd-join.log")"
+  done
+)
+
+etcd_join() (
+  etcd_read_newcomer
+  if [ -n "$etcd_defaults" ]; then
+    folder=/etc/systemd/system/$(service_property Id).d
+    mkdir -p "$folder"
+    { echo '[Service]'; printf '%s\n' "$etcd_defaults" | sed 's/.*/Environment="&"/'; } >"$folder/10-member.conf"
+  fi
+  systemctl daemon-reload
+  etcd_listed_by_peer >/dev/null
+  if ! etcd_has_started; then
+    systemctl stop -- "$unit"
+    etcd_move_data_aside
+    for folder in "$data_dir" "${wal_dir%/*}"; do
+      [ -e "$folder" ] || install -d -m 700 -o "$(as_unit id -u)" -g "$(as_unit id -g)" "$folder"
+    done
+    etcd_first_start
+    service_restart
+  fi
+  service_check
+  systemctl -q enable -- "$(service_property Id)"
+)
+
+etcd_promote() (
+  catch_up_seconds=3000
+  line=$(etcd_members | etcd_member_lines | etcd_member_at "$(etcd_new_url)" | grep .) || die "$newcomer is not a member."
+  case $line in *' voter '*) exit 0 ;; esac
+  etcd_insist "$catch_up_seconds" cluster/member/promote "{\"ID\": \"${line%% *}\"}" member promote "$(printf %x "${line%% *}")"
+)

@@ -1,0 +1,114 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# How the service $unit would start, according to its files. With $unit_loaded set, according to what systemd last read of them.
+# shellcheck shell=sh disable=SC2154 # settings are variables
+
+# Prints the unit's file, then its drop-ins in the order in which they apply. systemd lists only those that it has loaded.
+unit_files() (
+  id=$(service_property Id)
+  { if [ -f "/etc/systemd/system/$id" ]; then echo "/etc/systemd/system/$id"; else service_property FragmentPath; fi
+    for root in /etc /run /usr/local/lib /usr/lib /lib; do
+      for name in $(service_property Names) "${id%@*}@.service" service; do
+        find "$root/systemd/system/$name.d/" -maxdepth 1 -name '*.conf' -printf '%f %p\n' 2>/dev/null || true
+      done
+    done | awk '!seen[$1]++' | LC_ALL=C sort | cut -d ' ' -f 2-
+  } | grep .
+)
+
+# Prints the KEY=VALUE lines of the section Service. Specifiers other than those for the unit's and the host's name remain.
+unit_lines() {
+  if [ -n "${unit_loaded:-}" ]; then
+    systemctl show -p ExecStart,Environment,EnvironmentFiles,UnsetEnvironment,User,Group,SupplementaryGroups,WorkingDirectory -- "$unit" |
+      sed 's/^ExecStart=.* argv\[\]=\(.*\) ; ignore_errors.*/ExecStart=\1/; s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=yes)$/\1=-\2/
+        s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=no)$/\1=\2/'
+    return
+  fi
+  # shellcheck disable=SC2016
+  unit_files | xargs -rd '\n' awk -v id="$(service_property Id)" -v host="$(uname -n)" '
+    BEGIN {
+      is["n"] = id; sub(/\.service$/, "", id); is["N"] = id; split(id, part, "@"); is["p"] = part[1]; is["i"] = part[2]
+      is["H"] = host; sub(/\..*/, "", host); is["l"] = host; is["S"] = "/var/lib"; is["E"] = "/etc"; is["t"] = "/run"; is["%"] = "%"
+    }
+    { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
+    /^[#;]/ { next }
+    sub(/\\$/, " ") { held = held $0; next }
+    { $0 = held $0; held = "" }
+    /^\[/ { section = $0 }
+    section == "[Service]" && sub(/[ \t]*=[ \t]*/, "=") {
+      for (out = ""; (at = index($0, "%")); $0 = substr($0, at + 2)) { c = substr($0, at + 1, 1); out = out substr($0, 1, at - 1) (c in is ? is[c] : "%" c) }
+      print out $0
+    }'
+}
+
+# KEY. Prints its values since the last empty one. A caller that needs several can keep unit_lines in $unit_text.
+unit_values() {
+  printf '%s\n' "${unit_text:-$(unit_lines)}" |
+    awk -v key="$1=" 'index($0, key) == 1 { all = $0 == key ? "" : all substr($0, length(key) + 1) "\n" } END { printf "%s", all }'
+}
+unit_value() { unit_values "$1" | tail -n 1; }
+
+# [VARIABLES]. Splits standard input into words, one a line. Given NAME=VALUE lines, it also expands $NAME and ${NAME}.
+unit_words() {
+  variables=${1-} awk -v expands=$# -v q="'" '
+    function emit(word, expand,  out) {
+      if (expand && word ~ /^\$[A-Za-z_0-9]+$/) return words(value[substr(word, 2)], 0)
+      while (expand && match(word, /\$[{][A-Za-z_0-9]+[}]/)) {
+        out = out substr(word, 1, RSTART - 1) value[substr(word, RSTART + 2, RLENGTH - 3)]; word = substr(word, RSTART + RLENGTH)
+      }
+      print out word
+    }
+    function words(text, expand,  i, c, word, quote, open) {
+      for (i = 1; (c = substr(text " ", i, 1)) != ""; i++) {
+        if (!quote && c ~ /[ \t]/) { if (open) emit(word, expand); open = word = ""; continue }
+        open = 1
+        if (c == "\\") word = word substr(text, ++i, 1)
+        else if (quote ? c == quote : c == "\"" || c == q) quote = quote ? "" : c
+        else word = word c
+      }
+    }
+    BEGIN { for (n = split(ENVIRON["variables"], line, "\n"); n; n--) { at = index(line[n], "="); value[substr(line[n], 1, at - 1)] = substr(line[n], at + 1) } }
+    { words($0, expands) }'
+}
+
+# Prints NAME=VALUE lines. Fails if a required file is missing.
+unit_environment() (
+  set +f
+  IFS='
+'
+  lines=$(unit_values Environment | unit_words
+    for pattern in $(unit_values EnvironmentFile); do
+      for file in ${pattern#-}; do
+        [ -e "$file" ] || [ "$pattern" != "${pattern#-}" ] || die "The service $unit needs the file $file, which does not exist."
+        [ ! -e "$file" ] || awk -v q="'" '
+          held == "" && !/^[ \t]*[A-Za-z_0-9]+[ \t]*=/ { next }
+          sub(/\\$/, "") { held = held $0; next }
+          { $0 = held $0; held = ""; sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, ""); sub(/[ \t]*=[ \t]*/, "=")
+            at = index($0, "="); quote = substr($0, at + 1, 1); rest = substr($0, at + 2) }
+          quote != "\"" && quote != q { print; next }
+          { gsub(/\\"/, "\001", rest) }
+          !sub(quote "[ \t]*", "", rest) { held = $0 " "; next }
+          { gsub("\001", "\"", rest); print substr($0, 1, at) rest }' "$file"
+      done
+    done) || exit
+  printf '%s\n' "$lines" | tac | awk -F = -v unset=" $(unit_values UnsetEnvironment | xargs) " 'NF && !seen[$1]++ && !index(unset, " " $1 " ")' | tac
+)
+
+# Prints the program and its arguments, one a line.
+unit_command() { unit_value ExecStart | sed 's/^[-+!]*//' | unit_words "$(unit_environment)"; }
+
+# Prints the words that run a command as the service's user, with its groups and in its folder.
+unit_prefix() (
+  user=$(unit_value User) group=$(unit_value Group) folder=$(unit_value WorkingDirectory)
+  id "${user:=root}" >/dev/null 2>&1 || die "The service $unit runs as the user $user, who does not exist."
+  groups=$({ id -G "$user"; unit_values SupplementaryGroups | xargs -r getent group | cut -d : -f 3; } | xargs | tr ' ' ,)
+  case $folder in /*) ;; *'~') folder=$(getent passwd "$user" | cut -d : -f 6) ;; *) folder=${folder#?}; [ -d "$folder" ] || folder=/ ;; esac
+  printf '%s\n' setpriv --reuid "$user" --regid "${group:-$(id -g "$user")}" --groups "$groups" -- env -C "$folder"
+)
+
+as_unit() (
+  prefix=$(unit_prefix) || exit
+  IFS='
+'
+  set -f
+  # shellcheck disable=SC2086
+  exec $prefix "$@"
+)
