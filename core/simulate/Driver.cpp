@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Driver.h"
 
+#include "core/run/detail/Progress.h"
+#include "core/run/detail/Spans.h"
 #include "core/simulate/ModelAnswers.h"
 #include "core/simulate/ModelRules.h"
 #include "core/simulate/Operator.h"
@@ -27,6 +29,19 @@ Millis boundOf(const procedure::Plan& plan)
         bound += 4 * std::max<Millis>(step.limit, std::chrono::minutes(15));
     }
     return bound;
+}
+
+/// Whether the run has begun with the node before this step. No check can foresee what breaks
+/// later.
+bool hasBegunWith(const procedure::Plan& plan, int step, const NodeId& node)
+{
+    while (--step >= 0) {
+        if (run::detail::stepAt(plan, step).span == procedure::Span::Outage
+            || std::ranges::count(run::detail::disturbedBy(plan, step), node) > 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 } // namespace
@@ -101,7 +116,10 @@ Outcome Driver::run()
     for (const procedure::CheckSpec& check : m_plan.checks) {
         accepted.push_back(check.id);
     }
-    feed(run::event::Started{m_state.id, QStringLiteral("simulator"), accepted});
+    feed(run::event::Started{.run = m_state.id,
+                             .startedBy = QStringLiteral("simulator"),
+                             .acceptedWarnings = accepted,
+                             .inspects = m_cluster.hasDefinition()});
     for (; !isOver() && carryOn(); ++m_events) {
         m_neverEnds = m_events > kEventsMax;
     }
@@ -280,6 +298,12 @@ void Driver::restart()
 
 void Driver::injectFor(int step)
 {
+    const procedure::Plan& plan = run::planOf(m_plan, m_state);
+    if (m_state.stage == run::Stage::WaitBack) {
+        m_cluster.repair(run::detail::stepAt(plan, step).node, m_now);
+    } else if (m_state.stage == run::Stage::WaitReady || m_state.stage == run::Stage::Target) {
+        m_cluster.repair({}, m_now);
+    }
     if (step == m_lastStep) {
         return;
     }
@@ -290,7 +314,10 @@ void Driver::injectFor(int step)
     for (const Fault& fault : m_scenario.faults) {
         if (fault.step == step && fault.kind != FaultKind::CoordinatorKilled) {
             trace(QStringLiteral("fault: %1 on %2").arg(toString(fault.kind), fault.node.value));
-            m_cluster.inject(fault.kind, fault.node, m_now, fault.lasting);
+            const bool isTooLate =
+                fault.kind == FaultKind::CannotStart && hasBegunWith(plan, step, fault.node);
+            m_cluster.inject(isTooLate ? FaultKind::NeverReturns : fault.kind, fault.node, m_now,
+                             fault.lasting);
         }
     }
 }
@@ -325,15 +352,17 @@ void Driver::startAsking(run::Effect wanted)
     const auto* follow = std::get_if<run::effect::Follow>(&wanted);
     const auto* probe = std::get_if<run::effect::Probe>(&wanted);
     const auto* lease = std::get_if<run::effect::AcquireLease>(&wanted);
-    const bool pause = (follow != nullptr && follow->after > Millis(0))
+    const auto* inspect = std::get_if<run::effect::Inspect>(&wanted);
+    const bool pause = (inspect != nullptr && inspect->after > Millis(0))
+                       || (follow != nullptr && follow->after > Millis(0))
                        || (probe != nullptr && probe->after > Millis(0))
                        || (lease != nullptr && lease->after > Millis(0));
     const int serial = follow != nullptr  ? follow->serial
                        : probe != nullptr ? probe->serial
                                           : m_answered;
-    push({.at = !pause                 ? m_now + kLatency
-                : serial == m_answered ? askAgainAt()
-                                       : m_now + kPollSlow,
+    push({.at = !pause                                       ? m_now + kLatency
+                : serial == m_answered && inspect == nullptr ? askAgainAt()
+                                                             : m_now + kPollSlow,
           .work = Work::Ask,
           .effect = std::make_unique<run::Effect>(std::move(wanted))});
 }
@@ -348,6 +377,9 @@ void Driver::ask(const run::Effect& effect)
         m_answered = probe->serial;
         feed(run::event::Probed{probe->serial,
                                 ModelAnswers(m_cluster).probe(probe->target, probe->key)});
+    } else if (const auto* inspect = std::get_if<run::effect::Inspect>(&effect)) {
+        feed(run::event::Inspected{inspect->serial,
+                                   ModelAnswers(m_cluster).inspect(inspect->request)});
     } else {
         Result<std::optional<TimePoint>> until = std::optional(m_now + kLeaseLife);
         if (!m_cluster.anyAnswers()) {

@@ -39,6 +39,14 @@ constexpr std::array kConsequences{
     Consequence{"false-success",
                 QT_TRANSLATE_NOOP(
                     "Text", "The run would finish without a working target version on every node")},
+    Consequence{
+        "not-serving",
+        QT_TRANSLATE_NOOP("Text", "The run would continue although a node does not serve clients")},
+    Consequence{"cannot-return",
+                QT_TRANSLATE_NOOP("Text", "The run would stop a node that cannot start again")},
+    Consequence{"not-whole",
+                QT_TRANSLATE_NOOP(
+                    "Text", "The run would continue although a service is missing on a host")},
     Consequence{"left-cordoned", QT_TRANSLATE_NOOP("Text", "The run would leave a node cordoned")},
     Consequence{"left-down",
                 QT_TRANSLATE_NOOP("Text", "The run would leave a node out of service")},
@@ -68,6 +76,9 @@ Text causeOf(const Fault& fault)
     case FaultKind::LeaderMoves: return Text::tr("%1 takes the leading role");
     case FaultKind::AnswerLost: return Text::tr("a response from %1 is lost");
     case FaultKind::JobLost: return Text::tr("a job on %1 is killed");
+    case FaultKind::NotServing: return Text::tr("%1 comes back ready but does not serve");
+    case FaultKind::CannotStart: return Text::tr("the configuration of %1 is broken");
+    case FaultKind::LosesService: return Text::tr("another service on %1 does not come back");
     case FaultKind::NoOutput: return Text::tr("an action on %1 prints no value");
     case FaultKind::CoordinatorKilled: break;
     }

@@ -144,6 +144,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.version = node.state == NodeState::NotReady ? Version{} : node.version;
         self.roles = ModelRules(m_cluster).rolesOf(node);
         vouchForUnlisted(m_cluster, answer.cluster);
+        self.service.serving = node.serves() && !node.failsClients;
         self.updatesAvailable = true;
         self.verification.clear();
         return;
@@ -179,6 +180,29 @@ Result<OperationStatus> ModelAnswers::follow(const ActTarget& target, const Oper
                                        Text::tr("The node reported a failure"));
     }
     return status;
+}
+
+Result<procedure::Inspection>
+ModelAnswers::inspect(const procedure::InspectionRequest& request) const
+{
+    const auto own = std::ranges::find(m_cluster.nodes(), request.node, &ModelNode::id);
+    if (own == m_cluster.nodes().end() || !own->answers()) {
+        return fail(silent({request.node}));
+    }
+    procedure::Inspection found{.inventory = QStringList()};
+    if (!own->lacksService) {
+        found.inventory->append(QStringLiteral("neighbour.service"));
+    }
+    if (own->cannotStart) {
+        found.checks.push_back({QStringLiteral("model-configuration"),
+                                {},
+                                Severity::Error,
+                                procedure::CheckOutcome::Failed,
+                                own->id,
+                                {},
+                                {}});
+    }
+    return found;
 }
 
 Result<ProbeOutcome> ModelAnswers::probe(const ActTarget& target, const QString& key) const

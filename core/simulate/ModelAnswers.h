@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/check/Inspection.h"
 #include "core/simulate/ModelCluster.h"
 
 namespace quorate::simulate {
@@ -15,6 +16,8 @@ public:
     [[nodiscard]] Result<OperationStatus> follow(const ActTarget& target,
                                                  const OperationId& id) const;
     [[nodiscard]] Result<ProbeOutcome> probe(const ActTarget& target, const QString& key) const;
+    [[nodiscard]] Result<procedure::Inspection>
+    inspect(const procedure::InspectionRequest& request) const;
     /// The cluster as the answering nodes see it; in the model they all agree. Updates `seen`,
     /// which must be empty or an earlier view.
     void view(TimePoint now, ClusterView& seen) const;

@@ -2,6 +2,7 @@
 #include "core/simulate/ModelCluster.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/run/detail/Progress.h"
 #include "core/simulate/ModelJobs.h"
 #include "core/simulate/ModelRules.h"
 #include "core/simulate/ModelSteps.h"
@@ -15,6 +16,17 @@ namespace {
 constexpr Millis kActNominal = Seconds(30);
 /// Time from boot until a node reports ready.
 constexpr Millis kStarting = Seconds(20);
+
+/// A node that is down has no version in the plan. If none has one and nodes leave one at a time,
+/// the system reports no versions.
+bool beginsDown(const procedure::Plan& plan, const ModelNode& node)
+{
+    const auto hasVersion = [](const auto& source) { return !source.second.isNull(); };
+    return run::detail::repairsNodes(plan) && node.version.isNull()
+           && kindOf(plan.kinds, node.id).isUpgraded
+           && (std::ranges::any_of(plan.sourceVersions, hasVersion)
+               || std::ranges::none_of(plan.steps, run::detail::takesAway));
+}
 
 } // namespace
 
@@ -40,6 +52,11 @@ ModelCluster::ModelCluster(const procedure::Plan& plan, TimePoint start, quint64
         const auto source = plan.sourceVersions.find(id);
         node.version = source == plan.sourceVersions.end() ? Version{1, 0, 0, 0} : source->second;
         node.readySince = start - std::chrono::hours(1);
+        if (beginsDown(plan, node)) {
+            node.awaitsRepair = true;
+            node.state = NodeState::NotReady;
+            node.readySince.reset();
+        }
         node.boot = 0;
         startNode(node);
         m_nodes.push_back(std::move(node));
@@ -66,6 +83,10 @@ ModelCluster::ModelCluster(const procedure::Plan& plan, TimePoint start, quint64
         electLeader(); // in case its kind cannot lead
     }
     m_marginLowest = ModelRules(*this).margin();
+    if (m_marginLowest < 0 && run::detail::repairsNodes(plan)) {
+        m_isPlannedDown = true;
+        m_marginLowest = 0;
+    }
 }
 
 void ModelCluster::startNode(ModelNode& node)
@@ -258,11 +279,24 @@ void ModelCluster::uncordon(const NodeId& id, TimePoint now)
     m_changedAt = now;
 }
 
+void ModelCluster::repair(const std::optional<NodeId>& id, TimePoint now)
+{
+    for (ModelNode& each : m_nodes) {
+        if (id.value_or(each.id) == each.id && std::exchange(each.awaitsRepair, false)
+            && each.state == NodeState::NotReady && !each.neverReturns && !each.dead) {
+            boot(each, now);
+        }
+    }
+}
+
 void ModelCluster::boot(ModelNode& node, TimePoint now)
 {
     node.bootsAt.reset();
     startNode(node);
     node.rebootNeeded = false;
+    node.awaitsRepair = false;
+    node.failsClients = node.willFailClients;
+    node.lacksService = node.willLackService && node.hasLeft;
     if (node.installed && !node.returnsOld) {
         node.version = *node.installed;
         node.verificationFailed = node.verifyFails;
@@ -452,6 +486,9 @@ void ModelCluster::inject(FaultKind kind, const NodeId& id, TimePoint now, Milli
         break;
     case FaultKind::AnswerLost: hit->loseNext = 1; break;
     case FaultKind::JobLost: hit->losesJob = true; break;
+    case FaultKind::NotServing: hit->willFailClients = true; break;
+    case FaultKind::CannotStart: hit->cannotStart = hit->neverReturns = true; break;
+    case FaultKind::LosesService: hit->willLackService = true; break;
     case FaultKind::NoOutput: hit->losesOutput = true; break;
     case FaultKind::CoordinatorKilled: break; // handled by the driver
     }

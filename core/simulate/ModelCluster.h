@@ -48,7 +48,13 @@ struct ModelNode {
     qint64 applied = 1000;
     std::set<QString> services; ///< admin services that are running
     std::set<QString> stopped;  ///< user-facing services that are stopped, or open obligations
+    bool awaitsRepair = false;  ///< it has been down since before the run
+    bool failsClients = false;
+    bool lacksService = false; ///< one that is not the system's own
     // Pending faults.
+    bool willFailClients = false;
+    bool willLackService = false;
+    bool cannotStart = false;
     bool neverReturns = false;
     bool returnsOld = false;
     bool verifyFails = false;
@@ -112,6 +118,9 @@ public:
                                               const QString& key, TimePoint now);
 
     void uncordon(const NodeId& id, TimePoint now);
+    /// Starts the node, or all nodes, if down since before the run. No trait says which action
+    /// repairs a node, so the model takes the procedure at its word when it begins to wait.
+    void repair(const std::optional<NodeId>& id, TimePoint now);
     void inject(FaultKind kind, const NodeId& node, TimePoint now, Millis lasting);
     [[nodiscard]] ModelNode* node(const NodeId& id);
     [[nodiscard]] const std::vector<ModelNode>& nodes() const { return m_nodes; }

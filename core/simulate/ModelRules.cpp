@@ -171,6 +171,12 @@ std::vector<QString> ModelRules::checkSuccess() const
             || node.verificationFailed) {
             found.push_back(QStringLiteral("false-success"));
         }
+        if (node.failsClients && node.hasLeft) {
+            found.push_back(QStringLiteral("not-serving"));
+        }
+        if (node.lacksService) {
+            found.push_back(QStringLiteral("not-whole"));
+        }
         if (node.cordoned) {
             found.push_back(QStringLiteral("left-cordoned"));
         }

@@ -33,6 +33,9 @@ void ModelSteps::judgeLeaving(const ModelNode& leaving, const procedure::PlanSte
         && (now < window.earliestStart.value_or(now) || now > window.latestEnd.value_or(now))) {
         m_cluster.m_violations.push_back(QStringLiteral("outside-window"));
     }
+    if (leaving.cannotStart) {
+        m_cluster.m_violations.push_back(QStringLiteral("cannot-return"));
+    }
     m_cluster.m_isPlannedDown = isOutage;
     if (isOutage) {
         return;
@@ -42,6 +45,13 @@ void ModelSteps::judgeLeaving(const ModelNode& leaving, const procedure::PlanSte
     for (const ModelNode& other : m_cluster.m_nodes) {
         if (other.id != leaving.id && other.takenByUs && !m_cluster.isBackLongEnough(other, now)) {
             m_cluster.m_violations.push_back(QStringLiteral("two-out"));
+        }
+        if (other.id != leaving.id && isReady && other.failsClients
+            && m_cluster.m_plan->policy.repairs.isEmpty()) {
+            m_cluster.m_violations.push_back(QStringLiteral("not-serving"));
+        }
+        if (other.id != leaving.id && other.lacksService && m_cluster.m_owed.empty()) {
+            m_cluster.m_violations.push_back(QStringLiteral("not-whole"));
         }
     }
     if (!isReady || m_cluster.m_leader != leaving.id || m_cluster.m_nodes.size() < 2) {

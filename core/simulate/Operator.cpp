@@ -43,7 +43,9 @@ void Operator::workByHand()
 void Operator::giveCommand()
 {
     m_driver.m_thinking = false;
-    const std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
+    std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
+    // An override gives up an invariant on purpose.
+    std::erase_if(offers, [](const run::CommandOffer& offer) { return !offer.check.isEmpty(); });
     if (offers.empty()) {
         return;
     }

@@ -15,6 +15,10 @@ bool canMatter(FaultKind kind, const PlanStep& step)
     const bool isAct = step.kind == StepKind::Act && step.act && step.node;
     const act::Command* command = isAct ? commandIn(step.act) : nullptr;
     switch (kind) {
+    case FaultKind::CannotStart:
+        return step.kind == StepKind::Gate || step.kind == StepKind::Checks;
+    case FaultKind::NotServing:
+    case FaultKind::LosesService:
     case FaultKind::NeverReturns:
         return (isAct && std::holds_alternative<act::Reboot>(*step.act))
                || ((step.kind == StepKind::Manual || command != nullptr) && step.takesVoterAway);
@@ -81,6 +85,7 @@ procedure::Plan forModel(procedure::Plan plan)
             step.expected = std::min(step.expected, step.limit * 4 / 5);
         }
     }
+    plan.pausesAtNoReturn = false;
     plan.plannedAt = std::max(plan.plannedAt, plan.window.earliestStart.value_or(plan.plannedAt));
     return atVendorSpeed(std::move(plan));
 }
@@ -98,11 +103,12 @@ std::vector<Scenario> cancels(const procedure::Plan& plan, quint64 seed)
 
 std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan)
 {
-    return std::span(kFaultKinds)
-        .first(kFaultKinds.size()
-               - (plan.cluster.rules.empty() ? 2
-                  : plan.values.empty()      ? 1
-                                             : 0));
+    const auto before = [](FaultKind kind) {
+        return std::span(kFaultKinds.begin(), std::ranges::find(kFaultKinds, kind));
+    };
+    return plan.cluster.rules.empty() ? before(FaultKind::JobLost)
+           : plan.values.empty()      ? before(FaultKind::NoOutput)
+                                      : std::span<const FaultKind>(kFaultKinds);
 }
 
 bool isObservable(const procedure::Plan& plan, FaultKind kind)

@@ -9,10 +9,11 @@
 namespace quorate::simulate {
 
 inline constexpr std::array kFaultKinds{
-    FaultKind::NeverReturns,      FaultKind::ReturnsOld,  FaultKind::VerifyFails,
-    FaultKind::OperationFails,    FaultKind::Unreachable, FaultKind::DiskFull,
-    FaultKind::PeerDies,          FaultKind::LeaderMoves, FaultKind::AnswerLost,
-    FaultKind::CoordinatorKilled, FaultKind::JobLost,     FaultKind::NoOutput};
+    FaultKind::NeverReturns,      FaultKind::ReturnsOld,   FaultKind::VerifyFails,
+    FaultKind::OperationFails,    FaultKind::Unreachable,  FaultKind::DiskFull,
+    FaultKind::PeerDies,          FaultKind::LeaderMoves,  FaultKind::AnswerLost,
+    FaultKind::CoordinatorKilled, FaultKind::JobLost,      FaultKind::NotServing,
+    FaultKind::CannotStart,       FaultKind::LosesService, FaultKind::NoOutput};
 /// The faults that can occur in a run of this plan. Only a system definition has jobs, and only
 /// some of its procedures capture values.
 [[nodiscard]] std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan);

@@ -22,6 +22,9 @@ QString toString(FaultKind kind)
     case FaultKind::AnswerLost: return QStringLiteral("answer-lost");
     case FaultKind::CoordinatorKilled: return QStringLiteral("coordinator-killed");
     case FaultKind::JobLost: return QStringLiteral("job-lost");
+    case FaultKind::NotServing: return QStringLiteral("not-serving");
+    case FaultKind::CannotStart: return QStringLiteral("cannot-start");
+    case FaultKind::LosesService: return QStringLiteral("loses-service");
     case FaultKind::NoOutput: return QStringLiteral("no-output");
     }
     return {};
@@ -188,10 +191,13 @@ Summary simulateForAdmission(const procedure::Plan& asked, const std::stop_token
     const Outcome plain = runPlain(plan, faultless);
     Tally tally(plan);
     tally.start(faultless, plain);
-    // Interruptions test the engine and not the plan, so none is simulated.
+    // Interruptions, and what the safeguards of every run find, test the engine and not the plan.
     std::vector<Scenario> scenarios = observableSingleFaults(plan, faultless.seed, 0);
-    std::erase_if(scenarios,
-                  [&plain](const Scenario& each) { return each.faults.front().step > plain.step; });
+    std::erase_if(scenarios, [&plain](const Scenario& each) {
+        const Fault& fault = each.faults.front();
+        return fault.step > plain.step || fault.kind == FaultKind::NotServing
+               || fault.kind == FaultKind::CannotStart || fault.kind == FaultKind::LosesService;
+    });
     qint64 eventsLeft = faultless.eventsMax - plain.events;
     thinOut(scenarios, static_cast<int>(std::min<qint64>(
                            std::ssize(scenarios), eventsLeft / std::max<qint64>(plain.events, 1))));

@@ -19,8 +19,11 @@ enum class FaultKind {
     LeaderMoves,
     AnswerLost,        ///< the act was performed, but its response was lost
     CoordinatorKilled, ///< at a journal record; resumed from the prefix
-    JobLost, ///< a job ends without recording a result; it may or may not have taken effect
-    NoOutput ///< an action does not print the value that is to be captured
+    JobLost,      ///< a job ends without recording a result; it may or may not have taken effect
+    NotServing,   ///< it comes back ready, but serves no client
+    CannotStart,  ///< its configuration on disk is broken, so it would not come back
+    LosesService, ///< another service on its host does not come back
+    NoOutput      ///< an action does not print the value that is to be captured
 };
 QString toString(FaultKind kind);
 

@@ -3,4 +3,4 @@ quorate_test(NAME sim_run LABEL sim PLACES 2 TIMEOUT 1500
   SOURCES AdmissionTest.cpp SimTest.cpp MaintenanceTest.cpp MutationTest.cpp SystemsTest.cpp SimRuns.cpp ../unit/run/RunPlans.cpp
     KindsTest.cpp OutageTest.cpp ../unit/procedure/OutageSamples.cpp
   LINKS quorate::simulate quorate::system)
-quorate_rare_cases(sim_run Systems.*EverySingleFault Admission.*AtEverySize)
+quorate_rare_cases(sim_run Systems.*EverySingleFault Repairs.*EverySingleFault Admission.*AtEverySize)

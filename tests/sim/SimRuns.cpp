@@ -36,6 +36,9 @@ std::vector<Millis> lastings(FaultKind kind)
     case FaultKind::LeaderMoves:
     case FaultKind::JobLost:
     case FaultKind::NoOutput:
+    case FaultKind::NotServing:
+    case FaultKind::CannotStart:
+    case FaultKind::LosesService:
     case FaultKind::AnswerLost: return {Millis(0)};
     }
     return {};
@@ -141,8 +144,11 @@ void satisfy(const std::vector<procedure::Block>& blocks, NodeSelf& self, Variab
     }
 }
 
+enum class Down { None, One, All };
+
 Result<procedure::Plan> planOfSystem(const systems::Definition& system,
-                                     const procedure::Procedure& each, std::optional<int> nodes)
+                                     const procedure::Procedure& each, std::optional<int> nodes,
+                                     Down down = Down::None)
 {
     const procedure::Requirements& needs = each.requirements;
     const int usual = system.rules.size() == 1 && ownerRule(system.rules) != nullptr ? 2 : 3;
@@ -179,6 +185,12 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
         seen.self.roles.removeAll(QString());
         seen.self.facts[needs.fact] = QStringLiteral("true");
         seen.self.facts[needs.withoutFact] = QStringLiteral("false");
+        if (down == Down::All || (down == Down::One && node.id == like.order.front())) {
+            seen.self.state = NodeState::NotReady;
+            seen.self.version = {};
+            seen.self.leader = false;
+            seen.self.service.serving = false;
+        }
         snapshot.nodes.push_back({.id = node.id,
                                   .name = node.id.value,
                                   .address = node.id.value,
@@ -206,6 +218,20 @@ std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes)
         }
     }
     return all;
+}
+
+procedure::Plan repairPlan(const QString& system, const QString& id)
+{
+    const systems::DefinitionPtr definition =
+        required(systems::readDefinition(QLatin1String(":/quorate/systems/") + system));
+    for (const Result<procedure::Procedure>& each : systems::readProcedures(*definition)) {
+        if (required(each).id.value == system + u'-' + id) {
+            return forModel(required(planOfSystem(
+                *definition, *each, {},
+                each->purpose == procedure::Purpose::Rollback ? Down::One : Down::All)));
+        }
+    }
+    qFatal("%s has no procedure %s", qUtf8Printable(system), qUtf8Printable(id));
 }
 
 const std::vector<procedure::Plan>& systemPlans()

@@ -20,6 +20,9 @@ const std::vector<procedure::Plan>& systemPlans();
 /// Those that can be planned for about this many nodes; nullopt: all, each for its usual number.
 std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes);
 
+/// A shipped rollback with one node down, or a restore or recovery with all nodes down.
+procedure::Plan repairPlan(const QString& system, const QString& id);
+
 /// What came of many simulated runs.
 struct SimTally {
     int runs = 0;

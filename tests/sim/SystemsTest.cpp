@@ -162,6 +162,55 @@ TEST(Mutation, HandoverNotChecked)
     EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(2), kAll, "no-handover"));
 }
 
+TEST(Mutation, ReadyTakenForServing)
+{
+    EXPECT_TRUE(isFoundBySingleFaults(test::primaryPlan(3), {.service = false}, "not-serving"));
+    EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(3), kAll, "not-serving"));
+}
+
+TEST(Mutation, NodeStoppedThatDoesNotComeBack)
+{
+    EXPECT_TRUE(isFoundBySingleFaults(test::primaryPlan(2), {.preflight = false}, "cannot-return"));
+    EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(2), kAll, "cannot-return"));
+}
+
+TEST(Mutation, InventoryNotCompared)
+{
+    EXPECT_TRUE(isFoundBySingleFaults(test::primaryPlan(2), {.whole = false}, "not-whole"));
+    EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(2), kAll, "not-whole"));
+}
+
+TEST(Repairs, AreAdmittedWhileNodesAreDown)
+{
+    for (const auto& [system, id] : {std::pair("etcd", "rollback"),
+                                     {"patroni", "rollback"},
+                                     {"keepalived", "rollback"},
+                                     {"galera", "rollback"},
+                                     {"etcd", "start"},
+                                     {"etcd", "restore"}}) {
+        const procedure::Plan plan = test::repairPlan(QLatin1String(system), QLatin1String(id));
+        EXPECT_EQ(ModelCluster(plan, plan.plannedAt, 1).ready(),
+                  plan.purpose == procedure::Purpose::Rollback ? std::ssize(plan.sourceVersions) - 1
+                                                               : 0);
+        const Summary summary = simulateForAdmission(plan);
+        EXPECT_TRUE(summary.stop.isEmpty())
+            << summary.stop.english().toStdString() << traceOf(plan, {});
+        EXPECT_TRUE(summary.violations.empty()) << summary.violations.front().trace.toStdString();
+    }
+}
+
+TEST(Repairs, ARollbackAndARestoreSurviveEverySingleFault)
+{
+    for (const char* id : {"rollback", "restore"}) {
+        test::SimTally tally =
+            test::runEverySingleFault(test::repairPlan(QStringLiteral("etcd"), QLatin1String(id)));
+        EXPECT_TRUE(tally.failure.isEmpty()) << id << ": " << tally.failure.toStdString();
+        EXPECT_GT(tally.ends[QStringLiteral("succeeded")], 0);
+        EXPECT_GT(tally.ends[QStringLiteral("operation-failed")], 0);
+        RecordProperty(id, tally.runs);
+    }
+}
+
 TEST(Mutation, JobSentAgainWithoutAsking)
 {
     Guards guards;

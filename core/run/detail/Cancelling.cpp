@@ -111,8 +111,7 @@ bool leavesNodeAlone(Flow& flow)
 {
     RunState& state = flow.state();
     const PlanStep& step = flow.step();
-    if (state.phase != RunPhase::Cancelling || state.engine < EngineVersion::Verifies
-        || !flow.guards().leavesAlone) {
+    if (state.phase != RunPhase::Cancelling || state.engine < EngineVersion::Verifies) {
         return false;
     }
     std::vector<NodeId>& left = state.watch.leftAlone;

@@ -267,10 +267,6 @@ void Commands::cancelCommanded()
 /// Finishes the current step if something was already sent, and drops it otherwise.
 void Commands::cancelAtWork()
 {
-    const auto drop = [this] {
-        m_flow.finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
-        m_flow.nextStep();
-    };
     switch (m_state.stage) {
     case Stage::Idle:
     case Stage::Target:
@@ -296,16 +292,16 @@ void Commands::cancelAtWork()
         if (m_flow.isWantedWhenCancelling(m_state.current)) {
             m_flow.reenter(m_state.stage == Stage::RetryPause ? Stage::Probe : m_state.stage);
         } else {
-            drop();
+            m_flow.dropStep();
         }
         return;
     case Stage::Ask:
         if (m_state.engine < EngineVersion::NeedsFacts
             || !m_flow.isWantedWhenCancelling(m_state.current)) {
-            drop();
+            m_flow.dropStep();
         }
         return;
-    case Stage::Window: drop(); return;
+    case Stage::Window: m_flow.dropStep(); return;
     case Stage::Value: m_flow.reenter(Stage::Value); return;
     case Stage::Sent:
     case Stage::Follow:

@@ -88,8 +88,7 @@ void Flow::reenter(Stage stage)
                       || stage == Stage::RetryPause || stage == Stage::Value;
     if (m_state.phase == RunPhase::Cancelling && m_state.current >= 0 && !isBetweenSteps(stage)
         && !sent && !isWantedWhenCancelling(m_state.current)) {
-        finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
-        nextStep();
+        dropStep();
         return;
     }
     switch (stage) {
@@ -149,15 +148,24 @@ void Flow::finishStep(StepState outcome, const Text& result)
         && (commandIn(step().act) != nullptr || step().guide.restarts) && restarts(step())) {
         m_state.bootIdBeforeReboot.clear(); // a restart that was given up is not waited for
     }
-    if (m_state.engine >= EngineVersion::Verifies && m_guards.leavesAlone
-        && outcome != StepState::Done && done.attempts > 0 && !done.onTarget
-        && changesSoftware(step())) {
+    if (m_state.engine >= EngineVersion::Verifies && outcome != StepState::Done && done.attempts > 0
+        && !done.onTarget && changesSoftware(step())) {
         m_state.installedInHold = false;
     }
     m_state.stage = Stage::Between;
     m_state.stageSince = m_at;
     ++m_state.serial;
     touch();
+}
+
+void Flow::dropStep(const Text& why)
+{
+    if (m_state.newKey && m_state.engine >= EngineVersion::Verifies) {
+        finishStep(StepState::Failed, Text::tr("Not retried because the run was cancelled"));
+    } else {
+        finishStep(StepState::Skipped, why);
+    }
+    nextStep();
 }
 
 bool Flow::isWantedWhenCancelling(int index) const
@@ -249,8 +257,15 @@ Wait Flow::unrepaired()
         return {QStringLiteral("polling"), Text::tr("Not all nodes have been polled yet")};
     }
     const quorum::Assessment now = quorum::assess(*m_state.live.snapshot, m_at, policy());
+    const auto isOfOtherNode = [this](const quorum::Problem& problem) {
+        return !problem.node.isEmpty()
+               && std::ranges::count(m_plan.steps, problem.node, &procedure::PlanStep::node) == 0;
+    };
+    const bool isPartial = std::ranges::any_of(now.service.problems, isOfOtherNode);
     for (const quorum::Problem& problem : now.service.problems) {
-        if (m_plan.policy.repairs.contains(problem.id)
+        const bool isOurs =
+            problem.isOutage || (problem.node.isEmpty() ? !isPartial : !isOfOtherNode(problem));
+        if (isOurs && m_plan.policy.repairs.contains(problem.id)
             && !overridesFor(m_state).contains(problem.id)) {
             left.add({kUnrepaired + problem.id, problem.text});
         }
@@ -410,8 +425,7 @@ void Flow::foundNotDone()
                      "The request was sent %n time, but the node did not start the action",
                      m_state.tries)));
     } else if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(m_state.current)) {
-        finishStep(StepState::Skipped, Text::tr("Not started because the run was cancelled"));
-        nextStep();
+        dropStep(Text::tr("Not started because the run was cancelled"));
     } else {
         lookIn(Stage::Look);
     }
@@ -452,7 +466,11 @@ void Flow::failOperation(const Error& error)
     m_state.newKey = true;
     touch();
     const bool repeatable = failed.repeatable && failed.act && isRepeatable(*failed.act);
-    if (repeatable && m_state.tries < failed.retry.attemptsMax) {
+    // A cancelled run does not repeat a restart or an installation that has failed.
+    const bool isGivenUp = m_state.engine >= EngineVersion::Verifies
+                           && m_state.phase == RunPhase::Cancelling && takesAway(failed)
+                           && !failed.closesObligation;
+    if (repeatable && !isGivenUp && m_state.tries < failed.retry.attemptsMax) {
         enterStage(Stage::RetryPause);
         m_state.retryAt = m_at + failed.retry.pause;
         return;
@@ -548,7 +566,8 @@ quorum::Policy Flow::policy() const
 {
     quorum::Policy policy = m_plan.policy;
     policy.judgesService = m_state.engine >= EngineVersion::Verifies && m_guards.service;
-    if (!policy.repairs.isEmpty() && isWorkOver(m_plan, m_state)) {
+    if (!policy.repairs.isEmpty() && m_state.stage != Stage::WaitBack
+        && isWorkOver(m_plan, m_state)) {
         policy.repairs.clear();
     }
     return quorum::withOverrides(std::move(policy), overridesFor(m_state));

@@ -19,6 +19,8 @@ public:
     void lookIn(Stage stage); ///< enters the stage and polls every node
     void reenter(Stage stage);
     void finishStep(StepState outcome, const Text& result);
+    /// Leaves the step of a cancelled run. One whose last attempt failed has still failed.
+    void dropStep(const Text& why = Text::tr("The run was cancelled"));
     void nextStep();
     void finish(RunPhase phase);
     /// Waits for a person. The codes are those of attentionFor.

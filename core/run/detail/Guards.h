@@ -28,7 +28,6 @@ struct Guards {
     bool service = true;      ///< a node that is ready must also serve
     bool preflight = true;    ///< a node is disturbed only if it can come back
     bool whole = true;        ///< the next node waits until nothing is missing on this one
-    bool leavesAlone = true;  ///< a cancel neither restarts a broken node nor returns it to service
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

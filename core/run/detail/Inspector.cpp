@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Inspector.h"
 
+#include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
@@ -210,9 +211,11 @@ void Inspector::judge(const Result<procedure::Inspection>& answer)
 
 void Inspector::judgeBefore(const procedure::Inspection& found)
 {
-    if (m_flow.guards().preflight
-        && !passes(found.checks, m_plan.policy.repairs + overridesFor(m_state, m_watch.asked),
-                   Moment::Before)) {
+    QStringList excused = m_plan.policy.repairs + overridesFor(m_state, m_watch.asked);
+    if (m_flow.step().kind == procedure::StepKind::Act && m_flow.step().node == m_watch.asked) {
+        excused.removeAll(quorum::kNotReady); // only a person can work on a host that is off
+    }
+    if (m_flow.guards().preflight && !passes(found.checks, excused, Moment::Before)) {
         return;
     }
     HostWatch& host = m_watch.hosts[m_watch.asked];
