@@ -85,6 +85,9 @@ std::vector<Problem> openProblems(const Assessment& assessment, const Policy& po
 std::optional<bool> reaches(const Observation& from, const NodeRecord& peer)
 {
     const std::map<QString, bool>& peers = from.self.service.peers;
+    if (peers.empty()) {
+        return std::nullopt; // there may be thousands of nodes
+    }
     for (const QString& key : detail::peerKeysOf(peer)) {
         if (const auto found = peers.find(key); found != peers.end()) {
             return found->second;

@@ -2,6 +2,7 @@
 #include "ui/cluster/NodesPane.h"
 
 #include "core/base/VisibleText.h"
+#include "core/quorum/Service.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
 #include "ui/common/Format.h"
@@ -185,6 +186,19 @@ std::vector<KeyValueItem> peersOf(const service::ClusterStatus& status, const No
         if (!other.isReachable()) {
             items.push_back(
                 {other.name, NodesPane::tr("unreachable"), TextStyle::Body, Tone::Unknown});
+            continue;
+        }
+        if (const NodeRecord* record = status.snapshot->node(node);
+            record != nullptr && usesSsh(status.identity)) {
+            const auto tested = quorum::reaches(*other.last, *record);
+            items.push_back({other.name,
+                             !tested   ? NodesPane::tr("not verified")
+                             : *tested ? NodesPane::tr("reaches this node")
+                                       : NodesPane::tr("cannot reach this node"),
+                             TextStyle::Body,
+                             !tested   ? Tone::Unknown
+                             : *tested ? Tone::Ok
+                                       : Tone::Bad});
             continue;
         }
         const PeerView* view = other.last->viewOf(node);

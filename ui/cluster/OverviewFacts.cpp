@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewFacts.h"
 
+#include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
 #include "core/service/cluster/ConfirmedVoters.h"
 #include "ui/cluster/NodeTable.h"
@@ -16,10 +17,14 @@ namespace {
 
 constexpr int kEventsMax = 50; ///< the activity pane shows the rest
 
-bool hear(const NodeRecord& from, const NodeRecord& to)
+/// nullopt: there is no evidence either way.
+std::optional<bool> hear(const NodeRecord& from, const NodeRecord& to, bool isPolled)
 {
     if (!from.isReachable()) {
-        return true; // unreachable, so no evidence that the link is down
+        return std::nullopt;
+    }
+    if (isPolled) {
+        return quorum::reaches(*from.last, to);
     }
     const PeerView* view = from.last->viewOf(to.id);
     return view != nullptr && (view->state == PeerState::Ready || view->state == PeerState::Busy);
@@ -226,9 +231,10 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
             if (!isMember[from] || !isMember[to]) {
                 continue;
             }
-            const bool ok = hear(nodes[from], nodes[to]) && hear(nodes[to], nodes[from])
-                            && (nodes[from].isReachable() || nodes[to].isReachable());
-            const bool known = nodes[from].isReachable() || nodes[to].isReachable();
+            const auto forth = hear(nodes[from], nodes[to], usesSsh(status.identity));
+            const auto back = hear(nodes[to], nodes[from], usesSsh(status.identity));
+            const bool known = forth.has_value() || back.has_value();
+            const bool ok = known && forth.value_or(true) && back.value_or(true);
             data.links.push_back({static_cast<int>(from), static_cast<int>(to), ok, known});
         }
     }
@@ -308,6 +314,16 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status, Tim
                              error ? StateMark{Glyph::Cross, Tone::Bad, {}}
                                    : StateMark{Glyph::Triangle, Tone::Warn, {}},
                              disagreement.text.translated()));
+    }
+    for (const quorum::Problem& problem : openProblems(status.assessment, {})) {
+        const QString text = problem.text.translated();
+        if (problem.id != quorum::kTwoOwners // among the disagreements
+            && std::ranges::count(items, text, &AttentionItem::text) == 0) {
+            items.push_back(item("nodes",
+                                 problem.isOutage ? StateMark{Glyph::Cross, Tone::Bad, {}}
+                                                  : StateMark{Glyph::Triangle, Tone::Warn, {}},
+                                 text));
+        }
     }
     if (service::assumedVoters(*status.snapshot).needsConfirmation()) {
         items.push_back(

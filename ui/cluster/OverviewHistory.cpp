@@ -2,6 +2,7 @@
 // The overview's chart of ready voters, and its caption.
 #include "ui/cluster/OverviewFacts.h"
 
+#include "core/quorum/Service.h"
 #include "ui/common/Format.h"
 
 #include <QObject>
@@ -67,8 +68,8 @@ Text smallerText(const service::ClusterStatus& status, TimePoint now)
 }
 
 /// The monitored time in this state; nullopt if the state was never recorded.
-std::optional<Millis> timeIn(quorum::ClusterState state, const service::ClusterStatus& status,
-                             TimePoint now)
+template <typename State>
+std::optional<Millis> timeIn(State state, const service::ClusterStatus& status, TimePoint now)
 {
     const QString name = quorum::toString(state);
     std::optional<Millis> total;
@@ -100,6 +101,14 @@ Text lostQuorumText(const service::ClusterStatus& status, TimePoint now)
     return (hasVoters ? Text::tr("Quorum was lost for %1.")
                       : Text::tr("An availability rule was broken for %1."))
         .arg(durationText(*lost));
+}
+
+Text notServingText(const service::ClusterStatus& status, TimePoint now)
+{
+    const auto down = timeIn(quorum::ServiceLevel::NotServing, status, now);
+    return !down                ? Text()
+           : *down < Seconds(1) ? Text::tr("The service was down at least once.")
+                                : Text::tr("The service was down for %1.").arg(durationText(*down));
 }
 
 Text unconfirmedText(const service::ClusterStatus& status, TimePoint now)
@@ -169,7 +178,8 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
     if (status.history.empty()) {
         return QObject::tr("No history has been recorded yet.");
     }
-    Text text = Text::sentences({lostQuorumText(status, now), unconfirmedText(status, now),
+    Text text = Text::sentences({lostQuorumText(status, now), notServingText(status, now),
+                                 unconfirmedText(status, now),
                                  dips > 0 ? dipsText(status, dips, below) : Text()});
     if (text.english().isEmpty()) {
         text = countsVoters(status.identity.rules)

@@ -3,6 +3,7 @@
 
 #include "core/domain/NodePlaces.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/quorum/Service.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -43,10 +44,10 @@ QString clusterName(service::ClusterRegistry& clusters, const ClusterIdentity& i
                          : identity.name;
 }
 
-StateMark markOf(quorum::ClusterState state)
+StateMark markOf(const quorum::Assessment& assessment)
 {
-    const QString word = displayName(state).translated();
-    switch (state) {
+    const QString word = verdictWord(assessment).translated();
+    switch (overallState(assessment)) {
     case quorum::ClusterState::Quorate: return {Glyph::Dot, Tone::Ok, word};
     case quorum::ClusterState::AtRisk: return {Glyph::Triangle, Tone::Warn, word};
     case quorum::ClusterState::Lost: return {Glyph::Cross, Tone::Bad, word};
@@ -67,7 +68,10 @@ StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
                    : StateMark{Glyph::Ring, Tone::Unknown, QObject::tr("Unreachable")};
     }
     switch (verdict->reason) {
-    case VoterReason::SaysReady: return ownState(NodeState::Ready, {});
+    case VoterReason::SaysReady:
+        return record.last && !record.last->self.service.serving.value_or(true)
+                   ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Not serving")}
+                   : ownState(NodeState::Ready, {});
     case VoterReason::SaysNotReady: {
         if (!record.last) {
             return {Glyph::Triangle, Tone::Warn, QObject::tr("Not ready")};
@@ -102,8 +106,13 @@ bool reportsPeers(const ClusterSnapshot& snapshot)
 {
     const auto isKnown = [](const PeerView& view) { return view.state != PeerState::Unknown; };
     return !usesSsh(snapshot.identity)
-           || std::ranges::any_of(snapshot.nodes, [&isKnown](const NodeRecord& record) {
-                  return record.last && std::ranges::any_of(record.last->cluster.members, isKnown);
+           || std::ranges::any_of(snapshot.nodes, [&](const NodeRecord& record) {
+                  const auto isTested = [&record](const NodeRecord& peer) {
+                      return quorum::reaches(*record.last, peer).has_value();
+                  };
+                  return record.last
+                         && (std::ranges::any_of(record.last->cluster.members, isKnown)
+                             || std::ranges::any_of(snapshot.nodes, isTested));
               });
 }
 
@@ -144,15 +153,19 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
     if (status.connection == service::ConnectionState::NeedsTrust) {
         return QObject::tr("certificate");
     }
-    switch (status.assessment.state) {
+    const bool isOfQuorum = overallState(status.assessment) == status.assessment.state;
+    switch (overallState(status.assessment)) {
     case quorum::ClusterState::Quorate:
         return status.assessment.voters == 1
                    ? QObject::tr("single node")
                    : QObject::tr("tolerates %1").arg(status.assessment.margin);
-    case quorum::ClusterState::AtRisk: return QObject::tr("at risk");
+    case quorum::ClusterState::AtRisk:
+        return isOfQuorum && status.assessment.service.headline.isEmpty() ? QObject::tr("at risk")
+                                                                          : QObject::tr("degraded");
     case quorum::ClusterState::Lost:
-        return status.assessment.rules.empty() ? QObject::tr("quorum lost")
-                                               : QObject::tr("rule broken");
+        return !isOfQuorum                       ? QObject::tr("not serving")
+               : status.assessment.rules.empty() ? QObject::tr("quorum lost")
+                                                 : QObject::tr("rule broken");
     case quorum::ClusterState::Unknown: break;
     }
     if (status.nodesReachable > 0
@@ -166,7 +179,7 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
 
 QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
 {
-    const StateMark mark = markOf(status.assessment.state);
+    const StateMark mark = markOf(status.assessment);
     QuorumBannerText text;
     text.tone = mark.tone;
     text.glyph = mark.glyph;
@@ -190,12 +203,14 @@ std::vector<PeerCount> seenByPeers(const ClusterSnapshot& snapshot)
 {
     struct Tally {
         int seeing = 0;
+        int untested = 0;
         size_t lastObserver =
             0; // counted from 1, so that a node that is listed twice in one view counts once
     };
     std::vector<Tally> tallies(snapshot.nodes.size());
     NodePlaces places(snapshot.nodes);
     int reachable = 0;
+    const bool isPolled = usesSsh(snapshot.identity);
     for (size_t observer = 0; observer < snapshot.nodes.size(); ++observer) {
         const NodeRecord& record = snapshot.nodes[observer];
         if (!record.isReachable()) {
@@ -207,8 +222,11 @@ std::vector<PeerCount> seenByPeers(const ClusterSnapshot& snapshot)
             const auto place = places.find(view.id);
             if (place && *place != observer && tallies[*place].lastObserver != observer + 1) {
                 tallies[*place].lastObserver = observer + 1;
-                tallies[*place].seeing +=
-                    view.state == PeerState::Ready || view.state == PeerState::Busy ? 1 : 0;
+                const auto tested = quorum::reaches(*record.last, snapshot.nodes[*place]);
+                const bool isSeen = view.state == PeerState::Ready || view.state == PeerState::Busy;
+                tallies[*place].seeing += tested.value_or(isSeen) ? 1 : 0;
+                tallies[*place].untested +=
+                    isPolled && !tested && view.state == PeerState::Unknown ? 1 : 0;
             }
         }
     }
@@ -216,7 +234,8 @@ std::vector<PeerCount> seenByPeers(const ClusterSnapshot& snapshot)
     counts.reserve(snapshot.nodes.size());
     for (size_t node = 0; node < snapshot.nodes.size(); ++node) {
         counts.push_back(
-            {tallies[node].seeing, reachable - (snapshot.nodes[node].isReachable() ? 1 : 0)});
+            {tallies[node].seeing,
+             reachable - tallies[node].untested - (snapshot.nodes[node].isReachable() ? 1 : 0)});
     }
     return counts;
 }

@@ -22,7 +22,7 @@ struct StateMark {
 /// The cluster's display name. Includes its address if another known cluster has the same name.
 [[nodiscard]] QString clusterName(service::ClusterRegistry& clusters,
                                   const ClusterIdentity& identity);
-[[nodiscard]] StateMark markOf(quorum::ClusterState state);
+[[nodiscard]] StateMark markOf(const quorum::Assessment& assessment);
 /// "✓ Ready", "⟳ Updating", "◌ Cannot be reached", "✕ Down": what we know, and how.
 [[nodiscard]] StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomeFacts.h"
 
+#include "core/quorum/Service.h"
 #include "core/service/alert/IncidentStates.h"
 #include "ui/common/Format.h"
 
@@ -19,23 +20,24 @@ constexpr Millis kWatchedGap = std::chrono::minutes(6);
 /// The cluster's state in brief: "Healthy (tolerates 1 failure)", "At risk", "Quorum lost".
 StateMark standing(const service::ClusterStatus& status)
 {
-    StateMark mark = markOf(status.assessment.state);
+    StateMark mark = markOf(status.assessment);
     const int margin = status.assessment.margin;
-    switch (status.assessment.state) {
+    switch (overallState(status.assessment)) {
     case quorum::ClusterState::Quorate:
-        mark.word = status.assessment.voters == 1 ? QObject::tr("Healthy (single node)")
-                    : status.assessment.ready < status.assessment.voters
-                        ? Text::tr("Degraded (tolerates %n failures)",
-                                   "Degraded (tolerates %n failure)", margin)
-                              .translated()
+        mark.word = status.assessment.voters == 1
+                        ? QObject::tr("Healthy (single node)")
                         : Text::tr("Healthy (tolerates %n failures)",
                                    "Healthy (tolerates %n failure)", margin)
                               .translated();
         return mark;
-    case quorum::ClusterState::AtRisk: return mark;
-    case quorum::ClusterState::Lost:
-        mark.word = countsVoters(status.identity.rules) ? mark.word : QObject::tr("Rule broken");
+    case quorum::ClusterState::AtRisk:
+        if (margin > 0 && status.assessment.service.headline.isEmpty()) {
+            mark.word = Text::tr("Degraded (tolerates %n failures)",
+                                 "Degraded (tolerates %n failure)", margin)
+                            .translated();
+        }
         return mark;
+    case quorum::ClusterState::Lost: return mark;
     case quorum::ClusterState::Unknown: break;
     }
     if (usesSsh(status.identity) && status.connectionError
@@ -113,8 +115,12 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
 }
 
 /// `hasRules`: some clusters have other rules than a majority of voters.
-Text clustersSummary(int lost, int unknown, bool hasRules)
+Text clustersSummary(int down, int lost, int unknown, bool hasRules)
 {
+    if (down > lost) {
+        return Text::tr("%n clusters are not serving users", "%n cluster is not serving users",
+                        down);
+    }
     if (lost > 0) {
         return hasRules
                    ? Text::tr("%n clusters violate an availability rule",
@@ -170,8 +176,7 @@ QString nameOf(service::ClusterRegistry& clusters, const ClusterId& id)
 
 Tone toneOf(const service::Outage& outage)
 {
-    const bool isLost =
-        outage.state == QLatin1String("lost") || outage.state == QLatin1String("rule broken");
+    const bool isLost = service::states::cutsUsersOff(outage.state);
     return !outage.plannedBy.isEmpty()                  ? Tone::Accent
            : outage.isOfCluster() && isLost             ? Tone::Bad
            : service::states::isUncertain(outage.state) ? Tone::Unknown
@@ -263,6 +268,7 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                             service::ClusterRegistry& clusters, TimePoint now)
 {
     int lost = 0;
+    int down = 0;
     int unknown = 0;
     std::optional<TimePoint> oldest;
     int weakened = 0;
@@ -273,17 +279,19 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
             continue;
         }
         const auto status = service->status();
+        const quorum::ClusterState state = overallState(status->assessment);
         lost += status->assessment.state == quorum::ClusterState::Lost ? 1 : 0;
-        unknown += status->assessment.state == quorum::ClusterState::Unknown ? 1 : 0;
-        weakened += status->assessment.state == quorum::ClusterState::AtRisk ? 1 : 0;
+        down += state == quorum::ClusterState::Lost ? 1 : 0;
+        unknown += state == quorum::ClusterState::Unknown ? 1 : 0;
+        weakened += state == quorum::ClusterState::AtRisk ? 1 : 0;
         hasRules = hasRules || !countsVoters(status->identity.rules);
         const auto answered = status->snapshot->newestAnswer();
         oldest = oldest && answered ? std::min(oldest, answered) : oldest ? oldest : answered;
     }
     QuorumBannerText text;
     const bool warns = !needs.empty() || weakened + unknown > 0;
-    text.tone = lost > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
-    text.glyph = lost > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
+    text.tone = down > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
+    text.glyph = down > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
     TextList facts;
     if (!needs.empty()) {
         facts.append(Text::tr("%n items need attention", "%n item needs attention", needs.size()));
@@ -298,9 +306,10 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     text.head = Text::sentences({facts.takeFirst()}).translated();
     const Text scope =
         text.tone == Tone::Ok ? Text::tr("This page does not cover products or services") : Text();
-    text.rest = u' '
-                + Text::sentences(facts + TextList{clustersSummary(lost, unknown, hasRules), scope})
-                      .translated();
+    text.rest =
+        u' '
+        + Text::sentences(facts + TextList{clustersSummary(down, lost, unknown, hasRules), scope})
+              .translated();
     if (oldest) {
         text.age = QObject::tr("oldest status: %1").arg(durationText(now - *oldest));
     }

@@ -2,6 +2,7 @@
 #include "ui/shell/ClusterList.h"
 
 #include "core/base/VisibleText.h"
+#include "core/quorum/Service.h"
 #include "core/service/alert/Attention.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
@@ -199,11 +200,11 @@ void ClusterList::refreshItem(QListWidgetItem& item)
         return;
     }
     const auto status = service->status();
-    const bool isInUse = status->assessment.state == quorum::ClusterState::Quorate
+    const bool isInUse = overallState(status->assessment) == quorum::ClusterState::Quorate
                          && voterTakenByRun(m_context.runs, *status);
     const StateMark mark =
-        isInUse ? StateMark{Glyph::Triangle, Tone::Warn, markOf(status->assessment.state).word}
-                : markOf(status->assessment.state);
+        isInUse ? StateMark{Glyph::Triangle, Tone::Warn, markOf(status->assessment).word}
+                : markOf(status->assessment);
     const auto needs = m_context.attention.needsOf(status->identity.id);
     const bool waits =
         std::ranges::find(needs, service::Need::Kind::Run, &service::Need::kind) != needs.end();

@@ -295,6 +295,10 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
         const bool isUnknown = result.outcome == CheckOutcome::Unknown;
         if (result.outcome == CheckOutcome::Passed) {
             row.state = {Glyph::Check, Tone::Ok, QObject::tr("Passed")};
+        } else if (result.outcome == CheckOutcome::NotVerified) {
+            row.state = {Glyph::Ring, Tone::Muted, QObject::tr("Not verified")};
+        } else if (result.severity == Severity::Info) {
+            row.state = {Glyph::Info, Tone::Accent, QObject::tr("Note")};
         } else if (UpgradeController::isSettledByStaging(result)) {
             row.state = {Glyph::Ring, Tone::Muted, QObject::tr("Pending")};
         } else if (result.severity == Severity::Error) {
@@ -306,6 +310,9 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
                          isUnknown ? QObject::tr("Not verified") : QObject::tr("Warning")};
             row.cure = result.cure.translated();
         }
+        while (std::ranges::count(rows, row.id, &CheckRow::id) > 0) {
+            row.id += u'+'; // a check may have several findings
+        }
         rows.push_back(std::move(row));
     }
     // Sort problems first, so they are visible without scrolling.
@@ -313,6 +320,7 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
         return row.state.tone == Tone::Bad       ? 0
                : row.state.tone == Tone::Unknown ? 1
                : row.state.tone == Tone::Warn    ? 2
+               : row.state.tone == Tone::Ok      ? 4
                                                  : 3;
     });
     return rows;

@@ -228,15 +228,18 @@ void ChecksPage::refresh()
     int failed = 0;
     int warnings = 0;
     int later = 0;
+    int unverified = 0;
     for (const auto& result : m_controller.checks()) {
         if (result.outcome == procedure::CheckOutcome::Passed) {
             continue;
         }
         if (UpgradeController::isSettledByStaging(result)) {
             ++later;
+        } else if (result.outcome == procedure::CheckOutcome::NotVerified) {
+            ++unverified;
         } else if (result.severity == Severity::Error) {
             ++failed;
-        } else {
+        } else if (result.severity == Severity::Warning) {
             ++warnings;
         }
     }
@@ -258,6 +261,9 @@ void ChecksPage::refresh()
                                     "%n problem must be fixed first", failed),
              warnings > 0 ? Text::tr("There are %n warnings", "There is %n warning", warnings)
                           : Text(),
+             unverified > 0 ? Text::tr("%n checks could not be verified",
+                                       "%n check could not be verified", unverified)
+                            : Text(),
              later > 0 ? Text::tr("The package will be staged on the last page") : Text()})
             .translated());
 }

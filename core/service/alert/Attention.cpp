@@ -3,6 +3,7 @@
 
 #include "core/domain/PlatformFacts.h"
 
+#include "core/quorum/Service.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/Environments.h"
 
@@ -15,6 +16,9 @@ namespace {
 /// An unreachable cluster may be down. Wait before reporting it: a laptop that wakes up has no
 /// network for a few seconds. Our own choice.
 constexpr Millis kSilenceMax = Seconds(60);
+
+/// Polls may describe a handover for this long after it has ended. Our own choice.
+constexpr Millis kHandoverEcho = Seconds(10);
 
 /// When the run began to wait: the latest start or end of a step.
 std::optional<TimePoint> waitsSince(const run::RunView& view)
@@ -42,18 +46,14 @@ bool isOutByUs(const ClusterService& service, const RunService& runs)
               });
 }
 
-/// No node leads for a few seconds while an action of a run hands the role over.
-bool mayBeHandover(const ClusterStatus& status, const RunService& runs, TimePoint now)
+/// While an action hands a role over, and shortly after it, there may be no owner that serves.
+bool mayBeHandover(const run::RunView& view, TimePoint now)
 {
-    if (status.assessment.leader || ownerRule(status.snapshot->identity.rules) == nullptr) {
-        return false;
-    }
-    const auto active = runs.activeRun(status.identity.id);
-    const RunViewPtr view = active ? runs.view(*active) : nullptr;
-    const run::StepView* step =
-        view != nullptr && !view->attention ? run::currentStep(*view) : nullptr;
-    return step != nullptr && !step->command.isEmpty() && step->attempts > 0 && step->startedAt
-           && now - *step->startedAt < kSilenceMax;
+    return std::ranges::any_of(view.steps, [now](const run::StepView& step) {
+        return !step.command.isEmpty() && step.attempts > 0 && step.startedAt
+               && now - *step.startedAt < kSilenceMax
+               && now - step.endedAt.value_or(now) < kHandoverEcho;
+    });
 }
 
 /// Why hosts over SSH have to be reconnected by a person; empty if they do not.
@@ -119,16 +119,24 @@ public:
     }
     void addQuorum()
     {
-        if (m_status.assessment.state == quorum::ClusterState::Lost && !m_isPlanned) {
-            Need& need =
-                add(Need::Kind::Quorum, QStringLiteral("lost"),
-                    m_status.assessment.rules.empty() ? Text::tr("Quorum lost")
-                                                      : Text::tr("Availability rule broken"),
-                    m_status.assessment.sentence.text());
-            need.severity = Severity::Error;
-            need.action = Text::tr("Show nodes");
-            need.target = QStringLiteral("nodes");
+        const quorum::Assessment& now = m_status.assessment;
+        const bool isLost = now.state == quorum::ClusterState::Lost;
+        if (m_isPlanned || (!isLost && now.service.headline.isEmpty())) {
+            return;
         }
+        const bool isOutage = overallState(now) == quorum::ClusterState::Lost;
+        const Text title =
+            !isLost ? (isOutage ? Text::tr("Users are not served") : Text::tr("Service degraded"))
+            : now.rules.empty() ? Text::tr("Quorum lost")
+                                : Text::tr("Availability rule broken");
+        const QString key = isOutage ? QStringLiteral("lost")
+                            : isLost
+                                ? QStringLiteral("rule")
+                                : QStringLiteral("degraded/") + now.service.problems.front().id;
+        Need& need = add(Need::Kind::Quorum, key, title, now.sentence.text());
+        need.severity = isOutage ? Severity::Error : Severity::Warning;
+        need.action = Text::tr("Show nodes");
+        need.target = QStringLiteral("nodes");
     }
     void addAccess(const Clock& clock)
     {
@@ -262,6 +270,43 @@ private:
 
 } // namespace
 
+bool isPlannedTrouble(const ClusterService& service, const RunService& runs, TimePoint now)
+{
+    const StatusPtr status = service.status();
+    const quorum::Assessment& assessment = status->assessment;
+    const std::vector<quorum::Problem>& problems = assessment.service.problems;
+    const bool isLost = assessment.state == quorum::ClusterState::Lost;
+    if (!isLost && assessment.service.headline.isEmpty()) {
+        return false;
+    }
+    const auto active = runs.activeRun(status->identity.id);
+    const RunViewPtr view = active ? runs.view(*active) : nullptr;
+    const bool isWorking =
+        view != nullptr && (!view->attention || view->attention->code == u"manual");
+    if (isWorking && !view->nodesDown.empty()) {
+        return true;
+    }
+    const bool handsOver = isWorking && mayBeHandover(*view, now);
+    if (isLost) {
+        return handsOver && !assessment.leader && ownerRule(status->identity.rules) != nullptr;
+    }
+    const bool isNodeOut = (isWorking && view->nodeOut)
+                           || std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
+                                  return !act.ended && takesVoterAway(act.act);
+                              });
+    const auto plan = isWorking ? runs.planOf(*active) : std::nullopt;
+    return std::ranges::all_of(problems, [&](const quorum::Problem& problem) {
+        if (problem.id == quorum::kNotReady
+            || (plan && plan->policy.repairs.contains(problem.id))) {
+            return true;
+        }
+        return problem.isOutage
+                   ? handsOver
+                         && (problem.id == quorum::kNoOwner || problem.id == quorum::kNotServing)
+                   : (handsOver || isNodeOut) && problem.id != quorum::kDiverged;
+    });
+}
+
 Attention::Attention(ClusterRegistry& clusters, const RunService& runs, const Clock& clock,
                      QObject* parent)
     : QObject(parent)
@@ -300,7 +345,7 @@ std::vector<Need> Attention::found() const
         }
         const StatusPtr status = service->status();
         NeedsOfCluster of(*status, isOutByUs(*service, m_runs)
-                                       || mayBeHandover(*status, m_runs, m_clock.now()));
+                                       || isPlannedTrouble(*service, m_runs, m_clock.now()));
         of.addQuorum();
         of.addRuns(m_runs);
         of.addCutShort(service->cutShort());

@@ -24,6 +24,10 @@ struct Need {
     bool operator==(const Need&) const = default;
 };
 
+/// Whether our own run or act explains all that is wrong with the service.
+[[nodiscard]] bool isPlannedTrouble(const ClusterService& service, const RunService& runs,
+                                    TimePoint now);
+
 /// Everything that needs attention now, on all clusters: one list for the home page, the strip
 /// above each page, the cluster list, menus, notifications and alerts. Worst first. Lives on the
 /// GUI thread.

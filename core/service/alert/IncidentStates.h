@@ -15,6 +15,9 @@ inline constexpr QLatin1String kCutOff("cut off");
 inline constexpr QLatin1String kLost("lost");
 /// Like kLost, where voters do not count.
 inline constexpr QLatin1String kRuleBroken("rule broken");
+/// The cluster has quorum, but a problem, which is kept as Incident::seenBy.
+inline constexpr QLatin1String kNotServing("not serving");
+inline constexpr QLatin1String kDegraded("degraded");
 inline constexpr QLatin1String kSilent("out of reach");
 /// It was reached, but could not be queried.
 inline constexpr QLatin1String kUnknown("unknown");
@@ -25,6 +28,11 @@ inline constexpr QLatin1String kNoVoter("non-voter");
 inline constexpr Millis kKeepInterval = std::chrono::minutes(5);
 
 inline bool isUncertain(const QString& state) { return state == kSilent || state == kUnknown; }
+
+inline bool cutsUsersOff(const QString& state)
+{
+    return state == kLost || state == kRuleBroken || state == kNotServing;
+}
 
 inline bool isGood(const QString& state)
 {

@@ -11,10 +11,10 @@ namespace {
 
 int badness(const QString& state)
 {
-    return state == states::kLost || state == states::kRuleBroken || state == states::kDown ? 3
-           : state == states::kCutOff                                                       ? 2
-           : states::isUncertain(state)                                                     ? 0
-                                                                                            : 1;
+    return states::cutsUsersOff(state) || state == states::kDown ? 3
+           : state == states::kCutOff                            ? 2
+           : states::isUncertain(state)                          ? 0
+                                                                 : 1;
 }
 
 /// `lasts`: the outage is ongoing.
@@ -75,12 +75,15 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
     std::map<std::pair<ClusterId, NodeId>, std::size_t> open;
     for (const store::Incident& incident : incidents) {
         const std::pair key{incident.cluster, incident.node};
-        const auto found = open.find(key);
+        auto found = open.find(key);
+        // A cluster may be degraded for days, which must not count as part of an outage.
+        if (found != open.end()
+            && (states::isGood(incident.to) || incident.to == states::kDegraded
+                || incident.from == states::kDegraded)) {
+            outages[found->second].end = incident.at;
+            open.erase(std::exchange(found, open.end()));
+        }
         if (states::isGood(incident.to)) {
-            if (found != open.end()) {
-                outages[found->second].end = incident.at;
-                open.erase(found);
-            }
             continue;
         }
         if (found == open.end()) {
@@ -128,6 +131,14 @@ Text textOf(const Outage& outage, TimePoint now)
         text = (lasts ? Text::tr("An availability rule has been broken for %1")
                       : Text::tr("An availability rule was broken for %1"))
                    .arg(lasted);
+    } else if (outage.state == states::kNotServing) {
+        text = (lasts ? Text::tr("Users have not been served for %1: %2")
+                      : Text::tr("Users were not served for %1: %2"))
+                   .arg(lasted, outage.seenBy);
+    } else if (outage.state == states::kDegraded) {
+        text = (lasts ? Text::tr("The service has been degraded for %1: %2")
+                      : Text::tr("The service was degraded for %1: %2"))
+                   .arg(lasted, outage.seenBy);
     } else if (outage.isOfCluster() && outage.state == states::kUnknown) {
         text = (lasts ? Text::tr("The state of the cluster has been unknown for %1")
                       : Text::tr("The state of the cluster was unknown for %1"))

@@ -2,6 +2,7 @@
 #include "core/service/alert/Timeline.h"
 
 #include "core/quorum/Standing.h"
+#include "core/service/alert/Attention.h"
 #include "core/service/alert/IncidentStates.h"
 
 #include <algorithm>
@@ -97,7 +98,8 @@ void Timeline::look(const ClusterId& id)
     if (status->assessment.leader) {
         seeNonVoters(*status);
     }
-    if (const auto seen = seenOf(*status)) {
+    if (const auto seen = seenOf(*status);
+        seen && !isPlannedTrouble(*service, m_runs, m_clock.now())) {
         see({id, {}}, status->identity.name, {}, *seen);
     }
 }
@@ -318,6 +320,12 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
 
 std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
 {
+    if (const quorum::ServiceVerdict& service = status.assessment.service;
+        !service.headline.isEmpty() && status.assessment.state != quorum::ClusterState::Lost) {
+        return Seen{service.state == quorum::ServiceLevel::NotServing ? states::kNotServing
+                                                                      : states::kDegraded,
+                    service.headline};
+    }
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
     case quorum::ClusterState::AtRisk: return Seen{states::kServing, console()};

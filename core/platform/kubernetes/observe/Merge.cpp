@@ -391,6 +391,11 @@ private:
             out.conditions.push_back(
                 Condition{QStringLiteral("etcd-alarm"), Severity::Error, // etcd rejects writes
                           because(Text::tr("etcd has raised an alarm"), alarm)});
+            if (alarm.contains(u"alarm:NOSPACE")) {
+                out.service.problems = {{QStringLiteral("database-full"),
+                                         Text::tr("Writes are refused: the etcd database is full"),
+                                         true}};
+            }
         }
     }
 
