@@ -304,6 +304,8 @@ Result<void> scopeByBackup(Plan& plan, const Procedure& procedure, const Cluster
                            const quorum::Assessment& assessment, const Package& backup)
 {
     return scopeByChoice(plan, procedure, snapshot, assessment, {}).map([&] {
+        plan.voters = int(plan.order.size()); // the new cluster has no other members
+        plan.unlistedVoters = 0;
         plan.package = packageOf(backup);
         plan.targetVersion = backup.manifest.version;
     });

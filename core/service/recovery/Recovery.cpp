@@ -61,7 +61,15 @@ Result<QStringList> unaccountedHosts(const ClusterSnapshot& snapshot, const QStr
     QStringList missing;
     bool isAnyLeft = false;
     for (const NodeRecord& node : snapshot.nodes) {
-        if (node.address.isEmpty() || off.contains(node.id.value)) {
+        if (node.address.isEmpty()) {
+            return fail(
+                ErrorKind::Precondition, QStringLiteral("host-missing"),
+                Text::tr("The cluster has a member that is not in this connection, and it may "
+                         "still be running"),
+                Text::tr(
+                    "Add its host to the connection, or stop the service on every member first"));
+        }
+        if (off.contains(node.id.value)) {
             continue;
         }
         if (node.cannotBeAsked()) {
@@ -94,10 +102,8 @@ PlanRequest recoveryPlanRequest(const ClusterStatus& status, const procedure::Pr
     if (request.backup && takesParameter(procedure, kBackupTime)) {
         made.parameters[kBackupTime] = toIso(request.backup->createdAt);
     }
-    for (const NodeRecord& node : status.snapshot->nodes) {
-        if (procedure.id == startProcedureOf(procedure.system) && node.isReachable()) {
-            made.nodes.push_back(node.id);
-        }
+    if (procedure.id == startProcedureOf(procedure.system)) {
+        made.nodes = nodesToStart(status);
     }
     return made;
 }
@@ -174,6 +180,11 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
                     Text::tr("A run on this cluster has not finished"),
                     Text::tr("Pause the run, or wait for it to finish"));
+    }
+    if (procedure->id == startProcedureOf(procedure->system) && nodesToStart(*status).empty()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("nothing-to-start"),
+                    Text::tr("No responding node is stopped and still has its data"),
+                    Text::tr("See the cluster's status for what else you can do"));
     }
     RecoveryPreview shown{.title = procedure->title,
                           .consequence = Text::sentences({procedure->userImpact, procedure->undo}),

@@ -9,6 +9,7 @@ namespace quorate::service {
 namespace {
 
 constexpr QLatin1String kWhenStopped("stopped");
+constexpr QLatin1String kDataLostProblem("data-lost");
 constexpr QLatin1String kWhenDown("down");
 
 QStringList presentTroubles(const ClusterStatus& status)
@@ -21,7 +22,7 @@ QStringList presentTroubles(const ClusterStatus& status)
     if (verdict.state == quorum::ServiceLevel::NotServing) {
         ids.append(kWhenDown);
     }
-    if (std::ranges::any_of(status.snapshot->nodes, hasStoppedService)) {
+    if (!nodesToStart(status).empty()) {
         ids.append(kWhenStopped);
     }
     return ids;
@@ -57,6 +58,20 @@ bool hasStoppedService(const NodeRecord& node)
 {
     return node.isReachable() && node.last->self.state != NodeState::Ready
            && !std::ranges::all_of(node.last->self.services, &ServiceState::running);
+}
+
+std::vector<NodeId> nodesToStart(const ClusterStatus& status)
+{
+    std::vector<NodeId> nodes;
+    for (const NodeRecord& node : status.snapshot->nodes) {
+        if (hasStoppedService(node)
+            && std::ranges::count(node.last->self.service.problems, QString(kDataLostProblem),
+                                  &ReportedProblem::id)
+                   == 0) {
+            nodes.push_back(node.id);
+        }
+    }
+    return nodes;
 }
 
 bool hasMovingRun(const RunService& runs, const ClusterId& cluster)

@@ -27,6 +27,8 @@ struct WayOut {
 [[nodiscard]] bool restoresBackup(const procedure::Procedure& procedure);
 /// Whether the node responds and reports a service that does not run.
 [[nodiscard]] bool hasStoppedService(const NodeRecord& node);
+/// Those nodes, unless they have lost their data: they could form a new, empty cluster.
+[[nodiscard]] std::vector<NodeId> nodesToStart(const ClusterStatus& status);
 
 /// The entries of the definition's `recovery` that apply now, least destructive first. None while
 /// a run is at work, since that stops nodes on purpose.

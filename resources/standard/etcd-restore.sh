@@ -1,0 +1,192 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Verifying, testing and restoring an etcd snapshot. Every step of a restore can be repeated after a power cut.
+# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031 # settings and captured values are variables
+
+# FILE. A snapshot ends with its SHA-256, which "snapshot status" ignores.
+etcd_snapshot_intact() {
+  [ "$(head -c -32 "$1" | sha256sum | cut -c 1-64)" = "$(tail -c 32 "$1" | od -An -v -tx1 | tr -d ' \n')" ] ||
+    die "The file is damaged or is no etcd snapshot: the SHA-256 at its end does not match."
+}
+
+# Reads the configuration. Sets $server, $tool, the service's $owner, and the $runner who may run the two programs.
+etcd_snapshot_tools() {
+  [ "$installed_by" != container ] || die "etcd runs in a container. Use the restore procedure of the tool that deployed it."
+  owner=$([ -z "$unit" ] || unit_value User) home=$([ -z "$unit" ] || unit_value WorkingDirectory)
+  case $home in /*) [ -d "$home" ] || die "The service $unit needs the folder $home. Create it for the user ${owner:-root}." ;; esac
+  etcd_read_disk
+  server=${program:-$([ -n "$unsure" ] || command -v -- "$binary")}
+  [ -n "$server" ] || die "The path of etcd is not known. Give the setting program."
+  tool=$(program_beside "$server" etcdutl || command -v -- "${etcdctl:-$(program_beside "$server" etcdctl)}") ||
+    die "Neither etcdutl nor etcdctl is installed. Put one of them beside $server."
+  runner=$(path_owner "$server" "$tool") || exit
+  owner=${owner:-root}
+  [ "$runner" != 0 ] || runner=$owner
+  etcd_snapshot restore --help | grep -q -e --data-dir || die "$tool cannot restore a snapshot. Install etcdutl."
+}
+
+etcd_snapshot() { run_as "$runner" env -i -C / ETCDCTL_API=3 "$tool" snapshot "$@"; }
+etcd_can_bump() { etcd_snapshot restore --help | grep -q -e --bump-revision; }
+
+# FOLDER. Makes it anew, private to $runner, with a copy of the snapshot.
+etcd_snapshot_copy() {
+  rm -rf "$1" && mkdir -m 700 "$1" && chown -h "$runner" "$1" && run_as "$runner" dd of="$1/snapshot" bs=1M status=none <"$package"
+}
+
+# Without a record, the snapshot's own entries tell its version and its members.
+etcd_snapshot_check() {
+  etcd_snapshot_intact "$package"
+  etcd_snapshot_tools
+  made_by=$target_version installed=$(run_trusted "$server" --version | sed -n 's/^etcd Version: //p')
+  if [ "$made_by" = 0.0.0 ]; then
+    made_by=$(grep -ao 'clusterVersion3\.[0-9]\.0' "$package" | cut -c 15- | sort -V | tail -n 1)
+    grep -aqF "$({ etcd_own_url; etcd_option initial-cluster; } | tr , '\n' | sed '/./!d; s/.*=//; s/.*/"&"/')" "$package" ||
+      die "The snapshot is from another cluster: it lists none of this cluster's peer URLs."
+  fi
+  printf '%s\n' "$made_by" "$installed" | sort -CV || die "The snapshot is from etcd $made_by, which is newer than the installed $installed."
+}
+
+# Starts it as a cluster of one, on a network of its own. The metric needs no password.
+etcd_snapshot_test() {
+  start_seconds=600 spare_bytes=300000000 work=$QUORATE_DIR/test-restore
+  trap 'rm -rf "$work" "$package_dir"' EXIT
+  etcd_snapshot_tools
+  need_tools ip unshare curl
+  need_space "$QUORATE_DIR" $((2 * $(wc -c <"$package") + spare_bytes))
+  etcd_snapshot_copy "$work"
+  etcd_snapshot status "$work/snapshot"
+  etcd_snapshot restore "$work/snapshot" --data-dir "$work/data"
+  said=$(unshare --net --pid --fork --kill-child timeout "$start_seconds" sh -ec '
+    ip link set lo up
+    nice setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups --no-new-privs env -i "$2" --data-dir "$3" --quota-backend-bytes=-1 &
+    ask() { path=$1; shift; curl -q -fs -m 60 --noproxy "*" "$@" "http://127.0.0.1:2379/$path"; }
+    until ask metrics | grep -q "^etcd_server_has_leader 1"; do kill -0 $! 2>/dev/null; sleep 0.2; done
+    ask v3/kv/range -d "{\"key\": \"AA==\", \"range_end\": \"AA==\", \"count_only\": true}" || true
+    ask v3/maintenance/status -d {} || true
+    echo; ask metrics' sh "$runner" "$server" "$work/data" 2>"$package_dir/log") ||
+    die "etcd did not start with this snapshot: $(etcd_complaint <"$package_dir/log")"
+  printf '%s\n' "$said" | awk '
+    match($0, /"count":"[0-9]+/) { keys = substr($0, RSTART + 9, RLENGTH - 9) }
+    match($0, /NOSPACE|CORRUPT/) && NR < 3 { alarm = " Its " substr($0, RSTART, RLENGTH) " alarm would return with it." }
+    $1 == "etcd_debugging_mvcc_keys_total" && keys == "" { keys = $2 }
+    $1 == "etcd_debugging_mvcc_current_revision" { revision = $2 }
+    END { printf "The snapshot has %.0f key%s at revision %.0f.%s\n", keys, keys + 0 == 1 ? "" : "s", revision, alarm }'
+}
+
+# Sets the folders to replace: $member_dir, and $log_dir if the log is kept elsewhere.
+etcd_restore_locate() {
+  [ -n "$unit" ] || die "etcd is not a systemd service, so Quorate cannot stop and start it."
+  etcd_snapshot_tools
+  [ -z "$unsure" ] || { [ -n "$(etcd_option data-dir)" ] && [ -n "$(etcd_option initial-advertise-peer-urls)" ]; } ||
+    die "$unsure Set ETCD_NAME, ETCD_DATA_DIR and ETCD_INITIAL_ADVERTISE_PEER_URLS in the unit."
+  member_dir=$(realpath -m "$data_dir/member") log_dir=''
+  [ "$wal_dir" = "$data_dir/member/wal" ] || log_dir=$(realpath -m "$wal_dir")
+  case $log_dir/ in "$member_dir"/* | "${member_dir%member}") die "The folders $wal_dir and $member_dir are nested, so they cannot be moved aside." ;; esac
+  ! mountpoint -q "$member_dir/wal" || die "$member_dir/wal is a mount point, so it cannot be moved aside. Mount it elsewhere and set wal-dir."
+}
+
+etcd_restore_check() {
+  log_bytes=200000000
+  [ "$kind" != learner ] || die "A restore would make this learner a voter. Stop it and confirm that it is off; add it again afterwards."
+  etcd_restore_locate
+  need_space "${log_dir:-$member_dir}" "$log_bytes"
+}
+
+etcd_restore_describe() {
+  etcd_restore_locate
+  if etcd_can_bump; then revisions=rise; else revisions=fall; fi
+  echo "$(etcd_option name default) $(etcd_option initial-advertise-peer-urls http://localhost:2380 | tr -d ' ') revisions-$revisions"
+}
+
+# FOLDER NAME. Prints a path on the same file system, so that a move is a rename.
+etcd_restore_beside() { if mountpoint -q "$1"; then echo "$1/quorate.$2"; else echo "$1.$2"; fi; }
+
+# The token is new, which shuts out any member that still has the old data. The revision follows the clock, so that it also rises
+# when the same snapshot is restored twice.
+etcd_restore_unpack() {
+  revisions_per_second=100000 clock_start=1700000000 bump_default=1000000000 spare_bytes=200000000
+  etcd_restore_locate
+  [ "$(printf %s "$all_peer" | wc -l)" = "$(echo "$nodes" | wc -w)" ] || die "The name and peer URL of a member are missing. Start the restore again."
+  list=$(printf %s "$all_peer" | awk '{ for (n = split($3, url, ","); n; n--) printf "%s%s=%s", seen++ ? "," : "", $2, url[n] }')
+  for other in $(etcd_option initial-cluster | tr , ' '); do
+    case ,$list, in *",${other%%=*}="* | *"=${other#*=},"*) continue ;; esac
+    ! etcd_peer "${other#*=}/version" >/dev/null 2>&1 || die "The member $other is still running, but is not part of this restore. Stop it first."
+  done
+  work=$(etcd_restore_beside "$member_dir" restoring)
+  [ -d "$data_dir" ] || install -d -m 700 -o "$owner" -g "$(id -g "$owner")" "$data_dir"
+  rm -rf "$work"
+  need_space "$work" $((2 * $(wc -c <"$package") + spare_bytes))
+  etcd_snapshot_copy "$work"
+  status=$(etcd_snapshot status "$work/snapshot" -w json)
+  bump=$((($(date -d "$started" +%s) - clock_start) * revisions_per_second - $(echo "$status" | json_flatten | value_of revision)))
+  case $all_peer in
+    *revisions-fall*) set --; echo "This etcd cannot keep revisions from falling. Restart all clients after the restore." ;;
+    *) set -- --mark-compacted --bump-revision $((bump > 0 ? bump : bump_default)) ;;
+  esac
+  etcd_snapshot restore "$work/snapshot" --data-dir "$work/data" --name "${peer%% *}" --initial-cluster "$list" \
+    --initial-advertise-peer-urls "$(echo "$peer" | cut -d ' ' -f 2)" --initial-cluster-token "restored-$started" "$@"
+  rm "$work/snapshot"
+  mv -T "$work/data/member" "$work/new"
+  if [ -n "$log_dir" ]; then
+    log_work=$(etcd_restore_beside "$log_dir" restoring)
+    rm -rf "$log_work" && mkdir -p "$log_work" && mv -T "$work/new/wal" "$log_work/new" || exit
+  fi
+  printf '%s\n' "$member_dir" ${log_dir:+"$log_dir"} >"$QUORATE_DIR/restore-$unit"
+  while read -r folder; do chown -hR "$owner:$(id -g "$owner")" "$(etcd_restore_beside "$folder" restoring)/new"; done <"$QUORATE_DIR/restore-$unit"
+  sync -f "$work" "${log_work:-$work}" "$QUORATE_DIR"
+}
+
+etcd_restore_lock() { echo "/etc/systemd/system/$(service_property Id).d/quorate-restore.conf"; }
+
+# Without its log, a member would form a new cluster, so not even a reboot may start it.
+etcd_restore_stop() {
+  lock=$(etcd_restore_lock)
+  mkdir -p "${lock%/*}"
+  printf '%s\n' '# Quorate is restoring a snapshot. etcd cannot start while this file exists.' '[Unit]' "AssertPathExists=!$lock" >"$lock"
+  sync "$lock" "${lock%/*}" /etc/systemd/system
+  systemctl daemon-reload
+  systemctl stop -- "$unit"
+}
+
+# FROM TO
+etcd_restore_move() {
+  find "$1" -mindepth 1 -maxdepth 1 ! -name 'quorate.*' ! -name lost+found -exec mv -t "$2" {} + && sync "$1" "$2" "$2/.."
+}
+
+etcd_restore_swap() {
+  etcd_restore_stop
+  : >"$QUORATE_DIR/restore-$unit.partial"
+  sync "$QUORATE_DIR"
+  while read -r folder; do
+    work=$(etcd_restore_beside "$folder" restoring) aside=$(etcd_restore_beside "$folder" "before-$(echo "$started" | tr -d :-)")
+    [ -d "$work/new" ] || die "The unpacked snapshot is missing from $work. Start the restore again."
+    if [ ! -d "$work/cleared" ]; then
+      mkdir -p "$folder" "$aside"
+      chmod 700 "$folder" "$aside"
+      chown -h --reference="$work/new" "$folder" "$aside"
+      etcd_restore_move "$folder" "$aside"
+      mkdir "$work/cleared"
+      sync "$work"
+    fi
+    etcd_restore_move "$work/new" "$folder"
+    ! have restorecon || restorecon -R "$folder"
+    [ ! -d "$aside" ] || rmdir "$aside" 2>/dev/null || echo "The former contents of $folder are in $aside."
+  done <"$QUORATE_DIR/restore-$unit"
+  rm "$QUORATE_DIR/restore-$unit.partial"
+  sync "$QUORATE_DIR"
+}
+
+# This also runs when the restore is cancelled.
+etcd_restore_start() {
+  [ ! -e "$QUORATE_DIR/restore-$unit.partial" ] || die "The data is only partly replaced, so etcd was not started. Restore again."
+  while read -r folder; do
+    [ -d "$folder" ] || die "$folder does not exist, so etcd was not started. Restore again."
+    rm -rf "$(etcd_restore_beside "$folder" restoring)"
+  done <"$QUORATE_DIR/restore-$unit"
+  grep -ls ' [^ ]*\.backup$' "$QUORATE_DIR"/packages/*/.staged | while read -r record; do rm -rf "${record%/*}"; done
+  lock=$(etcd_restore_lock)
+  rm -f "$lock"
+  sync "${lock%/*}"
+  systemctl daemon-reload
+  systemctl reset-failed -- "$unit" 2>/dev/null || true
+  systemctl start --no-block -- "$unit"
+}
