@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/ReportText.h"
 #include "core/report/released/ArchivePage.h"
+#include "core/run/Availability.h"
 
 namespace quorate::report {
 
@@ -68,6 +69,29 @@ QString otherStops(const History& history)
         out += causes.contains(stop) ? QString() : remark(QStringLiteral("Another stop"), stop);
     }
     return out;
+}
+
+QString availabilitySection(const run::RunView& view, TimePoint now)
+{
+    const run::Availability shown = run::availabilityOf(view, now);
+    if (shown.sentence.isEmpty()) {
+        return {};
+    }
+    constexpr int kStripWidth = 720;
+    QString bars;
+    for (const run::AvailabilityBar& bar : shown.bars) {
+        bars += QStringLiteral("<rect x=\"%1\" width=\"%2\" %3/>")
+                    .arg(bar.left * kStripWidth, 0, 'f', 1)
+                    .arg(bar.width * kStripWidth, 0, 'f', 1)
+                    .arg(QLatin1String(bar.isServed ? R"(y="4" height="8" fill="#2e8b57")"
+                                                    : R"(height="16" fill="#d1342f")"));
+    }
+    return heading(QStringLiteral("Availability"))
+           + QStringLiteral("<p>%3</p><svg viewBox=\"0 0 %1 34\" role=\"img\" aria-label=\"%3\">"
+                            "<line class=\"grid\" x2=\"%1\" y1=\"8\" y2=\"8\"/>%2<text "
+                            "y=\"30\">Green: served. "
+                            "Red: not served. Thin line: no data.</text></svg>\n")
+                 .arg(QString::number(kStripWidth), bars, escaped(shown.sentence.english()));
 }
 
 QString attentionText(const run::RunView& view)
@@ -138,6 +162,7 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
     out += remark(QStringLiteral("Warning"), view.quorumNotice.english())
            + QStringLiteral("</div>\n") + attentionText(view);
     out += factsList(view, plan, now);
+    out += availabilitySection(view, now);
     out += heading(QStringLiteral("Versions")) + nodesTable(nodeLines(plan, history));
     out += heading(countsVoters(plan.cluster.rules) ? QStringLiteral("Voters ready")
                                                     : QStringLiteral("Nodes ready"))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/ReportText.h"
 
+#include "core/run/Availability.h"
+
 #include <QJsonArray>
 
 #include <algorithm>
@@ -180,6 +182,9 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         {QStringLiteral("acceptedWarnings"), arrayOf(acceptedWarnings(plan, view), warning)},
         {QStringLiteral("attention"), attentionJson(view.attention)},
         {QStringLiteral("moments"), arrayOf(history.moments, momentJson)}};
+    if (!view.probe.title.isEmpty()) {
+        out[QLatin1String("availability")] = run::availabilityJson(view, now);
+    }
     if (!plan.cluster.rules.empty()) {
         out[QLatin1String("definition")] = QJsonObject{
             {QStringLiteral("sha256"), QString::fromLatin1(plan.cluster.definitionSha256.toHex())},

@@ -10,6 +10,7 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/upgrade/AvailabilityStrip.h"
 #include "ui/upgrade/GuidedStep.h"
 #include "ui/upgrade/RunProgress.h"
 #include "ui/upgrade/RunWords.h"
@@ -55,6 +56,8 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     column->addWidget(m_attention);
     m_guided = new GuidedStep(context, this);
     column->addWidget(m_guided);
+    m_availability = new AvailabilityStrip(theme, this);
+    column->addWidget(m_availability);
     m_progress = new RunProgress(context, makeSide(), this);
     column->addWidget(m_progress, 1);
     connect(&context.runs, &service::RunService::commandFailed, this,
@@ -206,6 +209,7 @@ void RunPage::refresh()
     refreshOffers(*view);
     refreshAttention(*view);
     m_guided->showRun(*view);
+    m_availability->setAvailability(run::availabilityOf(*view, now));
     m_progress->showRun(view);
     refreshSide(*view);
     refreshCleanup(*view);

@@ -12,6 +12,7 @@ class QVBoxLayout;
 
 namespace quorate::ui {
 
+class AvailabilityStrip;
 class Card;
 class FlowLayout;
 class GuidedStep;
@@ -59,6 +60,7 @@ private:
     std::vector<run::CommandOffer> m_offers;
     NoticeBar* m_attention = nullptr;
     GuidedStep* m_guided = nullptr;
+    AvailabilityStrip* m_availability = nullptr;
     RunProgress* m_progress = nullptr;
     Card* m_nowCard = nullptr;
     TextLabel* m_now = nullptr;
