@@ -216,21 +216,28 @@ QJsonObject toJson(const StagedPackage& package)
 
 QJsonObject summaryOf(const run::RunSummary& view)
 {
-    return {{QStringLiteral("id"), view.id.value},
-            {QStringLiteral("cluster"), view.cluster.id.value},
-            {QStringLiteral("clusterName"), view.cluster.name},
-            {QStringLiteral("title"), view.title.english()},
-            {QStringLiteral("phase"),
-             view.isDamaged ? QStringLiteral("damaged") : run::toString(view.phase)},
-            {QStringLiteral("step"), view.stepNumber},
-            {QStringLiteral("steps"), view.stepCount},
-            {QStringLiteral("startedBy"), view.startedBy},
-            {QStringLiteral("startedAt"), timeOrNull(view.startedAt)},
-            {QStringLiteral("endedAt"), timeOrNull(view.endedAt)},
-            {QStringLiteral("planHash"), view.planHash},
-            {QStringLiteral("versionUnverified"), view.isUnverified},
-            {QStringLiteral("sentence"), view.sentence.english()},
-            {QStringLiteral("attention"), attentionJson(view.attention)}};
+    QJsonObject out{{QStringLiteral("id"), view.id.value},
+                    {QStringLiteral("cluster"), view.cluster.id.value},
+                    {QStringLiteral("clusterName"), view.cluster.name},
+                    {QStringLiteral("title"), view.title.english()},
+                    {QStringLiteral("phase"),
+                     view.isDamaged ? QStringLiteral("damaged") : run::toString(view.phase)},
+                    {QStringLiteral("step"), view.stepNumber},
+                    {QStringLiteral("steps"), view.stepCount},
+                    {QStringLiteral("startedBy"), view.startedBy},
+                    {QStringLiteral("startedAt"), timeOrNull(view.startedAt)},
+                    {QStringLiteral("endedAt"), timeOrNull(view.endedAt)},
+                    {QStringLiteral("planHash"), view.planHash},
+                    {QStringLiteral("versionUnverified"), view.isUnverified},
+                    {QStringLiteral("sentence"), view.sentence.english()},
+                    {QStringLiteral("attention"), attentionJson(view.attention)}};
+    if (!view.rollsBack.value.isEmpty()) {
+        out[u"rollsBack"] = view.rollsBack.value;
+    }
+    if (!view.rolledBackBy.value.isEmpty()) {
+        out[u"rolledBackBy"] = view.rolledBackBy.value;
+    }
+    return out;
 }
 
 QJsonObject toJson(const run::RunView& view)

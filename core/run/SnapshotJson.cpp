@@ -468,6 +468,9 @@ QJsonObject summaryToJson(const RunSummary& summary)
     out.put("sentence", summary.sentence);
     out.put("quorumNotice", summary.quorumNotice);
     out.put("unverified", summary.isUnverified);
+    if (!summary.rollsBack.value.isEmpty()) {
+        out.put("rollsBack", summary.rollsBack.value);
+    }
     out.put("phase", toString(summary.phase));
     out.put("stepNumber", qint64(summary.stepNumber));
     out.put("stepCount", qint64(summary.stepCount));
@@ -498,6 +501,7 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     summary.quorumNotice = textIn(in, "quorumNotice");
     // Required, so that a summary without it is computed again from its journal.
     summary.isUnverified = in.boolean("unverified");
+    summary.rollsBack = RunId{in.stringOr("rollsBack", {})};
     summary.startedAt = in.optionalTime("startedAt");
     summary.endedAt = in.optionalTime("endedAt");
     summary.nodeOut = optionalId<NodeId>(in, "nodeOut");

@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
+#include "core/service/run/Rollback.h"
 
 #include <QTimer>
 
@@ -218,6 +219,12 @@ private:
                 print(Text::tr("To retry the step: quoratectl run retry %1").arg(view.id.value));
             } else if (!run::isEnded(view.phase)) {
                 print(Text::tr("To resume: quoratectl run resume %1").arg(view.id.value));
+            }
+            if (view.phase != run::RunPhase::Succeeded
+                && service::offersRollback(m_session.services().upgrades(), view)
+                && service::rollbackRequest(m_session.services().runs(),
+                                            m_session.services().upgrades(), view.id)) {
+                print(Text::tr("To roll back: quoratectl run rollback %1").arg(view.id.value));
             }
             if (offers(run::RunCommand::RetryStep) && offers(run::RunCommand::ConfirmDone)) {
                 print(Text::tr("If the step did complete: quoratectl run confirm %1")

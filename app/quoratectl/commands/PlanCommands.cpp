@@ -108,6 +108,7 @@ Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
     request.parameters = *std::move(parameters);
     request.nodes = nodesOf(arguments);
     request.window = {*start, *end};
+    request.pausesAtNoReturn = arguments.has("--pause-at-no-return");
     return request;
 }
 
@@ -397,6 +398,8 @@ Commands planCommands()
            Text::tr("start of the maintenance window; the run waits until then")},
           {"--latest-end", "TIME",
            Text::tr("end of the maintenance window; no node is started that would finish later")},
+          {"--pause-at-no-return", "",
+           Text::tr("pause before the first step that cannot be rolled back")},
           {"--nodes", "A,B", Text::tr("only these nodes (for procedures that install nothing)")},
           kSha256Option,
           kKeyringOption,

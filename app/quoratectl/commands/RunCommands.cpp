@@ -7,6 +7,7 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunChoice.h"
 #include "core/run/Machine.h"
+#include "core/service/run/Rollback.h"
 
 #include <QTimer>
 
@@ -177,6 +178,15 @@ void sayRun(Session& session)
             each.value));
     }
     std::ranges::for_each(guidanceOf(*view), printLines);
+    if (const Text point = service::noReturnText(*view); !point.isEmpty()) {
+        print(point);
+    }
+    if (service::offersRollback(session.services().upgrades(), *view)) {
+        const auto back = service::rollbackRequest(session.services().runs(),
+                                                   session.services().upgrades(), view->id);
+        print(back ? Text::tr("To roll back: quoratectl run rollback %1").arg(view->id.value)
+                   : Text::sentences({back.error().message, back.error().cure}));
+    }
     for (const run::CommandOffer& offer : view->offers) {
         print(Text::layout("quoratectl run %1: %2").arg(verbOf(offer.command), offer.consequence));
     }

@@ -4,6 +4,8 @@
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
+#include "app/quoratectl/commands/RunChoice.h"
+#include "core/service/run/Rollback.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -84,6 +86,70 @@ void startUpgrade(Session& session)
     });
 }
 
+void confirmRollback(Session& session, const procedure::Plan& plan)
+{
+    if (!session.arguments().json()) {
+        QStringList order;
+        std::ranges::transform(plan.order, std::back_inserter(order), &NodeId::value);
+        printHead(plan.installs() ? Text::tr("Rollback to %1").arg(plan.targetVersion.toString())
+                                  : plan.procedureTitle);
+        print(Text::tr("Order: %1. Estimated duration: %2.")
+                  .arg(order.join(QStringLiteral(", ")), toDurationText(plan.expectedDuration())));
+        print(plan.userImpact);
+        for (const procedure::PlanWarning& warning : plan.warnings) {
+            print((warning.severity == Severity::Info ? Text::tr("  note %1: %2")
+                                                      : Text::tr("  warning %1: %2"))
+                      .arg(warning.id, warning.text));
+        }
+    }
+    if (session.arguments().has("--yes")) {
+        startPlan(session, plan);
+    } else {
+        session.endWith(
+            usage(Text::tr("Nothing was changed"), Text::tr("To start this rollback, add --yes")));
+    }
+}
+
+void planRollback(Session& session)
+{
+    const auto view = chosenRunOrEnd(session);
+    if (!view) {
+        return;
+    }
+    auto request = service::rollbackRequest(session.services().runs(),
+                                            session.services().upgrades(), view->id);
+    const auto given = parametersOf(session.arguments());
+    if (!request || !given) {
+        session.endWith(given ? request.error() : given.error());
+        return;
+    }
+    for (const auto& [name, value] : *given) {
+        request->parameters[name] = value;
+    }
+    const auto plan = [&session, request](std::optional<Package> package) {
+        service::PlanRequest asked = *request;
+        asked.package = std::move(package);
+        session.whenReady<procedure::Plan>(
+            session.services().upgrades().plan(asked),
+            [&session](const procedure::Plan& made) { confirmRollback(session, made); });
+    };
+    if (session.arguments().has("--package")) {
+        session.whenReady<Package>(
+            inspectGiven(session, session.arguments().values("--package"), request->cluster), plan);
+    } else {
+        plan(std::nullopt);
+    }
+}
+
+void rollBackRun(Session& session)
+{
+    if (session.arguments().access() == nullptr) {
+        planRollback(session);
+    } else {
+        session.withCluster([&session](service::ClusterService&) { planRollback(session); });
+    }
+}
+
 } // namespace
 
 service::StartRequest startRequestOf(Session& session, const procedure::Plan& plan)
@@ -94,6 +160,10 @@ service::StartRequest startRequestOf(Session& session, const procedure::Plan& pl
     request.consented = session.arguments().has("--yes");
     request.startedBy = session.services().userName();
     request.acceptedWarnings.assign(accepted.begin(), accepted.end());
+    if (const auto upgrade = session.services().runs().view(
+            plan.rollsBack)) { // they were accepted for the way there
+        std::ranges::copy(upgrade->acceptedWarnings, std::back_inserter(request.acceptedWarnings));
+    }
     QStringList known = accepted;
     if (const auto* check = snapshotCheckOf(plan);
         check != nullptr && !accepted.contains(check->id)) {
@@ -122,6 +192,16 @@ Commands upgradeCommands()
           {"--accept", "WARNING-ID", Text::tr("continue despite this warning (may be repeated)")},
           kReportOption},
          inSession(startUpgrade)},
+        {"run rollback",
+         "[RUN]",
+         Text::tr("Roll back an upgrade that has stopped or finished"),
+         {kYesOption,
+          {"--param", "NAME=VALUE", Text::tr("set a procedure parameter (may be repeated)")},
+          {"--package", "FILE",
+           Text::tr("the staged former package, if the vendor's procedure needs it")},
+          {"--accept", "WARNING-ID", Text::tr("continue despite this warning (may be repeated)")},
+          kReportOption},
+         inSession(rollBackRun)},
     };
 }
 
