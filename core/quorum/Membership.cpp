@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Membership.h"
 
+#include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
 #include "core/quorum/Words.h"
 #include <algorithm>
@@ -56,7 +57,7 @@ QString notReadyNames(const Assessment& assessment, const std::optional<NodeId>&
     return names.join(QStringLiteral(", "));
 }
 
-void checkLeaving(Cautions cautions, const MemberMoment& after, const QString& name, bool isReady)
+void checkMajority(Cautions cautions, const MemberMoment& after, const QString& name)
 {
     cautions.decide(Text::tr("Quorum"), after.voters > 0 && after.margin() >= 0,
                     Text::tr("%1 of %2 voters would be ready (quorum needs %3)")
@@ -68,6 +69,10 @@ void checkLeaving(Cautions cautions, const MemberMoment& after, const QString& n
                         .arg(after.ready)
                         .arg(after.voters)
                         .arg(after.majority));
+}
+
+void warnOfLeaving(Cautions cautions, const QString& name, bool isReady)
+{
     cautions.warnOfLoss(
         (isReady
              ? Text::tr(
@@ -90,6 +95,9 @@ void checkNewcomer(Cautions cautions, const Candidate& newcomer, const QString& 
                      Text::tr("%1 is a learner. It receives the cluster's data and will vote once "
                               "it has caught up")
                          .arg(name));
+        return;
+    }
+    if (newcomer.isHost) {
         return;
     }
     if (newcomer.sameProducts) {
@@ -117,7 +125,7 @@ void checkNewcomer(Cautions cautions, const Candidate& newcomer, const QString& 
 void checkOtherLearners(Cautions cautions, const Candidate& newcomer,
                         const std::vector<Learner>& learners, const std::optional<NodeId>& leaving)
 {
-    if (leaving == newcomer.id) {
+    if (leaving == newcomer.id && !newcomer.isHost) {
         cautions.add(Text::tr("New node"), Verdict::No, Text::tr("A node cannot replace itself"));
     }
     for (const Learner& other : learners) {
@@ -127,6 +135,30 @@ void checkOtherLearners(Cautions cautions, const Candidate& newcomer,
                              .arg(other.name));
         }
     }
+}
+
+/// The members that stay will be the source of the data.
+void checkRemaining(Cautions cautions, const Assessment& assessment,
+                    const std::optional<NodeId>& leaving)
+{
+    for (const Problem& problem : assessment.service.problems) {
+        if (problem.id == kDiverged && problem.node != leaving) {
+            cautions.add(Text::tr("Data"), Verdict::No, problem.text);
+            return;
+        }
+    }
+}
+
+/// After an interruption, a new host may already vote although it is not listed yet.
+std::optional<NodeId> unlistedVoter(const ClusterSnapshot& snapshot, const Assessment& assessment)
+{
+    for (const VoterVerdict& verdict : assessment.verdicts) {
+        const NodeRecord* record = snapshot.node(verdict.node);
+        if (record == nullptr || record->address.isEmpty()) {
+            return verdict.node;
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -163,21 +195,29 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
         const bool isReady = verdict != nullptr && verdict->state == VoterState::Ready;
         const QString name =
             verdict == nullptr || verdict->name.isEmpty() ? leaving->value : verdict->name;
-        voters -= verdict == nullptr ? 0 : 1;
-        ready -= isReady ? 1 : 0;
+        const bool votes = verdict != nullptr && verdict->isCounted;
+        voters -= votes ? 1 : 0;
+        ready -= votes && isReady ? 1 : 0;
         forecast.moments.push_back(
             momentOf(Text::tr("After removing %1").arg(name), voters, ready));
         const bool isLearner = std::ranges::count(learners, *leaving, &Learner::id) > 0;
-        cautions.decide(Text::tr("Membership"), verdict != nullptr || isLearner,
-                        (isLearner ? Text::tr("%1 is a learner and does not vote yet")
-                                   : Text::tr("%1 is a voter"))
-                            .arg(name),
-                        Text::tr("%1 is not a voter of this cluster").arg(name));
-        checkLeaving(cautions, forecast.moments.back(), name, isReady);
+        cautions.decide(
+            Text::tr("Membership"), verdict != nullptr || isLearner,
+            (!votes ? Text::tr("%1 is a learner and does not vote yet") : Text::tr("%1 is a voter"))
+                .arg(name),
+            Text::tr("%1 is not a voter of this cluster").arg(name));
+        checkMajority(cautions, forecast.moments.back(), name);
+        if (!newcomer || newcomer->id != leaving) {
+            warnOfLeaving(cautions, name, isReady);
+        }
     }
+    checkRemaining(cautions, assessment, leaving);
     if (newcomer) {
+        const auto itself =
+            newcomer->isHost && !leaving ? unlistedVoter(snapshot, assessment) : std::nullopt;
+        voters -= itself ? 1 : 0;
         checkOtherLearners(cautions, *newcomer, learners, leaving);
-        checkNewcomer(cautions, *newcomer, notReadyNames(assessment, leaving));
+        checkNewcomer(cautions, *newcomer, notReadyNames(assessment, itself ? itself : leaving));
         forecast.moments.push_back(
             momentOf(Text::tr("After adding %1")
                          .arg(newcomer->name.isEmpty() ? newcomer->id.value : newcomer->name),
@@ -196,6 +236,44 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
     if (voters > kVotersMax) {
         cautions.add(Text::tr("Size limit"), Verdict::No,
                      Text::tr("More than %1 voters only slow the cluster down").arg(kVotersMax));
+    }
+    return forecast;
+}
+
+MemberForecast forecastReinitialising(const ClusterSnapshot& snapshot, TimePoint now,
+                                      const NodeId& node)
+{
+    const Assessment assessment = assess(snapshot, now);
+    MemberForecast forecast;
+    Cautions cautions(forecast.checks);
+    const auto isReady = [&assessment](const NodeId& id) {
+        const VoterVerdict* verdict = assessment.verdictOf(id);
+        return verdict != nullptr && verdict->state == VoterState::Ready;
+    };
+    const NodeId leader = assessment.leader.value_or(NodeId{});
+    const NodeRecord* record = snapshot.node(node);
+    if (record == nullptr || !record->isReachable()) {
+        cautions.add(Text::tr("Node"), Verdict::No,
+                     Text::tr("The state of %1 is unknown").arg(node.value));
+    } else if (record->last->self.leader) {
+        cautions.add(
+            Text::tr("Node"), Verdict::No,
+            Text::tr("%1 is the leader, so its data must not be discarded").arg(node.value));
+    } else {
+        cautions.decide(Text::tr("Source"), isReady(leader),
+                        Text::tr("The leader %1 is ready").arg(leader.value),
+                        Text::tr("There is no ready leader to copy the data from"));
+    }
+    if (isReady(node) && forecast.refusal().isEmpty()) {
+        Policy policy{.repairs = {kNoSuccessor}};
+        for (const Problem& problem : assessment.service.problems) {
+            if (problem.node == node) {
+                policy.repairs.append(problem.id);
+            }
+        }
+        const GateVerdict gate = decideLeave(snapshot, now, {.leaving = node}, policy);
+        cautions.decide(Text::tr("Quorum"), gate.verdict == Verdict::Yes, gate.sentence,
+                        gate.refusal);
     }
     return forecast;
 }

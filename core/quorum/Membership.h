@@ -15,6 +15,7 @@ struct Candidate {
     std::optional<bool> sameProducts{}; ///< and the same version; nullopt: not reported
     bool learns = false; ///< already receives the cluster's data; only needs promotion to voter
     Text difference{};   ///< if the products differ, a clause that says how; may be empty
+    bool isHost = false; ///< of a system definition, which checks it and moves its data aside
     bool operator==(const Candidate&) const = default;
 };
 
@@ -53,5 +54,9 @@ struct MemberForecast {
                                              const std::optional<NodeId>& leaving,
                                              const std::optional<Candidate>& newcomer,
                                              const Policy& policy = {});
+
+/// Forecasts that a member discards its data and copies the leader's.
+[[nodiscard]] MemberForecast forecastReinitialising(const ClusterSnapshot& snapshot, TimePoint now,
+                                                    const NodeId& node);
 
 } // namespace quorate::quorum

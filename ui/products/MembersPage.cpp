@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/MembersPage.h"
 
-#include "core/platform/feature/Members.h"
+#include "core/domain/SshHost.h"
 #include "core/quorum/Standing.h"
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
@@ -22,19 +22,6 @@
 namespace quorate::ui {
 namespace {
 
-Async<std::vector<quorum::Candidate>> readCandidates(service::ClusterService& cluster)
-{
-    return platform::askOffered<platform::Members>(
-        cluster.platform(), [](platform::Members& of) { return of.candidates({}); });
-}
-
-/// Instructions for adding a node; empty if new nodes appear automatically.
-QString howToBringOne(service::ClusterService& cluster)
-{
-    const auto members = cluster.platform().offered<platform::Members>();
-    return members ? (*members)->howToBringOne().translated() : QString();
-}
-
 using MemberColumn = Column<MemberRow>;
 
 MemberColumn memberColumn(const char* id, const QString& title, QString MemberRow::*field)
@@ -50,7 +37,9 @@ MemberRow rowOf(const quorum::VoterVerdict& voter, bool isLeader)
 {
     MemberRow row{.id = voter.node.value,
                   .name = voter.name.isEmpty() ? voter.node.value : voter.name,
-                  .role = isLeader ? MembersPage::tr("Leader") : MembersPage::tr("Voter"),
+                  .role = isLeader          ? MembersPage::tr("Leader")
+                          : voter.isCounted ? MembersPage::tr("Voter")
+                                            : MembersPage::tr("Non-voter"),
                   .note = voter.text.translated(),
                   .isMember = true};
     switch (voter.state) {
@@ -69,6 +58,19 @@ MemberRow rowOf(const quorum::VoterVerdict& voter, bool isLeader)
         row.tone = Tone::Unknown;
         row.glyph = Glyph::Ring;
         break;
+    }
+    return row;
+}
+
+MemberRow withProblem(MemberRow row, const quorum::Assessment& assessment)
+{
+    const auto& problems = assessment.service.problems;
+    const auto found = std::ranges::find(problems, NodeId{row.id}, &quorum::Problem::node);
+    if (found != problems.end() && row.tone == Tone::Ok) {
+        row.state = MembersPage::tr("Degraded");
+        row.note = found->text.translated();
+        row.tone = Tone::Warn;
+        row.glyph = Glyph::Triangle;
     }
     return row;
 }
@@ -157,7 +159,7 @@ bool isAllowedAfterSync(service::MemberWish wish, const service::ClusterStatus& 
 MembersPage::MembersPage(const UiContext& context, QWidget* parent)
     : Pane(parent)
     , m_context(context)
-    , m_candidates(*this, context.clock, readCandidates, [this] { showMembers(); })
+    , m_candidates(*this, context.clock, service::memberCandidates, [this] { showMembers(); })
 {
     const Theme& theme = context.theme;
     auto* column = new QVBoxLayout(this);
@@ -206,10 +208,15 @@ QWidget* MembersPage::makeButtons()
         row->addWidget(button);
         return button;
     };
+    m_reinitialise = add(tr("Reinitialise…"), "reinitialiseMemberButton");
     m_replace = add(tr("Replace…"), "replaceMemberButton");
     m_remove = add(tr("Remove…"), "removeMemberButton");
     m_join = add(tr("Add to cluster…"), "joinMemberButton");
-    connect(m_join, &QPushButton::clicked, this, [this] { askFor(wish()); });
+    connect(m_reinitialise, &QPushButton::clicked, this, [this] {
+        askFor({wish().leaving, service::hostCandidate(m_table->chosenId())});
+    });
+    connect(m_join, &QPushButton::clicked, this,
+            [this] { service::memberOffers(*cluster()).addsHosts ? askHost({}) : askFor(wish()); });
     connect(m_remove, &QPushButton::clicked, this, [this] { askFor(wish()); });
     connect(m_replace, &QPushButton::clicked, this, &MembersPage::askReplacement);
     return bar;
@@ -218,9 +225,7 @@ QWidget* MembersPage::makeButtons()
 QWidget* MembersPage::makeForecast()
 {
     auto* card = new Card(m_context.theme, tr("Impact"), this);
-    m_hint = new TextLabel(m_context.theme, TextStyle::Body,
-                           tr("Select a node to see the impact of removing or adding it."), card,
-                           Tone::Muted);
+    m_hint = new TextLabel(m_context.theme, TextStyle::Body, QString(), card, Tone::Muted);
     m_hint->setWordWrap(true);
     card->add(m_hint);
     m_moments = new KeyValueList(m_context.theme, card);
@@ -258,7 +263,8 @@ void MembersPage::showMembers()
     if (cluster() != nullptr) {
         const service::StatusPtr status = cluster()->status();
         for (const quorum::VoterVerdict& voter : status->assessment.verdicts) {
-            add(rowOf(voter, voter.node == status->assessment.leader));
+            add(withProblem(rowOf(voter, voter.node == status->assessment.leader),
+                            status->assessment));
             m_seenAsVoters[status->identity.id].insert(voter.node);
         }
         for (const auto& learner : quorum::learnersOf(*status->snapshot, status->assessment)) {
@@ -297,7 +303,10 @@ service::MemberWish MembersPage::wish() const
 
 void MembersPage::showForecast()
 {
-    const service::MemberWish wanted = wish();
+    const auto offers =
+        cluster() != nullptr ? service::memberOffers(*cluster()) : service::MemberOffers{};
+    service::MemberWish wanted = wish();
+    wanted.staysMember = wanted.leaving && offers.reinitialises && !offers.removes;
     const bool mayWrite = cluster() != nullptr && !cluster()->status()->readOnly;
     std::vector<KeyValueItem> moments;
     bool allowed = false;
@@ -309,19 +318,49 @@ void MembersPage::showForecast()
                                TextStyle::Body, moment.margin() < 0 ? Tone::Bad : Tone::Plain});
         }
         std::ranges::transform(forecast.checks, std::back_inserter(moments), itemOf);
-    } else if (const QString how = cluster() != nullptr ? howToBringOne(*cluster()) : QString();
-               !how.isEmpty()) {
-        moments.push_back({tr("To add a node"), how});
+    } else if (!offers.howToBringOne.isEmpty()) {
+        moments.push_back({tr("To add a node"), offers.howToBringOne.translated()});
     }
+    m_hint->setText(offers.removes ? tr("Select a node to see the impact of removing or adding it.")
+                                   : tr("Select a node to see whether it can be reinitialised."));
     m_hint->setVisible(!wanted.leaving && !wanted.newcomer);
     m_moments->setItems(moments);
-    m_join->setEnabled(mayWrite && (allowed || isOutOfSync(wanted)) && wanted.newcomer);
+    m_join->setEnabled(
+        mayWrite && (offers.addsHosts || ((allowed || isOutOfSync(wanted)) && wanted.newcomer)));
     m_remove->setEnabled(mayWrite && allowed && wanted.leaving);
-    m_replace->setEnabled(mayWrite && wanted.leaving && !candidates().empty());
+    m_replace->setEnabled(mayWrite && wanted.leaving
+                          && (offers.addsHosts || !candidates().empty()));
+    m_reinitialise->setEnabled(mayWrite && allowed && wanted.leaving);
+    m_reinitialise->setVisible(offers.reinitialises);
+    for (QPushButton* button : {m_join, m_remove, m_replace}) {
+        button->setVisible(offers.removes);
+    }
+}
+
+void MembersPage::askHost(const std::optional<NodeId>& leaving)
+{
+    m_context.dialogs.askText(
+        {.title = leaving ? tr("Replace %1").arg(leaving->value) : tr("Add to cluster"),
+         .label = tr("New host, as you would give it to ssh"),
+         .action = tr("Next"),
+         .problem =
+             [](const QString& text) {
+                 const auto host = nodeOfHost(text);
+                 return host ? QString() : host.error().cure.translated();
+             }},
+        [guard = QPointer(this), asked = cluster(), leaving](const QString& host) {
+            if (guard && !host.isEmpty() && asked == guard->cluster()) {
+                guard->askFor({leaving, service::hostCandidate(host)});
+            }
+        });
 }
 
 void MembersPage::askReplacement()
 {
+    if (service::memberOffers(*cluster()).addsHosts) {
+        askHost(wish().leaving);
+        return;
+    }
     QStringList names;
     for (const quorum::Candidate& candidate : candidates()) {
         names.append(candidate.address.isEmpty()
@@ -390,17 +429,25 @@ void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix
 
 void MembersPage::confirm(const service::MemberWish& wish)
 {
-    const QString action = !wish.newcomer ? tr("Remove")
-                           : wish.leaving ? tr("Replace")
-                                          : tr("Add to cluster");
+    const QString action = wish.reinitialises() ? tr("Reinitialise")
+                           : !wish.newcomer     ? tr("Remove")
+                           : wish.leaving       ? tr("Replace")
+                                                : tr("Add to cluster");
+    if (wish.newcomer && wish.newcomer->isHost) {
+        m_notice->setNotice(Glyph::Ring, Tone::Plain, tr("Checking %1…").arg(wish.newcomer->name));
+    }
     deliver(
-        service::withCertificateCheck(*cluster(), wish), this,
+        service::prepareWish(*cluster(), wish), this,
         [this, asked = cluster(), action](const Result<service::MemberWish>& checked) {
-            if (!checked || asked != cluster()) {
+            if (asked != cluster()) {
+                return;
+            }
+            if (!checked) {
+                m_notice->setError(checked.error());
                 return;
             }
             auto change = service::changeMembers(*checked, *cluster());
-            if (checked->newcomer
+            if (checked->newcomer && !checked->newcomer->isHost
                 && m_seenAsVoters[asked->status()->identity.id].contains(checked->newcomer->id)) {
                 change.risks.append(Text::tr("%1 was a member and must be reset before it "
                                              "rejoins. Quorate cannot verify the reset.")

@@ -50,6 +50,7 @@ private:
     [[nodiscard]] std::vector<quorum::Candidate> candidates() const;
     [[nodiscard]] service::MemberWish wish() const; ///< for the chosen row
     void askReplacement();
+    void askHost(const std::optional<NodeId>& leaving);
     void askFor(const service::MemberWish& wish);
     void offerSync(const service::MemberWish& wish, service::Change fix);
     void confirm(const service::MemberWish& wish);
@@ -63,6 +64,7 @@ private:
     QPushButton* m_join = nullptr;
     QPushButton* m_remove = nullptr;
     QPushButton* m_replace = nullptr;
+    QPushButton* m_reinitialise = nullptr;
     using Candidates = std::vector<quorum::Candidate>;
     Reading<Candidates> m_candidates;
     std::map<ClusterId, std::set<NodeId>>

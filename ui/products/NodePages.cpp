@@ -2,7 +2,6 @@
 #include "ui/products/NodePages.h"
 
 #include "core/platform/feature/KeptBackups.h"
-#include "core/platform/feature/Members.h"
 #include "ui/products/BackupsPage.h"
 #include "ui/products/MembersPage.h"
 
@@ -13,7 +12,11 @@ NodePages::NodePages(const UiContext& context, Pane* list, QWidget* parent)
 {
     addPage("nodeListPage", tr("Status"), list, [](service::ClusterService*) { return true; });
     addPage("membersPage", tr("Members"), new MembersPage(context, this),
-            offers<platform::Members>);
+            [](service::ClusterService* cluster) {
+                const auto offered =
+                    cluster != nullptr ? service::memberOffers(*cluster) : service::MemberOffers{};
+                return offered.removes || offered.reinitialises;
+            });
     addPage("backupsPage", tr("Backups"), new BackupsPage(context, this),
             offers<platform::KeptBackups>);
 }

@@ -2,7 +2,6 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
-#include "core/platform/feature/Members.h"
 #include "core/service/change/MemberChanges.h"
 #include "core/service/change/ProductChanges.h"
 
@@ -22,17 +21,9 @@ void withCandidates(Session& session, const UseCandidates& use)
     session.withFreshStatus(
         [&session, use](service::ClusterService& cluster, const service::StatusPtr& status) {
             session.whenReady<Candidates>(
-                platform::askOffered<platform::Members>(
-                    cluster.platform(), [](platform::Members& of) { return of.candidates({}); }),
+                service::memberCandidates(cluster),
                 [&cluster, status, use](const Candidates& found) { use(cluster, status, found); });
         });
-}
-
-/// Instructions for providing a new node. Empty if new nodes appear automatically.
-Text howToBringOne(service::ClusterService& cluster)
-{
-    const auto members = cluster.platform().offered<platform::Members>();
-    return members ? (*members)->howToBringOne() : Text();
 }
 
 QJsonObject forecastJson(const quorum::MemberForecast& forecast)
@@ -82,8 +73,8 @@ void showOrCarryOut(Session& session, service::ClusterService& cluster,
         sayChecks(forecast);
     } else if (session.arguments().has("--dry-run")) {
         printJson(forecastJson(forecast));
-    } else if (wish.certificate && wish.certificate->verdict != quorum::Verdict::Yes) {
-        printError(wish.certificate->text);
+    } else if (wish.caution && wish.caution->verdict != quorum::Verdict::Yes) {
+        printError(wish.caution->text);
     }
     if (session.arguments().has("--dry-run")) {
         session.end(forecast.refusal().isEmpty() ? kDone : kRefused);
@@ -96,7 +87,7 @@ void previewOrChange(Session& session, service::ClusterService& cluster,
                      const service::MemberWish& wish)
 {
     session.whenReady<service::MemberWish>(
-        service::withCertificateCheck(cluster, wish),
+        service::prepareWish(cluster, wish),
         [&session, &cluster](const service::MemberWish& checked) {
             showOrCarryOut(session, cluster, checked);
         });
@@ -117,10 +108,12 @@ void change(Session& session, const QString& leaving, const QString& joining)
             });
         if (newcomer != found.end()) {
             wish.newcomer = *newcomer;
+        } else if (!joining.isEmpty() && cluster.platform().capabilities().definition) {
+            wish.newcomer = service::hostCandidate(joining);
         }
         if ((!leaving.isEmpty() && !wish.leaving) || (!joining.isEmpty() && !wish.newcomer)) {
             const bool isNew = leaving.isEmpty() || wish.leaving;
-            const Text how = isNew ? howToBringOne(cluster) : Text();
+            const Text how = isNew ? service::memberOffers(cluster).howToBringOne : Text();
             session.endWith(makeError(
                 ErrorKind::NotFound, QStringLiteral("node-unknown"),
                 Text::tr("There is no node \"%1\"").arg(isNew ? joining : leaving),
@@ -155,13 +148,14 @@ void listMembers(Session& session)
             members.append(QJsonObject{{QStringLiteral("id"), voter.node.value},
                                        {QStringLiteral("name"), voter.name},
                                        {QStringLiteral("counts"), quorum::toString(voter.state)}});
-            rows.push_back(
-                {voter.name,
-                 voter.node == status->assessment.leader ? Text::tr("Leader") : Text::tr("Voter"),
-                 voter.state == quorum::VoterState::Ready  ? Text::tr("Ready")
-                 : voter.state == quorum::VoterState::Down ? Text::tr("Down")
-                                                           : Text::tr("Unknown"),
-                 {}});
+            rows.push_back({voter.name,
+                            voter.node == status->assessment.leader ? Text::tr("Leader")
+                            : voter.isCounted                       ? Text::tr("Voter")
+                                                                    : Text::tr("Non-voter"),
+                            voter.state == quorum::VoterState::Ready  ? Text::tr("Ready")
+                            : voter.state == quorum::VoterState::Down ? Text::tr("Down")
+                                                                      : Text::tr("Unknown"),
+                            {}});
         }
         for (const quorum::Candidate& each : found) {
             candidates.append(
@@ -183,7 +177,8 @@ void listMembers(Session& session)
         } else {
             printTable({Text::tr("NODE"), Text::tr("ROLE"), Text::tr("STATE"), Text::tr("NOTE")},
                        rows);
-            if (const Text how = howToBringOne(cluster); found.empty() && !how.isEmpty()) {
+            if (const Text how = service::memberOffers(cluster).howToBringOne;
+                found.empty() && !how.isEmpty()) {
                 print(Text::tr("To add a node: %1").arg(how));
             }
         }
@@ -222,6 +217,19 @@ void replaceMember(Session& session)
     change(session, session.arguments().positional(0), session.arguments().positional(1));
 }
 
+void reinitialiseMember(Session& session)
+{
+    session.withFreshStatus([&session](service::ClusterService& cluster,
+                                       const service::StatusPtr&) {
+        if (service::memberOffers(cluster).reinitialises) {
+            change(session, session.arguments().positional(0), session.arguments().positional(0));
+        } else {
+            session.endWith(makeError(ErrorKind::Validation, QStringLiteral("not-offered"),
+                                      Text::tr("This cluster type does not support this feature")));
+        }
+    });
+}
+
 } // namespace
 
 Commands memberCommands()
@@ -252,6 +260,11 @@ Commands memberCommands()
          Text::tr("Remove a member, then add another node"),
          {kYesOption, kDryRunOption, kConfirmOption},
          inSession(replaceMember)},
+        {"member reinitialise",
+         "NODE",
+         Text::tr("Replace a member's data with a new copy from the cluster"),
+         {kYesOption, kDryRunOption, kConfirmOption},
+         inSession(reinitialiseMember)},
     };
 }
 

@@ -3,9 +3,11 @@
 
 #include "core/certificate/Judge.h"
 #include "core/certificate/Read.h"
+#include "core/domain/SshHost.h"
 #include "core/platform/feature/Certificates.h"
 #include "core/platform/feature/Members.h"
 #include "core/platform/feature/Products.h"
+#include "core/service/change/HostMemberChanges.h"
 #include "core/service/change/ProductChanges.h"
 
 #include <QPointer>
@@ -231,8 +233,34 @@ quorum::MemberCheck certificateCheck(const std::vector<platform::CertificatePair
 
 } // namespace
 
-Async<MemberWish> withCertificateCheck(ClusterService& cluster, MemberWish wish)
+MemberOffers memberOffers(ClusterService& cluster)
 {
+    const auto members = cluster.platform().offered<platform::Members>();
+    return members ? MemberOffers{.removes = true, .howToBringOne = (*members)->howToBringOne()}
+                   : hostMemberOffers(cluster);
+}
+
+Async<std::vector<quorum::Candidate>> memberCandidates(ClusterService& cluster)
+{
+    if (const MemberOffers offers = hostMemberOffers(cluster);
+        offers.removes || offers.reinitialises) {
+        return ready<std::vector<quorum::Candidate>>({});
+    }
+    return platform::askOffered<platform::Members>(
+        cluster.platform(), [](platform::Members& of) { return of.candidates({}); });
+}
+
+quorum::Candidate hostCandidate(const QString& host)
+{
+    const NodeId id = nodeOfHost(host).value_or(ClusterFileNode{NodeId{host}}).id;
+    return {.id = id, .name = id.value, .address = host.trimmed(), .isHost = true};
+}
+
+Async<MemberWish> prepareWish(ClusterService& cluster, MemberWish wish)
+{
+    if (cluster.platform().capabilities().definition) {
+        return prepareHostWish(cluster, std::move(wish));
+    }
     using Pairs = std::vector<platform::CertificatePair>;
     if (!wish.newcomer || wish.newcomer->learns) { // a learner is already part of the cluster
         return ready<MemberWish>(std::move(wish));
@@ -274,9 +302,12 @@ Async<NewcomerCheck> checkNewcomer(ClusterService& cluster, const NodeId& newcom
 quorum::MemberForecast forecastOf(const MemberWish& wish, const ClusterStatus& status)
 {
     auto forecast =
-        quorum::forecastMembers(*status.snapshot, status.assessedAt, wish.leaving, wish.newcomer);
-    if (wish.certificate) {
-        forecast.checks.push_back(*wish.certificate);
+        wish.staysMember
+            ? quorum::forecastReinitialising(*status.snapshot, status.assessedAt, *wish.leaving)
+            : quorum::forecastMembers(*status.snapshot, status.assessedAt, wish.leaving,
+                                      wish.newcomer);
+    if (wish.caution) {
+        forecast.checks.push_back(*wish.caution);
     }
     return forecast;
 }
@@ -288,7 +319,7 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
     Change change;
     const quorum::MemberForecast forecast = forecastOf(wish, status);
     TextList notes;
-    if (wish.leaving && wish.leaving == status.assessment.leader) {
+    if (wish.via.isEmpty() && wish.leaving && wish.leaving == status.assessment.leader) {
         notes.append(Text::tr("%1 is the leader. The remaining members will elect a new one")
                          .arg(memberName(status, *wish.leaving)));
     }
@@ -300,17 +331,21 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
         }
     }
     change.consequence = Text::sentences(notes);
-    change.table = momentTable(forecast);
+    change.table = wish.staysMember ? ChangeTable{} : momentTable(forecast);
     change.destructive = wish.leaving.has_value();
-    QString name;
+    const QString name = wish.leaving ? memberName(status, *wish.leaving) : QString();
+    change.title = wish.reinitialises() ? Text::tr("Reinitialise %1").arg(name)
+                   : !wish.newcomer     ? Text::tr("Remove %1").arg(name)
+                   : wish.leaving ? Text::tr("Replace %1 with %2").arg(name, wish.newcomer->name)
+                                  : Text::tr("Add %1").arg(wish.newcomer->name);
+    if (!wish.via.isEmpty()) {
+        addHostSteps(change, wish, cluster, refusalOf(wish));
+        return change;
+    }
     if (wish.leaving) {
-        name = memberName(status, *wish.leaving);
-        change.title = Text::tr("Remove %1").arg(name);
         change.steps.push_back(removeMemberStep(wish, name, cluster));
     }
     if (wish.newcomer) {
-        change.title = wish.leaving ? Text::tr("Replace %1 with %2").arg(name, wish.newcomer->name)
-                                    : Text::tr("Add %1").arg(wish.newcomer->name);
         change.steps.push_back(joinStep(*wish.newcomer, cluster));
         if (wish.leaving) {
             change.steps.back().remedy =

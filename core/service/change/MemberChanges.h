@@ -6,16 +6,39 @@
 
 namespace quorate::service {
 
+/// What the cluster's platform or definition can do.
+struct MemberOffers {
+    bool removes = false;
+    bool addsHosts = false; ///< the operator names an SSH host; otherwise newcomers are candidates
+    bool reinitialises = false;
+    Text howToBringOne{}; ///< empty if candidates appear automatically
+};
+[[nodiscard]] MemberOffers memberOffers(ClusterService& cluster);
+[[nodiscard]] Async<std::vector<quorum::Candidate>> memberCandidates(ClusterService& cluster);
+/// `host` is `[user@]host[:port]`, or the name of a node.
+[[nodiscard]] quorum::Candidate hostCandidate(const QString& host);
+
 /// A membership change: one node leaves, one joins, or the newcomer replaces the one that leaves.
+/// A host that replaces itself is reinitialised.
 struct MemberWish {
     std::optional<NodeId> leaving{};
     std::optional<quorum::Candidate> newcomer{};
-    std::optional<quorum::MemberCheck> certificate{}; ///< see withCertificateCheck
+    // Set by prepareWish.
+    std::optional<quorum::MemberCheck> caution{}; ///< about the newcomer
+    bool staysMember = false; ///< the product reinitialises it without a change of members
+    NodeId via{};             ///< the member on which a definition's actions run
+    Variables variables{};    ///< for those actions
+
+    [[nodiscard]] bool reinitialises() const
+    {
+        return newcomer && newcomer->isHost && newcomer->id == leaving;
+    }
 };
 
-/// Adds whether the cluster's certificate covers the newcomer. The check only warns, and a
-/// certificate that cannot be read is no error.
-[[nodiscard]] Async<MemberWish> withCertificateCheck(ClusterService& cluster, MemberWish wish);
+/// Asks what the confirmation and the change need to know, and changes nothing. An SSH host that
+/// cannot join is an error. Otherwise it only warns if the cluster's certificate does not cover the
+/// newcomer.
+[[nodiscard]] Async<MemberWish> prepareWish(ClusterService& cluster, MemberWish wish);
 
 /// Based on the cluster's state in `status`.
 [[nodiscard]] quorum::MemberForecast forecastOf(const MemberWish& wish,

@@ -50,6 +50,10 @@ public:
         return m_link.setEnvironment(environment);
     }
     [[nodiscard]] Result<void> rename(const QString& name) override { return m_link.rename(name); }
+    [[nodiscard]] Result<void> saveHosts(const std::vector<ClusterFileNode>& hosts) override
+    {
+        return m_link.changeProfile([&hosts](auto& stored) { stored.file.nodes = hosts; });
+    }
     [[nodiscard]] Result<void> confirmVoters(const QStringList& names) override
     {
         return recordVoters(m_context, *m_status->snapshot, names);

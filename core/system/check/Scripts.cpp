@@ -76,6 +76,9 @@ QStringList providedTo(const Script& script)
           {R"(^package\.accept)", "package_name"},
           {R"(^(actions|package\.(?!accept)))", "package package_dir"},
           {R"(^actions\.(start|stop)-service)", "service"},
+          {R"(^actions\.(\w+-(member|cluster|newcomer)|reinitialise))",
+           "leader leaving leaving_member leaving_address newcomer staying cluster_facts "
+           "newcomer_facts"},
           {"^preflight", "package package_dir target_version actions"},
           {"^actions", "first_node source_version target_version stabilisation"}}) {
         if (script.field.contains(regex(fields))) {
