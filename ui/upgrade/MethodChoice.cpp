@@ -8,9 +8,7 @@
 #include <algorithm>
 
 namespace quorate::ui {
-namespace {
 
-/// Presses Next until the plan is shown, a page needs input, or the user changes the page.
 void advanceToPlan(UpgradeController& wizard)
 {
     using Page = UpgradeController::Page;
@@ -29,8 +27,6 @@ void advanceToPlan(UpgradeController& wizard)
     QObject::connect(&wizard, &UpgradeController::changed, scope, advance, Qt::QueuedConnection);
     Q_EMIT wizard.changed();
 }
-
-} // namespace
 
 std::vector<procedure::Procedure> methodsFor(const service::UpgradeService& upgrades,
                                              const ClusterIdentity& cluster)

@@ -4,6 +4,7 @@
 #include "ui/upgrade/UpgradeController.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/procedure/plan/NoReturn.h"
 #include "core/system/Library.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/RunWords.h"
@@ -203,6 +204,9 @@ std::vector<StepRow> stepRows(const procedure::Plan& plan)
         if (step.when == procedure::When::Leader) {
             row.state.word = QObject::tr("Leader only");
         }
+        if (step.pointOfNoReturn && &step == procedure::noReturnStep(plan)) {
+            row.state = {Glyph::Flag, Tone::Warn, QObject::tr("Point of no return")};
+        }
         row.waitingFor = step.waitsFor.translated();
         row.expected = step.expected;
         rows.push_back(std::move(row));
@@ -219,6 +223,9 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
         row.number = static_cast<int>(rows.size()) + 1;
         row.title = step.title.translated();
         row.node = step.node ? step.node->value : QObject::tr("Cluster");
+        if (step.isPointOfNoReturn) {
+            row.title = QObject::tr("%1 (point of no return)").arg(row.title);
+        }
         row.state = waitsForPerson(view, step)
                         ? markOf(run::RunPhase::Paused)
                         : markOf(step.isUndecided ? run::StepState::Waiting : step.state);

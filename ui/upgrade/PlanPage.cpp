@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
+#include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/Planner.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
@@ -52,8 +53,10 @@ QString planSummary(const procedure::Plan& plan, TimePoint now)
     const QString duration = durationText(plan.expectedDuration());
     QStringList parts;
     if (plan.installs()) {
-        parts.append((plan.isDowngrade() ? PlanPage::tr("This plan downgrades to %1.")
-                                         : PlanPage::tr("This plan upgrades to %1."))
+        parts.append((plan.purpose == procedure::Purpose::Rollback
+                          ? PlanPage::tr("This plan rolls back to %1.")
+                      : plan.isDowngrade() ? PlanPage::tr("This plan downgrades to %1.")
+                                           : PlanPage::tr("This plan upgrades to %1."))
                          .arg(plan.targetVersion.toString()));
     }
     parts.append(
@@ -82,6 +85,7 @@ PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWid
     m_summary = new TextLabel(theme(), TextStyle::Sentence, {}, this);
     m_summary->setObjectName(QStringLiteral("planSummary"));
     m_summary->setWordWrap(true);
+    m_summary->setFocusPolicy(Qt::ClickFocus);
     m_column->addWidget(m_summary);
     m_column->addWidget(makeFacts());
     m_column->addWidget(makeDecisions());
@@ -142,7 +146,8 @@ QWidget* PlanPage::toDo()
             return m_decisions->findChild<QCheckBox*>(QStringLiteral("accept-%1").arg(warning.id));
         }
     }
-    return m_controller.hasConsent() ? static_cast<QWidget*>(m_table) : m_consent;
+    // The page scrolls to the focus, which must not hide the summary without need.
+    return m_controller.hasConsent() ? static_cast<QWidget*>(m_summary) : m_consent;
 }
 
 QWidget* PlanPage::makeFacts()
@@ -150,6 +155,11 @@ QWidget* PlanPage::makeFacts()
     auto* card = new Card(theme(), tr("Summary"), this);
     m_facts = new KeyValueList(theme(), card);
     card->add(m_facts);
+    m_pause = new QCheckBox(tr("Pause before the point of no return"), card);
+    m_pause->setObjectName(QStringLiteral("pauseAtNoReturnCheck"));
+    m_pause->setToolTip(tr("The run waits there until you resume it, so that you can test first"));
+    connect(m_pause, &QCheckBox::clicked, &m_controller, &UpgradeController::setPausesAtNoReturn);
+    card->add(m_pause);
     m_simulation = new TextLabel(theme(), TextStyle::Body, {}, card);
     m_simulation->setObjectName(QStringLiteral("simulationLabel"));
     m_simulation->setWordWrap(true);
@@ -194,6 +204,8 @@ void PlanPage::refresh()
     refreshCommands();
     const auto& plan = m_controller.plan();
     m_summary->setText(plan ? planSummary(*plan, m_context.clock.now()) : QString());
+    m_pause->setVisible(plan && procedure::noReturnStep(*plan) != nullptr);
+    m_pause->setChecked(plan && plan->pausesAtNoReturn);
     if (!plan) {
         m_model->setRows({});
         m_lanes->setData({});

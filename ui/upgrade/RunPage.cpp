@@ -2,6 +2,7 @@
 #include "ui/upgrade/RunPage.h"
 
 #include "core/base/VisibleText.h"
+#include "core/service/run/Rollback.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/theme/Restyle.h"
@@ -99,6 +100,12 @@ QWidget* RunPage::makeHead()
     row->setSpacing(theme.px(8));
     m_offerRow = new FlowLayout(theme.px(8));
     row->addLayout(m_offerRow, 1);
+    m_rollBack = new QPushButton(tr("Roll back…"), head);
+    m_rollBack->setObjectName(QStringLiteral("rollBackRunButton"));
+    m_rollBack->setToolTip(tr(
+        "Shows the plan for going back to the former version. Nothing changes until you start it"));
+    connect(m_rollBack, &QPushButton::clicked, this, &RunPage::rollbackRequested);
+    row->addWidget(m_rollBack, 0, Qt::AlignBottom);
     m_planAgain = new QPushButton(head);
     m_planAgain->setObjectName(QStringLiteral("planAgainButton"));
     connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planAgain);
@@ -123,6 +130,10 @@ QWidget* RunPage::makeSide()
     m_now->setObjectName(QStringLiteral("runNow"));
     m_now->setWordWrap(true);
     m_nowCard->add(m_now);
+    m_noReturn = new TextLabel(theme, TextStyle::Body, {}, m_nowCard, Tone::Muted);
+    m_noReturn->setObjectName(QStringLiteral("runNoReturn"));
+    m_noReturn->setWordWrap(true);
+    m_nowCard->add(m_noReturn);
     m_values = new KeyValueList(theme, m_nowCard);
     m_values->setObjectName(QStringLiteral("runValues"));
     m_nowCard->add(m_values);
@@ -205,6 +216,8 @@ void RunPage::refresh()
     m_planAgain->setVisible(hasStopped
                             || (run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded
                                 && !isAnotherRunActive(m_context, *view)));
+    m_rollBack->setVisible(service::offersRollback(m_context.upgrades, *view)
+                           && !isAnotherRunActive(m_context, *view));
     m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);
     refreshOffers(*view);
     refreshAttention(*view);
@@ -219,6 +232,10 @@ void RunPage::refresh()
 void RunPage::planAgain()
 {
     const auto view = m_context.runs.view(*m_run);
+    if (!view->rollsBack.isEmpty()) {
+        Q_EMIT rollbackRequested();
+        return;
+    }
     const auto cancel =
         std::ranges::find(view->offers, run::RunCommand::Cancel, &run::CommandOffer::command);
     if (run::isEnded(view->phase) || cancel == view->offers.end()) {
@@ -337,6 +354,9 @@ void RunPage::refreshSide(const run::RunView& view)
                                        : tr("Current step"));
     m_now->setText(localTimes(positionText(view), m_context.clock.now()));
     m_now->setVisible(!m_now->text().isEmpty());
+    m_noReturn->setText(service::noReturnText(view).translated());
+    m_noReturn->setToolTip(visibleText(view.undo.translated()));
+    m_noReturn->setVisible(!m_noReturn->text().isEmpty());
     std::vector<KeyValueItem> items;
     for (const run::CapturedValue& each : view.values) {
         items.push_back(

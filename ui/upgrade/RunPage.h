@@ -37,6 +37,7 @@ public:
 Q_SIGNALS:
     void closed();
     void planRequested();
+    void rollbackRequested();
 
 private:
     QWidget* makeHead();
@@ -71,6 +72,8 @@ private:
     TextLabel* m_choicesTitle = nullptr;
     TextLabel* m_undo = nullptr;
     QPushButton* m_report = nullptr;
+    QPushButton* m_rollBack = nullptr;
+    TextLabel* m_noReturn = nullptr;
     QPushButton* m_planAgain = nullptr;
     bool m_isReplanning = false; ///< a new plan opens once the run has ended
 };

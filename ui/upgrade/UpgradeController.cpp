@@ -29,6 +29,7 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     m_methods = methodsFor(context.upgrades, cluster.status()->identity);
     m_method = onlyFitting(m_methods, *cluster.status()->snapshot);
     m_page = firstPage();
+    m_pausesAtNoReturn = cluster.status()->identity.environment == Environment::Production;
     compareMethods();
 }
 
@@ -77,7 +78,8 @@ void UpgradeController::dropFrom(Page page)
 
 service::PlanRequest UpgradeController::request() const
 {
-    service::PlanRequest request;
+    service::PlanRequest request = m_rollback;
+    request.pausesAtNoReturn = m_pausesAtNoReturn && m_rollback.rollsBack.isEmpty();
     request.cluster = m_cluster.status()->identity.id;
     request.procedure = m_method.value_or(ProcedureId{});
     if (needsPackage()) {
@@ -148,6 +150,28 @@ void UpgradeController::chooseMethod(const ProcedureId& id)
         dropFrom(Page::Checks);
         Q_EMIT changed();
     }
+}
+
+void UpgradeController::beginRollback(const service::PlanRequest& request)
+{
+    m_rollback = request;
+    m_methods = m_context.upgrades.procedures(m_cluster.status()->identity.system);
+    std::erase_if(m_methods, [&request](const procedure::Procedure& each) {
+        return each.id != request.procedure;
+    });
+    m_method = request.procedure;
+    m_parameters = request.parameters;
+    m_page = firstPage();
+    compareMethods();
+}
+
+void UpgradeController::setPausesAtNoReturn(bool pauses)
+{
+    m_pausesAtNoReturn = pauses;
+    if (m_plan) { // no step changes, so its simulation and the accepted warnings stay valid
+        m_plan->pausesAtNoReturn = pauses;
+    }
+    Q_EMIT changed();
 }
 
 void UpgradeController::setWindow(const procedure::Window& window)

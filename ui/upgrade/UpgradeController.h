@@ -65,6 +65,8 @@ public:
     void compareMethods();
     [[nodiscard]] const procedure::Window& window() const { return m_window; }
     void setWindow(const procedure::Window& window);
+    /// Leaves only the method, and the nodes, of this service::rollbackRequest.
+    void beginRollback(const service::PlanRequest& request);
     // Checks
     void runChecks();
     [[nodiscard]] const std::vector<procedure::CheckResult>& checks() const { return m_checks; }
@@ -78,6 +80,7 @@ public:
         return m_admission.simulation;
     }
     [[nodiscard]] const service::Admission& admission() const { return m_admission; }
+    void setPausesAtNoReturn(bool pauses); ///< proposed in production
     void accept(const QString& warningId, bool accepted);
     [[nodiscard]] bool isAccepted(const QString& warningId) const
     {
@@ -130,6 +133,8 @@ private:
     std::vector<procedure::Method> m_comparison;
     int m_comparisons = 0; ///< only the latest one counts
     procedure::Window m_window;
+    service::PlanRequest m_rollback;
+    bool m_pausesAtNoReturn = false;
     std::vector<procedure::CheckResult> m_checks;
     bool m_checked = false;
     std::optional<procedure::Plan> m_plan;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradePane.h"
 
-#include "core/service/run/RunService.h"
+#include "core/service/run/Rollback.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/MethodChoice.h"
@@ -39,6 +39,7 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
         }
         repeatChoices(wizard()->controller(), *ended, m_context.clock.now());
     });
+    connect(m_run, &RunPage::rollbackRequested, this, &UpgradePane::startRollback);
     connect(m_run, &RunPage::closed, this, &UpgradePane::showRuns);
     connect(&context.runs, &service::RunService::runsChanged, this, &UpgradePane::findRun);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
@@ -136,10 +137,31 @@ void UpgradePane::startWizard()
     wizard()->takeFocus();
 }
 
-void UpgradePane::openWizard()
+/// The stopped run stays as it is until the rollback starts.
+void UpgradePane::startRollback()
+{
+    const RunId id = *m_run->run();
+    const auto request = service::rollbackRequest(m_context.runs, m_context.upgrades, id);
+    if (!request) {
+        m_context.dialogs.showMessage(
+            {.tone = Tone::Warn,
+             .title = tr("This run cannot be rolled back"),
+             .text = Text::sentences({request.error().message, request.error().cure}).translated()},
+            [] {});
+        return;
+    }
+    closeWizard(shown());
+    openWizard(*request);
+    connect(wizard(), &UpgradeWizard::closed, this, [this, id] { showRun(id); });
+    m_stack->setCurrentWidget(wizard());
+    wizard()->takeFocus();
+    advanceToPlan(wizard()->controller());
+}
+
+void UpgradePane::openWizard(const std::optional<service::PlanRequest>& rollback)
 {
     const ClusterId id = shown();
-    auto* wizard = new UpgradeWizard(m_context, *cluster(), m_stack);
+    auto* wizard = new UpgradeWizard(m_context, *cluster(), m_stack, rollback);
     m_kept[id] = {.wizard = wizard};
     m_run->showRun(std::nullopt);
     m_stack->addWidget(wizard);

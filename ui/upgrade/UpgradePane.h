@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/run/UpgradeService.h"
 #include "ui/cluster/Pane.h"
 
 #include <map>
@@ -48,7 +49,8 @@ private:
     [[nodiscard]] ClusterId shown() const; ///< empty: none
     void findRun();
     void forgetGone();
-    void openWizard();
+    void startRollback();
+    void openWizard(const std::optional<service::PlanRequest>& rollback = {});
     void closeWizard(const ClusterId& id);
     void onStarted(const ClusterId& id, const RunId& run);
 

@@ -32,13 +32,16 @@ QStringList stepTitles()
 } // namespace
 
 UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& cluster,
-                             QWidget* parent)
+                             QWidget* parent, const std::optional<service::PlanRequest>& rollback)
     : QWidget(parent)
     , m_context(context)
 {
     setObjectName(QStringLiteral("upgradeWizard"));
     const Theme& theme = context.theme;
     m_controller = new UpgradeController(context, cluster, this);
+    if (rollback) {
+        m_controller->beginRollback(*rollback);
+    }
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
@@ -122,6 +125,9 @@ QString UpgradeWizard::nextText() const
         return tr("Next: %1").arg(stepTitles().at(static_cast<qsizetype>(*next)));
     }
     const auto& plan = m_controller->plan();
+    if (plan && plan->purpose == procedure::Purpose::Rollback) {
+        return tr("Start rollback");
+    }
     if (!plan || !m_controller->needsPackage()) {
         return tr("Start run");
     }

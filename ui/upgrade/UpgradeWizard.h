@@ -20,7 +20,8 @@ class UpgradeWizard final : public QWidget {
     Q_OBJECT
 
 public:
-    UpgradeWizard(const UiContext& context, service::ClusterService& cluster, QWidget* parent);
+    UpgradeWizard(const UiContext& context, service::ClusterService& cluster, QWidget* parent,
+                  const std::optional<service::PlanRequest>& rollback = {});
     [[nodiscard]] UpgradeController& controller() { return *m_controller; }
     void takeFocus(); ///< focuses the next thing to do on this page
 

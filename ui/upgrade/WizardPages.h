@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QCheckBox;
 class QAbstractButton;
 class QButtonGroup;
 class QLineEdit;
@@ -132,6 +133,7 @@ private:
     QVBoxLayout* m_warnings = nullptr;
     std::vector<service::Consent> m_shownWarnings;
     TextLabel* m_consentLabel = nullptr;
+    QCheckBox* m_pause = nullptr;
     QLineEdit* m_consent = nullptr;
     Card* m_decisions = nullptr;
     Card* m_commandsCard = nullptr;
