@@ -101,9 +101,10 @@ member_version() { # host field
 }
 has_joined() { [[ $(member_version "$1" etcdcluster) == "$release".* ]]; }
 
-deploy_etcd() { # [hosts]
+deploy_etcd() { # [hosts [spare hosts]]
   local host name
-  start_lab "${1:-3}"
+  start_lab $((${1:-3} + ${2:-0}))
+  hosts=$(seq "${1:-3}")
   if [[ -n $tls ]]; then
     for name in ca peer-ca; do make_certificate "pki/$name".{crt,key} "$name"; done
     issue lab/etcd-client/client.{crt,key} writer ca clientAuth

@@ -1,10 +1,96 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2154 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2015 # settings are variables
 
-# Otherwise the JSON gateway does the work.
-has_etcdctl() { etcd_ctl endpoint status >/dev/null 2>&1; }
+# OPTION… A full database still serves reads.
+read_health() { etcd_http '/health?exclude=NOSPACE' "$@"; }
 
-is_healthy() { etcd_health -f || service_failure; }
+# Some releases exclude no alarm from the health check, or only the first member's.
+serves_reads() {
+  read_health -f "$@" || { [ $? = 22 ] && etcd_alarms | grep -q NOSPACE && ! etcd_status | grep -q 'no leader\|CORRUPT'; }
+}
+
+is_healthy() { serves_reads || { service_check && service_failure; }; }
+
+# A lease is checked against every member's quota, but changes no key.
+accepts_writes() { etcd_change lease/grant '{"TTL": 2}' lease grant 2 && etcd_health -f; }
+
+# Like a client, this turns to the other members if the one on this host refuses.
+probe_reads() (
+  code=0
+  serves_reads -m 0.9 || code=$?
+  case $code in 0 | 28) exit "$code" ;; 7 | 22 | 52 | 56) ;; *) not_verified "etcd cannot be asked at $endpoint." ;; esac
+  own=${http_endpoint:-$endpoint}
+  set -f
+  for host in $(etcd_disk_options | value_of initial-cluster | tr , '\n' | sed 's|.*://||; s/:[0-9]*$//'); do
+    if http_endpoint=${own%%:*}://$host:${own##*:} read_health -f -m 0.3; then exit; fi
+  done
+  exit 1
+)
+
+# Prints the quota, and MEMBER=1 for each peer that is connected.
+metrics() (
+  lines=$(etcd_http /metrics -f) || exit
+  printf '%s\n' "$lines" | awk '$1 == "etcd_server_quota_backend_bytes" { printf "quota %.0f\n", $2 }
+    /^etcd_network_active_peers/ && $2 > 0 { sub(/.*Remote="/, ""); sub(/".*/, ""); print }' | while read -r name bytes; do
+    if [ -n "$bytes" ]; then echo "$name=$bytes"; else printf '%u=1\n' "0x$name"; fi
+  done
+)
+
+# Prints "agrees", "diverged", "lost" or nothing. Hashing reads the whole database, so a result is kept for a while.
+data_state() (
+  hash_minutes=1 hash_bytes_max=100000000 compare_seconds=2
+  if ! running=$({ [ -n "$unit" ] && service_pid; } || etcd_pid); then
+    etcd_read_disk
+    # Started without its log, a member finds that the leader remembers more.
+    if [ -z "$unsure" ] && { ! etcd_has_data || journalctl -q -o cat -n 40 -u "$unit" | grep -q 'Was the raft log corrupted'; }; then echo lost; fi
+    exit
+  fi
+  kept=/run/quorate-etcd-${unit:-member}
+  state=$(value_of "$running" 2>/dev/null <"$kept") || true
+  if [ "${state:-diverged}" = diverged ] || [ -z "$(find "$kept" -mmin "-$hash_minutes")" ]; then
+    bytes=$(etcd_field dbSizeInUse) || exit 0
+    now=$([ "$bytes" -le "$hash_bytes_max" ] && etcd_read_process && etcd_compare "$compare_seconds") || true
+    [ "$state$now" = diverged ] || state=${now:-unknown}
+    echo "$running=$state" >"$kept"
+  fi
+  echo "$state"
+)
+
+# With the same quota, the next write would raise the alarm again.
+quota_has_room() (
+  default_quota=2147483648 full_percent=80
+  etcd_alarms | grep -q NOSPACE || not_applicable
+  etcd_read_disk
+  quota=$(etcd_option quota-backend-bytes 0) bytes=$(etcd_field dbSize)
+  [ "$quota" != 0 ] || quota=$default_quota
+  [ "$quota" -lt 0 ] || [ $((bytes * 100)) -le $((quota * full_percent)) ] ||
+    { [ "$quota" -gt "$bytes" ] && [ "$quota" -gt "$(metrics | value_of quota)" ]; } ||
+    die "The database is full at $bytes bytes, and the quota after a restart would be $quota."
+)
+
+clear_space_alarm() {
+  etcd_alarms | grep -q NOSPACE || return 0
+  ! etcd_alarms | grep -q CORRUPT || die "etcd also reports corrupt data, so its alarms were not cleared."
+  etcd_disarm || return
+  accepts_writes || die "The database is still full. Raise quota-backend-bytes on every member and run etcd-restart."
+}
+
+# etcd 3.4 cannot be asked directly, but it ignores a name and password unless authentication is on.
+uses_authentication() {
+  { etcd_user=quorate-check etcd_password=none etcd_ctl member list || etcd_http /v3/auth/authenticate -d '{}'; } 2>&1 |
+    grep -q 'authentication failed\|CommonName'
+}
+
+upgrade_is_supported() (
+  running=$(etcd_field version) || not_verified "etcd did not report its version."
+  case $running:$target_version in
+    3.4.*:3.5*) ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on." ;;
+    3.5.*:3.6*)
+      etcd_read_disk
+      ! etcd_is_on enable-v2 || die "enable-v2 is set, but etcd 3.6 has no v2 API. Migrate its clients and data first." ;;
+    *) not_applicable ;;
+  esac
+)
 
 # Prints this member's ID if it leads.
 leading_id() (
@@ -13,15 +99,29 @@ leading_id() (
     awk -F = '/header\.member_id=/ { self = $2 } /(^|\.)leader=/ { leader = $2 } END { if (self == leader "") print self }'
 )
 
+# Prints the ID of a voter that has this member's data and serves clients. If no member's client port can be asked from here, the
+# quorum check has just asked it on its own host.
+successor() (
+  etcd_read_process
+  connected=$(metrics) || true
+  etcd_members | etcd_member_lines | while read -r id role peer client _; do
+    [ "$id" != "$1" ] && [ "$role" = voter ] && [ -n "$client" ] || continue
+    [ -z "$connected" ] || echo "$connected" | grep -q "^$id=" || continue
+    [ "$(etcd_compare_with "$peer")" != different ] || continue
+    [ -z "$http_endpoint" ] || client=${client%:*}:${http_endpoint##*:}
+    code=0
+    endpoint=$client http_endpoint=$client serves_reads >/dev/null 2>&1 </dev/null || code=$?
+    if [ "$code" = 0 ]; then echo "1 $id"; break; fi
+    http_endpoint=$client etcd_http /version -f >/dev/null 2>&1 || echo "2 $id"
+  done | sort | sed 's/. //; q'
+)
+
 move_leader() (
   self=$(leading_id)
   [ -n "$self" ] || { echo "This member no longer leads."; exit 0; }
-  next=$(etcd_members | json_flatten | awk -F '[.=]' -v self="$self" '
-    $3 == "ID" && $4 != self "" { id[$2] = $4 } /isLearner=true$/ { delete id[$2] }
-    END { for (n = 0; n < NR; n++) if (n in id) { print id[n]; exit } }')
-  [ -n "$next" ] || die "etcd named no other voting member that could lead."
-  if has_etcdctl; then etcd_ctl move-leader "$(printf %x "$next")"; exit; fi
-  etcd_http /v3/maintenance/transfer-leadership -f -m 30 -d "{\"targetID\": \"$next\"}"
+  next=$(successor "$self")
+  [ -n "$next" ] || die "No other voting member serves clients and has the same data, so the leadership was not moved."
+  etcd_change maintenance/transfer-leadership "{\"targetID\": \"$next\"}" move-leader "$(printf %x "$next")"
 )
 
 # etcdctl may run as another user, so it starts in an open folder inside a closed one.
@@ -31,10 +131,9 @@ snapshot_with_etcdctl() (
   mkdir -m 777 "$closed/open" && cd "$closed/open" && etcd_ctl snapshot save db && mv db .. && [ ! -L ../db ] && mv ../db "$backup"
 )
 
-# A snapshot ends with its SHA-256.
 snapshot_from_gateway() (
   umask 077
   etcd_http /v3/maintenance/snapshot -f -m 0 -d '{}' | awk -F '"' '{ for (i = 2; i < NF; i++) if ($i == "blob") print $(i + 2) }' | base64 -d >"$backup"
-  [ "$(head -c -32 "$backup" | sha256sum | cut -c 1-64)" = "$(tail -c 32 "$backup" | od -An -v -tx1 | tr -d ' \n')" ] ||
+  (etcd_snapshot_intact "$backup") 2>/dev/null ||
     die "etcd's JSON gateway sent no complete snapshot, and etcdctl does not work: $(etcd_ctl endpoint status 2>&1 | tail -n 1)"
 )

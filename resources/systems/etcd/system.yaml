@@ -35,31 +35,40 @@ discover:
        settings: ($found | {unit, program, "installed-by", packages, kind, endpoint, "http-endpoint", "ca-file", "cert-file", "key-file", etcdctl}),
        certificates: [.etcd.text | splits("\n") | capture("^certificate=(?<use>[^|]+)\\|((?<file>/.*)|(?<endpoint>.*))") | with_entries(select(.value))],
        problems: [$found.missing // empty | "\(.) is not installed, so etcd cannot be asked. Install it."],
-       refuses: ({"take-backup": $denial, restart: $found["cannot-restart"], install: $found["cannot-install"],
+       refuses: ({"take-backup": $denial, "describe-cluster": $denial, defragment: $denial, restart: $found["cannot-restart"], install: $found["cannot-install"],
                   "install-with-apt": $found["cannot-install"]} | with_entries(select(.value)))}
 
 poll:
   answers:
-    status: {run: etcd_status}
-    health: {run: etcd_health}
+    # etcd reads the revision and the index at different moments. They belong together only if nothing was applied in between.
+    status: {run: 'first=$(etcd_status) && second=$(etcd_status) && printf "[%s, %s]\n" "$first" "$second"'}
+    health: {run: read_health}
+    metrics: {run: metrics, as: pairs}
+    data: {run: data_state}
     members: {run: etcd_members}
     # Without a service, the process ID and start time identify the instance.
     process: {run: '[ -n "$unit" ] || cut -d " " -f 1,22 "/proc/$(etcd_pid || echo 0)/stat" || echo stopped'}
   jq: |
-    (.status.json | (arrays | .[0].Status) // objects // {}) as $status
+    [.status.json | .. | objects | select(.version)] as $samples
+    | ($samples[-1] // {}) as $status
+    | [$status.errors[]? | select(test("alarm: *(NOSPACE|CORRUPT)"))] as $alarms
+    | (($status.errors // []) - $alarms) as $errors
+    | (.metrics.pairs // {}) as $metrics
+    | (.data.text // "" | rtrimstr("\n")) as $data
     | (.health.json | objects // {}) as $health
     | (.members.json.members? // null) as $members
     | (.process.text | rtrimstr("\n")) as $process
     | (if $process == "stopped" then {reason: "etcd is not running."}
        elif .status.status == 28 then {reason: "etcd does not respond at \($settings.endpoint)."}
-       elif $status.errors then {reason: "etcd reports: \($status.errors | join("; "))"}
+       elif $errors != [] then {reason: "etcd reports: \($errors | join("; "))"}
        elif .health.status == 28 then {reason: "The health check timed out. The member is behind or has no quorum."}
        elif $health.health == null then .health | {unknown: "etcd cannot be asked at \($settings.endpoint). \(
          if .status == 127 then "Install curl"
          elif .status | IN(51, 60, 77) then "Check the settings ca-file and endpoint"
          elif (.status | IN(0, 6, 7)) or ($settings.endpoint | startswith("https") | not) then "Check the setting endpoint"
          else "Check the settings cert-file, key-file and endpoint" end) (\(.error + .text | split("\n")[0] // "no response"))."}
-       elif $health.health != "true" then {reason: "The health check failed: \($health.reason // "no quorum")"}
+       elif $health.health != "true" and ($alarms == [] or ($health.reason // "ALARM" | startswith("ALARM") | not)) then
+         {reason: "The health check failed: \($health.reason // "no quorum")"}
        elif $status.version == null then .status.error | {unknown: "etcd did not report its status. \(
          if test("etcdserver: .*(user|permission)") then "Check the setting etcd-user and the secret etcd-password"
          else "Check the setting etcdctl" end) (\(rtrimstr("\n") | rtrimstr(".")))."}
@@ -67,6 +76,20 @@ poll:
        else {} end) as $fault
     | $fault + {
         ready: ($fault == {}),
+        serving: (if $status.isLearner then null else $fault == {} end),
+        canTakeOver: ($fault == {} and $data != "diverged" and ($status.isLearner | not)),
+        peers: (if $metrics.quota and $status.header then
+          [$members[]? | select(.name) | "\(.ID)" | select(. != "\($status.header.member_id)") | {(.): ($metrics[.] != null)}] | add else null end),
+        agree: (if ($samples | length) == 2 and $samples[0].raftAppliedIndex == $status.raftIndex then
+          {revision: {value: "\($status.header.revision)", at: "\($status.raftIndex)"}} else null end),
+        problems: [
+          (select(any($alarms[]; test("NOSPACE"))) | {id: "database-full", effect: "outage", text: "Writes are refused: the database is full"}),
+          (select(any($alarms[]; test("CORRUPT"))) | {id: "corrupt", effect: "outage", text: "Requests are refused: etcd has found corrupt data"}),
+          (select($data == "diverged" or any($alarms[]; test(": *\($status.header.member_id) .*CORRUPT")))
+           | {id: "diverged", effect: "degraded", text: "The data on \($node) has diverged from that of the other members"}),
+          (select($data == "lost") | {id: "data-lost", effect: "degraded", text: "\($node) has lost its data"})],
+        warnings: [$metrics.quota // 0 | tonumber | select(. > 0 and $alarms == []) | 100 * ($status.dbSize // 0 | tonumber) / . | select(. >= 90)
+                   | "The database has reached \(floor)% of its quota."],
         version: $status.version,
         leader: ($status.leader != null and $status.leader == $status.header.member_id),
         kind: (if $status.isLearner then "learner" elif $status.version then "member" else null end),
@@ -79,10 +102,103 @@ poll:
 rules:
   - majority: voters
 
+probe: {title: Reads, run: probe_reads}
+
+preflight:
+  recovery-flags:
+    title: No recovery option is left in the configuration
+    run: etcd_for_each_start etcd_check_flags
+    cure: Remove the option.
+    before: [restart, start-service, start-stopped]
+  data:
+    title: The member would restart with its data
+    run: etcd_for_each_start etcd_check_data
+    cure: Correct the configuration or the folder. If the data is lost, reinitialise the member on Nodes > Members.
+    before: [restart, start-service, start-stopped]
+  certificates:
+    title: The certificates on disk are valid
+    run: etcd_check_certificates
+    cure: Correct the files on every member before you restart any of them.
+  peers:
+    title: The other members accept a new connection
+    run: etcd_check_peers
+    cure: Check the peer certificates and the firewall on both hosts. The open connections would not survive a restart.
+  configuration:
+    title: The program accepts the configuration on disk
+    run: etcd_for_each_start etcd_check_start
+    cure: Correct the unit, its environment files or etcd's configuration file.
+  data-agrees:
+    title: The member has the same data as the others
+    run: etcd_data_agrees
+    cure: Reinitialise the member on Nodes > Members.
+  quota:
+    title: The quota on disk leaves room for the database
+    run: quota_has_room
+    cure: Raise quota-backend-bytes on every member first, or run etcd-reclaim-space.
+  upgrade-rules:
+    title: etcd supports this upgrade with the features in use
+    run: upgrade_is_supported
+    cure: Follow etcd's upgrade guide for the new version.
+    before: [install]
+  snapshot-space:
+    title: There is space for a snapshot
+    run: bytes=$(etcd_field dbSize) || not_verified "etcd did not report its size."; need_space "$QUORATE_DIR" "$bytes"
+    cure: Free some disk space on the node.
+    before: [take-backup]
+  defragment-space:
+    title: There is space for a copy of the database
+    run: bytes=$(etcd_field dbSizeInUse) && etcd_read_process || not_verified "etcd did not report its size."; need_space "$data_dir" "$bytes"
+    cure: Free some disk space on the node.
+    before: [defragment]
+  cluster-version:
+    title: The cluster version still allows the old program
+    run: |
+      now=$(etcd_http /version -f 2>/dev/null | json_flatten | value_of etcdcluster | grep -o '^[0-9]*\.[0-9]*') && [ -n "$target_version" ] || not_applicable
+      printf '%s\n' "$now" "$target_version" | sort -CV || die "The cluster version has risen to $now, so etcd $target_version would not start."
+    cure: "Two ways remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot from before the upgrade."
+    before: [roll-back]
+  restorable:
+    title: The member's data can be replaced
+    run: etcd_restore_check
+    cure: Correct this, then restore again.
+    before: [unpack-snapshot]
+  revisions:
+    title: Revisions keep rising after the restore
+    run: etcd_snapshot_tools; etcd_can_bump || die "This release of etcd cannot keep revisions from falling."
+    cure: Restart all clients after the restore, or their watches will miss changes.
+    before: [unpack-snapshot]
+    severity: info
+  restore-finished:
+    title: No restore was left unfinished
+    run: lock=$(etcd_restore_lock); [ ! -e "$lock" ] || die "An unfinished restore keeps etcd from starting ($lock)."
+    cure: Resume the restore, or restore again.
+    before: [start-service, start-stopped]
+
+recovery:
+  - title: Compact, defragment and disarm
+    text: Frees the space that old revisions use. Current values are kept.
+    when: [database-full]
+    procedure: etcd-reclaim-space
+  - title: Restart with a higher quota
+    text: First raise quota-backend-bytes in the configuration of every member.
+    when: [database-full]
+    procedure: etcd-restart
+  - title: Reinitialise the damaged member
+    text: >-
+      While the others have quorum, use Nodes > Members or "quoratectl member reinitialise NODE". Its data is moved aside and copied
+      anew. Never restore a snapshot on one member alone.
+    when: [diverged, data-lost, corrupt]
+  - title: Restore a snapshot
+    text: Only if the cluster cannot be repaired. Every change since the snapshot is lost.
+    procedure: etcd-restore
+
 actions:
   take-backup:
     title: Take and download a snapshot
-    run: if has_etcdctl; then snapshot_with_etcdctl; else snapshot_from_gateway; fi
+    run: |
+      etcd_data_agrees || [ $? != 1 ]
+      if has_etcdctl; then snapshot_with_etcdctl; else snapshot_from_gateway; fi
+      etcd_snapshot_intact "$backup"
     check: test -s "$backup"
     backup: etcd-snapshot.db
     takes-node-away: false
@@ -105,12 +221,13 @@ actions:
     check: |
       leads=$(leading_id) || exit
       [ -z "$leads" ] || die "This member still leads."
-      etcd_health -f
+      serves_reads
     hands-over: true
     takes-node-away: false
     repeatable: true
 
   install: {title: Install the package and restart etcd, check: is_healthy}
+  roll-back: {check: is_healthy}
   restart: {title: Restart etcd, check: is_healthy}
 
   download-with-apt:
@@ -133,6 +250,46 @@ actions:
       etcd_http /version -f | grep '"etcdserver":"\([0-9]*\.[0-9]*\.\)[^"]*","etcdcluster":"\1' ||
         die "The cluster version is still the old one. At least one member has not been upgraded."
 
+  compact:
+    run: |
+      revision=$(etcd_field header.revision) change_seconds=1800
+      said=$(etcd_change kv/compaction "{\"revision\": \"$revision\", \"physical\": true}" compaction --physical "$revision" 2>&1) ||
+        echo "$said" | grep 'has been compacted' || die "$said"
+    takes-node-away: false
+    repeatable: true
+
+  # The member pauses but does not restart, so what a restart would meet must not block this repair.
+  defragment:
+    run: change_seconds=1800 etcd_change maintenance/defragment '{}' defrag
+    check: serves_reads
+    takes-node-away: false
+    repeatable: true
+
+  disarm: {title: Clear the alarm if the database was full, run: clear_space_alarm, takes-node-away: false, repeatable: true}
+
+  describe-cluster: {check: etcd_describe_cluster}
+  check-newcomer: {check: etcd_check_newcomer}
+  remove-member: {run: etcd_remove_member}
+  retire-member: {run: '[ -z "$unit" ] || systemctl disable --now -- "$unit"'}
+  add-member: {run: etcd_add_learner}
+  join-cluster: {run: etcd_join}
+  promote-member: {run: etcd_promote, check: serves_reads}
+
+  check-backup: {check: etcd_snapshot_check}
+  test-restore: {run: etcd_snapshot_test, takes-node-away: false}
+  read-peer: {run: etcd_restore_describe, takes-node-away: false, repeatable: true}
+  read-clock: {run: date -u +%FT%TZ, takes-node-away: false, repeatable: true}
+  unpack-snapshot: {run: etcd_restore_unpack, takes-node-away: false, repeatable: true}
+  stop-for-restore: {run: etcd_restore_stop, repeatable: true}
+  swap-data: {run: etcd_restore_swap, takes-node-away: false, repeatable: true}
+  start-restored: {run: etcd_restore_start, check: service_check, takes-node-away: false, repeatable: true}
+  prove-write:
+    run: |
+      ! etcd_alarms | grep -q NOSPACE || die "The snapshot is restored, but its NOSPACE alarm returned with it: the database is full. Run etcd-reclaim-space."
+    check: accepts_writes
+    takes-node-away: false
+    repeatable: true
+
 procedures:
   all:
     source: {document: etcd documentation, section: Operations guide}
@@ -148,13 +305,17 @@ procedures:
     versions:
       - {from: ">=3.4.0 <3.5.0", to: ">=3.4.0 <3.6.0"}
       - {from: ">=3.5.0 <3.6.0", to: ">=3.5.0 <3.6.0"}
-      - {from: ">=3.5.26 <3.7.0", to: ">=3.6.0 <3.7.0"}
+      - {from: ">=3.5.32 <3.7.0", to: ">=3.6.0 <3.7.0"}
       - {from: ">=3.6.11 <3.8.0", to: ">=3.7.0 <3.8.0"}
     checks:
-      - {id: versions-supported, cure: "Upgrade one minor version at a time: to 3.6 from 3.5.26 or later, and to 3.7 from 3.6.11 or later."}
-    undo: >-
-      While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last
-      member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.
+      - {id: versions-supported, cure: "Upgrade one minor version at a time: to 3.6 from 3.5.32 or later, and to 3.7 from 3.6.11 or later."}
+    undo: While at least one member runs the old minor version, Roll back… reinstalls it on the others.
+    no-return:
+      change: minor
+      at: last
+      text: >-
+        Once every member runs the new minor version, etcd raises the cluster version and the old program no longer starts. Two ways
+        remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot that this run took.
     use: {finish: cluster-version-raised}
   upgrade-apt:
     like: upgrade
@@ -163,5 +324,8 @@ procedures:
     target: $version
     parameters: [{id: version, type: text, title: "Version of the etcd package to install, such as 3.5.16-4"}]
     use: {prepare: download-with-apt, install: install-with-apt}
-  restart: {title: "Restart etcd, one member at a time", use: {prepare: same-version-on-disk}}
+  restart: {title: "Restart etcd, one member at a time", repairs: [database-full], use: {prepare: same-version-on-disk, finish: disarm}}
   patch-os: {use: {prepare: same-version-on-disk}}
+  start:
+    users: {impact: Members that are running are left alone.}
+    repairs: [not-ready, not-serving, partition, no-successor, node-error, data-lost]
