@@ -3,6 +3,7 @@
 
 #include "core/domain/ControlPlane.h"
 #include "core/quorum/Service.h"
+#include "core/run/InspectionText.h"
 
 namespace quorate::ctl {
 namespace {
@@ -253,6 +254,8 @@ QJsonObject toJson(const run::RunView& view)
             {QStringLiteral("command"), run::toString(offer.command)},
             {QStringLiteral("title"), offer.title.english()},
             {QStringLiteral("consequence"), offer.consequence.english()},
+            {QStringLiteral("check"),
+             offer.check.isEmpty() ? QJsonValue() : QJsonValue(offer.check)},
             {QStringLiteral("asks"), offer.asks ? QJsonValue(offer.asks->id) : QJsonValue()}});
     }
     QJsonArray obligations;
@@ -279,6 +282,7 @@ QJsonObject toJson(const run::RunView& view)
     object[QStringLiteral("latestEnd")] = timeOrNull(view.window.latestEnd);
     object[QStringLiteral("stepList")] = steps;
     object[QStringLiteral("offers")] = offers;
+    run::addInspections(view, object);
     object[QStringLiteral("obligations")] = obligations;
     return object;
 }

@@ -170,6 +170,7 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
     out += heading(QStringLiteral("Cleanup tasks")) + obligationsTable(view);
     out += heading(QStringLiteral("Accepted warnings")) + warningsList(view, plan);
     out += heading(QStringLiteral("Operator interventions")) + momentsTable(history);
+    out += inspectionSections(view);
     out += heading(QStringLiteral("Steps")) + stepsTable(view, now);
     const QString actions =
         actionsList(view, plan,

@@ -2,6 +2,7 @@
 #include "core/base/VisibleText.h"
 #include "core/procedure/Words.h"
 #include "core/report/ReportText.h"
+#include "core/run/InspectionText.h"
 
 #include <algorithm>
 
@@ -185,6 +186,36 @@ QString nodesTable(const std::vector<NodeLine>& nodes)
                  rows);
 }
 
+QString inspectionSections(const run::RunView& view)
+{
+    QString out;
+    QString rows;
+    for (const run::OverrideView& given : view.overrides) {
+        rows += row({given.check, given.node ? given.node->value : QStringLiteral("All"),
+                     timeText(given.at), given.by});
+    }
+    if (!rows.isEmpty()) {
+        out += heading(QStringLiteral("Overridden checks"))
+               + table({QStringLiteral("Check"), QStringLiteral("Node"), QStringLiteral("Time"),
+                        QStringLiteral("Operator")},
+                       rows);
+    }
+    rows.clear();
+    for (const run::InspectionView& seen : view.inspections) {
+        for (const procedure::CheckResult& result : seen.checks) {
+            rows += row({run::titleOf(seen).english(), result.title.english(),
+                         run::outcomeText(view, seen, result).english(), result.text.english()});
+        }
+    }
+    if (!rows.isEmpty()) {
+        out += heading(QStringLiteral("Host checks"))
+               + table({QStringLiteral("Node"), QStringLiteral("Check"), QStringLiteral("Result"),
+                        QStringLiteral("Details")},
+                       rows);
+    }
+    return out;
+}
+
 QString obligationsTable(const run::RunView& view)
 {
     QString rows;
@@ -214,6 +245,8 @@ QString decisionSentence(const QString& command)
          {std::pair{Resume, "The operator asked the run to continue."},
           {Pause, "The operator asked the run to pause."},
           {Cancel, "The operator asked to end the run."},
+          {CancelNow, "The operator ended the run without its cleanup."},
+          {Override, "The operator overrode a check."},
           {RetryStep, "The operator asked to retry the step."},
           {SkipStep, "The operator skipped the step or overrode its check."},
           {ConfirmDone, "The operator marked the step as done."},

@@ -2,6 +2,7 @@
 #include "core/report/ReportText.h"
 
 #include "core/run/Availability.h"
+#include "core/run/InspectionText.h"
 
 #include <QJsonArray>
 
@@ -185,6 +186,7 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
     if (!view.probe.title.isEmpty()) {
         out[QLatin1String("availability")] = run::availabilityJson(view, now);
     }
+    run::addInspections(view, out);
     if (!plan.cluster.rules.empty()) {
         out[QLatin1String("definition")] = QJsonObject{
             {QStringLiteral("sha256"), QString::fromLatin1(plan.cluster.definitionSha256.toHex())},

@@ -38,6 +38,7 @@ QString votersChart(const run::RunView& view, TimePoint now);
 QString stepsTable(const run::RunView& view, TimePoint now);
 QString nodesTable(const std::vector<NodeLine>& nodes);
 QString obligationsTable(const run::RunView& view);
+QString inspectionSections(const run::RunView& view); ///< with the overrides; may be empty
 QString momentsTable(const History& history);
 
 // Markup without words of its own. Archives use it too, so what it writes must not change.

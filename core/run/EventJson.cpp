@@ -2,6 +2,7 @@
 #include "core/base/Json.h"
 #include "core/base/Overloaded.h"
 #include "core/run/Events.h"
+#include "core/run/InspectionText.h"
 #include "core/run/SnapshotJson.h"
 
 #include <array>
@@ -383,6 +384,8 @@ EventBody bodyFrom(const QString& name, JsonReader& in)
 }
 
 } // namespace
+
+QString outcomeName(procedure::CheckOutcome outcome) { return nameIn(kCheckOutcomes, outcome); }
 
 QString eventName(const RunEvent& value)
 {

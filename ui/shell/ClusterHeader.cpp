@@ -38,7 +38,8 @@ QuorumBannerText bannerWithRun(const service::RunService& runs, service::Cluster
         planned.push_back(*view->nodeOut);
     }
     quorum::Assessment& state = status.assessment;
-    if (!hasStopped && !view->isNodeOverdue && !planned.empty() && state.ready < state.voters) {
+    if (!hasStopped && !view->isNodeOverdue && view->nodesSilent.empty() && !planned.empty()
+        && state.ready < state.voters) {
         state.sentence = quorum::assess(*status.snapshot, status.assessedAt, {}, planned).sentence;
     }
     if (const auto taken = voterTakenByRun(runs, status);

@@ -566,6 +566,9 @@ quorum::Policy Flow::policy() const
 {
     quorum::Policy policy = m_plan.policy;
     policy.judgesService = m_state.engine >= EngineVersion::Verifies && m_guards.service;
+    if (m_plan.cutsUsersOff && policy.judgesService) {
+        policy.repairs.append(quorum::kNotServing);
+    }
     if (!policy.repairs.isEmpty() && m_state.stage != Stage::WaitBack
         && isWorkOver(m_plan, m_state)) {
         policy.repairs.clear();

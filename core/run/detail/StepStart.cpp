@@ -188,7 +188,7 @@ bool StepStart::mayBeginOutage()
     Wait silent;
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         const bool isNeeded =
-            !repairsNodes(m_plan)
+            (!repairsNodes(m_plan) && m_plan.purpose == procedure::Purpose::Maintenance)
             || std::ranges::any_of(m_plan.steps, [&](const procedure::PlanStep& step) {
                    return step.node == record.id && step.span == Span::Outage
                           && step.kind == StepKind::Act && step.takesVoterAway;

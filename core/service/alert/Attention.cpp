@@ -40,7 +40,8 @@ bool isOutByUs(const ClusterService& service, const RunService& runs)
     }
     const auto active = runs.activeRun(status->identity.id);
     const RunViewPtr view = active ? runs.view(*active) : nullptr;
-    return (view != nullptr && view->nodeOut && view->phase != run::RunPhase::Paused)
+    return (view != nullptr && view->nodeOut && view->nodesSilent.empty()
+            && view->phase != run::RunPhase::Paused)
            || std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
                   return !act.ended && takesVoterAway(act.act);
               });
@@ -107,6 +108,12 @@ public:
             need.action = Text::tr("Open run");
             need.target = QStringLiteral("run:") + active->value;
             need.since = waitsSince(*view);
+        } else if (view != nullptr && !view->nodesSilent.empty() && !view->advice.isEmpty()) {
+            Need& need =
+                add(Need::Kind::Run, QStringLiteral("silent/") + active->value,
+                    Text::tr("Run needs attention: %1").arg(shortTitle(view->title)), view->advice);
+            need.action = Text::tr("Open run");
+            need.target = QStringLiteral("run:") + active->value;
         }
         for (const RunId& id : runs.damagedRuns(m_status.identity.id)) {
             Need& need =

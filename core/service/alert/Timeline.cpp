@@ -133,6 +133,11 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     if (view != nullptr && view->nodeOut) { // only this node: any other failure is unplanned
         order({id, *view->nodeOut}, shortTitle(view->title), true);
     }
+    if (view != nullptr) {
+        for (const NodeId& node : view->nodesSilent) {
+            dropOrder({id, node});
+        }
+    }
     // Orders are not stored. After a restart, an ended run's outage must not stay planned forever.
     for (const RunSummaryPtr& ended : m_runs.runs()) {
         const Outage* outage = ended->cluster.id == id && ended->endedAt && ended->nodeOut
@@ -184,6 +189,24 @@ void Timeline::record(const store::Incident& incident)
     }
 }
 
+void Timeline::dropOrder(const Key& key)
+{
+    m_orders.erase(key);
+    if (std::optional<Outage>& outage = m_known[key].outage;
+        outage && !outage->plannedBy.isEmpty()) {
+        outage->plannedBy = {};
+        record({.cluster = key.first,
+                .at = m_clock.now(),
+                .knownUntil = m_clock.now(),
+                .node = key.second,
+                .name = outage->name,
+                .from = outage->state,
+                .to = outage->state,
+                .seenBy = outage->seenBy});
+        Q_EMIT changed();
+    }
+}
+
 void Timeline::judgeOrder(const Key& key, bool isBack)
 {
     const auto found = m_orders.find(key);
@@ -199,17 +222,7 @@ void Timeline::judgeOrder(const Key& key, bool isBack)
     if (isBack) {
         m_orders.erase(found); // anything from now on is unplanned
     } else if (order.isOfRun && outage && m_clock.now() - order.at > kAfterOrder) {
-        outage->plannedBy = {}; // the run ended with the node still out: needs attention
-        m_orders.erase(found);
-        record({.cluster = key.first,
-                .at = m_clock.now(),
-                .knownUntil = m_clock.now(),
-                .node = key.second,
-                .name = outage->name,
-                .from = outage->state,
-                .to = outage->state,
-                .seenBy = outage->seenBy});
-        Q_EMIT changed();
+        dropOrder(key); // the run ended with the node still out: needs attention
     }
 }
 

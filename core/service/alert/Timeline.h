@@ -65,6 +65,7 @@ private:
     void order(const Key& key, const Text& what, bool isOfRun);
     void noteOrderOfOthers(const Key& key);
     void record(const store::Incident& incident);
+    void dropOrder(const Key& key); ///< from now on, the node's outage is unplanned
     void judgeOrder(const Key& key, bool isBack);
     void see(const Key& key, const QString& name, const QString& version, const Seen& seen);
     [[nodiscard]] Text plannedBy(const Key& key);

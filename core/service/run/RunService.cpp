@@ -13,6 +13,18 @@ bool isSame(const run::ObligationView& left, const run::ObligationView& right)
     return left.id == right.id && left.title == right.title && left.node == right.node;
 }
 
+/// A task that a run added at its early end is done once a later run has completed that work.
+bool completes(const run::RunSummary& later, const run::RunSummary& earlier,
+               const run::ObligationView& task)
+{
+    if (later.phase != run::RunPhase::Succeeded
+        || !(task.id.startsWith(run::kRepairTask) || task.id.startsWith(run::kStepTask))) {
+        return false;
+    }
+    return task.node ? std::ranges::count(later.order, *task.node) > 0
+                     : later.title == earlier.title || later.rollsBack == earlier.id;
+}
+
 } // namespace
 
 Text shortTitle(const Text& title)
@@ -47,6 +59,7 @@ TextList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const Cl
 {
     TextList titles;
     std::vector<const run::ObligationView*> closedSince; // closed by newer runs
+    std::vector<RunSummaryPtr> newer;
     for (const auto& view : newestFirst) {
         if (view->cluster.id != cluster) {
             continue;
@@ -56,10 +69,15 @@ TextList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const Cl
                 return isSame(*closed, obligation);
             };
             if (obligation.isOpen() && std::ranges::none_of(closedSince, settles)
+                && std::ranges::none_of(newer,
+                                        [&](const RunSummaryPtr& later) {
+                                            return completes(*later, *view, obligation);
+                                        })
                 && !titles.contains(obligation.text())) {
                 titles.append(obligation.text());
             }
         }
+        newer.push_back(view);
         for (const auto& obligation : view->obligations) {
             if (obligation.openedAt && obligation.closedAt) {
                 closedSince.push_back(&obligation);
