@@ -27,8 +27,6 @@ need_space() {
   [ $(($3 * 1024)) -ge "$2" ] || die "$1 needs $(($2 / 1000000)) MB of free space, but has $(($3 * 1024 / 1000000)) MB."
 }
 
-require_space() { need_space "$@"; }
-
 # FOLDER
 need_exec() {
   have findmnt || not_verified "findmnt is not installed."

@@ -188,3 +188,19 @@ check_exec() (
   [ $# -gt 0 ] || not_applicable
   for folder; do need_exec "$folder"; done
 )
+
+# 'POSSIBLE…' CERTAIN…
+check_tools() (
+  possible=$1
+  shift
+  [ $# -gt 0 ] || not_applicable
+  need_tools "$@"
+  # shellcheck disable=SC2086
+  lacking=$(need_tools $possible 2>&1) || not_verified "$lacking A later step may need this."
+  echo "Found: $*"
+)
+
+check_files() (
+  [ $# -gt 0 ] && [ "$(id -u)" = 0 ] || not_applicable
+  for file; do [ -s "$file" ] || die "$file is missing or empty."; done
+)

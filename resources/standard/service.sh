@@ -107,7 +107,7 @@ service_restart_after() (
     service_restart
   else
     service_check
-  fi || { echo "The package is installed, but $unit did not start. $(service_failure | tail -n 1)"; exit 1; }
+  fi || die "The package is installed, but $unit did not start."
 )
 
 # UNIT… Prints the facts of the first that runs. If its main process is a shell script, they are those of the script's child.

@@ -17,6 +17,11 @@ case_debian() {
   try look_alikes container rights tarball_owner failed_start one_restart apt_files apt_interrupted apt_repository
 }
 
+case_checks() {
+  start_host
+  try boot_services boot_mounts startable space_and_noexec trial half_configured apt_pending
+}
+
 # As on Red Hat's systems, sh is bash and awk is gawk.
 case_dnf() {
   start_host dnf createrepo-c gawk

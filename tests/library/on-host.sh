@@ -87,6 +87,8 @@ test_failed_start() {
     start_unit "bad-$restart" Type=notify "Restart=$restart" RestartSec=60 'ExecStart=/usr/bin/etcd --removed-flag' 2>/dev/null || true
     refuses 'It reported: flag provided but not defined: -removed-flag' service_restart
     refuses removed-flag service_check
+    succeeds service_state
+    says '^Error=It reported: .*removed-flag'
   done
 }
 
@@ -184,6 +186,129 @@ test_apt_repository() {
   equal "$(deb_versions db)" '2ii '
 }
 
+test_apt_pending() {
+  for name in own neighbour plugin stuck; do make_deb old $name 1; done
+  dpkg -i old/*.deb >/dev/null
+  : >/etc/apt/sources.list
+  refuses 'no package repository' patch_os own
+  make_deb new own 2 && make_deb new neighbour 2 && make_deb new plugin 2 'Depends: own (= 2)' && make_deb new stuck 2 'Depends: absent'
+  echo "deb [trusted=yes] file:$work/new ./" >/etc/apt/sources.list
+  shared_packages='absent neighbour'
+  refuses 'still pending: stuck\.' patch_os own
+  apt-mark hold stuck >/dev/null
+  succeeds patch_os own
+  equal "$(deb_versions neighbour own plugin)" '1ii 1ii 1ii '
+}
+
+test_half_configured() {
+  succeeds check_packages
+  make_deb old half 1
+  dpkg --unpack old/*.deb >/dev/null
+  occasions=install packages=etcd-server
+  refuses 'half is unpacked.$' check_packages
+  packages=half
+  refuses 'The installation will replace it' check_packages
+  dpkg --purge half >/dev/null
+}
+
+listener() { echo "/usr/bin/python3 -m http.server -b 127.0.0.1 $1"; }
+listens() { ss -ltn | grep ":$1 "; }
+
+test_boot_services() {
+  usual=$(call host_inventory)
+  echo "$usual" | grep -x tcp/22 >/dev/null
+  printf '[Timer]\nOnCalendar=yearly\n' >/etc/systemd/system/nightly.timer
+  (start_unit nightly "ExecStart=$(listener 7001)" && start_unit errand 'ExecStart=sleep 600')
+  systemctl start nightly.timer systemd-timedated
+  systemd-run -q sleep 600
+  $(listener 45678) >/dev/null 2>&1 &
+  children=$!
+  mkdir -p /var/lib/docker/volume && mount -t tmpfs tmpfs /var/lib/docker/volume
+  await listens 7001 && await listens 45678
+  succeeds check_boot_services
+  prints "$usual" host_inventory
+
+  (start_unit helper 'ExecStart=sleep 600' '[Install]' WantedBy=multi-user.target)
+  (start_unit pool "ExecStart=$(listener 7002)" '[Unit]' Wants=helper.service '[Install]' WantedBy=multi-user.target)
+  await listens 7002
+  refuses 'boot: helper.service (disabled), pool.service (disabled).$' check_boot_services
+  succeeds check_boot_services pool helper.service
+  systemctl -q enable --runtime pool
+  refuses 'pool.service (enabled until' check_boot_services
+  systemctl -q enable pool
+  succeeds check_boot_services
+  succeeds host_inventory
+  says '^pool.service$' && says '^tcp/7002$'
+
+  printf '[Socket]\nListenStream=127.0.0.1:7003\n[Install]\nWantedBy=sockets.target\n' >/etc/systemd/system/lazy.socket
+  (start_unit lazy 'ExecStart=sleep 600' '[Unit]' Requires=lazy.socket '[Install]' WantedBy=multi-user.target)
+  refuses 'boot: lazy.socket (disabled).$' check_boot_services
+  systemctl -q enable lazy.socket
+  succeeds check_boot_services
+}
+
+test_boot_mounts() {
+  succeeds check_boot_mounts
+  mkdir '/srv/my data' && mount -t tmpfs tmpfs '/srv/my data'
+  await systemctl is-active '/srv/my data'
+  refuses 'at boot: /srv/my data.$' check_boot_mounts
+  printf '%s\n' 'tmpfs /srv/my\040data tmpfs defaults' 'LABEL=spare /spare ext4 nofail' >>/etc/fstab
+  succeeds check_boot_mounts
+  succeeds host_inventory
+  says '^/srv/my data$'
+  echo '/dev/gone /old ext4 defaults' >>/etc/fstab
+  refuses 'exist: /dev/gone for /old.$' check_boot_mounts
+  : >/etc/fstab
+}
+
+test_startable() {
+  cp /bin/sleep daemon && touch options
+  start_unit fragile "EnvironmentFile=$work/options" EnvironmentFile=-/absent "ExecStart=$work/daemon 600"
+  succeeds service_startable
+  rm options
+  refuses 'options, which does not exist' service_startable
+  touch options && chmod -x daemon
+  refuses 'daemon, which cannot be run' service_startable
+  chmod +x daemon
+  echo ExecStart=/bin/true >>/etc/systemd/system/fragile.service
+  refuses 'more than one ExecStart' service_startable
+  ln -sf /dev/null /etc/systemd/system/fragile.service
+  refuses 'is masked' service_startable
+  systemctl stop fragile 2>/dev/null
+}
+
+test_space_and_noexec() {
+  QUORATE_DIR=/var/lib/quorate
+  mkdir data && mount -t tmpfs -o size=10m,noexec tmpfs data
+  start_unit writer Type=exec "StandardOutput=append:$work/data/log" 'ExecStart=sleep 600'
+  succeeds check_space
+  fallocate -l 10000000 data/filler
+  refuses 'data has only 0 MB' check_space
+  succeeds check_exec "$work"
+  refuses noexec check_exec "$work/data/not/yet"
+  systemctl stop writer && umount data
+}
+
+test_trial() {
+  installed_by=deb program=$work/tool packages=tool
+  mkdir -p tree/usr/bin
+  printf '#!/bin/sh\necho old\n' >tool && sed s/old/new/ tool >tree/usr/bin/tool && chmod +x tool tree/usr/bin/tool
+  prints old with_next_program eval '$program'
+  package_dir=$work/new package=$work/new/tool_2_all.deb
+  refuses 'Only the installed version' with_next_program eval '$program'
+  make_deb new tool 2
+  prints new with_next_program eval '$program'
+  installed_by=tarball package=$work/tool.tar
+  tar -cf "$package" tree
+  prints new with_next_program eval '$program'
+  equal "$(find /var/tmp -name 'quorate-trial*')" ''
+
+  for place in "$work" /run; do refuses Read-only isolated touch "$place/written"; done
+  prints written isolated sh -c 'touch "$scratch/written"; ls "$scratch"; ss -Hltn; sleep 601 &'
+  ! pgrep -fx 'sleep 601' || fail "a process has outlived the trial"
+  touch still-writable
+}
+
 make_rpm() { # folder name version [field]
   printf '%s\n' "Name: $2" "Version: $3" 'Release: 1' 'Summary: test' 'License: none' 'BuildArch: noarch' "${4-}" %description \
     %install "mkdir -p %{buildroot}/opt; echo $3 >%{buildroot}/opt/$2" %files "/opt/$2" >spec
@@ -214,6 +339,7 @@ try_rpm() { # folder of the repositories
   refuses 'index could not be refreshed' patch_os db
   echo 'export http_proxy=http://127.0.0.1:3128' >/etc/profile.d/proxy.sh
   succeeds patch_os db
+  succeeds check_packages
   succeeds repository_download 2 db
   equal "$(rpm_versions)" '1 2'
   succeeds repository_install 2 db
@@ -223,6 +349,10 @@ try_rpm() { # folder of the repositories
 test_dnf() {
   try_rpm /etc/yum.repos.d
   succeeds reboot_needed
+  make_rpm new glibc 3 'Requires: absent'
+  createrepo_c -q new
+  printf '[main]\nbest=0\n' >/etc/dnf/dnf.conf
+  refuses 'still pending: glibc' patch_os db
 }
 
 test_zypper() { try_rpm /etc/zypp/repos.d; }

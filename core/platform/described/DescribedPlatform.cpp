@@ -7,8 +7,11 @@
 #include "core/platform/described/HostBackups.h"
 #include "core/platform/described/HostCertificates.h"
 #include "core/platform/described/HostLists.h"
+#include "core/platform/described/HostProbes.h"
 #include "core/platform/described/HostServices.h"
+#include "core/platform/described/Inspector.h"
 #include "core/platform/described/Jobs.h"
+#include "core/platform/described/MemberQueries.h"
 #include "core/platform/described/Poller.h"
 #include "core/platform/described/Staging.h"
 #include "core/platform/described/Substitution.h"
@@ -155,6 +158,12 @@ public:
         if (type == typeid(Discovery) && !definition.discover.jq.isEmpty()) {
             return static_cast<Discovery*>(&m_hosts.discoverer());
         }
+        if (type == typeid(Inspections) && !m_hosts.problem()) {
+            return static_cast<Inspections*>(&m_inspector);
+        }
+        if (type == typeid(HostMembers) && !m_hosts.problem()) {
+            return static_cast<HostMembers*>(&m_members);
+        }
         if (type == typeid(Workloads)
             && (HostServices::areListedBy(definition)
                 || (m_poller.observer().isInUse() && !definition.jq.isEmpty()))) {
@@ -170,6 +179,9 @@ public:
         }
         if (type == typeid(KeptBackups) && !HostBackups::namesIn(definition).isEmpty()) {
             return static_cast<KeptBackups*>(&m_backups);
+        }
+        if (type == typeid(ClientProbes) && m_probes.isOffered()) {
+            return static_cast<ClientProbes*>(&m_probes);
         }
         if (type == typeid(Licences) && !definition.licences.source.isEmpty()) {
             return static_cast<Licences*>(&m_lists);
@@ -267,7 +279,10 @@ private:
     HostServices m_services{m_hosts, m_poller};
     HostCertificates m_certificates{m_hosts};
     HostBackups m_backups{m_hosts};
+    HostProbes m_probes{m_hosts};
     HostLists m_lists{m_hosts};
+    Inspector m_inspector{m_hosts};
+    MemberQueries m_members{m_hosts};
     HostLeases m_leases{m_hosts};
     Jobs m_jobs{m_hosts, m_leases};
     DirectActions m_direct{m_hosts};

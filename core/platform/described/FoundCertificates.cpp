@@ -191,4 +191,13 @@ Async<std::vector<CertificateSite>> foundSites(Hosts& hosts, const NodeId& node,
     });
 }
 
+Async<std::vector<CertificateSite>> sitesOnDisk(Hosts& hosts, const NodeId& node,
+                                                const std::stop_token& stop)
+{
+    const std::vector<FoundCertificate> all = byLocation(hosts.findings(node).certificates);
+    std::vector<FoundCertificate> files = all;
+    std::erase_if(files, [](const FoundCertificate& one) { return one.file.isEmpty(); });
+    return readOnHost(hosts, node, files.empty() ? all : files, stop);
+}
+
 } // namespace quorate::platform::described

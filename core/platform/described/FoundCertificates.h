@@ -11,4 +11,9 @@ namespace quorate::platform::described {
 [[nodiscard]] Async<std::vector<CertificateSite>> foundSites(Hosts& hosts, const NodeId& node,
                                                              const std::stop_token& stop);
 
+/// Those that a restart would load. A server may still present a certificate that has been replaced
+/// on disk, so endpoints are asked only if no file is known.
+[[nodiscard]] Async<std::vector<CertificateSite>> sitesOnDisk(Hosts& hosts, const NodeId& node,
+                                                              const std::stop_token& stop);
+
 } // namespace quorate::platform::described

@@ -51,7 +51,8 @@ QByteArray assignments(const Variables& variables)
     for (const auto& [name, value] : variables) {
         if (identifier.match(name).hasMatch()) {
             code += "export " + name.toLatin1() + '='
-                    + (paths.contains(name) ? "\"$QUORATE_DIR\"/" : "") + shellQuote(value) + '\n';
+                    + (paths.contains(name) && !value.isEmpty() ? "\"$QUORATE_DIR\"/" : "")
+                    + shellQuote(value) + '\n';
         }
     }
     return code;

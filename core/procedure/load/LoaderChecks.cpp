@@ -144,4 +144,16 @@ std::vector<CheckSpec> readChecks(yaml::Report& report, yaml::MapReader& in, con
     return out;
 }
 
+std::vector<CheckSpec> generalChecks()
+{
+    yaml::Report report;
+    yaml::Node empty;
+    empty.kind = yaml::Kind::Map;
+    yaml::MapReader in(report, empty, {}, {});
+    Procedure head;
+    head.needsPackage = false;
+    head.wantsBackup = false;
+    return readChecks(report, in, head);
+}
+
 } // namespace quorate::procedure::detail

@@ -11,4 +11,7 @@ namespace quorate::procedure::detail {
 [[nodiscard]] std::vector<CheckSpec> readChecks(yaml::Report& report, yaml::MapReader& in,
                                                 const Procedure& head);
 
+/// The standard checks of maintenance that installs nothing.
+[[nodiscard]] std::vector<CheckSpec> generalChecks();
+
 } // namespace quorate::procedure::detail

@@ -53,7 +53,9 @@ HostCheck readHostCheck(const Reading& file, const yaml::Entry& entry)
 void readSafeguards(const Reading& file, yaml::MapReader& parent)
 {
     for (const yaml::Entry& entry : named(file, parent, "preflight", "[a-z][a-z0-9-]{0,63}")) {
-        file.out.preflight.push_back(readHostCheck(file, entry));
+        if (entry.value.kind != yaml::Kind::Null) { // which removes a standard check
+            file.out.preflight.push_back(readHostCheck(file, entry));
+        }
     }
     if (parent.has(word("probe"))) {
         yaml::MapReader in =

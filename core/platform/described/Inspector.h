@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/platform/described/Hosts.h"
+#include "core/platform/feature/Inspections.h"
+
+namespace quorate::platform::described {
+
+/// Runs the preflight checks of a host, all at the same time.
+class Inspector final : public Inspections {
+public:
+    explicit Inspector(Hosts& hosts)
+        : m_hosts(hosts)
+    {}
+
+    [[nodiscard]] Async<procedure::Inspection> inspect(procedure::InspectionRequest request,
+                                                       std::stop_token stop) override;
+
+private:
+    Hosts& m_hosts;
+};
+
+} // namespace quorate::platform::described

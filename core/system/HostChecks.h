@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/procedure/check/Inspection.h"
+#include "core/system/Findings.h"
+
+namespace quorate::systems {
+
+/// The exit statuses of not_verified and not_applicable (resources/standard/checks.sh).
+inline constexpr int kNotVerifiedStatus = 213;
+inline constexpr int kNotApplicableStatus = 214;
+
+/// The standard check that prints the inventory.
+inline constexpr QLatin1String kInventoryCheck("inventory");
+
+/// What to run on a host to answer an inspection request.
+struct DueChecks {
+    std::vector<HostCheck> checks{}; ///< the definition's own, then the standard ones
+    Variables variables{};
+    bool readsCertificates = false;
+    bool needsShell = false; ///< one of the acts does
+};
+
+[[nodiscard]] DueChecks dueChecks(const Definition& definition,
+                                  const procedure::InspectionRequest& request,
+                                  const Variables& settings, const Findings& findings);
+
+} // namespace quorate::systems

@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Runs preflight checks in the background, because polls share the connection and must not wait for a slow check.
+# shellcheck shell=sh disable=SC2154,SC2016,SC2034 # Inspector.cpp sets q_seconds and defines q_checks
+
+q_check() { # MARKER NAME SCRIPT
+  q_script=$3 q_limit=
+  ! command -v timeout >/dev/null || q_limit="timeout -k 2 $q_seconds"
+  q_answer "$1" "$2" '$q_limit sh -ec "$q_script" 2>&1'
+}
+
+# FOLDER. Waits a moment, then prints the answers or "pending FOLDER".
+q_inspected() {
+  for _ in 1 2 3 4 5; do
+    [ -d "$1" ] || return
+    if [ -e "$1/answers" ]; then
+      cat "$1/answers" && rm -f "$1/answers" && rmdir "$1"
+      return
+    fi
+    sleep 0.1 2>/dev/null || sleep 1
+  done
+  printf 'pending %s' "$1"
+}
+
+# The answers wait in memory, so this works on a full disk. They are deleted if nobody fetches them.
+q_inspect() {
+  cd / || return
+  [ -f "$package_dir/.staged" ] || package='' package_dir=''
+  q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null || mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || { q_checks; return; }
+  (
+    exec </dev/null >/dev/null 2>&1
+    q_checks >"$q_folder/part" && mv "$q_folder/part" "$q_folder/answers"
+    while [ -d "$q_folder" ] && [ $((q_seconds -= 1)) -gt 0 ]; do sleep 1; done
+    rm -rf "$q_folder"
+  ) &
+  q_inspected "$q_folder"
+}
