@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
+#include "core/run/Availability.h"
 #include "core/service/run/Rollback.h"
 
 #include <QTimer>
@@ -201,6 +202,9 @@ private:
             printJson(line);
         } else {
             printHead(view.sentence);
+            if (!view.probe.title.isEmpty()) {
+                print(run::availabilityOf(view, m_session.now()).sentence);
+            }
             if (!view.quorumNotice.isEmpty()) {
                 print(view.quorumNotice);
             }

@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunChoice.h"
+#include "core/run/Availability.h"
 #include "core/run/Machine.h"
 #include "core/service/run/Rollback.h"
 
@@ -143,12 +144,17 @@ void sayRun(Session& session)
         return;
     }
     if (session.arguments().json()) {
-        printJson({{QStringLiteral("run"), toJson(*view)}});
+        QJsonObject shown = toJson(*view);
+        shown[QStringLiteral("availability")] = run::availabilityJson(*view, session.now());
+        printJson({{QStringLiteral("run"), shown}});
         session.end(kDone);
         return;
     }
     printHead(view->title);
     print(Text::join({view->id.value, view->result(), view->sentence, view->quorumNotice}, " · "));
+    if (!view->probe.title.isEmpty()) {
+        print(run::availabilityOf(*view, session.now()).sentence);
+    }
     if (view->attention) {
         if (view->attention->title != view->sentence) {
             print(view->attention->title);
