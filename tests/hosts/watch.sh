@@ -1,0 +1,90 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What Quorate says about a service, compared with what the lab's independent writer experiences.
+# QUORATE_CALM_SECONDS sets how long the "calm" cases watch.
+source "$(dirname "$0")/lib.sh"
+
+readonly calm_seconds=${QUORATE_CALM_SECONDS:-600}
+readonly frozen_seconds=6 cut_off_seconds=20 difference_max_ms=1000
+
+# Every status that is published for a busy, healthy cluster is green.
+stays_calm() { # hosts system
+  start_lab "$1" "$2"
+  connect "$2"
+  lab load
+  await_status 0
+  ctl_start --json status --watch
+  sleep "$calm_seconds"
+  ctl_kill >/dev/null
+  expect_equal "the verdicts" "$(grep '^{' "$output" | jq -sc 'map(.service | [.state, .verified, .problems[].text]) | unique')" \
+    '[["serving",true]]'
+  expect_unharmed 0
+}
+
+case_calm_etcd() { stays_calm 3 etcd; }
+case_calm_galera() { stays_calm 3 galera; }
+case_calm_keepalived() { stays_calm 2 keepalived; }
+case_calm_patroni() { stays_calm 3 patroni; }
+
+availability() { run_json | jq -e ".availability | $1"; }
+has_no_probe() { on "$1" '! ls -d /run/quorate/probe.*'; }
+
+# Starts a rolling restart under the writer, and holds it on its first node.
+hold_restart() { # hosts system
+  start_lab "$1" "$2"
+  trace restart systemctl '*restart*'
+  connect "$2"
+  plan "$2-restart"
+  hold restart
+  lab load
+  ctl_start upgrade --plan plan.yaml --yes
+  await_event restart
+  await "the probe" availability '.spans != []'
+}
+
+freeze() { # unit
+  on_each "$hosts" "systemctl kill --signal STOP $1"
+  sleep "$frozen_seconds"
+  on_each "$hosts" "systemctl kill --signal CONT $1"
+  await_healthy
+}
+
+expect_agreement() {
+  local probe writer host
+  release restart
+  ctl_wait
+  expect_output ' from host-.* were interrupted; the longest interruption was'
+  lab verdict || true # the freeze has broken its rule
+  probe=$(availability .longestInterruptionMs)
+  writer=$(jq '.longestPause * 1000 | round' lab/load.json)
+  note "the longest interruption: $probe ms by the probe, $writer ms by the writer"
+  ((writer >= frozen_seconds * 1000)) || fail "the writer was not interrupted"
+  ((probe - writer <= difference_max_ms && writer - probe <= difference_max_ms)) || fail "they disagree"
+  for host in $hosts; do await "the probe on host-$host to end" has_no_probe "$host"; done
+}
+
+case_probe_agrees() {
+  hold_restart 3 etcd
+  freeze etcd
+  expect_agreement
+  availability "first(.spans[] | select(.served | not)).source != \"host-$(events restart | cut -c 1)\"" ||
+    fail "the probe ran on the host that was being worked on"
+  ctl run report -o report.html
+  grep -qF "$(availability .sentence | jq -r .)" report.html || fail "the report lacks the sentence"
+}
+
+# Only SSH is cut, so clients notice nothing.
+case_lost_connection_is_a_gap() {
+  hold_restart 2 keepalived
+  on_each "$hosts" 'ip rule add ipproto tcp sport 22 blackhole'
+  sleep "$cut_off_seconds"
+  on_each "$hosts" 'ip rule del ipproto tcp sport 22 blackhole'
+  release restart
+  ctl_wait
+  expect_output 'There is no data for'
+  expect_unharmed
+  availability ".longestInterruptionMs <= $(jq .longestPause lab/load.json) * 1000 + $difference_max_ms" ||
+    fail "the lost connection was taken for an outage"
+}
+
+run_case "$@"
