@@ -48,10 +48,22 @@ Async<OperationId> DutyRouter::send(ClusterService& cluster, const QString& key)
     Sent& sent = m_sent[key];
     const StatusPtr status = cluster.status();
     const NodeRecord* node = status->snapshot->node(sent.node);
-    for (const HostDuty& duty : dutiesOf(cluster, sent.node)) {
-        sent.handsOver |=
-            duty.slot == HostDuty::Slot::HandOver && duty.command.action == sent.command.action;
+    const auto fills = [&](HostDuty::Slot slot) {
+        return std::ranges::any_of(dutiesOf(cluster, sent.node), [&](const HostDuty& duty) {
+            return duty.slot == slot && duty.command.action == sent.command.action;
+        });
+    };
+    // In format 1, a drained node may not count as ready.
+    if (const quorum::VoterVerdict* verdict = status->assessment.verdictOf(sent.node);
+        verdict != nullptr && verdict->state != quorum::VoterState::Ready
+        && fills(HostDuty::Slot::Resume)
+        && cluster.platform().capabilities().definition->format > 1) {
+        return ready<OperationId>(
+            fail(ErrorKind::Validation, QStringLiteral("not-ready"),
+                 Text::tr("In the cluster %1, %2").arg(status->identity.name, verdict->text),
+                 Text::tr("Repair that node before you continue")));
     }
+    sent.handsOver = fills(HostDuty::Slot::HandOver);
     const bool follows =
         node != nullptr && node->isReachable() && node->last && !node->last->self.leader;
     sent.isSkipped = sent.handsOver && (follows || status->assessment.voters == 1);
