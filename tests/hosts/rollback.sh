@@ -1,0 +1,211 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Rolling back upgrades of real software, under a writer.
+# shellcheck disable=SC2016,SC2119 # the hosts expand the quoted scripts
+# shellcheck source=tests/hosts/lib.sh
+source "$(dirname "$0")/lib.sh"
+# shellcheck source=tests/hosts/etcd-layout.sh
+source "$(dirname "$0")/etcd-layout.sh"
+
+plan_options=()
+
+prepare_upgrade() { # system files…
+  local file hashes=() files=()
+  for file in "${@:2}"; do hashes+=(--sha256 "$(sha256 "$file")") files+=(--package "$file"); done
+  ctl package stage "${@:2}" "${hashes[@]}"
+  plan "$1-upgrade" "${files[@]}" "${plan_options[@]}"
+  read -r first second third < <(sed -n '/^order:/,/^[a-z]/s/.*- "\{0,1\}host-\([0-9]\).*/\1/p' plan.yaml | xargs)
+}
+
+# On this host, the service starts only while the file stays as it is. No check can foresee that.
+reject_new_version() { # host unit file
+  on "$1" "sha256sum $3 >/etc/approved; mkdir -p /etc/systemd/system/$2.service.d
+    printf '[Service]\nExecStartPre=/usr/bin/sha256sum -c /etc/approved\n' >/etc/systemd/system/$2.service.d/approved.conf; systemctl daemon-reload"
+}
+
+fail_upgrade() {
+  exits 1 ctl upgrade --plan plan.yaml --yes
+  expect_output 'quoratectl run rollback'
+  expect_phase paused
+  upgrade=$(run_json | jq -r .id)
+}
+
+invocation() { on "$1" "systemctl show -p InvocationID $2"; } # host unit
+versions() { ctl_json status | jq -r '[.nodes[].version] | join(" ")'; }
+expect_secured_by() { grep -qs "$2" "$(host_file "$1" /var/lib/quorate/jobs)"/*/output || fail "host-$1 did not report '$2'"; }
+
+expect_rolled_back() { # hosts in order
+  expect_phase succeeded
+  expect_equal "the nodes of the rollback" "$(run_json | jq -r '.stepList[].node // empty | ltrimstr("host-")' | uniq | xargs)" "$1"
+  expect_equal "the versions" "$(versions)" "$former"
+  ctl run show "$upgrade" >/dev/null
+  expect_output 'Rolled back'
+  ! grep 'Pending cleanup' "$output" || fail "the upgrade's cleanup tasks were not taken over"
+  ctl run report "$upgrade" --report "report-$upgrade"
+  expect_equal "the results in the report" "$(jq -r '.result, .linkedRuns[-1].result' "report-$upgrade/report.json" | xargs)" 'failed succeeded'
+  expect_equal "the report's headlines" "$(sed -n 's/.*class="result [a-z]*"><p><b>\([^<]*\).*/\1/p' "report-$upgrade/report.html" | xargs)" 'Rolled back Succeeded'
+  refused nothing-to-roll-back run rollback --yes
+}
+
+start_etcd() {
+  start_lab 3 etcd
+  trace_install
+  connect etcd
+  former=$(versions)
+  lab load
+}
+
+members_agree() { on 1 'etcdctl endpoint hashkv --cluster -w json' | jq -e '[.[].HashKV | [.hash, .header.revision]] | length == 3 and (unique | length == 1)'; }
+
+# The second member does not start. Quorate is killed during its rollback, and the other member loses power during its own.
+case_etcd() {
+  local untouched configuration
+  start_etcd
+  prepare_upgrade etcd "$(packages etcd)"
+  expect_output "host-$third is the point of no return"
+  lab put "$first" /var/cache/apt/archives "$(packages etcd-old | head -n 1)"
+  reject_new_version "$second" etcd /usr/bin/etcd
+  untouched=$(invocation "$third" etcd) configuration=$(on "$second" 'cat /etc/default/etcd')
+  fail_upgrade
+  expect_secured_by "$first" 'Copied /var/cache/apt'
+  expect_secured_by "$second" 'Repacked etcd-server'
+  expect_secured_by "$third" 'Secured 3.4'
+
+  note "attempts to repair the member leave settings that the former version rejects"
+  on "$second" 'echo ETCD_LOGGER=newest >>/etc/default/etcd
+    printf "[Service]\nEnvironment=DAEMON_ARGS=--newest\n" >/etc/systemd/system/etcd.service.d/attempt.conf; systemctl daemon-reload'
+  exits 2 ctl run rollback
+  expect_output "host-$second, host-$first"
+  expect_phase paused
+
+  hold install
+  ctl_start run rollback --yes
+  await_event install 3
+  ctl_kill
+  release install "$second"
+  ctl_start run resume
+  await_event install 4
+  lab off "$first"
+  lab on "$first"
+  ctl_wait || { expect_stop 'job-lost|node-silent' "host-$first" && ctl run retry; }
+  expect_rolled_back "$second $first"
+  expect_etcd_version 3.4
+  expect_equal "the untouched member" "$(invocation "$third" etcd)" "$untouched"
+  expect_equal "the configuration" "$(on "$second" 'cat /etc/default/etcd')" "$configuration"
+  on "$second" 'grep -r newest /var/lib/quorate/secured/etcd/*.replaced-*/etc/default' || fail "the operator's changes were not kept"
+  expect_unharmed
+}
+
+# Back from the pause, through an election, and up again. After that, there is no way back.
+case_no_return() {
+  local installations
+  start_etcd
+  lab repository "$(packages etcd-old | head -n 1)"
+  on_each "$hosts" 'apt-get -qq update'
+  plan_options=(--pause-at-no-return)
+  prepare_upgrade etcd "$(packages etcd)"
+  fail_upgrade
+  expect_stop point-of-no-return 'point of no return'
+  expect_equal "installations" "$(events install)" "$first $second"
+  ctl run rollback --yes
+  expect_rolled_back "$second $first"
+  on "$(lab leader)" "etcdctl move-leader \$(etcdctl member list | grep host-$first | cut -d , -f 1)"
+
+  await_healthy
+  prepare_upgrade etcd "$(packages etcd)"
+  fail_upgrade
+  ctl run resume
+  expect_etcd_version 3.5
+  installations=$(events install)
+  refused past-no-return run rollback --yes
+  expect_output 'downgrade.*snapshot'
+  refused past-no-return plan --procedure etcd-rollback --param "version=${former%% *}"
+  expect_equal "installations" "$(events install)" "$installations"
+  expect_unharmed
+  await "equal revisions and hashes" members_agree
+}
+
+# One host has no room for the copy, which does not prevent the upgrade. The operator supplies the former release there.
+case_tarball() {
+  local sums secured=/var/lib/quorate/secured/kv
+  bin=/opt/kv/bin unit=kv
+  deploy_etcd
+  connect etcd
+  former=$(versions) sums=$(on 1 "sha256sum $bin/*")
+  first=$(followers | head -n 1)
+  on "$first" "mkdir -p /var/lib/quorate; mount -t tmpfs -o size=250m,mode=700 tmpfs /var/lib/quorate; tar -C $bin -cf /var/tmp/former.tar ."
+  lab load
+  prepare_upgrade etcd "$(release_tarball)"
+  expect_output "host-$first.*cannot be rolled back"
+  reject_new_version "$second" kv "$bin/etcd"
+  fail_upgrade
+  exits 1 ctl run retry
+  refused checks-failed run rollback --yes
+  expect_output "$secured/${former%% *}/files"
+  expect_phase paused
+  on "$first" "install -D -t $secured/${former%% *}/files /var/tmp/former.tar"
+  ctl run rollback --yes
+  expect_rolled_back "$second $first"
+  for host in $hosts; do expect_equal "the programs on host-$host" "$(on "$host" "sha256sum $bin/*")" "$sums"; done
+  expect_unharmed
+}
+
+# A finished upgrade goes back, the primary last.
+case_patroni() {
+  local debs order
+  start_lab 3 patroni
+  connect patroni
+  former=$(versions)
+  mapfile -t debs < <(packages patroni)
+  prepare_upgrade patroni "${debs[@]}"
+  lab load
+  ctl upgrade --plan plan.yaml --yes
+  upgrade=$(run_json | jq -r .id) order="$third $(followers | grep -vx "$third") $(lab leader)"
+  ctl run rollback --yes
+  expect_rolled_back "$order"
+  expect_unharmed 2 # a switchover restarts the old primary, and may restart a replica at the same time
+}
+
+# The stopped run has left keepalived stopped. A later upgrade must not overwrite the edited configuration.
+case_haproxy() {
+  local configuration
+  [[ $(basename "$(packages haproxy)") != "$(basename "$(packages haproxy-old)")" ]] || skip "Debian 12 currently offers only one version of HAProxy"
+  start_lab 2 keepalived
+  connect keepalived
+  former=$(versions)
+  prepare_upgrade keepalived "$(packages haproxy)"
+  reject_new_version "$second" haproxy /usr/sbin/haproxy
+  configuration=$(on "$first" 'cat /etc/haproxy/haproxy.cfg')
+  lab load
+  fail_upgrade
+  expect_output 'keepalived is stopped'
+  ctl run rollback --yes
+  expect_rolled_back "$second $first"
+  on_each "$hosts" 'systemctl is-active keepalived'
+  expect_unharmed
+  on "$first" 'dpkg --force-confold --install /var/lib/quorate/packages/*/*.deb >/dev/null'
+  expect_equal "the configuration" "$(on "$first" 'cat /etc/haproxy/haproxy.cfg')" "$configuration"
+}
+
+case_galera() {
+  local file debs=() installed query='dpkg-query --show --showformat "\${Package} \${Version} \${Status}\n" "*mariadb*" | grep " installed"'
+  start_lab 3 galera arbiter
+  connect galera
+  for file in $("$lab_script" download mariadb-server); do
+    case ${file##*/} in
+      mariadb-server_*) debs=("$file" "${debs[@]}") ;;
+      mariadb-* | libmariadb3_*) debs+=("$file") ;;
+    esac
+  done
+  former=$(versions) installed=$(on 1 "$query")
+  prepare_upgrade galera "${debs[@]}"
+  reject_new_version "$second" mariadb /usr/sbin/mariadbd
+  lab load
+  fail_upgrade
+  ctl run rollback --yes
+  expect_rolled_back "$second $first"
+  for host in 1 2; do expect_equal "the packages on host-$host" "$(on "$host" "$query")" "$installed"; done
+  expect_unharmed
+}
+
+run_case "$@"
