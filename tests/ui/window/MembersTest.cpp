@@ -37,6 +37,24 @@ protected:
             [&] { return find<TableView>("memberTable")->proxy()->rowCount() == 4; }));
         return status->assessment.leader.value_or(NodeId{}).value;
     }
+    /// A system whose definition has these actions. Returns the ID of the leader.
+    QString openHosts(const QByteArray& actions)
+    {
+        open(fixtures::gatewayProd());
+        auto& platform = clusters->at(0).offline();
+        platform.hostsSay = test::text("Its data will be moved aside.");
+        platform.able.definition = std::make_shared<const systems::Definition>(
+            systems::parseDefinition(
+                "format: 2\nid: kv\ntitle: KV\nrules: [{majority: voters}]\n"
+                "poll: {answers: {up: {run: up}}, jq: '{ready: true}'}\nactions: "
+                    + actions,
+                test::text("system.yaml"))
+                .value());
+        window->showPane(test::text("nodesPane"));
+        readAgain();
+        showPage("Members", "nodesPane");
+        return clusters->at(0).status()->assessment.leader.value_or(NodeId{}).value;
+    }
     /// Selects the row.
     QString memberRow(const QString& id)
     {
@@ -66,6 +84,49 @@ TEST_F(MembersWindow, WhatANewcomerIsMissingIsNamedAndInstalledBeforeAMemberIsRe
     notice->findChild<QPushButton*>()->click();
     ASSERT_TRUE(test::waitUntil([&] { return changes.size() == 2; }));
     EXPECT_TRUE(dialogs.confirmations[1].title.endsWith(test::text("with node-4")));
+}
+
+TEST_F(MembersWindow, AnSshHostIsCheckedBeforeItReplacesAMember)
+{
+    const QString leader = openHosts("{check-newcomer: {check: fits}, remove-member: {run: out}, "
+                                     "join-cluster: {run: enter}, hand-over: {run: yield}}");
+    memberRow(leader);
+    dialogs.textAnswers = {test::text("ops@spare"), test::text("spare")};
+    dialogs.confirmAnswers = {true};
+    ASSERT_TRUE(press("replaceMemberButton"));
+    const auto& changes = clusters->at(0).changes;
+    ASSERT_TRUE(test::waitUntil([&] { return changes.size() == 1; }));
+    EXPECT_TRUE(dialogs.confirmations[0].consequence.contains(test::text("moved aside")));
+    ASSERT_EQ(changes[0].steps.size(), 4U);
+    EXPECT_EQ(changes[0].steps[0].target.node, NodeId{leader});
+    EXPECT_NE(changes[0].steps[1].target.node, NodeId{leader});
+    EXPECT_EQ(changes[0].steps[2].target.node, NodeId{test::text("spare")});
+
+    clusters->at(0).offline().hostsSay = Result<QString>(
+        fail(ErrorKind::Precondition, test::text("members-refused"), test::text("too old")));
+    ASSERT_TRUE(press("joinMemberButton"));
+    EXPECT_TRUE(test::waitUntil([&] {
+        return find<NoticeBar>("membersNotice")
+            ->text()
+            .contains(test::text("spare cannot join: too old"));
+    }));
+    EXPECT_EQ(dialogs.confirmations.size(), 1U);
+}
+
+TEST_F(MembersWindow, ReinitialisingSparesTheLeaderAndSaysWhatItDestroys)
+{
+    const QString leader =
+        openHosts("{reinitialise: {run: again, destroys: 'The data on {node} is deleted.'}}");
+    memberRow(leader);
+    EXPECT_FALSE(find<QPushButton>("reinitialiseMemberButton")->isEnabled());
+    EXPECT_TRUE(find<QPushButton>("removeMemberButton")->isHidden());
+    const QString replica = test::text(leader == test::text("node-2") ? "node-1" : "node-2");
+    memberRow(replica);
+    dialogs.confirmAnswers = {false};
+    ASSERT_TRUE(press("reinitialiseMemberButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 1; }));
+    EXPECT_EQ(dialogs.confirmations[0].risks,
+              QStringList(test::text("The data on %1 is deleted.").arg(replica)));
 }
 
 TEST_F(MembersWindow, ProductsAreNotSyncedForAReplacementThatWouldBeRefused)
