@@ -2,6 +2,7 @@
 #include "app/screenshots/Scenes.h"
 
 #include "core/service/change/MemberChanges.h"
+#include "tests/fixtures/StoppedEtcd.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"
 #include "ui/products/ActivationsPage.h"
@@ -137,6 +138,27 @@ QWidget* backups(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     openGateways(stage, theme, "Backups");
     return stage->window.get();
+}
+
+QWidget* clusterDown(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    stage = std::make_unique<Stage>(theme, fleet(fixtures::stoppedEtcd()));
+    fixtures::equipEtcd(stage->clusters.at(0), stage->upgrades, QStringLiteral("snapshot.db"));
+    return stage->window.get();
+}
+
+QWidget* etcdBackups(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* window = clusterDown(stage, theme);
+    showPage(*stage, "Backups");
+    return window;
+}
+
+QWidget* restoreQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* window = etcdBackups(stage, theme);
+    window->findChild<QPushButton*>(QStringLiteral("restoreBackupButton"))->click();
+    return window->findChild<QDialog*>();
 }
 
 QWidget* products(std::unique_ptr<Stage>& stage, ui::Theme& theme)
@@ -351,6 +373,9 @@ std::vector<Scene> productScenes()
             {QStringLiteral("members-replace"), replaceMember},
             {QStringLiteral("members-sync"), syncNewcomer},
             {QStringLiteral("backups"), backups},
+            {QStringLiteral("backups-etcd"), etcdBackups},
+            {QStringLiteral("backups-restore"), restoreQuestion},
+            {QStringLiteral("overview-what-to-do"), clusterDown},
             {QStringLiteral("products-mend"), mend},
             {QStringLiteral("products-install"), installFiles},
             {QStringLiteral("products-remove-version"), removeVersion},

@@ -9,6 +9,7 @@
 #include "ui/cluster/ActiveExchange.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
+#include "ui/cluster/RecoveryCard.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -90,6 +91,9 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
     column->setContentsMargins(context.theme.px(20), context.theme.px(16), context.theme.px(20),
                                context.theme.px(16));
     column->setSpacing(gap);
+    m_recovery = new RecoveryCard(context, this);
+    connect(m_recovery, &RecoveryCard::linkChosen, this, &Pane::linkChosen);
+    column->addWidget(m_recovery);
     column->addWidget(makeTopRow());
 
     auto* tableCard = new Card(context.theme, {}, this, Card::Padding::Flush);
@@ -198,6 +202,7 @@ void OverviewPane::onOtherCluster()
 
 void OverviewPane::refresh()
 {
+    m_recovery->showCluster(cluster());
     if (cluster() == nullptr) {
         m_model->setRows({});
         return;

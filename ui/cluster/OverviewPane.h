@@ -15,6 +15,7 @@ class Card;
 class KeyValueList;
 class NodeActions;
 class NodeChoice;
+class RecoveryCard;
 class TableView;
 class TextLabel;
 
@@ -41,6 +42,7 @@ private:
     NodeActions& m_actions;
     Reading<product::LicenceList> m_licences;
     Reading<std::vector<product::NodeProducts>> m_products;
+    RecoveryCard* m_recovery = nullptr;
     QuorumRing* m_ring = nullptr;
     TextLabel* m_ringCaption = nullptr;
     Card* m_ringCard = nullptr;

@@ -2,8 +2,11 @@
 #include "ui/products/BackupsPage.h"
 
 #include "core/base/Text.h"
+#include "core/product/BackupRecord.h"
 #include "core/service/change/BackupChanges.h"
+#include "core/service/recovery/BackupFiles.h"
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/cluster/RecoveryQuestion.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -71,6 +74,19 @@ std::vector<BackupColumn> backupColumns()
         return each.complete ? Glyph::Check : Glyph::Triangle;
     };
     columns.back().toolTip = [](const product::Backup& each) { return each.path; };
+    columns.push_back(
+        backupColumn("tested", BackupsPage::tr("Last tested"), [](const product::Backup& each) {
+            return !each.lastTest ? BackupsPage::tr("Never")
+                   : each.lastTest->hasPassed
+                       ? dateTimeText(each.lastTest->at)
+                       : BackupsPage::tr("Failed, %1").arg(dateTimeText(each.lastTest->at));
+        }));
+    columns.back().tone = [](const product::Backup& each) {
+        return !each.lastTest ? Tone::Muted : each.lastTest->hasPassed ? Tone::Ok : Tone::Bad;
+    };
+    columns.back().toolTip = [](const product::Backup& each) {
+        return each.lastTest ? each.lastTest->result : QString();
+    };
     columns.push_back(backupColumn("id", BackupsPage::tr("Name"),
                                    [](const product::Backup& each) { return each.id; }));
     columns.back().info.style = TextStyle::Fixed;
@@ -103,6 +119,12 @@ BackupsPage::BackupsPage(const UiContext& context, QWidget* parent)
     m_prune = new QPushButton(tr("Remove old backups…"), this);
     m_prune->setObjectName(QStringLiteral("pruneBackupsButton"));
     row->addWidget(m_prune);
+    m_test = new QPushButton(tr("Test restore…"), this);
+    m_test->setObjectName(QStringLiteral("testBackupButton"));
+    row->addWidget(m_test);
+    m_restore = new QPushButton(tr("Restore…"), this);
+    m_restore->setObjectName(QStringLiteral("restoreBackupButton"));
+    row->addWidget(m_restore);
     m_take = new QPushButton(tr("Create backup…"), this);
     m_take->setObjectName(QStringLiteral("takeBackupButton"));
     row->addWidget(m_take);
@@ -124,6 +146,8 @@ BackupsPage::BackupsPage(const UiContext& context, QWidget* parent)
     card->add(m_table, 1);
     column->addWidget(card, 1);
     connect(m_take, &QPushButton::clicked, this, &BackupsPage::take);
+    connect(m_test, &QPushButton::clicked, this, &BackupsPage::test);
+    connect(m_restore, &QPushButton::clicked, this, &BackupsPage::restore);
     connect(m_prune, &QPushButton::clicked, this, &BackupsPage::prune);
 }
 
@@ -153,6 +177,13 @@ void BackupsPage::showBackups()
     const bool mayWrite =
         cluster() != nullptr && m_backups.value() && !cluster()->status()->readOnly;
     m_take->setEnabled(mayWrite);
+    m_test->setVisible(m_backups.value() && cluster() != nullptr
+                       && service::canTestRestore(*cluster()));
+    m_restore->setVisible(
+        m_backups.value() && cluster() != nullptr
+        && service::Recovery{*cluster(), m_context.upgrades, m_context.runs}.canRestore());
+    m_test->setEnabled(mayWrite && !shown.empty());
+    m_restore->setEnabled(mayWrite && !shown.empty());
     m_prune->setEnabled(mayWrite && !product::backupsBeyond(shown, kBackupsLeft).empty());
     if (!m_backups.value()) {
         m_state->setText({});
@@ -181,6 +212,58 @@ void BackupsPage::prune()
 {
     carryOut(service::removeBackups(product::backupsBeyond(*m_backups.value(), kBackupsLeft)),
              tr("Remove"));
+}
+
+Result<product::Backup> BackupsPage::chosen() const
+{
+    const QStringList selected = m_table->selectedIds();
+    return service::chooseBackup(*m_backups.value(),
+                                 selected.isEmpty() ? QStringLiteral("latest")
+                                                    : selected.first().section(u' ', 1),
+                                 folderOf(*cluster(), m_context.home));
+}
+
+void BackupsPage::test()
+{
+    const auto backup = chosen();
+    const auto change = backup.and_then([this](const product::Backup& one) {
+        return service::testRestore(*cluster(), one, m_context.clock.now());
+    });
+    if (!change) {
+        m_notice->setError(change.error());
+        return;
+    }
+    const auto showStep = [this, title = change->steps.front().title] {
+        m_notice->setNotice(Glyph::Turning, Tone::Accent, title.translated());
+    };
+    askChange(m_context, this,
+              {cluster()->status()->identity.id, *change, tr("Test restore"), showStep},
+              [this, backup](const Result<int>& done) {
+                  if (done) {
+                      m_notice->setNotice(
+                          Glyph::Check, Tone::Ok,
+                          service::testPassedText(product::withRecord(*backup)).translated());
+                  } else {
+                      m_notice->setError(done.error());
+                  }
+                  m_backups.askSoon();
+                  refresh();
+              });
+}
+
+void BackupsPage::restore()
+{
+    const auto backup = chosen();
+    if (!backup) {
+        m_notice->setError(backup.error());
+        return;
+    }
+    askRecovery(
+        m_context, *m_notice,
+        {cluster()->status()->identity.id,
+         {.backup = *backup},
+         tr("Restore"),
+         [this](const RunId& run) { Q_EMIT linkChosen(QLatin1String("run:") + run.value); }});
 }
 
 void BackupsPage::carryOut(const service::Change& change, const QString& action)

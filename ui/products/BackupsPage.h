@@ -31,11 +31,17 @@ private:
     void carryOut(const service::Change& change, const QString& action);
     void take();
     void prune();
+    void test();
+    void restore();
+    /// The selected backup, or else the latest on this computer.
+    [[nodiscard]] Result<product::Backup> chosen() const;
 
     const UiContext& m_context;
     TextLabel* m_state = nullptr;
     QPushButton* m_take = nullptr;
     QPushButton* m_prune = nullptr;
+    QPushButton* m_test = nullptr;
+    QPushButton* m_restore = nullptr;
     NoticeBar* m_notice = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<product::Backup>* m_model = nullptr;

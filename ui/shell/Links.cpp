@@ -10,6 +10,7 @@
 #include "ui/shell/FileKind.h"
 #include "ui/shell/MainWindow.h"
 #include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
 
 #include <algorithm>
 
@@ -51,11 +52,17 @@ void Links::followLink(const QString& target)
     } else if (target.startsWith(QLatin1String("resume:"))) {
         m_window.nodeActions().setNode(target.mid(7));
         m_window.nodeActions().trigger(act::Resume{});
-    } else if (target == QLatin1String("activations")) {
-        const QString name = QStringLiteral("productsPane");
+    } else if (target == QLatin1String("activations") || target == QLatin1String("backups")) {
+        const QString name = QLatin1String(target == u"backups" ? "nodesPane" : "productsPane");
         m_window.showPaneOfSome(name);
         if (auto* pane = dynamic_cast<TabbedPane*>(m_window.findChild<Pane*>(name))) {
-            pane->showPage(QStringLiteral("activationsPage"));
+            pane->showPage(target + QLatin1String("Page"));
+        }
+    } else if (target.startsWith(QLatin1String("plan:"))) {
+        m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+        m_window.upgradePane().startWizard();
+        if (UpgradeWizard* wizard = m_window.upgradePane().wizard()) {
+            wizard->controller().chooseMethod(ProcedureId{target.section(u':', 1)});
         }
     } else {
         const QString name = target + QStringLiteral("Pane");

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/window/WindowFixture.h"
+
+#include "core/quorum/Service.h"
+#include "core/service/change/BackupChanges.h"
+#include "tests/fixtures/StoppedEtcd.h"
+#include "tests/support/TempDir.h"
+
+namespace quorate::ui {
+namespace {
+
+class RestoreWindow : public WindowFixture {
+protected:
+    void openStopped(bool isLastSilent = false)
+    {
+        open(fixtures::stoppedEtcd(isLastSilent));
+        fixtures::equipEtcd(clusters->at(0), upgrades, folder.write(test::text("a.db"), "data"));
+        upgrades.nextPlan = procedure::Plan{};
+        test::drainEvents();
+    }
+    void pressRestore()
+    {
+        ASSERT_TRUE(press("etcd-restoreButton"));
+        ASSERT_TRUE(
+            test::waitUntil([&] { return find<QWidget>("restoreBackupButton")->isVisible(); }));
+        ASSERT_TRUE(press("restoreBackupButton"));
+    }
+
+    test::TempDir folder;
+};
+
+TEST_F(RestoreWindow, OverviewStartsTheStoppedMembersThatRespond)
+{
+    openStopped(true);
+    dialogs.confirmAnswers = {true};
+    ASSERT_TRUE(press("etcd-startButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
+    EXPECT_EQ(upgrades.asked.back().procedure.value, u"etcd-start");
+    EXPECT_EQ(upgrades.asked.back().nodes.size(), 2U);
+}
+
+TEST_F(RestoreWindow, ARestoreSaysWhatIsLostAndNeedsTheName)
+{
+    openStopped();
+    dialogs.confirmAnswers = {true};
+    pressRestore();
+    ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
+    EXPECT_EQ(dialogs.confirmations.at(0).typedName, u"kv");
+    EXPECT_TRUE(dialogs.confirmations.at(0).risks.value(0).contains(u"is 2 h"));
+    EXPECT_EQ(upgrades.asked.back().package.value().sizeBytes, 4);
+}
+
+TEST_F(RestoreWindow, ASilentHostMustBeNamed)
+{
+    openStopped(true);
+    dialogs.textAnswers = {test::text("yes"), test::text("kv-3")};
+    pressRestore();
+    EXPECT_TRUE(dialogs.confirmations.empty());
+    dialogs.confirmAnswers = {false};
+    ASSERT_TRUE(press("restoreBackupButton"));
+    EXPECT_TRUE(dialogs.confirmations.at(0).risks.last().startsWith(u"kv-3 is left out"));
+    EXPECT_TRUE(runs.started.empty());
+}
+
+TEST(BackupSource, IsNeverANodeThatHasDiverged)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    const NodeId first = service::backupSource(status).value();
+    status.assessment.service.problems = {{quorum::kDiverged, first}};
+    EXPECT_NE(service::backupSource(status).value(), first);
+    EXPECT_TRUE(service::takeBackups(status, {first}, {}).steps.at(0).refusal(status));
+}
+
+} // namespace
+} // namespace quorate::ui

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/recovery/Remedies.h"
+#include "ui/context/UiContext.h"
+
+#include <QWidget>
+
+namespace quorate::ui {
+
+class Card;
+class NoticeBar;
+
+/// What to do about a cluster in trouble, least destructive first. Hidden if there is nothing.
+class RecoveryCard final : public QWidget {
+    Q_OBJECT
+
+public:
+    RecoveryCard(const UiContext& context, QWidget* parent);
+    void showCluster(service::ClusterService* cluster);
+
+Q_SIGNALS:
+    void linkChosen(const QString& target); ///< as in Pane
+
+private:
+    void begin(const service::WayOut& way);
+
+    const UiContext& m_context;
+    ClusterId m_cluster;
+    std::vector<service::WayOut> m_ways;
+    Card* m_card = nullptr;
+    NoticeBar* m_progress = nullptr;
+    QWidget* m_rows = nullptr;
+};
+
+} // namespace quorate::ui
