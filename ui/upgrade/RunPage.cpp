@@ -2,6 +2,7 @@
 #include "ui/upgrade/RunPage.h"
 
 #include "core/base/VisibleText.h"
+#include "core/run/InspectionText.h"
 #include "core/service/run/Rollback.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
@@ -157,6 +158,12 @@ QWidget* RunPage::makeSide()
     m_undo->setObjectName(QStringLiteral("runChoices"));
     m_undo->setWordWrap(true);
     m_nowCard->add(m_undo);
+    m_checksTitle =
+        new TextLabel(theme, TextStyle::CardTitle, tr("Host checks"), m_nowCard, Tone::Muted);
+    m_nowCard->add(m_checksTitle);
+    m_checks = new KeyValueList(theme, m_nowCard);
+    m_checks->setObjectName(QStringLiteral("runChecks"));
+    m_nowCard->add(m_checks);
     m_nowCard->content()->addStretch(1);
     return m_nowCard;
 }
@@ -226,6 +233,7 @@ void RunPage::refresh()
     m_progress->showRun(view);
     refreshSide(*view);
     refreshCleanup(*view);
+    refreshChecks(*view);
     continueToPlan(*view);
 }
 
@@ -371,6 +379,23 @@ void RunPage::refreshSide(const run::RunView& view)
     m_choicesTitle->setVisible(!m_undo->text().isEmpty());
 }
 
+void RunPage::refreshChecks(const run::RunView& view)
+{
+    std::vector<KeyValueItem> items;
+    for (const run::InspectionView& seen : view.inspections) {
+        const bool hasFailed = std::ranges::any_of(seen.checks, &procedure::CheckResult::blocks);
+        items.push_back({run::titleOf(seen).translated(),
+                         Text::join(run::linesOf(view, seen), ". ").translated(), TextStyle::Body,
+                         hasFailed ? Tone::Warn : Tone::Plain,
+                         hasFailed ? Glyph::Triangle : Glyph::None});
+    }
+    m_checksTitle->setVisible(!items.empty());
+    m_checks->setVisible(!items.empty());
+    if (items != m_checks->items()) {
+        m_checks->setItems(items);
+    }
+}
+
 void RunPage::refreshCleanup(const run::RunView& view)
 {
     std::vector<KeyValueItem> items;
@@ -416,9 +441,9 @@ void RunPage::offer(const run::CommandOffer& chosen)
          .action = chosen.title.translated(),
          .decline = chosen.command == run::RunCommand::Cancel ? tr("Keep run") : QString(),
          .consequence = sentences({chosen.consequence.translated()})},
-        [this, command = chosen.command, id = *m_run](bool yes) {
+        [this, chosen, id = *m_run](bool yes) {
             if (yes) {
-                send(id, command);
+                send(id, chosen.command, chosen.check);
             }
         });
 }
@@ -445,9 +470,11 @@ void RunPage::askValue(const run::CommandOffer& offer)
         });
 }
 
-void RunPage::send(const RunId& id, run::RunCommand command)
+void RunPage::send(const RunId& id, run::RunCommand command, const QString& check)
 {
-    if (const auto done = m_context.runs.command(id, command); !done) {
+    if (const auto done = check.isEmpty() ? m_context.runs.command(id, command)
+                                          : m_context.runs.overrideCheck(id, check);
+        !done) {
         m_isReplanning = false;
         m_context.dialogs.showError(done.error(), [] {});
     }

@@ -46,11 +46,12 @@ private:
     void refreshAttention(const run::RunView& view);
     void refreshSide(const run::RunView& view);
     void refreshCleanup(const run::RunView& view);
+    void refreshChecks(const run::RunView& view);
     void planAgain();
     void continueToPlan(const run::RunView& view);
     void offer(const run::CommandOffer& offer);
     void askValue(const run::CommandOffer& offer);
-    void send(const RunId& id, run::RunCommand command);
+    void send(const RunId& id, run::RunCommand command, const QString& check = {});
     void confirmRestored();
 
     const UiContext& m_context;
@@ -66,6 +67,8 @@ private:
     Card* m_nowCard = nullptr;
     TextLabel* m_now = nullptr;
     KeyValueList* m_obligations = nullptr;
+    TextLabel* m_checksTitle = nullptr;
+    KeyValueList* m_checks = nullptr;
     KeyValueList* m_values = nullptr;
     QPushButton* m_restored = nullptr;
     TextLabel* m_cleanupTitle = nullptr;

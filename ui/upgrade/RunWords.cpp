@@ -21,6 +21,9 @@ Text refusedCheckText(const run::RunView& view)
 
 Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
 {
+    if (stoppedBecause(view, "not-whole") || stoppedBecause(view, "service-interrupted")) {
+        return {};
+    }
     const run::StepView* step = run::currentStep(view);
     if (step != nullptr && stoppedBecause(view, "gate-refused")) {
         const bool areReady = std::ranges::all_of(cluster.nodes, [step](const NodeRecord& other) {

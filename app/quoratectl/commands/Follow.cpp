@@ -16,6 +16,8 @@ namespace {
 
 /// Our own choice: a lease request takes about 50 ms, and the lease eventually expires anyway.
 constexpr std::chrono::seconds kLeaveLimit{10};
+/// How long `run cancel --now` waits for another process to pick up the command.
+constexpr Millis kHurriedLimit = Seconds(4);
 
 /// A new line is printed when one of these fields changes, not for every percent of progress.
 struct Shown {
@@ -81,7 +83,9 @@ public:
                         m_session.endWith(error);
                     }
                 });
-        QTimer::singleShot(service::kTakenUpLimit, this, [this] { onTakenUpLimit(); });
+        QTimer::singleShot(session.arguments().has("--now") ? kHurriedLimit
+                                                            : Millis(service::kTakenUpLimit),
+                           this, [this] { onTakenUpLimit(); });
         connect(&runs, &service::RunService::runChanged, this, [this](const RunId& changed) {
             if (changed == m_id) {
                 show();
@@ -119,7 +123,7 @@ private:
             finish(*view, run::toString(view->phase), wanted ? kDone : kRefused);
         } else if (view->phase != run::RunPhase::Paused) {
             m_underWay = true;
-        } else if (m_underWay) {
+        } else if (m_underWay && !m_session.arguments().has("--now")) {
             finish(*view, QStringLiteral("paused"), kRefused);
         }
     }
@@ -132,7 +136,7 @@ private:
         }
         if (takeBack(m_session, m_id)) {
             m_session.endWith(notTakenUp(m_id));
-        } else if (!m_underWay) {
+        } else if (!m_underWay && !m_session.arguments().has("--now")) {
             m_session.endWith(withoutEffect(m_id));
         }
     }
@@ -229,6 +233,12 @@ private:
                 && service::rollbackRequest(m_session.services().runs(),
                                             m_session.services().upgrades(), view.id)) {
                 print(Text::tr("To roll back: quoratectl run rollback %1").arg(view.id.value));
+            }
+            for (const run::CommandOffer& offer : view.offers) {
+                if (!offer.check.isEmpty()) {
+                    print(Text::tr("To continue anyway: quoratectl run override %1 %2")
+                              .arg(view.id.value, offer.check));
+                }
             }
             if (offers(run::RunCommand::RetryStep) && offers(run::RunCommand::ConfirmDone)) {
                 print(Text::tr("If the step did complete: quoratectl run confirm %1")

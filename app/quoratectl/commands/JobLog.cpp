@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Output.h"
 #include "core/base/Text.h"
+#include "core/run/InspectionText.h"
 
 namespace quorate::ctl {
 
@@ -16,7 +17,33 @@ Text stepText(const run::RunView& view, const run::StepView& step, const Text& d
              step.node ? step.node->value : Text::tr("cluster"), step.title,
              addsNothing ? state : Text::layout("%1 (%2)").arg(state, detail));
 }
+
+void printInspection(const run::RunView& view, const run::InspectionView& seen)
+{
+    const TextList lines = run::linesOf(view, seen);
+    print(Text::layout("%1: %2").arg(run::titleOf(seen), lines.front()));
+    for (const Text& line : lines.mid(1)) {
+        print(Text::layout("    %1").arg(line));
+    }
+}
+
 void JobLog::print(const run::RunView& view)
+{
+    printInspections(view);
+    printSteps(view);
+}
+
+void JobLog::printInspections(const run::RunView& view)
+{
+    for (const run::InspectionView& seen : view.inspections) {
+        if (m_inspections && std::ranges::count(*m_inspections, seen) == 0) {
+            printInspection(view, seen);
+        }
+    }
+    m_inspections = view.inspections;
+}
+
+void JobLog::printSteps(const run::RunView& view)
 {
     using run::StepState;
     const auto current = static_cast<std::size_t>(std::max(view.stepNumber - 1, 0));

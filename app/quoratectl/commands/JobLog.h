@@ -15,11 +15,16 @@ public:
     void print(const run::RunView& view);
 
 private:
+    void printSteps(const run::RunView& view);
+    void printInspections(const run::RunView& view);
     void printOutput(const run::StepView& step);
 
     std::optional<std::size_t> m_next; ///< the first step whose end has not been printed
     QString m_status;                  ///< of that step, as last printed
     QString m_output;                  ///< of that step, as far as it is printed
+    std::optional<std::vector<run::InspectionView>> m_inspections; ///< at the last call
 };
+
+void printInspection(const run::RunView& view, const run::InspectionView& seen);
 
 } // namespace quorate::ctl

@@ -6,6 +6,14 @@
 namespace quorate::ctl {
 namespace {
 
+/// The last argument of `run override` is its check.
+QString runName(const Arguments& arguments)
+{
+    const bool isCheck =
+        arguments.command() == QLatin1String("run override") && arguments.positional(1).isEmpty();
+    return isCheck ? QString() : arguments.positional(0);
+}
+
 /// Returns the unfinished run, or else the newest. Validation error if several are unfinished.
 Result<service::RunSummaryPtr> latestRun(const std::vector<service::RunSummaryPtr>& runs)
 {
@@ -37,7 +45,7 @@ Result<service::RunSummaryPtr> chosenSummary(Session& session)
         return *cluster && view->cluster.id != **cluster;
     };
     std::vector<service::RunSummaryPtr> runs = session.services().runs().runs();
-    const QString name = session.arguments().positional(0);
+    const QString name = runName(session.arguments());
     if (name.isEmpty()) {
         std::erase_if(runs, isElsewhere);
         return latestRun(runs);
@@ -58,7 +66,7 @@ Result<service::RunSummaryPtr> chosenSummary(Session& session)
 
 void endUnknownRun(Session& session)
 {
-    const QString name = session.arguments().positional(0);
+    const QString name = runName(session.arguments());
     if (const auto problem = session.services().runs().problemOf(RunId{name});
         problem && !name.isEmpty()) {
         session.endWith(*problem);

@@ -163,13 +163,17 @@ void sayRun(Session& session)
         print(view->attention->next);
     }
     for (const Text& title : service::openTitles(*view)) {
-        print(Text::tr("Pending cleanup: %1").arg(title));
+        if (!view->sentence.english().contains(title.english())) {
+            print(Text::tr("Pending cleanup: %1").arg(title));
+        }
     }
     std::vector<TextList> rows;
     for (const run::StepView& step : view->steps) {
+        const bool isSaidAbove = view->attention && view->attention->error
+                                 && step.state == run::StepState::Failed && !step.endedAt;
         rows.push_back({step.id.value, step.node ? step.node->value : QStringLiteral("-"),
                         run::displayName(step.state), step.title,
-                        step.result.isEmpty() ? step.waitingFor : step.result});
+                        step.result.isEmpty() || isSaidAbove ? step.waitingFor : step.result});
     }
     printTable({Text::tr("STEP"), Text::tr("NODE"), Text::tr("STATE"), Text::tr("TITLE"),
                 Text::tr("RESULT")},
@@ -177,6 +181,9 @@ void sayRun(Session& session)
     if (const run::StepView* step = run::currentStep(*view);
         step != nullptr && !step->output.isEmpty()) {
         JobLog().print(*view);
+    }
+    for (const run::InspectionView& seen : view->inspections) {
+        printInspection(*view, seen);
     }
     for (const run::CapturedValue& each : view->values) {
         printLines(Text::layout("%1: %2").arg(
@@ -194,7 +201,8 @@ void sayRun(Session& session)
                    : Text::sentences({back.error().message, back.error().cure}));
     }
     for (const run::CommandOffer& offer : view->offers) {
-        print(Text::layout("quoratectl run %1: %2").arg(verbOf(offer.command), offer.consequence));
+        print(Text::layout("quoratectl run %1: %2")
+                  .arg(Text::join({verbOf(offer.command), offer.check}, " "), offer.consequence));
     }
     session.end(kDone);
 }
@@ -263,12 +271,49 @@ void showRun(Session& session)
     withAccess(session, [&session] { afterLeases(session, [&session] { sayRun(session); }); });
 }
 
+void giveWithAccess(Session& session, run::RunCommand command)
+{
+    withAccess(session, [&session, command] {
+        afterLeases(session, [&session, command] { giveCommand(session, command); });
+    });
+}
+
 Handler giving(run::RunCommand command)
 {
-    return inSession([command](Session& session) {
-        withAccess(session, [&session, command] {
-            afterLeases(session, [&session, command] { giveCommand(session, command); });
-        });
+    return inSession([command](Session& session) { giveWithAccess(session, command); });
+}
+
+/// Waits for no node, not even for a lease that an earlier run has left.
+void cancelNow(Session& session)
+{
+    if (const auto chosen = chosenRun(session); chosen && !*chosen) {
+        giveCommand(session, run::RunCommand::Cancel);
+    } else if (const auto view = chosenRunOrEnd(session)) {
+        const auto done = session.services().runs().command(view->id, run::RunCommand::CancelNow);
+        done ? followRun(session, view->id, From::Command) : session.endWith(done.error());
+    }
+}
+
+void cancelRun(Session& session)
+{
+    session.arguments().has("--now") ? cancelNow(session)
+                                     : giveWithAccess(session, run::RunCommand::Cancel);
+}
+
+void overrideCheck(Session& session)
+{
+    const Arguments& arguments = session.arguments();
+    const QString check = arguments.positional(arguments.positional(1).isEmpty() ? 0 : 1);
+    if (check.isEmpty()) {
+        session.endWith(usage(Text::tr("Specify the check to override"),
+                              Text::tr("Run quoratectl run show to see the available actions")));
+        return;
+    }
+    withAccess(session, [&session, check] {
+        if (const auto view = chosenRunOrEnd(session)) {
+            const auto done = session.services().runs().overrideCheck(view->id, check);
+            done ? followRun(session, view->id, From::Command) : session.endWith(done.error());
+        }
     });
 }
 
@@ -311,6 +356,7 @@ void reportRun(Session& session)
 QString verbOf(run::RunCommand command)
 {
     switch (command) {
+    case run::RunCommand::CancelNow: return QStringLiteral("cancel --now");
     case run::RunCommand::RetryStep: return QStringLiteral("retry");
     case run::RunCommand::SkipStep: return QStringLiteral("skip");
     case run::RunCommand::ConfirmDone: return QStringLiteral("confirm");
@@ -322,6 +368,10 @@ QString verbOf(run::RunCommand command)
 TextList guidanceOf(const run::RunView& view)
 {
     TextList lines{view.advice};
+    if (view.phase == run::RunPhase::Cancelling) {
+        lines.append(Text::tr("To end the run without waiting: quoratectl run cancel %1 --now")
+                         .arg(view.id.value));
+    }
     if (view.waitsUntil) {
         lines.append(Text::tr("The run starts when the maintenance window opens at %1.")
                          .arg(toIso(*view.waitsUntil)));
@@ -366,8 +416,14 @@ Commands runCommands()
         {"run cancel",
          "[RUN]",
          Text::tr("Cancel a run, after its cleanup tasks"),
+         {{"--now", "", Text::tr("end it at once, without cleanup, and list what is left")},
+          kReportOption},
+         inSession(cancelRun)},
+        {"run override",
+         "[RUN] CHECK",
+         Text::tr("Continue a stopped run despite one failed check"),
          {kReportOption},
-         giving(RunCommand::Cancel)},
+         inSession(overrideCheck)},
         {"run retry",
          "[RUN]",
          Text::tr("Retry the failed step"),

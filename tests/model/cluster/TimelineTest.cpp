@@ -126,6 +126,25 @@ TEST_F(Watched, OnlyTheNodeThatARunHasOutIsPlannedAndNeverALostMajority)
     EXPECT_EQ(planned[QString()], QString()) << "nobody plans to lose the majority";
 }
 
+TEST_F(Watched, ASilenceThatNoStepExplainsIsUnplannedAndAnIssue)
+{
+    auto run = fixtures::runAtNodeTwo();
+    run.nodeOut = NodeId{text("node-2")};
+    runs.add(run);
+    const Attention attention(clusters, runs, clock);
+    see(threeNodes());
+    see(withSecond(false, PeerState::Down));
+    EXPECT_FALSE(outages().at(0).plannedBy.isEmpty());
+    run.nodesSilent = {*run.nodeOut};
+    run.advice = text("node-2 has stopped responding.");
+    runs.update(run);
+    see(withSecond(false, PeerState::Down));
+    see(withSecond(false, PeerState::Down));
+    EXPECT_TRUE(outages().at(0).plannedBy.isEmpty());
+    EXPECT_EQ(kept.size(), 2U);
+    EXPECT_EQ(std::ranges::count(attention.needsOf(run.cluster.id), run.advice, &Need::text), 1);
+}
+
 TEST_F(Watched, ALineThatDropsForAMomentIsNoIncidentALongSilenceIsOneFromItsBeginning)
 {
     see(threeNodes());
