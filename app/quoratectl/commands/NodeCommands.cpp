@@ -4,7 +4,9 @@
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/StopWish.h"
+#include "core/service/change/ActChecks.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/run/CheckVerdict.h"
 
 #include <QTextStream>
 
@@ -86,7 +88,7 @@ void perform(Session& session, service::ClusterService& cluster, const NodeId& n
     if (preview.canStop) {
         stopOnInterrupt(session, cluster, node);
     }
-    deliver(cluster.perform(node, act), &session,
+    deliver(cluster.performDespite(node, act, session.arguments().values("--override")), &session,
             [&session, preview](const Result<OperationStatus>& status) {
                 if (!status && status.error().kind == ErrorKind::Precondition) {
                     sayRefused(session, preview.title, preview.gate.sentence, status.error());
@@ -108,38 +110,68 @@ void perform(Session& session, service::ClusterService& cluster, const NodeId& n
             });
 }
 
+/// Prints what the operator should know before confirming. Ends the session if a check blocks.
+bool passesChecks(Session& session, const service::ActPreview& preview,
+                  const service::CheckResults& found)
+{
+    const auto results = service::withExcused(found, session.arguments().values("--override"));
+    if (const auto allowed = service::checksAllow(results); !allowed) {
+        sayRefused(session, preview.title, preview.gate.sentence, allowed.error());
+        return false;
+    }
+    for (const procedure::CheckResult& result : results) {
+        if (result.severity == Severity::Warning
+            && result.outcome == procedure::CheckOutcome::Failed) {
+            printError(Text::tr("Warning %1: %2")
+                           .arg(result.id, Text::sentences({result.text, result.cure})));
+        }
+    }
+    for (const Text& notice : service::checkNotices(results)) {
+        printError(Text::tr("Note: %1").arg(notice));
+    }
+    return true;
+}
+
 /// `name` is the node's name, or empty for an act on the whole cluster.
 void actOn(Session& session, const QString& name, const Act& act)
 {
-    session.withFreshStatus(
-        [&session, name, act](service::ClusterService& cluster, const service::StatusPtr& status) {
-            const auto named = service::nodeCalled(*status->snapshot, name);
-            if (!named) {
-                session.endWith(named.error());
-                return;
+    session.withFreshStatus([&session, name, act](service::ClusterService& cluster,
+                                                  const service::StatusPtr& status) {
+        const auto named = service::nodeCalled(*status->snapshot, name);
+        if (!named) {
+            session.endWith(named.error());
+            return;
+        }
+        const NodeId& node = *named;
+        const service::ActPreview preview = cluster.preview(node, act);
+        if (!session.arguments().json()) {
+            printHead(preview.title);
+            print(preview.gate.sentence);
+            for (const QString& line :
+                 preview.consequence.translated().split(u'\n', Qt::SkipEmptyParts)) {
+                print(line);
             }
-            const NodeId& node = *named;
-            const service::ActPreview preview = cluster.preview(node, act);
-            if (!session.arguments().json()) {
-                printHead(preview.title);
-                print(preview.gate.sentence);
-                for (const QString& line :
-                     preview.consequence.translated().split(u'\n', Qt::SkipEmptyParts)) {
-                    print(line);
+        }
+        const bool mayOverride =
+            session.arguments().has("--override")
+            && !service::overridableProblems(*status, session.now(), node, act).empty();
+        if (preview.gate.verdict != quorum::Verdict::Yes && !mayOverride) {
+            sayRefused(session, preview.title, preview.gate.sentence,
+                       makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"),
+                                 preview.gate.refusal));
+            return;
+        }
+        session.whenReady<service::CheckResults>(
+            cluster.checkAct(node, act),
+            [&session, &cluster, status, node, act, preview](const service::CheckResults& results) {
+                const NodeRecord* record = status->snapshot->node(node);
+                if (passesChecks(session, preview, results)
+                    && confirm(session, preview, status->identity.environment,
+                               record ? record->name : node.value)) {
+                    perform(session, cluster, node, act, preview);
                 }
-            }
-            if (preview.gate.verdict != quorum::Verdict::Yes) {
-                sayRefused(session, preview.title, preview.gate.sentence,
-                           makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"),
-                                     preview.gate.refusal));
-                return;
-            }
-            const NodeRecord* record = status->snapshot->node(node);
-            if (confirm(session, preview, status->identity.environment,
-                        record ? record->name : node.value)) {
-                perform(session, cluster, node, act, preview);
-            }
-        });
+            });
+    });
 }
 
 Handler onNode(const Act& act)
@@ -197,6 +229,7 @@ Commands nodeCommands()
          Text::tr("Move work off a node and take it out of service"),
          {kYesOption,
           kConfirmOption,
+          kOverrideOption,
           {"--unmanaged-too", "",
            Text::tr("also delete pods that will not be recreated on another node")},
           {"--local-data-too", "",
@@ -212,12 +245,12 @@ Commands nodeCommands()
         {"node reboot",
          "NODE",
          Text::tr("Reboot a node, or monitor a manual reboot if Quorate cannot do it"),
-         {kYesOption, kConfirmOption},
+         {kYesOption, kConfirmOption, kOverrideOption},
          onNode(act::Reboot{})},
         {"node shutdown",
          "NODE",
          Text::tr("Shut down a node, or monitor a manual shutdown if Quorate cannot do it"),
-         {kYesOption, kConfirmOption},
+         {kYesOption, kConfirmOption, kOverrideOption},
          onNode(act::Shutdown{})},
         {"node clear-logs",
          "NODE",

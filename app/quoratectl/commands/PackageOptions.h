@@ -18,4 +18,8 @@ inline const OptionSpec kPackageOption{"--package", "FILE",
 [[nodiscard]] Async<Package> inspectGiven(Session& session, const QStringList& paths,
                                           const std::optional<ClusterId>& cluster);
 
+/// Connects, verifies the package if one is given, and reads the other options.
+void withPlanRequest(Session& session,
+                     const std::function<void(const service::PlanRequest&)>& next);
+
 } // namespace quorate::ctl

@@ -112,30 +112,6 @@ Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
     return request;
 }
 
-/// Connects, verifies the package if one is given, and reads the other options.
-void withPlanRequest(Session& session, const std::function<void(const service::PlanRequest&)>& next)
-{
-    session.withCluster([&session, next](service::ClusterService& cluster) {
-        const ClusterId id = cluster.status()->identity.id;
-        const auto finish = [&session, next, id](std::optional<Package> package) {
-            auto request = planRequestOf(session.arguments());
-            if (!request) {
-                session.endWith(request.error());
-                return;
-            }
-            request->cluster = id;
-            request->package = std::move(package);
-            next(*request);
-        };
-        if (session.arguments().has("--package")) {
-            session.whenReady<Package>(
-                inspectGiven(session, session.arguments().values("--package"), id), finish);
-        } else {
-            finish(std::nullopt);
-        }
-    });
-}
-
 void showMethods(Session& session, const std::vector<procedure::Method>& methods)
 {
     const auto word = [](const std::optional<bool>& trait) {
@@ -248,6 +224,29 @@ void showSummary(Session& session, const simulate::Summary& summary, bool isBloc
 }
 
 } // namespace
+
+void withPlanRequest(Session& session, const std::function<void(const service::PlanRequest&)>& next)
+{
+    session.withCluster([&session, next](service::ClusterService& cluster) {
+        const ClusterId id = cluster.status()->identity.id;
+        const auto finish = [&session, next, id](std::optional<Package> package) {
+            auto request = planRequestOf(session.arguments());
+            if (!request) {
+                session.endWith(request.error());
+                return;
+            }
+            request->cluster = id;
+            request->package = std::move(package);
+            next(*request);
+        };
+        if (session.arguments().has("--package")) {
+            session.whenReady<Package>(
+                inspectGiven(session, session.arguments().values("--package"), id), finish);
+        } else {
+            finish(std::nullopt);
+        }
+    });
+}
 
 const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan)
 {

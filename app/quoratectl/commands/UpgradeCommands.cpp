@@ -190,6 +190,7 @@ Commands upgradeCommands()
           kYesOption,
           kConfirmOption,
           {"--accept", "WARNING-ID", Text::tr("continue despite this warning (may be repeated)")},
+          kOverrideOption,
           kReportOption},
          inSession(startUpgrade)},
         {"run rollback",
@@ -200,6 +201,7 @@ Commands upgradeCommands()
           {"--package", "FILE",
            Text::tr("the staged former package, if the vendor's procedure needs it")},
           {"--accept", "WARNING-ID", Text::tr("continue despite this warning (may be repeated)")},
+          kOverrideOption,
           kReportOption},
          inSession(rollBackRun)},
     };

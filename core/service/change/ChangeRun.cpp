@@ -15,6 +15,7 @@ constexpr int kSendsMax = 3;                 ///< docs/limits.md, attempts at on
 constexpr int kLeaseTriesMax = 6;            ///< three seconds in total; our own choice
 constexpr Millis kLookInterval{500};         ///< between polls of a step; our own choice
 constexpr Millis kReleaseLimit = Seconds(5); ///< our own choice; a few short requests
+constexpr Millis kPostcheckInterval = Seconds(2);
 
 template <typename Kind>
 bool isAct(const ChangeStep& step)
@@ -363,6 +364,28 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
 void ChangeRun::stepDone(const OperationStatus& status)
 {
     m_limit.stop();
+    if (!step().postcheck) {
+        recordDone(status);
+        return;
+    }
+    say(Text::tr("Checking that everything is back on %1").arg(words().whom()),
+        m_progress.progress);
+    deliver(step().postcheck(), this, [this, status](const Result<bool>& isWhole) {
+        if (m_progress.ended) {
+            return;
+        }
+        if (!isWhole) {
+            finish(fail(isWhole.error()));
+        } else if (*isWhole) {
+            recordDone(status);
+        } else {
+            QTimer::singleShot(kPostcheckInterval, this, [this, status] { stepDone(status); });
+        }
+    });
+}
+
+void ChangeRun::recordDone(const OperationStatus& status)
+{
     const auto noted =
         step().logsTitleOnly ? Result<void>() : m_environment.note(words().doneNote());
     if (!noted) {

@@ -75,6 +75,7 @@ private:
     void probe();
     void onProbed(const Result<ProbeOutcome>& answer);
     void stepDone(const OperationStatus& status);
+    void recordDone(const OperationStatus& status);
     void onLimit();
     [[nodiscard]] bool isOutdated() const; ///< the lease and the gate's verdict predate a gap
     [[nodiscard]] Millis limit() const;

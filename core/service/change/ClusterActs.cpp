@@ -3,11 +3,14 @@
 
 #include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
+#include "core/quorum/Service.h"
+#include "core/service/change/ActChecks.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ChangeRun.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/run/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
 #include "core/system/Library.h"
 
@@ -200,29 +203,42 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
     return tlsRefusal(m_link.polls()->records());
 }
 
-Async<OperationStatus> ClusterActs::perform(NodeId node, Act act)
+Async<CheckResults> ClusterActs::checkAct(const NodeId& node, const Act& act)
 {
+    const auto refusal = refusalBeforehand(node, act);
+    return refusal ? ready<CheckResults>(fail(*refusal))
+                   : checksBeforeAct(m_context, m_service, node, act);
+}
+
+Async<OperationStatus> ClusterActs::perform(NodeId node, Act act, const QStringList& overrides)
+{
+    if (const auto allowed = checkOverrides(overrides); !allowed) {
+        return ready<OperationStatus>(fail(allowed.error()));
+    }
     m_link.adoptSettings();
     m_link.adoptLeaseNamespace();
     if (const auto refusal = refusalBeforehand(node, act)) {
         return ready<OperationStatus>(fail(*refusal));
     }
     // Fetch the user's permissions first, since they also affect the lease.
-    return andThen(m_link.platform().prepare({}), [self = QPointer(this), node, act](bool) {
-        if (!self) {
-            return ready<OperationStatus>(fail(cancelledError()));
-        }
-        self->m_link.onPrepared();
-        if (!affectsHost(act) || !self->m_link.platform().capabilities().definition) {
-            return self->performPrepared(node, act);
-        }
-        return andThen(
-            refreshSharers(self->m_context, self->m_service),
-            [self, node, act](const StatusPtr&) { return self->performPrepared(node, act); });
-    });
+    return andThen(
+        m_link.platform().prepare({}), [self = QPointer(this), node, act, overrides](bool) {
+            if (!self) {
+                return ready<OperationStatus>(fail(cancelledError()));
+            }
+            self->m_link.onPrepared();
+            if (!affectsHost(act) || !self->m_link.platform().capabilities().definition) {
+                return self->performPrepared(node, act, overrides);
+            }
+            return andThen(refreshSharers(self->m_context, self->m_service),
+                           [self, node, act, overrides](const StatusPtr&) {
+                               return self->performPrepared(node, act, overrides);
+                           });
+        });
 }
 
-Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Act& act)
+Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Act& act,
+                                                    const QStringList& overrides)
 {
     if (const auto refusal = refusalBeforehand(node, act)) {
         return ready<OperationStatus>(fail(*refusal));
@@ -237,9 +253,13 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.byHand = able.isByHand(act);
     step.canStop = step.byHand || able.canStop(act);
     step.limit = step.byHand ? kByHandLimit : timesOf(act).limit;
-    ChangeRun* work =
-        newRun(QStringLiteral("act"),
-               {.title = step.title, .steps = afterHandovers(m_context, m_service, step)});
+    addHostChecks(m_context, m_service, overrides, step);
+    if (!overrides.isEmpty()) { // the title goes into the activity and the lease
+        step.title = Text::tr("%1, overriding %2").arg(step.title, Text::list(overrides));
+    }
+    ChangeRun* work = newRun(
+        QStringLiteral("act"),
+        {.title = step.title, .steps = afterHandovers(m_context, m_service, step)}, overrides);
     m_acts.push_back(work);
     connect(work, &ChangeRun::changed, this,
             [this, work] { Q_EMIT m_service.actChanged(progressOf(*work)); });
@@ -358,7 +378,7 @@ Async<int> ClusterActs::carryOut(Change change)
 }
 
 /// `kind` is "act" or "change"; it becomes part of the lease owner's name.
-ChangeRun* ClusterActs::newRun(const QString& kind, Change change)
+ChangeRun* ClusterActs::newRun(const QString& kind, Change change, const QStringList& overrides)
 {
     const QString id = QUuid::createUuid().toString(QUuid::Id128).left(8);
     ChangeEnvironment environment{
@@ -366,7 +386,7 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change)
         .clock = *m_context.clock,
         .leaseOwner = QStringLiteral("%1, %2 %3").arg(m_context.actor(), kind, id),
         .speed = status()->speed,
-        .askGate = [this](const ChangeStep& step) { return askGate(step); },
+        .askGate = [this, overrides](const ChangeStep& step) { return askGate(step, overrides); },
         .lastObservation =
             [this](const NodeId& node) {
                 const NodeRecord* record = status()->snapshot->node(node);
@@ -421,20 +441,21 @@ Async<int> ClusterActs::startChange(Change change)
                    [steps](const OperationStatus&) -> Result<int> { return steps; });
 }
 
-Async<std::optional<Error>> ClusterActs::askGate(const ChangeStep& step)
+Async<std::optional<Error>> ClusterActs::askGate(const ChangeStep& step,
+                                                 const QStringList& overrides)
 {
     if (step.precheck) {
         ChangeStep rest = step;
         rest.precheck = {};
-        return andThen(step.precheck(m_link.platform()),
-                       [self = QPointer(this), rest](const std::optional<Error>& refusal) {
-                           return self && !refusal ? self->askGate(rest)
-                                                   : ready<std::optional<Error>>(std::optional(
-                                                       refusal.value_or(cancelledError())));
-                       });
+        return andThen(step.precheck(m_link.platform()), [self = QPointer(this), rest, overrides](
+                                                             const std::optional<Error>& refusal) {
+            return self && !refusal ? self->askGate(rest, overrides)
+                                    : ready<std::optional<Error>>(
+                                        std::optional(refusal.value_or(cancelledError())));
+        });
     }
     return andThen(m_service.refresh(),
-                   [this, step](const StatusPtr& fresh) -> Result<std::optional<Error>> {
+                   [this, step, overrides](const StatusPtr& fresh) -> Result<std::optional<Error>> {
                        m_link.adoptSettings();
                        if (m_link.profile().readOnly) { // set after the change was requested
                            return std::optional(readOnlyError());
@@ -442,7 +463,8 @@ Async<std::optional<Error>> ClusterActs::askGate(const ChangeStep& step)
                        if (auto refusal = tlsRefusal(fresh->snapshot->nodes)) {
                            return refusal;
                        }
-                       return judgeStep(step, *fresh, m_context.clock->now(), m_link.policy());
+                       return judgeStep(step, *fresh, m_context.clock->now(),
+                                        quorum::withOverrides(m_link.policy(), overrides));
                    });
 }
 

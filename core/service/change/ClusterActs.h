@@ -22,7 +22,10 @@ public:
 
     // As in ClusterService.
     [[nodiscard]] ActPreview preview(const NodeId& node, const Act& act) const;
-    [[nodiscard]] Async<OperationStatus> perform(NodeId node, Act act);
+    [[nodiscard]] Async<OperationStatus> perform(NodeId node, Act act,
+                                                 const QStringList& overrides = {});
+    [[nodiscard]] Async<std::vector<procedure::CheckResult>> checkAct(const NodeId& node,
+                                                                      const Act& act);
     [[nodiscard]] std::vector<ActProgress> activeActs() const;
     [[nodiscard]] bool stopWaiting(const NodeId& node);
     [[nodiscard]] ChangePreview previewChange(const Change& change) const;
@@ -41,10 +44,13 @@ private:
     [[nodiscard]] std::optional<Error> refusalBeforehand(const NodeId& node, const Act& act) const;
     [[nodiscard]] Text cureOfRun(const NodeId& node, const Act& act) const;
     [[nodiscard]] std::optional<Error> changeRefusal(const Change& change) const;
-    [[nodiscard]] Async<std::optional<Error>> askGate(const ChangeStep& step);
-    [[nodiscard]] ChangeRun* newRun(const QString& kind, Change change);
+    [[nodiscard]] Async<std::optional<Error>> askGate(const ChangeStep& step,
+                                                      const QStringList& overrides);
+    [[nodiscard]] ChangeRun* newRun(const QString& kind, Change change,
+                                    const QStringList& overrides = {});
     [[nodiscard]] Async<int> startChange(Change change);
-    [[nodiscard]] Async<OperationStatus> performPrepared(const NodeId& node, const Act& act);
+    [[nodiscard]] Async<OperationStatus> performPrepared(const NodeId& node, const Act& act,
+                                                         const QStringList& overrides);
     [[nodiscard]] QString nameOf(const NodeId& node) const;
     [[nodiscard]] bool isCordoned(const NodeId& node) const; ///< as last reported
     void onActEnded(ChangeRun* act);

@@ -26,6 +26,16 @@ public:
     {
         return m_acts.perform(node, act);
     }
+    [[nodiscard]] Async<OperationStatus> performDespite(const NodeId& node, const Act& act,
+                                                        const QStringList& overrides) override
+    {
+        return m_acts.perform(node, act, overrides);
+    }
+    [[nodiscard]] Async<std::vector<procedure::CheckResult>> checkAct(const NodeId& node,
+                                                                      const Act& act) override
+    {
+        return m_acts.checkAct(node, act);
+    }
     [[nodiscard]] std::vector<ActProgress> activeActs() const override
     {
         return m_acts.activeActs();

@@ -3,6 +3,7 @@
 
 #include "core/base/Async.h"
 #include "core/run/Machine.h"
+#include "core/service/run/CheckVerdict.h"
 
 #include <algorithm>
 #include <map>
@@ -12,14 +13,11 @@ namespace {
 
 void addCheckResults(const std::vector<procedure::CheckResult>& checks, Admission& out)
 {
-    TextList blocking;
     std::map<QString, TextList> findings; // a check may fail on several nodes
     for (const procedure::CheckResult& result : checks) {
-        if (result.blocks()) {
-            blocking.append(result.text);
-        }
         if (result.severity != Severity::Warning
-            || result.outcome == procedure::CheckOutcome::Passed) {
+            || result.outcome == procedure::CheckOutcome::Passed
+            || result.outcome == procedure::CheckOutcome::NotVerified) {
             continue;
         }
         auto known = std::ranges::find(out.consents, result.id, &Consent::id);
@@ -33,11 +31,10 @@ void addCheckResults(const std::vector<procedure::CheckResult>& checks, Admissio
             known->text = Text::join(lines, "\n");
         }
     }
-    if (!blocking.isEmpty()) {
-        out.blockers.push_back(makeError(
-            ErrorKind::Precondition, QStringLiteral("checks-failed"), Text::join(blocking, "; "),
-            Text::tr("Fix these problems, then start again. No changes were made")));
+    if (const auto allowed = checksAllow(checks); !allowed) {
+        out.blockers.push_back(allowed.error());
     }
+    out.notices += checkNotices(checks);
 }
 
 void addTarget(const procedure::Plan& plan, Admission& out)

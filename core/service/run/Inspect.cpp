@@ -2,6 +2,8 @@
 #include "core/service/run/Inspect.h"
 
 #include "core/platform/feature/Inspections.h"
+#include "core/run/HostChecks.h"
+#include "core/service/run/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
 
 #include <QPointer>
@@ -23,6 +25,42 @@ Async<procedure::Inspection> inspect(Context& context, ClusterService& cluster,
                    [&context, service = QPointer(&cluster), request](const Inspection& own) {
                        return service ? withSharedChecks(context, *service, request, own)
                                       : ready<Inspection>(fail(cancelledError()));
+                   });
+}
+
+Async<CheckResults> inspectAll(Context& context, ClusterService& cluster,
+                               const std::vector<procedure::InspectionRequest>& requests,
+                               const CheckResults& first)
+{
+    using procedure::Inspection;
+    std::vector<Async<Inspection>> asked;
+    asked.reserve(requests.size());
+    for (const procedure::InspectionRequest& request : requests) {
+        asked.push_back(inspect(context, cluster, request));
+    }
+    return all<Inspection>(std::move(asked))
+        .then([first](const std::vector<Result<Inspection>>& found) -> Result<CheckResults> {
+            CheckResults results = first;
+            for (const Result<Inspection>& one : found) {
+                if (!one) {
+                    return fail(one.error());
+                }
+                results.insert(results.end(), one->checks.begin(), one->checks.end());
+            }
+            return results;
+        });
+}
+
+Async<CheckResults> inspectPlan(Context& context, ClusterService& cluster,
+                                const procedure::Plan& plan, const CheckResults& first)
+{
+    std::vector<procedure::InspectionRequest> requests;
+    for (const NodeId& node : run::nodesToInspect(plan)) {
+        requests.push_back(run::inspectionRequest(plan, node));
+    }
+    return andThen(inspectAll(context, cluster, requests, first),
+                   [repairs = plan.policy.repairs](const CheckResults& results) {
+                       return Result<CheckResults>(withExcused(results, repairs));
                    });
 }
 

@@ -13,4 +13,16 @@ namespace quorate::service {
                                                    const procedure::InspectionRequest& request,
                                                    const std::stop_token& stop = {});
 
+using CheckResults = std::vector<procedure::CheckResult>;
+
+/// Inspects several nodes at the same time, and appends the results to `first`.
+[[nodiscard]] Async<CheckResults>
+inspectAll(Context& context, ClusterService& cluster,
+           const std::vector<procedure::InspectionRequest>& requests, const CheckResults& first);
+
+/// The same for the nodes that a plan disturbs. What the plan repairs does not block.
+[[nodiscard]] Async<CheckResults> inspectPlan(Context& context, ClusterService& cluster,
+                                              const procedure::Plan& plan,
+                                              const CheckResults& first);
+
 } // namespace quorate::service

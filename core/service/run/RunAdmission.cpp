@@ -5,8 +5,11 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/quorum/Service.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/Admission.h"
+#include "core/service/run/CheckVerdict.h"
+#include "core/service/run/Inspect.h"
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/StoppedRun.h"
 #include "core/service/run/UpgradeServiceImpl.h"
@@ -63,7 +66,9 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
         !allowed) {
         return allowed;
     }
-    return makePrivateFolder(plan.backupFolder);
+    return checkOverrides(request.overrides).and_then([&plan] {
+        return makePrivateFolder(plan.backupFolder);
+    });
 }
 
 Async<RunId> RunAdmission::start(StartRequest request)
@@ -125,7 +130,7 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                 procedure::CheckContext context;
                 context.now = m_context.clock->now();
                 context.targetVersion = request.plan.targetVersion;
-                context.policy = request.plan.policy;
+                context.policy = quorum::withOverrides(request.plan.policy, request.overrides);
                 if (package) {
                     context.package = package->id();
                     context.packageSha256 = package->sha256;
@@ -147,7 +152,15 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                 }
                 StartRequest admitted = request;
                 admitted.plan = *plan;
-                simulateAndBegin(admitted, package, std::move(checks), out);
+                deliver(inspectPlan(m_context, *service, *plan, checks), this,
+                        [this, admitted, package, out](const Result<CheckResults>& all) {
+                            if (all) {
+                                simulateAndBegin(admitted, package,
+                                                 withExcused(*all, admitted.overrides), out);
+                            } else {
+                                out.resolve(fail(all.error()));
+                            }
+                        });
             });
 }
 

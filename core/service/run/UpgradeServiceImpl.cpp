@@ -7,6 +7,7 @@
 #include "core/procedure/load/Loader.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/PlanNow.h"
+#include "core/service/run/Preflight.h"
 #include "core/service/run/VendorPackages.h"
 #include "core/service/shared/Sharers.h"
 #include "core/system/Folders.h"
@@ -143,17 +144,6 @@ std::map<QString, systems::DefinitionPtr> addDefinitions(const QString& home,
     return definitions;
 }
 
-/// The version that the procedure's parameter pins, where it installs no file.
-Result<Version> pinnedVersion(const procedure::Procedure& procedure, const PlanRequest& request)
-{
-    const auto given = request.parameters.find(procedure.targetFrom);
-    const auto spec = std::ranges::find(procedure.parameters, procedure.targetFrom,
-                                        &procedure::ParameterSpec::id);
-    const QString fallback = spec == procedure.parameters.end() ? QString() : spec->defaultValue;
-    return procedure::runningVersionOf(given == request.parameters.end() ? fallback : given->second,
-                                       procedure.runningVersion);
-}
-
 } // namespace
 
 ProcedureLibrary readProcedures(const Context& context)
@@ -268,30 +258,19 @@ Async<Package> UpgradeServiceImpl::inspectFiles(const PackageRequest& request,
 
 Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest request)
 {
-    using Results = std::vector<procedure::CheckResult>;
-    auto service = serviceOf(request.cluster);
-    const auto usable = library().usable(request.procedure);
-    if (!service || !usable) {
-        return ready<Results>(fail(service ? usable.error() : service.error()));
+    const auto service = serviceOf(request.cluster);
+    if (!service) {
+        return ready<CheckResults>(fail(service.error()));
     }
-    const procedure::Procedure* found = *usable;
-    return andThen((*service)->refresh(),
-                   [request, specs = found->checks, pinned = pinnedVersion(*found, request),
-                    clock = m_context.clock](const StatusPtr& status) -> Result<Results> {
-                       procedure::CheckContext context;
-                       context.now = clock->now();
-                       context.policy.reserve = request.reserve;
-                       if (pinned) { // planning reports a bad value
-                           context.targetVersion = *pinned;
-                       }
-                       if (request.package) {
-                           context.package = request.package->id();
-                           context.packageSha256 = request.package->sha256;
-                           context.packageBytes = request.package->sizeBytes;
-                           context.targetVersion = request.package->manifest.version;
-                       }
-                       return procedure::runChecks(specs, *status->snapshot, context);
-                   });
+    ClusterService* cluster = *service;
+    const auto fresh =
+        cluster->platform().capabilities().definition
+            ? andThen(cluster->platform().prepare({}),
+                      [this, cluster](bool) { return refreshSharers(m_context, *cluster); })
+            : cluster->refresh();
+    return andThen(fresh, [this, cluster, request](const StatusPtr&) {
+        return preflight(m_context, library(), *cluster, request);
+    });
 }
 
 Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)

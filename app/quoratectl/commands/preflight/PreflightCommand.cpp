@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/PackageOptions.h"
+#include "core/run/HostChecks.h"
+#include "core/service/run/CheckVerdict.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace quorate::ctl {
+namespace {
+
+using procedure::CheckOutcome;
+using procedure::CheckResult;
+
+/// For JSON, and for people.
+std::pair<const char*, Text> outcomeNames(const CheckResult& result)
+{
+    switch (result.outcome) {
+    case CheckOutcome::Passed: return {"passed", Text::tr("Passed")};
+    case CheckOutcome::NotVerified: return {"not-verified", Text::tr("Not verified")};
+    case CheckOutcome::Unknown: return {"unknown", Text::tr("Unknown")};
+    case CheckOutcome::Failed: break;
+    }
+    return {"failed", result.blocks()                     ? Text::tr("Failed")
+                      : result.severity == Severity::Info ? Text::tr("Note")
+                                                          : Text::tr("Warning")};
+}
+
+int preflightExitCode(const std::vector<CheckResult>& results)
+{
+    const bool hasFailed = std::ranges::any_of(results, [](const CheckResult& result) {
+        return result.blocks() && result.outcome == CheckOutcome::Failed;
+    });
+    return hasFailed                                            ? kRefused
+           : std::ranges::any_of(results, &CheckResult::blocks) ? kCouldNotTell
+                                                                : kDone;
+}
+
+QJsonObject preflightJson(const std::vector<CheckResult>& results)
+{
+    QJsonArray checks;
+    for (const CheckResult& result : results) {
+        checks.append(QJsonObject{
+            {QStringLiteral("id"), result.id},
+            {QStringLiteral("title"), result.title.english()},
+            {QStringLiteral("node"), result.node ? QJsonValue(result.node->value) : QJsonValue()},
+            {QStringLiteral("outcome"), QLatin1String(outcomeNames(result).first)},
+            {QStringLiteral("blocks"), result.blocks()},
+            {QStringLiteral("overridable"), run::isOverridable(result.id)},
+            {QStringLiteral("text"), result.text.english()},
+            {QStringLiteral("cure"), result.cure.english()}});
+    }
+    const int code = preflightExitCode(results);
+    return {{QStringLiteral("result"), QLatin1String(code == kDone      ? "passed"
+                                                     : code == kRefused ? "failed"
+                                                                        : "unknown")},
+            {QStringLiteral("sentence"), service::checksSummary(results).english()},
+            {QStringLiteral("checks"), checks}};
+}
+
+/// Problems come first. Nodes with the same result share an entry.
+void printPreflight(std::vector<CheckResult> results)
+{
+    printHead(service::checksSummary(results));
+    std::ranges::stable_sort(results, {}, [](const CheckResult& result) {
+        return std::pair(!result.blocks(), result.outcome == CheckOutcome::Passed);
+    });
+    while (!results.empty()) {
+        const CheckResult first = results.front();
+        const bool hasPassed = first.outcome == CheckOutcome::Passed;
+        QStringList nodes;
+        std::erase_if(results, [&](const CheckResult& other) {
+            const bool isSame = other.title == first.title && other.outcome == first.outcome
+                                && (hasPassed || other.text == first.text);
+            if (isSame && other.node) {
+                nodes.append(other.node->value);
+            }
+            return isSame;
+        });
+        print(Text::layout("%1: %2 (%3)")
+                  .arg(outcomeNames(first).second, first.title,
+                       Text::join({first.id, Text::list(nodes)}, "; ")));
+        for (const Text& detail : {first.text, first.cure}) {
+            if (!hasPassed && !detail.isEmpty()) {
+                print(Text::layout("  %1").arg(Text::sentences({detail})));
+            }
+        }
+    }
+}
+
+void endPreflight(Session& session, const std::vector<CheckResult>& results)
+{
+    session.arguments().json() ? printJson(preflightJson(results)) : printPreflight(results);
+    session.end(preflightExitCode(results));
+}
+
+void runPreflight(Session& session)
+{
+    const Arguments& arguments = session.arguments();
+    if (!arguments.has("--procedure")
+        && (arguments.has("--package") || arguments.has("--param") || arguments.has("--nodes"))) {
+        session.endWith(usage(Text::tr("--package, --param and --nodes need --procedure ID")));
+        return;
+    }
+    withPlanRequest(session, [&session](const service::PlanRequest& request) {
+        session.whenReady<std::vector<CheckResult>>(
+            session.services().upgrades().check(request),
+            [&session, request](const std::vector<CheckResult>& results) {
+                if (request.procedure.isEmpty() || preflightExitCode(results) != kDone) {
+                    endPreflight(session, results);
+                    return;
+                }
+                // A procedure that cannot be planned must not pass.
+                session.whenReady<procedure::Plan>(session.services().upgrades().plan(request),
+                                                   [&session, results](const procedure::Plan&) {
+                                                       endPreflight(session, results);
+                                                   });
+            });
+    });
+}
+
+} // namespace
+
+Commands preflightCommands()
+{
+    return {
+        {"preflight",
+         "",
+         Text::tr("Check that every node could restart and come back, without changing anything"),
+         {{"--procedure", "ID",
+           Text::tr("check for this procedure (default: a restart, OS patching and a reboot)")},
+          kPackageOption,
+          {"--param", "NAME=VALUE", Text::tr("set a procedure parameter (may be repeated)")},
+          {"--nodes", "A,B", Text::tr("only these nodes (for procedures that install nothing)")},
+          kSha256Option,
+          kKeyringOption,
+          kPackageVersionOption},
+         inSession(runPreflight)}};
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/change/ActChecks.h"
+
+#include "core/quorum/Service.h"
+#include "core/run/HostChecks.h"
+#include "core/service/change/ActWords.h"
+#include "core/service/run/CheckVerdict.h"
+#include "core/service/shared/SharedChecks.h"
+#include "core/service/shared/Sharers.h"
+
+namespace quorate::service {
+namespace {
+
+using procedure::Inspection;
+using procedure::InspectionRequest;
+
+constexpr Millis kWholeAfterReady = Seconds(30); ///< for the host's other services
+constexpr Millis kWholeAfterReboot = std::chrono::minutes(5);
+
+InspectionRequest requestForAct(ClusterService& cluster, const NodeId& node, const Act& act)
+{
+    InspectionRequest request{.node = node};
+    const auto definition = cluster.platform().capabilities().definition;
+    if (definition && affectsHost(act) && cluster.status()->assessment.leader == node) {
+        for (const HostDuty& duty : dutiesOf(cluster, node)) {
+            if (duty.slot == HostDuty::Slot::HandOver) {
+                request.acts.emplace_back(definition->actions.at(duty.command.action));
+            }
+        }
+    }
+    request.acts.push_back(act);
+    return request;
+}
+
+/// Compares a rebooted host with what it had before.
+struct HostReturn {
+    NodeId node{};
+    QStringList overrides{};
+    std::optional<QStringList> inventory{};
+    TimePoint deadline = TimePoint::max();
+
+    [[nodiscard]] Result<bool> isWhole(const Inspection& found, const ClusterStatus& status,
+                                       TimePoint now)
+    {
+        CheckResults results = run::compareInventories(node, inventory, found.inventory);
+        results.insert(results.end(), found.checks.begin(), found.checks.end());
+        results = withExcused(results, overrides);
+        const auto allowed = checksAllow(results);
+        if (allowed) {
+            return true;
+        }
+        const quorum::VoterVerdict* verdict = status.assessment.verdictOf(node);
+        const bool isSettled = verdict != nullptr && verdict->state == quorum::VoterState::Ready
+                               && std::ranges::count(results, procedure::CheckOutcome::Unknown,
+                                                     &procedure::CheckResult::outcome)
+                                      == 0;
+        deadline = std::min(deadline, now + (isSettled ? kWholeAfterReady : kWholeAfterReboot));
+        if (now < deadline) {
+            return false;
+        }
+        return fail(
+            ErrorKind::Server, QStringLiteral("not-whole"),
+            Text::tr("The host has rebooted, but not everything is back. %1")
+                .arg(allowed.error().message),
+            Text::tr("Repair %1 before you take another node out of service").arg(node.value));
+    }
+};
+
+} // namespace
+
+CheckResults overridableProblems(const ClusterStatus& status, TimePoint now, const NodeId& node,
+                                 const Act& act)
+{
+    const auto opensWith = [&](const QStringList& ids) {
+        return judgeAct(status, now, quorum::withOverrides({}, ids), node, act).verdict
+               == quorum::Verdict::Yes;
+    };
+    QStringList ids;
+    for (const quorum::Problem& problem : status.assessment.service.problems) {
+        ids.append(problem.id);
+    }
+    CheckResults results;
+    for (const quorum::Problem& problem : status.assessment.service.problems) {
+        QStringList others = ids;
+        others.removeAll(problem.id);
+        if (opensWith(ids) && !opensWith(others)) {
+            results.push_back({problem.id,
+                               Text::tr("The service is healthy"),
+                               Severity::Error,
+                               procedure::CheckOutcome::Failed,
+                               std::nullopt,
+                               problem.text,
+                               {}});
+        }
+    }
+    return results;
+}
+
+Async<CheckResults> checksBeforeAct(Context& context, ClusterService& cluster, const NodeId& node,
+                                    const Act& act)
+{
+    if (!takesVoterAway(act)) {
+        return ready<CheckResults>(CheckResults());
+    }
+    return inspectAll(context, cluster, {requestForAct(cluster, node, act)},
+                      overridableProblems(*cluster.status(), context.clock->now(), node, act));
+}
+
+void addHostChecks(Context& context, ClusterService& cluster, const QStringList& overrides,
+                   ChangeStep& step)
+{
+    if (!step.leaving || !cluster.platform().capabilities().definition) {
+        return;
+    }
+    const auto host = std::make_shared<HostReturn>(HostReturn{step.leaving->leaving, overrides});
+    step.precheck = [&context, &cluster, host, act = *step.act](platform::Platform&) {
+        return andThen(inspect(context, cluster, requestForAct(cluster, host->node, act)),
+                       [host](const Inspection& found) -> Result<std::optional<Error>> {
+                           host->inventory = found.inventory;
+                           const auto allowed =
+                               checksAllow(withExcused(found.checks, host->overrides));
+                           return allowed ? std::nullopt : std::optional(allowed.error());
+                       });
+    };
+    if (!std::holds_alternative<act::Reboot>(*step.act)) {
+        return;
+    }
+    step.postcheck = [&context, &cluster, host] {
+        return andThen(inspect(context, cluster,
+                               {host->node, InspectionRequest::Moment::After, {act::Reboot{}}}),
+                       [&context, &cluster, host](const Inspection& found) {
+                           return host->isWhole(found, *cluster.status(), context.clock->now());
+                       });
+    };
+}
+
+} // namespace quorate::service

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/CheckVerdict.h"
+
+#include "core/run/HostChecks.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+
+using procedure::CheckOutcome;
+using procedure::CheckResult;
+
+std::vector<CheckResult> withExcused(std::vector<CheckResult> results, const QStringList& ids)
+{
+    for (CheckResult& result : results) {
+        if (result.blocks() && !run::stillBlocks(result, ids)) {
+            result.severity = Severity::Info;
+        }
+    }
+    return results;
+}
+
+Result<void> checkOverrides(const QStringList& ids)
+{
+    const auto rule = std::ranges::find_if_not(ids, run::isOverridable);
+    if (rule == ids.end()) {
+        return {};
+    }
+    return fail(
+        ErrorKind::Validation, QStringLiteral("not-overridable"),
+        Text::tr("\"%1\" is part of the quorum rule, which cannot be overridden").arg(*rule),
+        Text::tr("Restore the unavailable nodes first"));
+}
+
+Text findingText(const CheckResult& result)
+{
+    return !result.node || result.text.english().contains(result.node->value)
+               ? result.text
+               : Text::layout("%1: %2").arg(result.node->value, result.text);
+}
+
+Result<void> checksAllow(const std::vector<CheckResult>& results)
+{
+    TextList findings;
+    TextList cures;
+    QStringList ids;
+    for (const CheckResult& result : results) {
+        if (!result.blocks()) {
+            continue;
+        }
+        findings.append(findingText(result));
+        ids.append(result.id);
+        if (!cures.contains(result.cure)) {
+            cures.append(result.cure);
+        }
+    }
+    if (findings.isEmpty()) {
+        return {};
+    }
+    ids.removeDuplicates();
+    if (checkOverrides(ids)) {
+        cures.append(Text::tr("To continue anyway, override the checks %1",
+                              "To continue anyway, override the check %1", ids.size())
+                         .arg(Text::list(ids)));
+    }
+    return fail(ErrorKind::Precondition, QStringLiteral("checks-failed"),
+                Text::join(findings, "; "),
+                Text::join({Text::sentences(cures), Text::tr("No changes were made")}, " "));
+}
+
+TextList checkNotices(const std::vector<CheckResult>& results)
+{
+    TextList lines;
+    for (const CheckResult& result : results) {
+        const bool isUnverified = result.outcome == CheckOutcome::NotVerified;
+        if (result.outcome == CheckOutcome::Passed
+            || (!isUnverified && result.severity != Severity::Info)) {
+            continue;
+        }
+        QStringList nodes;
+        for (const CheckResult& other : results) {
+            if (other.node && other.id == result.id && other.text == result.text) {
+                nodes.append(other.node->value);
+            }
+        }
+        const Text where = Text::join({result.id, Text::list(nodes)}, "; ");
+        const Text line =
+            (isUnverified ? Text::tr("Not verified (%2): %1") : Text::layout("%1 (%2)"))
+                .arg(result.text, where);
+        if (!lines.contains(line)) {
+            lines.append(line);
+        }
+    }
+    return lines;
+}
+
+Text checksSummary(const std::vector<CheckResult>& results)
+{
+    const auto failed = std::ranges::count_if(results, &CheckResult::blocks);
+    const auto unverified =
+        std::ranges::count(results, CheckOutcome::NotVerified, &CheckResult::outcome);
+    const auto warnings = std::ranges::count_if(results, [](const CheckResult& result) {
+        return result.severity == Severity::Warning
+               && (result.outcome == CheckOutcome::Failed
+                   || result.outcome == CheckOutcome::Unknown);
+    });
+    return Text::sentences(
+        {failed == 0 ? Text::tr("No blocking problems were found")
+                     : Text::tr("%n problems must be fixed first", "%n problem must be fixed first",
+                                failed),
+         warnings > 0 ? Text::tr("There are %n warnings", "There is %n warning", warnings) : Text(),
+         unverified > 0 ? Text::tr("%n checks could not be verified",
+                                   "%n check could not be verified", unverified)
+                        : Text()});
+}
+
+} // namespace quorate::service
