@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The runner alone, for its tests and for programs without the rest.
 quorate_library(NAME runner
-  SOURCES run/RunLog.cpp run/Runner.cpp
+  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Runner.cpp
   LINKS quorate::run quorate::procedure quorate::platform Qt6::Network)
 quorate_library(NAME service
   SOURCES cluster/Account.cpp alert/ActivityFeed.cpp change/ActWords.cpp alert/AlertCommand.cpp alert/AlertNews.cpp alert/Alerts.cpp alert/Attention.cpp change/ClusterActs.cpp cluster/ClusterLink.cpp cluster/ClusterRegistry.h cluster/ClusterRegistryImpl.cpp cluster/ClusterService.h cluster/ClusterServiceImpl.cpp cluster/ConfirmedVoters.cpp cluster/ConnectFlow.cpp cluster/Doors.cpp cluster/Environments.cpp cluster/KeptPassword.cpp cluster/KnownClusters.cpp cluster/NodeChanges.cpp alert/NodeNeeds.cpp cluster/NodePolls.cpp run/PlanNow.cpp alert/PoolWatch.cpp cluster/PlatformHandle.cpp Pool.h run/ReportGlue.cpp run/RunService.cpp

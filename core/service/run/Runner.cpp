@@ -5,6 +5,7 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
+#include "core/service/run/ClientWatch.h"
 #include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"
 
@@ -50,6 +51,13 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     , m_awakeSince(m_clock.awakeSince())
     , m_self(std::make_shared<Runner*>(this))
 {
+    const auto journalSamples = [this] {
+        if (!noticeGap() && !m_old) {
+            feed(run::event::Sampled{m_clients->take()});
+        }
+    };
+    m_clients = std::make_unique<ClientWatch>(
+        ClientWatch::Options{m_platform, m_clock, m_scheduler, m_plan, m_state, journalSamples});
     for (NodeRecord& node : options.nodes.empty() ? plannedNodes(m_plan) : options.nodes) {
         m_polls.push_back(NodePoll{.record = std::move(node)});
     }
@@ -203,6 +211,9 @@ run::RunView Runner::view() const
 {
     run::RunView view = run::viewOf(m_plan, m_state, m_clock.now());
     view.planHash = m_planHash;
+    if (!run::isEnded(view.phase) && !m_clients->pending().spans.empty()) {
+        view.probe.add(m_clients->pending());
+    }
     return view;
 }
 
@@ -211,6 +222,9 @@ bool Runner::feed(run::EventBody body)
 {
     const run::RunEvent happened{m_clock.now(), std::move(body), {}};
     run::Transition transition = run::step(m_plan, m_state, happened);
+    if (transition.state.phase != m_state.phase && recordLastSamples(happened.at)) {
+        transition = run::step(m_plan, m_state, happened);
+    }
     if (transition.record && !record(transition)) {
         log::failure(*m_journalError);
         const run::RunEvent failed{happened.at, run::event::JournalFailed{*m_journalError}, {}};
@@ -224,12 +238,28 @@ bool Runner::feed(run::EventBody body)
     if (noticeGap()) { // a gap during the journal write: drop these effects
         return accepted;
     }
+    m_clients->follow();
     startEffects(transition.effects);
     scheduleWake();
     if (!takeWish()) {
         report();
     }
     return accepted;
+}
+
+/// An ended run takes no more events, and a paused one may lose its driver.
+bool Runner::recordLastSamples(TimePoint at)
+{
+    if (m_clients->pending().spans.empty()) {
+        return false;
+    }
+    run::Transition sampled =
+        run::step(m_plan, m_state, {at, run::event::Sampled{m_clients->take()}, {}});
+    if (!sampled.record || !sampled.effects.empty() || !record(sampled)) {
+        return false;
+    }
+    m_state = std::move(sampled.state);
+    return true;
 }
 
 bool Runner::record(const run::Transition& transition)

@@ -14,6 +14,8 @@
 
 namespace quorate::service {
 
+class ClientWatch;
+
 /// Retries for releasing the lease while the cluster cannot respond. Our own choice: electing a
 /// leader takes a second or two (etcd: 1 s), and an exiting caller waits for this.
 inline constexpr RetryPolicy kReleaseRetry{
@@ -92,6 +94,7 @@ private:
         std::optional<QString> value{};
     };
     bool feed(run::EventBody body);
+    [[nodiscard]] bool recordLastSamples(TimePoint at);
     bool takeWish();
     [[nodiscard]] Result<void> takeUp(run::RunCommand command, const QString& by,
                                       const std::optional<QString>& value);
@@ -152,6 +155,7 @@ private:
     bool m_leaseLeft = false;
     bool m_endReported = false;
     std::stop_source m_stop;
+    std::unique_ptr<ClientWatch> m_clients;
     std::shared_ptr<Runner*> m_self; ///< expires with the runner; scheduled work checks it first
 };
 
