@@ -95,7 +95,7 @@ std::vector<procedure::CheckResult> compareInventories(const NodeId& node,
     for (const QString& item : *before) {
         if (!after->contains(item)) {
             results.push_back(result(CheckOutcome::Failed, missingItemText(item).arg(item)));
-            results.back().id = QLatin1String("missing:") + item;
+            results.back().id = kMissingItem + item;
         }
     }
     if (results.empty()) {

@@ -5,6 +5,8 @@
 
 namespace quorate::run {
 
+inline constexpr QLatin1String kMissingItem("missing:"); ///< followed by the item, a check's ID
+
 /// Whether an operator may override this check. The quorum rule cannot be overridden.
 [[nodiscard]] bool isOverridable(const QString& check);
 /// Whether the result blocks although the procedure repairs, or the operator overrides, `excused`.

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/HostChecks.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
@@ -349,7 +350,7 @@ CommandOffer overrideOffer(const RunState& state, const procedure::CheckResult& 
 {
     const bool isOfHost = state.stage == Stage::Preflight || state.stage == Stage::Compare;
     return {.command = RunCommand::Override,
-            .title = check.id.startsWith(QLatin1String("missing:"))
+            .title = check.id.startsWith(kMissingItem)
                          ? Text::tr("Continue without %1").arg(check.id.section(u':', 1))
                          : Text::tr("Override \"%1\"").arg(check.id),
             .consequence =

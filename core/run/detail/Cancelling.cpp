@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Cancelling.h"
 
+#include "core/run/HostChecks.h"
 #include "core/run/detail/Spans.h"
 
 #include <algorithm>
@@ -176,6 +177,15 @@ std::vector<ObligationView> tasksLeft(const Plan& plan, const RunState& state, T
                          .arg(node.value),
                  .openedAt = now,
                  .node = node});
+        }
+    }
+    for (const InspectionView& seen : state.watch.inspections) {
+        for (const procedure::CheckResult& result : seen.checks) {
+            if (result.id.startsWith(kMissingItem)
+                && stillBlocks(result, overridesFor(state, seen.node))) {
+                tasks.push_back(
+                    {.id = result.id, .title = result.text, .openedAt = now, .node = seen.node});
+            }
         }
     }
     for (const int index : stepsOwed(plan, state)) {

@@ -371,6 +371,17 @@ void Flow::limitPassed()
             stop("outage-refused");
         } else {
             stop(step().kind == StepKind::Checks ? "checks-failed" : "node-silent");
+            for (const procedure::CheckSpec& check : m_plan.checks) {
+                if (m_state.live.memory.reason.split(u',').contains(check.id)) {
+                    offerOverrides({{check.id,
+                                     check.title,
+                                     check.severity,
+                                     procedure::CheckOutcome::Unknown,
+                                     {},
+                                     {},
+                                     {}}});
+                }
+            }
         }
         return;
     case Stage::Probe:

@@ -285,6 +285,9 @@ void Inspector::judgeAfter(const procedure::Inspection& found)
 bool Inspector::passes(const Results& results, const QStringList& excused, Moment moment)
 {
     const bool isBefore = moment == Moment::Before;
+    const bool hasWaited = !m_watch.overrides.empty()
+                           && m_watch.overrides.back().at == m_state.stageSince
+                           && m_watch.overrides.back().node == m_watch.asked;
     Results blocking;
     Wait wait;
     Millis patience = isBefore ? kLookLimit : kInspectLimit - kLookLimit;
@@ -293,7 +296,7 @@ bool Inspector::passes(const Results& results, const QStringList& excused, Momen
             blocking.push_back(result);
             wait.add({result.id, result.text});
             if (result.outcome == CheckOutcome::Failed) {
-                patience = isBefore ? Millis(0) : kSlowStartGrace;
+                patience = isBefore || hasWaited ? Millis(0) : kSlowStartGrace;
             }
         }
     }

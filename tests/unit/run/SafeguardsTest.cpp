@@ -200,6 +200,9 @@ TEST_F(Safeguards, AMissingItemStopsTheRunAfterAGracePeriodUntilItIsAccepted)
     EXPECT_TRUE(give(RunCommand::Override, u"missing:tcp/6432"_s));
     go(u"Install"_s);
     EXPECT_EQ(bench.state.nodeOut, NodeId{u"node-2"_s});
+    go();
+    give(RunCommand::Cancel);
+    EXPECT_EQ(tasks(), QStringList{u"missing:tcp/6432"_s});
 }
 
 TEST_F(Safeguards, WhatTheProcedureStoppedIsNotMissing)
