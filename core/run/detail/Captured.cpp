@@ -118,6 +118,13 @@ Act actWithValues(const Plan& plan, const RunState& state)
             command->variables[variableName(id)] =
                 sourceOf(plan, state, state.current, id).value.value_or(QString());
         }
+        for (const CapturedValue& each : capturedValues(plan, state)) {
+            if (const QString all = QLatin1String("all-") + each.id;
+                each.node && procedure::detail::usesValue(*command, all)) {
+                command->variables[variableName(all)] +=
+                    each.node->value + u' ' + each.value + u'\n';
+            }
+        }
     }
     return act;
 }
