@@ -316,6 +316,28 @@ make_rpm() { # folder name version [field]
 }
 rpm_versions() { cat /opt/db /opt/glibc | xargs; }
 
+# Version 2 is in the repository. Version 3 is nowhere, until the operator brings it.
+roll_back_rpm() {
+  start_unit db 'ExecStart=/bin/sleep 600'
+  make_rpm third db 3
+  rm -rf /var/cache/dnf/*/packages /var/cache/zypp/packages
+  QUORATE_DIR=$work/state source_version=2 target_version=3 package_dir=$work/third/noarch
+  succeeds secured_forecast
+  succeeds package_secure
+  succeeds package_install
+  succeeds package_secure
+  says 'already secured'
+  source_version=3 target_version=4
+  refuses 'db-3-1.noarch.rpm is neither' secured_forecast
+  succeeds package_secure
+  says '^Not secured'
+  cp third/noarch/*.rpm state/secured
+  succeeds secured_forecast
+  target_version=2
+  succeeds package_roll_back
+  equal "$(rpm_versions)" '2 2'
+}
+
 try_rpm() { # folder of the repositories
   mkdir -p /etc/rpm "$1"
   echo '%_dbpath /var/lib/rpm' >/etc/rpm/macros
@@ -344,6 +366,7 @@ try_rpm() { # folder of the repositories
   equal "$(rpm_versions)" '1 2'
   succeeds repository_install 2 db
   equal "$(rpm_versions)" '2 2'
+  roll_back_rpm
 }
 
 test_dnf() {
@@ -380,8 +403,16 @@ test_pip() {
   make_wheel 3
   succeeds package_check
   prints 1 run_trusted "$program"
+  start_unit db 'ExecStart=/bin/sleep 600'
+  QUORATE_DIR=$work/state packages='' source_version=1 target_version=3
+  succeeds package_secure
   succeeds package_install
   prints 3 run_trusted "$program"
+  succeeds package_secure
+  target_version=1
+  succeeds package_roll_back
+  prints 1 run_trusted "$program"
+  equal "$(find venv -name 'db-*' -printf %f)" db-1.dist-info
   equal "$(find venv ! -user postgres)" ''
 }
 
