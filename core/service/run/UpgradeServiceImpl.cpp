@@ -9,6 +9,7 @@
 #include "core/service/run/PlanNow.h"
 #include "core/service/run/Preflight.h"
 #include "core/service/run/VendorPackages.h"
+#include "core/service/run/WayBack.h"
 #include "core/service/shared/Sharers.h"
 #include "core/system/Folders.h"
 
@@ -288,8 +289,11 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
         ClusterService* service = m_registry.service(request.cluster);
         if (!status || !service) {
             out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));
+        } else if (const auto plan = planNow(m_context, library(), *service, request); !plan) {
+            out.resolve(plan);
         } else {
-            out.resolve(planNow(m_context, library(), *service, request));
+            deliver(withWayBack(m_context, *service, *plan), this,
+                    [out](const Result<procedure::Plan>& noted) { out.resolve(noted); });
         }
     });
     return out.future();

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// From a stopped upgrade to its rollback, with the shipped definitions and the real planner.
+#include "tests/ui/window/WindowFixture.h"
+
+#include "core/procedure/plan/NoReturn.h"
+#include "core/service/run/Rollback.h"
+#include "tests/fixtures/FailedUpgrade.h"
+#include "ui/upgrade/MethodChoice.h"
+#include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
+
+namespace quorate::ui {
+namespace {
+
+class RunRollback : public WindowFixture {
+protected:
+    void upgrade(const QString& system, const QString& from, const QString& to)
+    {
+        night.emplace(upgrades, system, from, to);
+    }
+    void SetUp() override { upgrade(u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs); }
+    /// The target and the order, or the code of the refusal.
+    std::string rollbackOf(const RunId& id)
+    {
+        upgrades.nextPlan =
+            service::rollbackRequest(runs, upgrades, id).and_then([this](const auto& request) {
+                return night->planFor(request);
+            });
+        if (!upgrades.nextPlan) {
+            return upgrades.nextPlan.error().code.toStdString();
+        }
+        QStringList words{upgrades.nextPlan->targetVersion.toString()};
+        std::ranges::transform(upgrades.nextPlan->order, std::back_inserter(words), &NodeId::value);
+        return words.join(u' ').toStdString();
+    }
+    UpgradeController& wizard() { return window->upgradePane().wizard()->controller(); }
+    bool showsPlan()
+    {
+        return test::waitUntil([this] { return wizard().simulation().has_value(); });
+    }
+
+    std::optional<fixtures::FailedUpgrade> night;
+};
+
+TEST_F(RunRollback, TakesTwoClicksAndNeverStartsByItself)
+{
+    const RunId id = night->stopAt(runs, u"kv-2"_qs).id;
+    ASSERT_EQ(rollbackOf(id), "3.4.23 kv-2 kv-1");
+    open(night->status());
+    window->showRun(id);
+    EXPECT_TRUE(find<QLabel>("runNoReturn")->text().endsWith(u"on kv-3) has not been reached."));
+    EXPECT_TRUE(find<QWidget>("rollBackRunButton")->isVisible());
+    ASSERT_TRUE(press("rollBackRunButton"));
+    ASSERT_TRUE(showsPlan());
+    EXPECT_EQ(night->planFor(upgrades.asked.back()).value(), *upgrades.nextPlan);
+    EXPECT_TRUE(runs.started.empty() && runs.commands.empty());
+    ASSERT_TRUE(press("wizardNextButton"));
+    EXPECT_EQ(runs.started.at(0).plan.rollsBack, id);
+}
+
+TEST_F(RunRollback, IncludesAFailedNodeThatStillReportsTheFormerVersion)
+{
+    const RunId id = night->stopAt(runs, u"kv-1"_qs).id;
+    night->nodes[0] = {.name = u"kv-1"_qs, .version = u"3.4.23"_qs};
+    EXPECT_EQ(rollbackOf(id), "3.4.23 kv-1");
+}
+
+TEST_F(RunRollback, IncludesTheNodesOfAnEarlierAttempt)
+{
+    const RunId first = night->stopAt(runs, u"kv-2"_qs).id;
+    night->nodes[1] = {.name = u"kv-2"_qs, .version = u"3.4.23"_qs};
+    night->plan =
+        night->planFor({{}, night->plan.procedure, upgrades.nextPackage.value(), {}}).value();
+    EXPECT_EQ(rollbackOf(night->stopAt(runs, u"kv-2"_qs).id), "3.4.23 kv-2 kv-1");
+    EXPECT_EQ(rollbackOf(first), "newer-upgrade");
+}
+
+TEST_F(RunRollback, OfEtcdIsPossibleUntilTheLastMemberRunsTheNewVersion)
+{
+    const RunId id = night->stopAt(runs, u"kv-3"_qs).id;
+    night->nodes[0].leader = true;
+    EXPECT_EQ(rollbackOf(id), "3.4.23 kv-3 kv-2 kv-1");
+    night->nodes[2] = {.name = u"kv-3"_qs, .version = u"3.5.16"_qs};
+    EXPECT_EQ(rollbackOf(id), "past-no-return");
+}
+
+TEST_F(RunRollback, OfGaleraEndsWithTheFirstNodeOfANewSeries)
+{
+    upgrade(u"galera"_qs, u"10.11.18"_qs, u"10.11.19"_qs);
+    EXPECT_EQ(procedure::noReturnStep(night->plan), nullptr);
+    EXPECT_FALSE(night->plan.pausesAtNoReturn);
+    upgrade(u"galera"_qs, u"10.11.18"_qs, u"11.4.2"_qs);
+    const RunId id = night->stopAt(runs, u"kv-1"_qs).id;
+    open(night->status());
+    window->showRun(id);
+    ASSERT_TRUE(press("rollBackRunButton"));
+    EXPECT_EQ(window->upgradePane().wizard(), nullptr);
+    EXPECT_TRUE(dialogs.messages.at(0).text.contains(u"point of no return"));
+    EXPECT_TRUE(dialogs.messages.at(0).text.contains(u"backup"));
+}
+
+TEST_F(RunRollback, ThePlanOpensAtItsSummaryAndProposesThePauseInProduction)
+{
+    open(night->status());
+    window->activateWindow();
+    window->showPane(u"upgradePane"_qs);
+    test::drainEvents();
+    window->upgradePane().startWizard();
+    wizard().chooseMethod(night->plan.procedure);
+    wizard().beginWith(u"etcd.deb"_qs);
+    advanceToPlan(wizard());
+    ASSERT_TRUE(showsPlan());
+    EXPECT_TRUE(upgrades.asked.back().pausesAtNoReturn);
+    test::drainEvents();
+    EXPECT_FALSE(find<QWidget>("planSummary")->visibleRegion().isEmpty());
+    ASSERT_TRUE(press("pauseAtNoReturnCheck"));
+    EXPECT_FALSE(wizard().plan()->pausesAtNoReturn);
+}
+
+} // namespace
+} // namespace quorate::ui
