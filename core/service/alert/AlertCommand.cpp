@@ -19,6 +19,9 @@ QString kindText(const Need& need)
     switch (need.kind) {
     case Need::Kind::Run: return QStringLiteral("run-waits");
     case Need::Kind::Quorum: // only a confirmed loss has severity Error
+        if (need.id.startsWith(need.cluster.value + QLatin1String("/service/"))) {
+            return QLatin1String(need.severity == Severity::Error ? "not-serving" : "degraded");
+        }
         return need.severity == Severity::Error ? QStringLiteral("majority-lost")
                                                 : QStringLiteral("out-of-reach");
     case Need::Kind::Node: return QStringLiteral("node-down");

@@ -136,12 +136,11 @@ public:
             !isLost ? (isOutage ? Text::tr("Users are not served") : Text::tr("Service degraded"))
             : now.rules.empty() ? Text::tr("Quorum lost")
                                 : Text::tr("Availability rule broken");
-        const QString key = isOutage ? QStringLiteral("lost")
-                            : isLost
-                                ? QStringLiteral("rule")
-                                : QStringLiteral("degraded/") + now.service.problems.front().id;
+        const QString key = isLost ? QLatin1String(isOutage ? "lost" : "rule")
+                                   : QLatin1String("service/") + now.service.problems.front().id
+                                         + QLatin1String(isOutage ? "/outage" : "");
         Need& need = add(Need::Kind::Quorum, key, title, now.sentence.text());
-        need.severity = isOutage ? Severity::Error : Severity::Warning;
+        need.severity = isOutage || isLost ? Severity::Error : Severity::Warning;
         need.action = Text::tr("Show nodes");
         need.target = QStringLiteral("nodes");
     }
