@@ -6,6 +6,9 @@
 #include "core/base/VisibleText.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/platform/LeaseRefusal.h"
+#include "core/run/HostChecks.h"
+#include "core/service/change/ActChecks.h"
+#include "core/service/run/CheckVerdict.h"
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
@@ -21,6 +24,27 @@ constexpr Millis kRightsAgain =
     Seconds(30); ///< our choice; permissions may have been granted since
 constexpr QLatin1String kUnmanaged("unmanaged-pods"); ///< ids of consents
 constexpr QLatin1String kLocalData("local-data");
+
+/// Lists what did not pass, with a check box for each check that blocks. Returns their IDs.
+QStringList addFindings(const service::CheckResults& checks, Confirmation& question)
+{
+    QStringList blocking;
+    for (const procedure::CheckResult& result : checks) {
+        if (result.blocks() || service::isWarning(result)) {
+            question.risks.append(Text::sentences({result.text, result.cure}).translated());
+        }
+        if (result.blocks() && !blocking.contains(result.id)) {
+            blocking.append(result.id);
+            question.consents.push_back(
+                {result.id,
+                 NodeActions::tr("Override the check \"%1\"").arg(result.title.translated())});
+        }
+    }
+    for (const Text& notice : service::checkNotices(checks)) {
+        question.consequence += u'\n' + notice.translated();
+    }
+    return blocking;
+}
 
 /// Extra costs of a drain on a platform that moves pods. By design, consent is never assumed.
 std::vector<Consent> consentsFor(const Act& act, const ClusterIdentity& identity)
@@ -268,11 +292,44 @@ void NodeActions::ask(const Act& act)
 {
     const NodeId node{m_node};
     const service::ActPreview preview = m_cluster->preview(node, act);
-    if (preview.gate.verdict != quorum::Verdict::Yes) {
+    if (preview.gate.verdict != quorum::Verdict::Yes
+        && service::overridableProblems(*m_cluster->status(), m_context.clock.now(), node, act)
+               .empty()) {
         showRefusal(m_context, preview);
         Q_EMIT finished(refusalTitle(preview), Tone::Warn);
         return;
     }
+    const auto checks = m_cluster->checkAct(node, act);
+    if (checks.resultCount() > 0 && checks.result() == service::CheckResults()) {
+        confirm(act, {});
+        return;
+    }
+    Q_EMIT started(tr("Checking %1…").arg(nodeName()));
+    deliver(checks, this,
+            [this, act, node, preview,
+             cluster = m_cluster](const Result<service::CheckResults>& found) {
+                const auto isFinal = [](const procedure::CheckResult& result) {
+                    return result.blocks() && !run::isOverridable(result.id);
+                };
+                if (cluster != m_cluster || node.value != m_node) {
+                    Q_EMIT finished(tr("%1: cancelled, because the selection has changed")
+                                        .arg(preview.title.translated()),
+                                    Tone::Warn);
+                } else if (!found || std::ranges::any_of(*found, isFinal)) {
+                    m_context.dialogs.showError(found.and_then(service::checksAllow).error(),
+                                                [] {});
+                    Q_EMIT finished(refusalTitle(preview), Tone::Warn);
+                } else {
+                    Q_EMIT finished(service::checksSummary(*found).translated(), Tone::Plain);
+                    confirm(act, *found);
+                }
+            });
+}
+
+void NodeActions::confirm(const Act& act, const service::CheckResults& checks)
+{
+    const NodeId node{m_node};
+    const service::ActPreview preview = m_cluster->preview(node, act);
     Confirmation question;
     // Nodes in different clusters can have the same name.
     question.title = QStringLiteral("%1 (%2)").arg(
@@ -288,25 +345,34 @@ void NodeActions::ask(const Act& act)
     question.typedName = preview.needsTypedName ? nodeName() : QString();
     question.consents = consentsFor(act, m_cluster->status()->identity);
     question.destructive = takesVoterAway(act);
-    question.now = [this, node, act, id = m_cluster->status()->identity.id] {
+    const QStringList blocking = addFindings(checks, question);
+    question.now = [this, node, act, blocking, id = m_cluster->status()->identity.id] {
         const auto* service = m_context.clusters.service(id);
         if (service == nullptr) {
             return std::pair(QString(), tr("The cluster has been removed from Quorate."));
         }
         const auto gate = service->preview(node, act).gate;
-        return std::pair(gate.sentence.translated(), gate.refusal.translated());
+        const bool mayOverride =
+            !blocking.isEmpty()
+            && !service::overridableProblems(*service->status(), m_context.clock.now(), node, act)
+                    .empty();
+        return std::pair(gate.sentence.translated(),
+                         mayOverride ? QString() : gate.refusal.translated());
     };
     // The answer applies to the node in the question, even if the selection has changed since.
-    m_context.dialogs.askConfirmation(question,
-                                      [this, act, node, cluster = m_cluster->status()->identity.id](
-                                          bool yes, const QStringList& given) {
-                                          if (yes) {
-                                              send(cluster, node, withConsents(act, given));
-                                          }
-                                      });
+    m_context.dialogs.askConfirmation(
+        question, [this, act, node, blocking,
+                   cluster = m_cluster->status()->identity.id](bool yes, const QStringList& given) {
+            if (yes) {
+                QStringList overrides = given;
+                overrides.removeIf([&](const QString& id) { return !blocking.contains(id); });
+                send(cluster, node, withConsents(act, given), overrides);
+            }
+        });
 }
 
-void NodeActions::send(const ClusterId& cluster, const NodeId& node, const Act& act)
+void NodeActions::send(const ClusterId& cluster, const NodeId& node, const Act& act,
+                       const QStringList& overrides)
 {
     auto* service = m_context.clusters.service(cluster);
     if (service == nullptr) {
@@ -316,18 +382,21 @@ void NodeActions::send(const ClusterId& cluster, const NodeId& node, const Act& 
         QStringLiteral("%1: %2").arg(clusterName(m_context.clusters, service->status()->identity),
                                      visibleText(actTitleOn(act, node.value).translated()));
     Q_EMIT started(tr("%1: in progress").arg(what));
-    deliver(service->perform(node, act), this, [this, what](Result<OperationStatus> outcome) {
-        if (outcome) {
-            Q_EMIT finished(tr("%1: done").arg(what), Tone::Ok);
-            return;
-        }
-        const bool isCancelled = outcome.error().kind == ErrorKind::Cancelled; // by the operator
-        if (!isCancelled) {
-            m_context.dialogs.showError(outcome.error(), [] {});
-        }
-        Q_EMIT finished(QStringLiteral("%1: %2").arg(what, outcome.error().message.translated()),
-                        isCancelled ? Tone::Warn : Tone::Bad);
-    });
+    deliver(service->performDespite(node, act, overrides), this,
+            [this, what](Result<OperationStatus> outcome) {
+                if (outcome) {
+                    Q_EMIT finished(tr("%1: done").arg(what), Tone::Ok);
+                    return;
+                }
+                const bool isCancelled =
+                    outcome.error().kind == ErrorKind::Cancelled; // by the operator
+                if (!isCancelled) {
+                    m_context.dialogs.showError(outcome.error(), [] {});
+                }
+                Q_EMIT finished(
+                    QStringLiteral("%1: %2").arg(what, outcome.error().message.translated()),
+                    isCancelled ? Tone::Warn : Tone::Bad);
+            });
 }
 
 } // namespace quorate::ui

@@ -65,7 +65,9 @@ private:
     [[nodiscard]] QString whyNot(const Act& act, const platform::Capabilities& able) const;
     void askRightsAgain();
     void ask(const Act& act);
-    void send(const ClusterId& cluster, const NodeId& node, const Act& act);
+    void confirm(const Act& act, const std::vector<procedure::CheckResult>& checks);
+    void send(const ClusterId& cluster, const NodeId& node, const Act& act,
+              const QStringList& overrides);
 
     const UiContext& m_context;
     service::ClusterService* m_cluster = nullptr;

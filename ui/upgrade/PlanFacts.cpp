@@ -5,6 +5,7 @@
 
 #include "core/base/ShellQuote.h"
 #include "core/procedure/plan/NoReturn.h"
+#include "core/run/HostChecks.h"
 #include "core/system/Library.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/RunWords.h"
@@ -288,7 +289,8 @@ SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent)
         std::move(columns), [](const Row& row) { return row.id; }, parent);
 }
 
-std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& results)
+std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& results,
+                                const QStringList& overrides)
 {
     using procedure::CheckOutcome;
     std::vector<CheckRow> rows;
@@ -308,7 +310,11 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
             row.state = {Glyph::Info, Tone::Accent, QObject::tr("Note")};
         } else if (UpgradeController::isSettledByStaging(result)) {
             row.state = {Glyph::Ring, Tone::Muted, QObject::tr("Pending")};
+        } else if (result.blocks() && overrides.contains(result.id)) {
+            row.overridable = result.id;
+            row.state = {Glyph::Triangle, Tone::Warn, QObject::tr("Overridden")};
         } else if (result.severity == Severity::Error) {
+            row.overridable = run::isOverridable(result.id) ? result.id : QString();
             row.state = isUnknown ? StateMark{Glyph::Ring, Tone::Unknown, QObject::tr("Unknown")}
                                   : StateMark{Glyph::Cross, Tone::Bad, QObject::tr("Failed")};
             row.cure = result.cure.translated();

@@ -43,9 +43,11 @@ struct CheckRow {
     StateMark state;
     QString found;
     QString cure;
+    QString overridable; ///< the ID of the check, if it blocks and may be overridden
     bool operator==(const CheckRow&) const = default;
 };
-[[nodiscard]] std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& results);
+[[nodiscard]] std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& results,
+                                              const QStringList& overrides = {});
 [[nodiscard]] SnapshotTableModel<CheckRow>* makeCheckTableModel(QObject* parent);
 
 /// Whether the step needs the user: the run is paused there, or it is a manual step. Any other

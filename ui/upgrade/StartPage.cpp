@@ -14,6 +14,7 @@
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/PlanFacts.h"
+#include "ui/upgrade/PreflightMessage.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -102,6 +103,13 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     m_upgrade->setObjectName(QStringLiteral("startWizardButton"));
     m_upgrade->setProperty("kind", QStringLiteral("primary"));
     row->addWidget(m_upgrade);
+    auto* preflight = new QPushButton(tr("Run preflight checks"), card);
+    preflight->setObjectName(QStringLiteral("preflightButton"));
+    preflight->setToolTip(
+        tr("Check that every node could restart and come back, without changing anything"));
+    connect(preflight, &QPushButton::clicked, this,
+            [this, preflight] { runPreflight(*preflight); });
+    row->addWidget(preflight);
     row->addStretch(1);
     card->content()->addLayout(row);
     column->addWidget(card);
@@ -188,6 +196,26 @@ bool StartPage::isDamaged(const RunId& id) const
 {
     const std::vector<RunId> damaged = damagedRuns();
     return std::ranges::find(damaged, id) != damaged.end();
+}
+
+void StartPage::runPreflight(QPushButton& button)
+{
+    if (m_cluster == nullptr) {
+        return;
+    }
+    service::PlanRequest request;
+    request.cluster = m_cluster->status()->identity.id;
+    deliver(m_context.upgrades.check(request), this,
+            [this, &button, caption = button.text(),
+             name = clusterName(m_context.clusters, m_cluster->status()->identity)](
+                const Result<std::vector<procedure::CheckResult>>& results) {
+                button.setText(caption);
+                button.setEnabled(true);
+                results ? m_context.dialogs.showMessage(preflightMessage(name, *results), [] {})
+                        : m_context.dialogs.showError(results.error(), [] {});
+            });
+    button.setText(tr("Checking every node…"));
+    button.setEnabled(false);
 }
 
 void StartPage::giveUp(const RunId& id)

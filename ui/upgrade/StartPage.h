@@ -39,6 +39,7 @@ private:
     [[nodiscard]] std::vector<RunId> damagedRuns() const;
     [[nodiscard]] bool isDamaged(const RunId& id) const;
     void refreshDamaged();
+    void runPreflight(QPushButton& button);
     void giveUp(const RunId& id);
 
     const UiContext& m_context;

@@ -2,6 +2,7 @@
 #include "ui/upgrade/UpgradeController.h"
 
 #include "core/procedure/plan/Planner.h"
+#include "core/service/run/CheckVerdict.h"
 #include "core/service/run/RunService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/MethodChoice.h"
@@ -62,6 +63,7 @@ void UpgradeController::dropFrom(Page page)
     m_work = {};
     if (page <= Page::Checks) {
         m_checks.clear();
+        m_overrides.clear();
         m_checked = false;
     }
     if (page <= Page::Plan) {
@@ -210,9 +212,9 @@ bool UpgradeController::isSettledByStaging(const CheckResult& result)
 
 bool UpgradeController::checksBlock() const
 {
-    return std::ranges::any_of(m_checks, [](const CheckResult& each) {
-        return each.blocks() && !isSettledByStaging(each);
-    });
+    return std::ranges::any_of(
+        service::withExcused(m_checks, m_overrides),
+        [](const CheckResult& each) { return each.blocks() && !isSettledByStaging(each); });
 }
 
 QString UpgradeController::whyNot() const
@@ -367,6 +369,15 @@ void UpgradeController::runChecks()
             });
 }
 
+void UpgradeController::overrideCheck(const QString& id, bool isOverridden)
+{
+    m_overrides.removeAll(id);
+    if (isOverridden) {
+        m_overrides.append(id);
+    }
+    Q_EMIT changed();
+}
+
 void UpgradeController::makePlan()
 {
     dropFrom(Page::Plan);
@@ -389,7 +400,7 @@ void UpgradeController::makePlan()
 void UpgradeController::admit()
 {
     const int generation = m_generation;
-    std::vector<CheckResult> checks = m_checks;
+    std::vector<CheckResult> checks = service::withExcused(m_checks, m_overrides);
     std::erase_if(
         checks, [](const CheckResult& each) { return each.blocks() && isSettledByStaging(each); });
     m_admission = service::admissionOf(*m_plan, checks); // shown while the simulation runs
@@ -494,6 +505,7 @@ void UpgradeController::startRun()
     service::StartRequest start;
     start.plan = *m_plan;
     start.acceptedWarnings.assign(m_accepted.begin(), m_accepted.end());
+    start.overrides = m_overrides;
     start.consented = hasConsent();
     if (!consentWord().isEmpty() && start.consented) {
         start.acceptedWarnings.emplace_back(kUsersCutOff);

@@ -73,6 +73,8 @@ public:
     /// Whether staging will satisfy this check. A package not yet on the nodes must not block
     /// earlier pages.
     [[nodiscard]] static bool isSettledByStaging(const procedure::CheckResult& result);
+    void overrideCheck(const QString& id, bool isOverridden);
+    [[nodiscard]] const QStringList& overrides() const { return m_overrides; }
     // Plan
     [[nodiscard]] const std::optional<procedure::Plan>& plan() const { return m_plan; }
     [[nodiscard]] const std::optional<simulate::Summary>& simulation() const
@@ -136,6 +138,7 @@ private:
     service::PlanRequest m_rollback;
     bool m_pausesAtNoReturn = false;
     std::vector<procedure::CheckResult> m_checks;
+    QStringList m_overrides; ///< dropped with the results that they were given for
     bool m_checked = false;
     std::optional<procedure::Plan> m_plan;
     service::Admission m_admission;

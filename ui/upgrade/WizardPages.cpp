@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/WizardPages.h"
 
+#include "core/service/run/CheckVerdict.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
@@ -13,6 +14,7 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/MethodChoice.h"
 
+#include <QCheckBox>
 #include <QDragEnterEvent>
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -194,6 +196,15 @@ ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, 
     m_chosen->setObjectName(QStringLiteral("chosenCheck"));
     m_chosen->setWordWrap(true);
     m_column->addWidget(m_chosen);
+    m_override =
+        new QCheckBox(tr("Override this check on all nodes (recorded in the report)"), this);
+    m_override->setObjectName(QStringLiteral("overrideCheck"));
+    m_column->addWidget(m_override);
+    connect(m_override, &QCheckBox::clicked, this, [this](bool isTicked) {
+        if (const CheckRow* chosen = m_model->find(m_table->chosenId())) {
+            m_controller.overrideCheck(QString(chosen->overridable), isTicked);
+        }
+    });
     connect(m_again, &QPushButton::clicked, &controller, &UpgradeController::runChecks);
     connect(m_first, &QPushButton::clicked, this, [this] { showFirst(true); });
     connect(m_table, &TableView::selectedIdsChanged, this, &ChecksPage::showChosen);
@@ -214,7 +225,9 @@ void ChecksPage::showChosen()
 {
     const CheckRow* row = m_model->find(m_table->chosenId());
     m_chosen->setVisible(row != nullptr);
+    m_override->setVisible(row != nullptr && !row->overridable.isEmpty());
     if (row != nullptr) {
+        m_override->setChecked(m_controller.overrides().contains(row->overridable));
         m_chosen->setText(
             sentences({QStringLiteral("%1: %2").arg(dotted({row->title, row->node}), row->found),
                        row->cure}));
@@ -224,26 +237,15 @@ void ChecksPage::showChosen()
 void ChecksPage::refresh()
 {
     m_again->setEnabled(!m_controller.isBusy());
-    m_model->setRows(checkRows(m_controller.checks()));
-    int failed = 0;
-    int warnings = 0;
-    int later = 0;
-    int unverified = 0;
-    for (const auto& result : m_controller.checks()) {
-        if (result.outcome == procedure::CheckOutcome::Passed) {
-            continue;
-        }
-        if (UpgradeController::isSettledByStaging(result)) {
-            ++later;
-        } else if (result.outcome == procedure::CheckOutcome::NotVerified) {
-            ++unverified;
-        } else if (result.severity == Severity::Error) {
-            ++failed;
-        } else if (result.severity == Severity::Warning) {
-            ++warnings;
-        }
-    }
-    const int open = failed + warnings;
+    const QStringList& overrides = m_controller.overrides();
+    m_model->setRows(checkRows(m_controller.checks(), overrides));
+    auto results = service::withExcused(m_controller.checks(), overrides);
+    const auto later = std::erase_if(results, [](const procedure::CheckResult& result) {
+        return result.outcome != procedure::CheckOutcome::Passed
+               && UpgradeController::isSettledByStaging(result);
+    });
+    const auto failed = std::ranges::count_if(results, &procedure::CheckResult::blocks);
+    const auto open = failed + std::ranges::count_if(results, service::isWarning);
     m_first->setVisible(open > 0);
     m_first->setText(failed > 0 ? tr("Show first problem") : tr("Show first warning"));
     if (open > 0 && m_table->selectedIds().isEmpty()) {
@@ -256,14 +258,10 @@ void ChecksPage::refresh()
     }
     m_summary->setText(
         Text::sentences(
-            {failed == 0 ? Text::tr("No blocking problems were found")
-                         : Text::tr("%n problems must be fixed first",
-                                    "%n problem must be fixed first", failed),
-             warnings > 0 ? Text::tr("There are %n warnings", "There is %n warning", warnings)
-                          : Text(),
-             unverified > 0 ? Text::tr("%n checks could not be verified",
-                                       "%n check could not be verified", unverified)
-                            : Text(),
+            {service::checksSummary(results),
+             overrides.isEmpty()
+                 ? Text()
+                 : Text::tr("%n checks are overridden", "%n check is overridden", overrides.size()),
              later > 0 ? Text::tr("The package will be staged on the last page") : Text()})
             .translated());
 }

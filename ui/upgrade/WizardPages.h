@@ -103,6 +103,7 @@ private:
     QPushButton* m_first = nullptr; ///< jumps to the first check that needs attention
     QPushButton* m_again = nullptr;
     TextLabel* m_chosen = nullptr; ///< full text of the selected check
+    QCheckBox* m_override = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<CheckRow>* m_model = nullptr;
 };

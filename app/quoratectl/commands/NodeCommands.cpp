@@ -120,8 +120,7 @@ bool passesChecks(Session& session, const service::ActPreview& preview,
         return false;
     }
     for (const procedure::CheckResult& result : results) {
-        if (result.severity == Severity::Warning
-            && result.outcome == procedure::CheckOutcome::Failed) {
+        if (service::isWarning(result)) {
             printError(Text::tr("Warning %1: %2")
                            .arg(result.id, Text::sentences({result.text, result.cure})));
         }

@@ -15,9 +15,7 @@ void addCheckResults(const std::vector<procedure::CheckResult>& checks, Admissio
 {
     std::map<QString, TextList> findings; // a check may fail on several nodes
     for (const procedure::CheckResult& result : checks) {
-        if (result.severity != Severity::Warning
-            || result.outcome == procedure::CheckOutcome::Passed
-            || result.outcome == procedure::CheckOutcome::NotVerified) {
+        if (!isWarning(result)) {
             continue;
         }
         auto known = std::ranges::find(out.consents, result.id, &Consent::id);

@@ -32,6 +32,12 @@ Result<void> checkOverrides(const QStringList& ids)
         Text::tr("Restore the unavailable nodes first"));
 }
 
+bool isWarning(const CheckResult& result)
+{
+    return result.severity == Severity::Warning
+           && (result.outcome == CheckOutcome::Failed || result.outcome == CheckOutcome::Unknown);
+}
+
 Text findingText(const CheckResult& result)
 {
     return !result.node || result.text.english().contains(result.node->value)
@@ -99,11 +105,7 @@ Text checksSummary(const std::vector<CheckResult>& results)
     const auto failed = std::ranges::count_if(results, &CheckResult::blocks);
     const auto unverified =
         std::ranges::count(results, CheckOutcome::NotVerified, &CheckResult::outcome);
-    const auto warnings = std::ranges::count_if(results, [](const CheckResult& result) {
-        return result.severity == Severity::Warning
-               && (result.outcome == CheckOutcome::Failed
-                   || result.outcome == CheckOutcome::Unknown);
-    });
+    const auto warnings = std::ranges::count_if(results, isWarning);
     return Text::sentences(
         {failed == 0 ? Text::tr("No blocking problems were found")
                      : Text::tr("%n problems must be fixed first", "%n problem must be fixed first",

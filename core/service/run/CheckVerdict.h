@@ -12,6 +12,9 @@ withExcused(std::vector<procedure::CheckResult> results, const QStringList& ids)
 /// Validation error "not-overridable" if one of them is the quorum rule.
 [[nodiscard]] Result<void> checkOverrides(const QStringList& ids);
 
+/// A check that only warns, and has found something or got no answer.
+[[nodiscard]] bool isWarning(const procedure::CheckResult& result);
+
 /// What was found, and on which node.
 [[nodiscard]] Text findingText(const procedure::CheckResult& result);
 
