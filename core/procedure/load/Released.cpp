@@ -20,11 +20,11 @@ constexpr ReleasedFile kProceduresById[] = {
 };
 
 constexpr ReleasedFile kDefinitionsByDigest[] = {
-    // mss-legacy, whose new setting "scheme" defaults to what it used before
-    {"96b43ee865cb51ffa59ca2650b9c52aba0307f527b8a7c3c9add5c90145f669d",
+    // mss-legacy, for mss-legacy-replicate, whose steps are unchanged
+    {"d0429cb342b51f2d4311e1b6d62519cf8617586e6416d15846a71228093a028e",
      "745ef7379cdeefa559a237b82797adbca7751eb41966400ea3447b59877bfb7c"},
     // pulse-secure
-    {"edc2d7d2e1b46c6f91d8f058c44279238c5df9543a97c92d74a6d50f8a781e75",
+    {"8343a61a97c39635d538388c6ebaea5ba02fb26a6260e92fd8c674aa16976606",
      "46002bdd1ddd13244005c48a21feda02991f4b29b6ed411d3b335df00ee3e2a4"},
 };
 

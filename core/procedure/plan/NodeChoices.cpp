@@ -13,9 +13,12 @@ using Which = NodeChoice::Which;
 Result<bool> factOf(const NodeRecord& node, const QString& name)
 {
     if (!node.last || !node.last->self.facts.contains(name)) {
-        return refuse("nodes-unknown",
-                      Text::tr("%1 does not report the fact \"%2\"").arg(node.id.value, name),
-                      Text::tr("Make sure that the node is reachable, then plan again"));
+        return refuse(
+            "nodes-unknown",
+            Text::tr("%1 does not report the fact \"%2\"").arg(node.id.value, name),
+            node.isReachable()
+                ? Text::tr("Correct the problem that the cluster status shows, then plan again")
+                : Text::tr("Make sure that the node is reachable, then plan again"));
     }
     return isAffirmative(node.last->self.facts.at(name));
 }

@@ -161,7 +161,7 @@ preflight:
       expect: |
         .answers.info.json["rollback-partition-information"]["os-version"] as $previous
         | if .result.version == null then error("Not verified: the version cannot be read.")
-          else $target_version == .result.version or $target_version == $previous
+          else .result.version as $running | ($target_version | IN("", $running, $previous))
             or error("The previous version is \($previous // "missing"), not \($target_version).") end
     cure: Install the old service package with "Delete all system and user data", then import the exported configuration.
 
