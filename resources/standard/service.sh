@@ -34,7 +34,11 @@ service_error() (
     line ~ /^usage/ && last != "" { error = last; usage = 1; next }
     { last = $0; rank = line ~ /fatal|panic|emerg|\[alert/ ? 3 : $0 ~ /ERROR|Error:|"level":"error"/ ? 2 : line ~ /error|fail|invalid|unknown|denied|cannot/ }
     rank > best { best = rank; error = $0 }
-    END { if (last != "") print "It reported: " substr(error != "" ? error : last, 1, 400) }'
+    END {
+      if (error == "") error = last
+      gsub(/"(level|ts|caller)":"?[^",]*"?,|,"stacktrace":.*"/, "", error)
+      if (error != "") print "It reported: " substr(error, 1, 320)
+    }'
 )
 
 # Prints the end of the log, then that error. Fails; for good if systemd has given up, or keeps restarting the service.

@@ -2,6 +2,7 @@
 // The wizard with a procedure that needs no package: choices in place of a file, and no staging.
 #include "tests/ui/window/WindowFixture.h"
 
+#include "ui/cluster/NodeActions.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
@@ -110,6 +111,66 @@ TEST_F(MaintenanceWizard, WhatIsChosenReachesChecksAndPlan)
         EXPECT_EQ(request.parameters.at(QStringLiteral("local-data")), QStringLiteral("true"));
         EXPECT_EQ(request.parameters.at(QStringLiteral("drain-limit")), QStringLiteral("20 min"));
     }
+}
+
+procedure::CheckResult failedHostCheck(const QString& id)
+{
+    return {id,
+            u"Title"_qs,
+            Severity::Error,
+            procedure::CheckOutcome::Failed,
+            NodeId{u"n"_qs},
+            u"It is masked"_qs,
+            u"Unmask it"_qs};
+}
+
+TEST_F(MaintenanceWizard, AFailedCheckCanBeOverriddenButNotTheQuorumRule)
+{
+    upgrades.nextChecks = {failedHostCheck(u"quorum-margin"_qs)};
+    ASSERT_TRUE(press("startWizardButton"));
+    ASSERT_TRUE(next());
+    ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
+    EXPECT_FALSE(find<QCheckBox>("overrideCheck")->isVisible());
+    upgrades.nextChecks = {failedHostCheck(u"unit"_qs)};
+    ASSERT_TRUE(press("checksAgainButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return find<QCheckBox>("overrideCheck")->isVisible(); }));
+    EXPECT_FALSE(controller().canGoOn());
+    find<QCheckBox>("overrideCheck")->click();
+    ASSERT_TRUE(next());
+    ASSERT_TRUE(test::waitUntil([&] { return controller().simulation().has_value(); }));
+    for (const auto& warning : controller().warnings()) {
+        controller().accept(warning.id, true);
+    }
+    ASSERT_TRUE(next());
+    EXPECT_EQ(runs.started.at(0).overrides, QStringList{u"unit"_qs});
+}
+
+TEST_F(MaintenanceWizard, ThePreflightButtonListsWhatDidNotPass)
+{
+    upgrades.nextChecks.push_back(failedHostCheck(u"unit"_qs));
+    ASSERT_TRUE(press("preflightButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return !dialogs.messages.empty(); }));
+    EXPECT_TRUE(upgrades.asked.at(0).procedure.isEmpty());
+    EXPECT_EQ(dialogs.messages[0].tone, Tone::Bad);
+    ASSERT_EQ(dialogs.messages[0].table.rows.size(), 1U);
+    EXPECT_EQ(dialogs.messages[0].table.rows[0].last(), u"It is masked. Unmask it."_qs);
+}
+
+TEST_F(MaintenanceWizard, ANodeCommandOffersTheSameOverride)
+{
+    auto& cluster = clusters->at(0);
+    window->nodeActions().setNode(cluster.status()->snapshot->nodes.front().id.value);
+    cluster.hostChecks = {failedHostCheck(u"shared-host"_qs)};
+    window->nodeActions().trigger(act::Drain{});
+    ASSERT_TRUE(test::waitUntil([&] { return !dialogs.errors.empty(); }));
+    EXPECT_TRUE(dialogs.confirmations.empty());
+    cluster.hostChecks = {failedHostCheck(u"unit"_qs)};
+    dialogs.confirmAnswers = {true};
+    dialogs.consents = QStringList{u"local-data"_qs, u"unit"_qs};
+    window->nodeActions().trigger(act::Drain{});
+    ASSERT_TRUE(test::waitUntil([&] { return !cluster.sent.empty(); }));
+    EXPECT_EQ(dialogs.confirmations.at(0).risks, QStringList{u"It is masked. Unmask it."_qs});
+    EXPECT_EQ(cluster.overridden, QStringList{u"unit"_qs});
 }
 
 TEST_F(MaintenanceWizard, ItStartsFromThePlanWithoutStaging)
