@@ -111,6 +111,13 @@ public:
             take(m_root, key);
         }
         put(m_root, "id", id.value);
+        if (m_base == word("upgrade") && isSet(action("roll-back"))
+            && !isSet(at(m_root, "rollback"))) {
+            put(m_root, "rollback", m_definition.id + word("-rollback"));
+            if (!isSet(at(m_root, "undo"))) {
+                put(m_root, "undo", placed(standard("undo"), m_own));
+            }
+        }
         put(m_root, "system", m_definition.id);
         auto read = procedure::procedureFrom(
             m_root, m_definition.sha256 + standardText() + m_name.toUtf8(), m_report.fileName,
@@ -170,6 +177,20 @@ private:
         m_root = yaml::overlaid(m_root, layer);
     }
 
+    /// A rollback takes nodes out and back as the upgrade does, and so completes its cleanup tasks.
+    void followUpgrade()
+    {
+        const Node& upgrade = at(at(m_definition.source, "procedures"), "upgrade");
+        for (const char* key : {"no-return", "obligations", "kinds"}) {
+            put(m_root, key, at(upgrade, key));
+        }
+        Node use = at(m_root, "use");
+        for (const char* slot : {"hand-over", "drain", "rejoin", "resume"}) {
+            put(use, slot, at(at(upgrade, "use"), slot));
+        }
+        put(m_root, "use", use);
+    }
+
     void mergeFields()
     {
         const QStringList bases = keysOf(standard("procedures"));
@@ -186,6 +207,22 @@ private:
         });
         put(m_root, "checks", checks);
         overlay(word("all"));
+        if (m_base == word("rollback")) {
+            followUpgrade();
+        }
+        // A repair must not be held up by the versions and checks of routine work.
+        if (const Node& base = at(standard("procedures"), m_base); isSet(at(base, "purpose"))) {
+            take(m_root, "versions");
+            take(m_root, "checks");
+            const Node repairs = take(m_root, "repairs");
+            m_root = yaml::overlaid(m_root, placed(base, m_own));
+            Node both = at(m_root, "repairs");
+            std::ranges::copy_if(
+                repairs.items, std::back_inserter(both.items), [&base](const Node& id) {
+                    return std::ranges::count(at(base, "repairs").items, id.text, &Node::text) == 0;
+                });
+            put(m_root, "repairs", both);
+        }
         overlay(m_base);
         if (m_name != m_base) {
             overlay(m_name);
@@ -204,7 +241,7 @@ private:
 
     void addCleanupTask()
     {
-        if (!isSet(action("drain"))) {
+        if (!isSet(action("drain")) || m_base == word("start")) {
             take(m_root, "obligations");
         } else if (isSet(action("rejoin")) == isSet(action("resume"))) {
             reject(action("drain"), Text::tr("drains the node, so it needs either a \"resume\" or "
@@ -220,7 +257,8 @@ private:
         const Node only = take(step, "for");
         const bool isRequired = isSet(take(step, "required"));
         const QString slot = at(step, "action").text;
-        if (isSet(only) && std::ranges::count(only.items, m_base, &Node::text) == 0) {
+        if (isSet(only) ? std::ranges::count(only.items, m_base, &Node::text) == 0
+                        : m_base == word("start")) {
             return std::nullopt;
         }
         if (!slot.isEmpty()) {
@@ -261,7 +299,7 @@ private:
                 }
             }
             put(body.value, "steps", steps);
-            if (body.key == word("each")) {
+            if (body.key == word("each") || body.key == word("on-nodes")) {
                 put(body.value, "kinds", at(m_root, "kinds"));
             }
             if (!steps.items.empty()) {

@@ -7,7 +7,32 @@ package:
   accept: package_accept
   check: package_check
 
+preflight:
+  way-back:
+    title: The installed version can be secured for a rollback
+    run: secured_forecast
+    cure: You can still upgrade. To be able to roll back, correct this first.
+    before: [secure-version]
+    severity: info
+  secured-version:
+    title: The former version is on the node
+    run: secured_present
+    cure: Copy the former package to that folder on the node and roll back again, or restore a backup.
+    before: [roll-back]
+
 actions:
+  secure-version:
+    run: package_secure
+    takes-node-away: false
+    repeatable: true
+
+  roll-back:
+    run: service_restart_after package_roll_back
+    check: service_check
+    installs: true
+    restarts: service
+    repeatable: true
+
   install:
     run: service_restart_after package_install
     check: service_check

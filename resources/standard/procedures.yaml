@@ -13,7 +13,8 @@ all:
       default: 1 min
   checks: [{id: standard}, {id: odd-voters}]
   use: {take-backup: take-backup, prepare: prepare, hand-over: hand-over, drain: drain, install: install, restart: restart,
-        patch-os: patch-os, reboot: reboot, rejoin: rejoin, resume: resume, finish: finish}
+        patch-os: patch-os, reboot: reboot, rejoin: rejoin, resume: resume, finish: finish,
+        secure-version: secure-version, roll-back: roll-back, start-stopped: start-stopped}
 
 procedures:
   upgrade:
@@ -28,28 +29,58 @@ procedures:
     needs-package: false
     undo: Quorate cannot undo updates of the operating system. The package manager's log on each node lists the former versions.
     checks: [{id: disk-free, parameters: {bytes-min: 1000000000}}]
+  rollback:
+    title: Roll back {system}
+    purpose: rollback
+    needs-package: false
+    target: $version
+    parameters: [{id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}]
+    repairs: [not-ready, not-serving, no-successor, node-error, configuration, packages, unit, same-version]
+    checks: [{id: all-nodes-ready}, {id: no-disagreements}, {id: no-foreign-work}, {id: node-conditions}]
+    undo: To return to the newer version, upgrade again.
+  start:
+    title: Start the stopped nodes of {system}
+    purpose: recovery
+    needs-package: false
+    users: {cut-off: false, impact: Nodes that are running are left alone.}
+    parameters: [{id: stabilisation, default: 10 s}]
+    repairs: [not-ready, not-serving, partition, no-owner, no-successor, node-error]
+    checks: [{id: no-foreign-work}]
+    undo: Starting a service changes nothing that has to be undone.
+
+# Of an upgrade that has a rollback.
+undo: A rollback reinstalls the former version and its configuration. It does not revert changes to the data.
 
 obligations:
   - {id: drained, title: "The node is drained, so it serves no clients"}
 
 # `action` names a slot. Without an action for it, the step is left out, or the whole procedure if the step is `required`.
+# A step without `for` belongs to every procedure but `start`.
 steps:
+  - on-nodes:
+      steps:
+        - {for: [upgrade], do: run, action: secure-version, when: not-on-target, title: Secure the installed version, expected: 5 s, limit: 15 min}
+        - {for: [start], required: true, do: run, action: start-stopped, title: Start the service, expected: 2 s, limit: 5 min}
+  - on-nodes:
+      steps:
+        - {for: [start], do: wait-back, title: Wait until the node is healthy, expected: 10 s, limit: 10 min}
   - on-one:
       steps:
         - {for: [upgrade], do: run, action: take-backup, title: Create and download a backup, expected: 10 s, limit: 30 min}
   - each:
       steps:
-        - {do: run, action: prepare, title: Prepare the node, expected: 5 s, limit: 15 min}
+        - {for: [upgrade, restart, patch-os], do: run, action: prepare, title: Prepare the node, expected: 5 s, limit: 15 min}
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
         - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - {do: run, action: hand-over, when: leader, title: Hand over to another node, expected: 5 s, limit: 10 min}
         - {do: run, action: drain, opens: drained, title: Drain the node, expected: 2 s, limit: 10 min}
         - {for: [upgrade], required: true, do: run, action: install, when: not-on-target, title: Install the package, expected: 10 s, limit: 15 min}
+        - {for: [rollback], required: true, do: run, action: roll-back, title: Install the former version, expected: 10 s, limit: 15 min}
         - {for: [restart], required: true, do: run, action: restart, title: Restart the service, expected: 5 s, limit: 15 min}
         - {for: [patch-os], required: true, do: run, action: patch-os, title: Install operating system updates, expected: 3 min, limit: 60 min}
         - {for: [patch-os], required: true, do: run, action: reboot, title: Reboot the node, expected: 2 min, limit: 20 min}
         - {do: run, action: rejoin, closes: drained, title: Rejoin the cluster, expected: 2 s, limit: 10 min}
-        - {for: [upgrade, restart], do: wait-back, title: Wait until the node is healthy, expected: 1 min, limit: 10 min}
+        - {for: [upgrade, rollback, restart], do: wait-back, title: Wait until the node is healthy, expected: 1 min, limit: 10 min}
         - {for: [patch-os], do: wait-back, title: Wait until the node is healthy, expected: 3 min, limit: 20 min}
         - {do: run, action: resume, closes: drained, title: Return the node to service, expected: 2 s, limit: 10 min}
   - on-one:

@@ -33,6 +33,14 @@ tarball_unpack() (
     die "$1 is built for another architecture than $2. Stage the archive for Linux on $(uname -m)."
 )
 
+# MEMBER. Prints the installed program that it replaces, or fails.
+tarball_place() (
+  for path in "${program%/*}/${1##*/}" "$(dirname "$(readlink -f "$program")")/${1##*/}"; do
+    if [ -f "$path" ] && { [ "$path" = "$program" ] || ! package_owner "$path" >/dev/null; }; then printf '%s\n' "$path"; exit; fi
+  done
+  exit 1
+)
+
 # COMMAND… Unpacks every program that is installed here, then calls the command with each new file and the old one.
 tarball_each() (
   members=$(tarball_members) || exit
@@ -41,13 +49,9 @@ tarball_each() (
   IFS=$(printf '\n\t') files=
   trap 'for file in $files; do rm -f "$file.quorate-new"; done' EXIT
   for member in $members; do
-    for path in "${program%/*}/${member##*/}" "$(dirname "$(readlink -f "$program")")/${member##*/}"; do
-      [ -f "$path" ] || continue
-      [ "$path" = "$program" ] || ! package_owner "$path" >/dev/null || continue
-      files=$files$IFS$(readlink -f "$path")
-      tarball_unpack "$member" "$path" || exit
-      break
-    done
+    path=$(tarball_place "$member") || continue
+    files=$files$IFS$(readlink -f "$path")
+    tarball_unpack "$member" "$path" || exit
   done
   for file in $files; do "$@" "$file.quorate-new" "$file" || exit; done
 )

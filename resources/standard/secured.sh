@@ -1,0 +1,173 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Keeping the installed version on the node, and going back to it. The folder of a version holds:
+#   files          its packages, or an archive of its programs. The operator may put packages here too.
+#   names, state   what the upgrade replaces, and the version or checksum of each
+#   places         the files and folders of its configuration
+#   configuration  a copy of them
+# shellcheck shell=sh disable=SC2154,SC2046,SC2016,SC2119,SC2120 # settings are variables; names are words
+
+secured_folder() { printf '%s\n' "$QUORATE_DIR/secured/${unit%.service}/${1#*:}"; }
+
+# Prints the installed packages, Python distributions or programs that the upgrade may replace.
+secured_names() (
+  case $installed_by in
+    deb | rpm)
+      # shellcheck disable=SC2086
+      { package_family $packages | cut -d ' ' -f 1; staged_names; } | sort -u | while read -r name; do
+        [ -z "$(secured_state "$name")" ] || echo "$name"
+      done ;;
+    pip) pip_installed names $(staged_names | sort -u) ;;
+    *)
+      { [ ! -f "${package-}" ] || tarball_members; echo "$program"; } | while read -r member; do
+        tarball_place "$member" || true
+      done | sort -u ;;
+  esac
+)
+
+# NAME… Prints a line for each that is installed.
+secured_state() {
+  [ $# -gt 0 ] || return 0
+  case $installed_by in
+    deb) dpkg-query --show --showformat '${Package} ${Version} ${db:Status-Status}\n' -- "$@" | grep -v 'not-installed$\|config-files$' ;;
+    rpm) rpm -q --qf '%{NAME} %{VERSION}-%{RELEASE} installed\n' -- "$@" | grep -v 'not installed$' ;;
+    pip) pip_installed versions "$@" ;;
+    *) sha256sum -- "$@" ;;
+  esac 2>/dev/null || true
+}
+
+# FOLDER. Succeeds if an installation has begun since this copy was made, which must then stay as it is.
+secured_is_needed() { [ -s "$1/state" ] && [ "$(secured_state $(cat "$1/names"))" != "$(cat "$1/state")" ]; }
+
+# NAME… Fails with the reason if the running version cannot be secured. Changes nothing.
+secured_possible() (
+  reserve=200000000 # bytes that stay free for the upgrade
+  case $installed_by in deb | rpm | pip | tarball) ;; *) die "Quorate cannot copy a program that was installed in this way." ;; esac
+  have tar || [ "$installed_by" = rpm ] || die "tar is not installed."
+  if pid=$(service_pid) && [ "$(process_executable "$pid")" = "$(readlink -f "$program")" ] && [ -r "/proc/$pid/exe" ] &&
+    [ "$(sha256sum <"/proc/$pid/exe")" != "$(sha256sum <"$program")" ]; then
+    die "$program has already been replaced."
+  fi
+  if [ -n "$packages" ] && [ -n "$target_version" ]; then
+    case $(secured_state "${packages%% *}") in *[\ :]"$target_version"[-\ ]*) die "The package of $target_version is already installed." ;; esac
+  fi
+  [ $# -gt 0 ] || return 0
+  bytes=$(case $installed_by in
+    deb) dpkg-query --show --showformat '${Installed-Size}000\n' -- "$@" ;;
+    rpm) rpm -q --qf '%{SIZE}\n' -- "$@" ;;
+    tarball) stat -Lc %s -- "$@" ;;
+  esac | awk '{ sum += $1 } END { printf "%.0f", sum }')
+  if [ -d "$QUORATE_DIR" ]; then place=$QUORATE_DIR; else place=${QUORATE_DIR%/*}; fi
+  need_space "$place" $((2 * bytes + reserve))
+  [ "$installed_by" != rpm ] || for name; do rpm_obtainable "$name" || exit; done
+)
+
+# The preflight check of an upgrade.
+secured_forecast() (
+  for kept in "$(secured_folder '')"*; do
+    if [ "$(cat "$kept/target" 2>/dev/null)" = "${target_version:-none}" ] && secured_is_needed "$kept"; then exit 0; fi
+  done
+  reason=$(secured_possible $(secured_names) 2>&1) || die "The installed version cannot be secured, so this node cannot be rolled back. $reason"
+)
+
+# NAME… Prints the files and folders that configure the service.
+configuration_places() (
+  {
+    name=$(service_property Id)
+    printf '%s\n' "/etc/systemd/system/$name" "/etc/systemd/system/$name.d" "/etc/${program##*/}" "/etc/${name%.service}"
+    service_property DropInPaths | tr ' ' '\n'
+    service_property EnvironmentFiles | sed 's/ (ignore_errors=[a-z]*)//'
+    if pid=$(service_pid); then
+      { process_arguments "$pid"; process_environment "$pid" | grep -i '^[^=]*conf[^=]*='; } | sed 's/^[^/]*=//' | while read -r path; do
+        case $path in /etc/*) echo "$path" ;; *.log | *.pid) ;; /*) [ ! -f "$path" ] || echo "$path" ;; esac
+      done
+    fi
+    case $installed_by in deb) deb_configuration "$@" ;; rpm) rpm -qc -- "$@" ;; esac
+  } 2>/dev/null | grep '^/.' | tr '\n' '\0' | xargs -0 readlink -m -- | grep -v '^/\(run\|dev\|proc\|tmp\|usr/lib\|var/log\)/' | sort -u
+)
+
+# Prints the text files in the places that it reads. Certificates and keys are left out, because a renewed one must stay.
+configuration_files() (
+  size_max=1024k
+  while read -r place; do find "$place" -xdev -type f -size "-$size_max" ! -path '*[[:cntrl:]]*' 2>/dev/null || true; done | sort -u |
+    while read -r file; do
+      if { [ ! -s "$file" ] || grep -Iq '' "$file"; } && ! grep -q '^-----BEGIN ' "$file"; then printf '%s\n' "$file"; fi
+    done
+)
+
+# [PATH…] Secures $source_version. The paths are further files and folders of its configuration.
+package_secure() (
+  kept=$(secured_folder "$source_version")
+  if secured_is_needed "$kept"; then echo "$source_version is already secured in $kept."; exit; fi
+  names=$(secured_names)
+  # shellcheck disable=SC2086
+  reason=$(secured_possible $names 2>&1) || { echo "Not secured, so this node cannot be rolled back. $reason"; exit; }
+  new=$kept.new
+  trap 'rm -rf "$new"' EXIT
+  rm -rf "$new" && mkdir -p "$new/files" "$new/configuration" && chmod 700 "$new" && cd "$new/files" || exit
+  # shellcheck disable=SC2086
+  case $installed_by in
+    deb) for name in $names; do deb_obtain "$name" || exit; done ;;
+    rpm) for name in $names; do rpm_obtain "$name" || exit; done ;;
+    pip) [ -n "$names" ] && pip_python >../python && pip_installed files $names | pip_owner tar -C / -cf - --no-recursion -T - >environment.tar ;;
+    *) ln -s $names . && tar -h --hard-dereference -cf ../programs.tar -- * && rm -- * && mv ../programs.tar . ;;
+  esac || die "$program could not be copied. To upgrade without a way back, skip this step."
+  cd .. && echo "$names" >names && secured_state $(cat names) >state && echo "$target_version" >target || exit
+  staged_names | grep -vxFf names >added || true
+  { configuration_places $(cat names); [ $# = 0 ] || readlink -m -- "$@"; } >places
+  configuration_files <places | cut -c 2- | tr '\n' '\0' | (cd / && xargs -0r cp -a --parents -t "$new/configuration") || exit
+  find . \( -type f -o -type d \) -exec sync {} + && rm -rf "$kept" && mv "$new" "$kept" && sync "${kept%/*}" || exit
+  echo "Secured $source_version with its configuration in $kept."
+)
+
+# FOLDER. Brings the secured configuration back. Whatever that replaces or removes is kept beside the folder.
+configuration_restore() (
+  [ -f "$1/places" ] || return 0
+  aside=$1.replaced-$(date -u +%Y%m%dT%H%M%SZ)
+  { find "$1/configuration" -type f -printf '/%P\n'; configuration_files <"$1/places" | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true; } | sort -u |
+    while read -r file; do
+      copy=$1/configuration$file name=./${file##*/}
+      [ ! -f "$copy" ] || [ ! -f "$file" ] || [ "$(sha256sum <"$copy")" != "$(sha256sum <"$file")" ] || continue
+      # A user who owns a folder on the way must not redirect root with a link.
+      { mkdir -p "${file%/*}" && cd -P "${file%/*}" && [ "$PWD" = "${file%/*}" ]; } || die "$file cannot be restored, because its folder has moved."
+      if [ -e "$name" ]; then
+        (umask 077 && mkdir -p "$aside$PWD") && cp -a "$name" "$aside$file" && sync "$aside$file" || exit
+        echo "$file has changed since the upgrade began. The changed file is now $aside$file."
+      fi
+      if [ -f "$copy" ]; then
+        cp -aT --remove-destination "$copy" "$name.quorate-new" && sync "$name.quorate-new" && mv -fT "$name.quorate-new" "$name"
+      else rm "$name"; fi || exit
+    done && systemctl daemon-reload
+)
+
+# The preflight check of a rollback.
+secured_present() (
+  kept=$(secured_folder "$target_version")
+  [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node. Copy its package files to $kept/files."
+  [ "$installed_by" != deb ] || for file in "$kept"/files/*.deb; do
+    dpkg-deb --fsys-tarfile "$file" >/dev/null || die "$file is damaged. Replace it with the original package."
+  done
+)
+
+# Installs the secured $target_version. The configuration comes first, because a package may start its service.
+package_roll_back() (
+  kept=$(secured_folder "$target_version")
+  secured_present || exit
+  # systemd must not start the new version again meanwhile. An installation that still waits for the service ends with it.
+  systemctl stop -- "$unit" || true
+  package_wait && configuration_restore "$kept" || exit
+  systemctl reset-failed -- "$unit" 2>/dev/null || true
+  if [ -f "$kept/files/environment.tar" ]; then
+    python=$(cat "$kept/python")
+    # This fails on a distribution that is half installed, which the archive then completes.
+    pip_owner env PIP_BREAK_SYSTEM_PACKAGES=1 "$python" -m pip uninstall -y $(cat "$kept/names") || true
+    pip_owner tar -C / -xpf - <"$kept/files/environment.tar" && sync -f "$program"
+    exit
+  fi
+  package_dir=$kept/files
+  package=$(find "$package_dir" -type f | sort | head -n 1)
+  if [ "$installed_by" = deb ] && ! apt_files --print-uris >/dev/null 2>&1; then
+    apt_keep_holds deb_force_back $(cat "$kept/added" 2>/dev/null)
+  else
+    package_install
+  fi && configuration_restore "$kept"
+)
