@@ -98,7 +98,7 @@ NodeId ClientWatch::bestSource() const
         return std::tuple(state.nodesDown.empty() && (node.id == state.nodeOut || node.id == next),
                           node.id != m_source, !node.isReachable(),
                           givenUp == m_givenUpAt.end() ? TimePoint() : givenUp->second,
-                          !node.last || node.last->self.state != NodeState::Ready);
+                          !node.last || !node.last->self.service.serving.value_or(false));
     };
     const std::vector<NodeRecord>& nodes = state.live.snapshot->nodes;
     return nodes.empty() ? NodeId() : std::ranges::min_element(nodes, {}, rank)->id;
