@@ -45,8 +45,8 @@ public:
 
     void read(const QString& script, bool isCertain)
     {
-        static const QRegularExpression opens =
-            regex(R"((?:^|[;&|({]|\b(?:then|else|do)) *\b(?:if|case|for|while|until)\b|\{(?= |$))");
+        static const QRegularExpression opens = regex(
+            R"((?:^|[;&|(){]|\b(?:then|else|do)) *\b(?:if|case|for|while|until)\b|\{(?= |$))");
         static const QRegularExpression closes = regex(R"((?:^|;) *(?:(?:fi|esac|done)\b|\}))");
         static const QRegularExpression branch =
             regex(R"(\b(?:then|do|case|for)\b|\|\||&&|\{|\(\))");

@@ -106,8 +106,10 @@ package_secure() (
   rm -rf "$new" && mkdir -p "$new/files" "$new/configuration" && chmod 700 "$new" && cd "$new/files" || exit
   # shellcheck disable=SC2086
   case $installed_by in
-    deb) for name in $names; do deb_obtain "$name" || exit; done ;;
-    rpm) for name in $names; do rpm_obtain "$name" || exit; done ;;
+    deb | rpm)
+      for name in $names; do
+        if [ "$installed_by" = deb ]; then deb_obtain "$name"; else rpm_obtain "$name"; fi || exit
+      done ;;
     pip) [ -n "$names" ] && pip_python >../python && pip_installed files $names | pip_owner tar -C / -cf - --no-recursion -T - >environment.tar ;;
     *) ln -s $names . && tar -h --hard-dereference -cf ../programs.tar -- * && rm -- * && mv ../programs.tar . ;;
   esac || die "$program could not be copied. To upgrade without a way back, skip this step."
