@@ -47,7 +47,7 @@ constexpr Wording kWordings[] = {
      QT_TRANSLATE_NOOP("Text", "Fix these problems and resume, or accept each one by name.")},
     {"inspection-silent", QT_TRANSLATE_NOOP("Text", "The checks on %1 timed out"),
      QT_TRANSLATE_NOOP("Text", "Check the node and its network connection, then resume.")},
-    {"not-repaired", QT_TRANSLATE_NOOP("Text", "All steps have finished, but the problem remains"),
+    {"not-repaired", QT_TRANSLATE_NOOP("Text", "All steps have finished, but a problem remains"),
      QT_TRANSLATE_NOOP(
          "Text", "Inspect these nodes and resume to check again, or end this run and plan again.")},
     {"service-interrupted",

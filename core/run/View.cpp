@@ -292,7 +292,7 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
                 ": ");
         }
         if (state.stage == Stage::Target && targetNodes(plan).empty()) {
-            return Text::join({Text::tr("Verifying the repair"), state.live.memory.missing}, ": ");
+            return Text::join({Text::tr("Verifying the result"), state.live.memory.missing}, ": ");
         }
         if (state.stage == Stage::Target) {
             return Text::join(

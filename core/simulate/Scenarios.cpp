@@ -94,7 +94,8 @@ std::vector<Scenario> cancels(const procedure::Plan& plan, quint64 seed)
 {
     std::vector<Scenario> scenarios;
     for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
-        for (const Millis after : {Millis(0), Millis(500)}) {
+        // At once, and when the step is under way, which takes longer if hosts are inspected first.
+        for (const Millis after : {Millis(0), Millis(plan.cluster.rules.empty() ? 500 : 1500)}) {
             scenarios.push_back({.seed = seed, .cancelAt = step, .cancelAfter = after});
         }
     }

@@ -261,8 +261,8 @@ TEST_F(Kinds, TwoOwnersOfASecondAddressBreakTheRule)
     usePrimary(u"witness"_qs);
     connect("member member", R"("owns": ["192.0.2.7"])");
     EXPECT_EQ(assessed().state, ClusterState::Lost);
-    EXPECT_THAT(assessed().sentence.rest.english().toStdString(),
-                HasSubstr("192.0.2.7: claimed by h1 and h2"));
+    EXPECT_THAT(assessed().sentence.text().english().toStdString(),
+                HasSubstr("h1 and h2 each claim 192.0.2.7"));
     EXPECT_NE(gate(1), Verdict::Yes);
 }
 

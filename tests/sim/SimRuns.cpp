@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/SimRuns.h"
 
+#include "core/domain/BackupPackage.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/simulate/ModelAnswers.h"
@@ -115,10 +116,14 @@ T required(Result<T> result)
 std::pair<Version, Version> versionsFor(const procedure::Procedure& each)
 {
     if (each.paths.empty()) {
-        return {Version{1, 0}, Version{1, 1}};
+        return {Version{1, 1, 1}, Version{1, 1, each.isDowngrade ? 0 : 2}};
     }
     for (const procedure::SupportedPath& path : each.paths) {
         const Version from = path.from.from.isNull() ? Version{0, 1} : path.from.from;
+        if (const Version patched{from.major, from.minor, from.patch + 1};
+            each.isDowngrade && supportsPath(each.paths, patched, from)) {
+            return {patched, from};
+        }
         for (const Version& to : {Version{from.major, from.minor + 1}, path.to.from,
                                   Version{from.major, from.minor, from.patch + 1}}) {
             if ((each.isDowngrade ? to < from : to > from) && supportsPath(each.paths, from, to)) {
@@ -197,9 +202,12 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
                                   .last = seen,
                                   .attemptedAt = like.plannedAt});
     }
-    const Package package{.manifest = {system.id, each.system, versions.second},
-                          .sha256 = QByteArray(32, 'p'),
-                          .files = {{.name = QStringLiteral("package.deb")}}};
+    const bool isBackup = each.purpose == procedure::Purpose::Restore;
+    const Package package{
+        .manifest = {isBackup ? QString(system.id + kBackupPackageSuffix) : system.id, each.system,
+                     isBackup ? versions.first : versions.second},
+        .sha256 = QByteArray(32, 'p'),
+        .files = {{.name = QStringLiteral("package.deb")}}};
     return procedure::makePlan(each, snapshot,
                                each.needsPackage ? std::optional(package) : std::nullopt, options);
 }

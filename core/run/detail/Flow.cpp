@@ -234,23 +234,33 @@ void Flow::nextStep()
     leftOut(m_plan, m_state).isEmpty() ? succeed() : finish(RunPhase::Failed);
 }
 
+/// The problems with which the run cannot succeed. A procedure need not end with a check.
+QStringList Flow::mustBeGone() const
+{
+    QStringList problems = m_plan.policy.repairs;
+    if (m_state.watch.inspects && m_guards.service
+        && m_plan.purpose != procedure::Purpose::Recovery) {
+        problems.append(quorum::kNotServing);
+    }
+    return problems;
+}
+
 void Flow::succeed()
 {
     const bool isOnTarget = m_state.engine < EngineVersion::Verifies || !m_guards.versionCheck
                             || targetNodes(m_plan).empty()
                             || (m_isObserved && offTarget(m_plan, m_state).code.isEmpty());
-    if (isOnTarget && m_plan.policy.repairs.isEmpty()) {
+    if (isOnTarget && mustBeGone().isEmpty()) {
         finish(RunPhase::Succeeded);
     } else {
         lookIn(Stage::Target);
     }
 }
 
-/// The problems that the procedure set out to repair and that are still there.
 Wait Flow::unrepaired()
 {
     Wait left;
-    if (m_plan.policy.repairs.isEmpty()) {
+    if (mustBeGone().isEmpty()) {
         return left;
     }
     if (!isRoundComplete()) {
@@ -265,7 +275,7 @@ Wait Flow::unrepaired()
     for (const quorum::Problem& problem : now.service.problems) {
         const bool isOurs =
             problem.isOutage || (problem.node.isEmpty() ? !isPartial : !isOfOtherNode(problem));
-        if (isOurs && m_plan.policy.repairs.contains(problem.id)
+        if (isOurs && mustBeGone().contains(problem.id)
             && !overridesFor(m_state).contains(problem.id)) {
             left.add({kUnrepaired + problem.id, problem.text});
         }
@@ -275,7 +285,7 @@ Wait Flow::unrepaired()
 
 void Flow::judgeTarget()
 {
-    Wait off = offTarget(m_plan, m_state);
+    Wait off = m_guards.versionCheck ? offTarget(m_plan, m_state) : Wait();
     off = off.code.isEmpty() ? unrepaired() : off;
     if (off.code.isEmpty()) {
         finish(RunPhase::Succeeded);
@@ -354,6 +364,15 @@ void Flow::offerOverrides(const std::vector<procedure::CheckResult>& failed)
     }
 }
 
+void Flow::offerIfAwaited(const QString& reason, const QString& check)
+{
+    if (m_state.live.memory.reason.split(u',').contains(reason)) {
+        procedure::CheckResult awaited;
+        awaited.id = check;
+        offerOverrides({awaited});
+    }
+}
+
 void Flow::limitPassed()
 {
     const Text missing = m_state.live.memory.missing;
@@ -372,15 +391,7 @@ void Flow::limitPassed()
         } else {
             stop(step().kind == StepKind::Checks ? "checks-failed" : "node-silent");
             for (const procedure::CheckSpec& check : m_plan.checks) {
-                if (m_state.live.memory.reason.split(u',').contains(check.id)) {
-                    offerOverrides({{check.id,
-                                     check.title,
-                                     check.severity,
-                                     procedure::CheckOutcome::Unknown,
-                                     {},
-                                     {},
-                                     {}}});
-                }
+                offerIfAwaited(check.id, check.id);
             }
         }
         return;
@@ -395,6 +406,9 @@ void Flow::limitPassed()
     case Stage::Target:
         stop(m_state.live.memory.reason.startsWith(kUnrepaired) ? "not-repaired"
                                                                 : "target-not-reached");
+        for (const QString& id : mustBeGone()) {
+            offerIfAwaited(kUnrepaired + id, id);
+        }
         return;
     case Stage::Preflight:
     case Stage::Compare: stop("inspection-silent"); return;

@@ -74,6 +74,8 @@ private:
     void limitPassed();
     void succeed();
     bool stopsBetweenSteps();
+    void offerIfAwaited(const QString& reason, const QString& check);
+    QStringList mustBeGone() const;
     Wait unrepaired();
 
     const Guards& m_guards;

@@ -41,6 +41,26 @@ TEST_F(RunRecovery, EarlierRunsCanBeListedDuringARun)
     EXPECT_FALSE(steps().isVisible());
 }
 
+TEST_F(RunRecovery, AnOverrideIsConfirmedFirst)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    view.offers = {{.command = run::RunCommand::Override,
+                    .title = QStringLiteral("Override"),
+                    .consequence = {},
+                    .check = QStringLiteral("space")}};
+    view.inspections = fixtures::runWithFailedCommand().inspections;
+    show(view);
+    EXPECT_TRUE(find<QWidget>("runChecks")->isVisible());
+    dialogs.confirmAnswers = {false, true};
+    find<QPushButton>("offer-override")->click();
+    test::drainEvents();
+    EXPECT_TRUE(runs.commands.empty());
+    find<QPushButton>("offer-override")->click();
+    test::drainEvents();
+    ASSERT_EQ(runs.commands.size(), 1U);
+    EXPECT_EQ(runs.commands[0].second, run::RunCommand::Override);
+}
+
 TEST_F(RunRecovery, TheRunsLinkListsTheRunsEvenDuringARun)
 {
     show(fixtures::runAtNodeTwo());

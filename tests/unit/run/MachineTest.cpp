@@ -246,7 +246,7 @@ TEST(Machine, CancelSpeaksOfMixedVersionsAndRestartsOnlyWhereTheyAre)
     const QString mixed = QStringLiteral("mixed versions");
     RunBench bench(cmPlan(3));
     bench.start();
-    const QString restarted = QStringLiteral("be restarted, even if");
+    const QString restarted = QStringLiteral("be restarted, unless");
     EXPECT_FALSE(consequence(bench).contains(restarted));
     RunBench installing(cmPlan(3));
     installing.start();
