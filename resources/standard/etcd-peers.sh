@@ -13,7 +13,7 @@ etcd_peer() (
     ca=$(etcd_file peer-trusted-ca-file)
     if [ -z "$cert" ] && etcd_is_on peer-auto-tls; then set -- -k "$@"; fi ;;
   esac
-  exec curl -q -fgsS -m "${peer_seconds:-2}" --connect-timeout 2 --noproxy '*' ${ca:+--cacert "$ca"} ${cert:+--cert "$cert" --key "$key"} "$@" --url "$url"
+  exec curl -q -fgsS --http1.1 -m "${peer_seconds:-2}" --connect-timeout 2 --noproxy '*' ${ca:+--cacert "$ca"} ${cert:+--cert "$cert" --key "$key"} "$@" --url "$url"
 )
 
 # Turns a member list in JSON into lines: ID voter|learner PEER-URL CLIENT-URL NAME. A member that has never run lacks the last two.
@@ -83,7 +83,7 @@ etcd_check_peers() (
     code=0 error=$(etcd_peer "$url/version" 2>&1) || code=$?
     case $code in
       0) reached=yes ;;
-      16 | 35 | 51 | 52 | 55 | 56 | 60) die "A new connection to the peer $url fails: $(printf '%s\n' "$error" | head -n 1)" ;;
+      35 | 51 | 52 | 55 | 56 | 60) die "A new connection to the peer $url fails: $(printf '%s\n' "$error" | head -n 1)" ;;
       58 | 77) not_verified "curl cannot use the peer certificates: $error" ;;
     esac
   done

@@ -137,3 +137,5 @@ snapshot_from_gateway() (
   (etcd_snapshot_intact "$backup") 2>/dev/null ||
     die "etcd's JSON gateway sent no complete snapshot, and etcdctl does not work: $(etcd_ctl endpoint status 2>&1 | tail -n 1)"
 )
+
+retire_member() { [ -z "$unit" ] || systemctl disable --now -- "$unit"; }

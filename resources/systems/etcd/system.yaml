@@ -270,7 +270,7 @@ actions:
   describe-cluster: {check: etcd_describe_cluster}
   check-newcomer: {check: etcd_check_newcomer}
   remove-member: {run: etcd_remove_member}
-  retire-member: {run: '[ -z "$unit" ] || systemctl disable --now -- "$unit"'}
+  retire-member: {run: retire_member}
   add-member: {run: etcd_add_learner}
   join-cluster: {run: etcd_join}
   promote-member: {run: etcd_promote, check: serves_reads}
