@@ -156,6 +156,12 @@ std::vector<HostCheck> standardChecks(const Definition& definition, const Coming
         standardCheck("certificates", "restart", word("check_files") + quotedWords(files),
                       Text::tr("The certificate files exist"),
                       Text::tr("Restore the file, or correct the service's configuration"))};
+    if (std::ranges::none_of(definition.preflight, [](const HostCheck& own) {
+            return own.id.contains(word("config"));
+        })) {
+        all.push_back(standardCheck("configuration", "restart", word("check_no_validator"),
+                                    Text::tr("The configuration on disk is valid"), {}));
+    }
     if (definition.source.find(word("service")) != nullptr) {
         all.push_back(standardCheck(
             "unit", "restart", word("service_startable"), Text::tr("systemd can start the service"),

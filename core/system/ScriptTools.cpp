@@ -61,10 +61,14 @@ public:
                 R"re((?:\bhave|command -v|\bwhich|\btype| -[xef]|<<-?) *['"]?([$\w./-]+))re")
             + check::captures(script, R"((?<![\w-])(\w+) *\(\))");
         m_assigned += check::captures(script, R"((?<![\w-])(\w+)=)");
+        // This is not a full parser, so a line is at the top level only if its indentation agrees.
+        static const QRegularExpression visible = regex(R"(\S)");
+        qsizetype margin = -1;
         qsizetype depth = 0;
         for (const QString& line : statementsOf(script)) {
             m_hasOwnPath = m_hasOwnPath || line.contains(changesPath);
-            if (depth <= 0 && !line.contains(tolerant)) {
+            margin = margin < 0 ? line.indexOf(visible) : margin;
+            if (depth == 0 && line.indexOf(visible) <= margin && !line.contains(tolerant)) {
                 readCalls(line.section(branch, 0, 0), isCertain);
             }
             depth += line.split(opens).size() - line.split(closes).size();

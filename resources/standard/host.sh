@@ -200,6 +200,8 @@ check_tools() (
   echo "Found: $*"
 )
 
+check_no_validator() { not_verified "The system definition has no check of the configuration."; }
+
 check_files() (
   [ $# -gt 0 ] && [ "$(id -u)" = 0 ] || not_applicable
   for file; do [ -s "$file" ] || die "$file is missing or empty."; done

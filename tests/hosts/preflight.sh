@@ -36,6 +36,7 @@ case_refusals() {
   ctl cluster read-only on
   ctl preflight
   expect_output '^No blocking problems'
+  expect_output '^Not verified: The configuration'
   expect_equal "files left on the host" "$(on 1 'find /run /var/lib /var/tmp /dev/shm -maxdepth 1 -name "quorate*"')" ''
   ctl cluster read-only off
   plan web-restart

@@ -90,7 +90,13 @@ test_failed_start() {
     succeeds service_state
     says '^Error=It reported: .*removed-flag'
   done
+  start_unit looping Restart=always RestartSec=1 ExecStart=false '[Unit]' StartLimitIntervalSec=0
+  await gives_up looping
+  gives_up bad-no
+  ! gives_up bad-always || fail "one failed start is not final"
+  systemctl stop looping
 }
+gives_up() { [ "$(call service_check "$1" >/dev/null || echo $?)" = 215 ]; }
 
 test_one_restart() {
   start_unit counted "ExecStartPre=sh -c 'echo >>$work/starts'" 'ExecStart=sleep 600'

@@ -94,7 +94,8 @@ TEST_F(HostPreflight, TheExitStatusDecides)
   other: {title: T, run: 'false', before: install}
   later: {title: T, run: 'false', after: restart}
 )");
-    ASSERT_EQ(outcomes({act::Drain{}}), (Outcomes{{u"bad"_qs, CheckOutcome::Failed},
+    ASSERT_EQ(outcomes({act::Drain{}}), (Outcomes{{u"configuration"_qs, CheckOutcome::NotVerified},
+                                                  {u"bad"_qs, CheckOutcome::Failed},
                                                   {u"good"_qs, CheckOutcome::Passed},
                                                   {u"open"_qs, CheckOutcome::NotVerified}}));
     EXPECT_EQ(m_last.checks.front().text.english(), u"line 3 is wrong"_qs);
@@ -119,6 +120,13 @@ TEST_F(HostPreflight, AMissingToolBlocksUnlessAnEarlierStepMayInstallIt)
     const act::Command install{.run = {u"true"_qs}, .installs = true};
     EXPECT_EQ(outcomes({use, install}).at(u"tools"_qs), CheckOutcome::Failed);
     EXPECT_EQ(outcomes({install, use}).at(u"tools"_qs), CheckOutcome::NotVerified);
+}
+
+TEST_F(HostPreflight, AnActionsCheckCanGiveUp)
+{
+    const act::Command gate{.check = {systems::Library::standard().linked(u"give_up"_qs)},
+                            .checkSeconds = 3600};
+    EXPECT_EQ(codeOf(carryOut(*open(), gate)), u"check-failed"_qs);
 }
 
 TEST(StandardHostChecks, ApplyToFormatOneAndSpareAServiceThatALaterStepStarts)

@@ -82,7 +82,8 @@ void printPreflight(std::vector<CheckResult> results)
         print(Text::layout("%1: %2 (%3)")
                   .arg(outcomeNames(first).second, first.title,
                        Text::join({first.id, Text::list(nodes)}, "; ")));
-        for (const Text& detail : {first.text, first.cure}) {
+        for (const Text& detail :
+             {first.text, first.outcome == CheckOutcome::NotVerified ? Text() : first.cure}) {
             if (!hasPassed && !detail.isEmpty()) {
                 print(Text::layout("  %1").arg(Text::sentences({detail})));
             }
