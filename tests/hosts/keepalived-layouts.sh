@@ -98,4 +98,114 @@ case_nginx() {
   expect_unharmed
 }
 
+configure_proxy() { # lines…
+  local host
+  for host in $hosts; do
+    printf '%s\n' global 'maxconn 200' 'nbthread 1' defaults 'mode http' 'timeout '{connect,client,server}' 5s' 'default-server inter 300 fall 1 rise 1' "$@" |
+      write "$host" /etc/haproxy/haproxy.cfg
+  done
+  on_each "$hosts" 'systemctl reset-failed; systemctl restart haproxy'
+}
+
+# host-1 preempts, and nothing tracks the proxy. nginx is each host's backend.
+start_preempting_pair() {
+  local host
+  start_hosts
+  for host in $hosts; do
+    add_address "$host" shop 100 $((200 - 50 * host))
+    echo 'server { listen 127.0.0.1:8080; if (-f /run/broken) { return 503; } return 200 ok; }' | write "$host" /etc/nginx/sites-enabled/default
+  done
+  on_each "$hosts" 'systemctl -q enable --now nginx haproxy keepalived'
+  configure_proxy 'listen web' 'bind :80' 'server app 127.0.0.1:8080 check'
+  await "the address" owns 1 100
+  connect keepalived
+  await_status 0
+}
+
+expect_backends_watched() { # name of the layout, what the standby and the owner report
+  note "$1"
+  await_status 0
+  on 2 'systemctl stop nginx'
+  await_status 1 "host-2 $2"
+  record_host keepalived "$1-standby-without-backend" 2
+  on 1 'systemctl stop nginx'
+  await_status 2 "host-1 ${3:-$2}"
+  on_each "$hosts" 'systemctl start nginx'
+}
+
+case_serving() {
+  local app='server app 127.0.0.1:8080 check'
+  start_preempting_pair
+  trace drain systemctl 'stop*keepalived'
+  plan keepalived-restart
+  note "the standby's backend passes its health check, but returns errors"
+  on 2 'touch /run/broken'
+  refused checks-failed upgrade --plan plan.yaml --yes
+  expect_output 'host-2 returns HTTP 503'
+  refused gate-refused node reboot host-1 --yes
+  expect_equal "handovers" "$(events drain)" ""
+  on 2 'rm /run/broken'
+
+  note "the owner keeps the address without its proxy"
+  on 1 'systemctl stop haproxy'
+  await_status 2 host-1
+
+  configure_proxy 'listen web' 'bind 10.78.0.100:80 transparent' "$app"
+  expect_backends_watched bound 'has no backend' 'returns HTTP 503'
+  configure_proxy 'listen web' 'bind :80' 'bind :443 ssl crt /srv/tls/shop.pem' 'redirect scheme https unless { ssl_fc }' "$app"
+  expect_backends_watched redirect 'returns HTTP 503 on port 443'
+  configure_proxy 'listen web' 'mode tcp' 'bind :5000' "$app" 'listen stats' 'bind :1936' 'stats uri /'
+  expect_backends_watched tcp 'closes every connection on port 5000'
+  configure_proxy 'frontend web' 'bind :80' 'use_backend shop if { hdr(host) shop.example }' 'backend shop' "$app" 'backend retired' 'server old 127.0.0.1:1 check'
+  expect_backends_watched routed 'has no backend'
+
+  note "the standby lacks only the backend of a second port"
+  configure_proxy 'frontend web' 'bind :80' 'http-request return status 200' 'listen api' 'bind :81' "$app"
+  on 2 'systemctl stop nginx'
+  await_status 1 'host-2 cannot reach the backend api'
+
+  note "nginx has lost its upstream server"
+  on_each "$hosts" 'systemctl -q disable --now haproxy
+    echo "server { listen 80; location / { proxy_pass http://127.0.0.1:1; } }" >/etc/nginx/sites-enabled/default; systemctl restart nginx'
+  home=$folder/nginx
+  ctl connect --system keepalived --ssh-config lab/ssh_config --environment test host-{1,2}
+  await_status 2 'HTTP 502'
+  on 2 'echo "colour blue;" >/etc/nginx/conf.d/new.conf'
+  preflight_finds 'unknown directive "colour"'
+}
+
+case_bad_configuration() {
+  local spoil='echo "bind :443 ssl crt /srv/tls/removed.pem" >>/etc/haproxy/haproxy.cfg' mend='sed -i "\$d" /etc/haproxy/haproxy.cfg'
+  start_preempting_pair
+  trace restart systemctl 'restart\ *haproxy'
+  on 1 'sed -i "2i authentication {\nauth_type PASS\nauth_pass longer-than-eight\n}" /etc/keepalived/parts/shop.conf'
+  ctl preflight
+  on 1 'sed -i "2,5d; s/eth0/eth9/" /etc/keepalived/parts/shop.conf; echo "bind :22" >>/etc/haproxy/haproxy.cfg'
+  on 2 'sed -i s,100/24,99/24, /etc/keepalived/parts/shop.conf; echo "bind 10.78.0.100:81" >>/etc/haproxy/haproxy.cfg'
+  preflight_finds eth9 'port 22, which sshd uses' 'no longer has the virtual address' ip_nonlocal_bind
+  on_each "$hosts" "$mend; sed -i 's/eth9/eth0/; s,99/24,100/24,' /etc/keepalived/parts/shop.conf"
+
+  plan keepalived-restart
+  on 1 "$spoil"
+  refused checks-failed upgrade --plan plan.yaml --yes
+  expect_output removed.pem
+  expect_equal "restarts" "$(events restart)" ""
+
+  note "neither a cancelled run nor a boot starts keepalived beside the dead proxy"
+  lab load
+  exits 1 ctl upgrade --plan plan.yaml --yes --override configuration
+  expect_stop operation-failed removed.pem
+  exits 1 ctl run cancel
+  expect_output 'keepalived is stopped'
+  expect_equal "keepalived" "$(on 1 'systemctl show -p ActiveState --value keepalived')" inactive
+  lab off 1
+  lab on 1
+  await "HAProxy to fail" on 1 'systemctl is-failed haproxy'
+  expect_equal "keepalived" "$(on 1 'systemctl show -p SubState --value keepalived')" start-pre
+  on 1 "$mend; systemctl reset-failed; systemctl start haproxy"
+  await "the address to return" owns 1 100
+  expect_equal "files left behind" "$(on 1 'find /etc/systemd -name "quorate*"')" ""
+  expect_unharmed
+}
+
 run_case "$@"

@@ -205,6 +205,17 @@ case_standby_and_remote_etcd() {
   record_host patroni standby-leader 1
   restart_all '2 1'
   api 2 /standby-leader >/dev/null || fail "host-2 does not lead"
+
+  note "etcd loses its data while Patroni is paused"
+  on 2 "patronictl -c $config edit-config --force -q --set pause=true"
+  for host in 1 2; do await "the pause" on "$host" "curl -s 10.78.0.1$host:8008/patroni | grep 'pause.: true'"; done
+  on_each '1 2' 'install -o postgres /dev/null /var/lib/postgresql/shop/original'
+  on 3 'systemctl stop etcd; mv /var/lib/etcd/default /var/lib/etcd/lost; systemctl start etcd'
+  await_status 2 'primary|leader'
+  expect_output 'maintenance mode'
+  exits 1 ctl member reinitialise host-1 --yes
+  expect_output 'leader|primary'
+  on_each '1 2' 'test -e /var/lib/postgresql/shop/original'
 }
 
 # host-3 is an hour behind. host-4 has no etcd member, and keeps streaming from host-1 after the switchover.

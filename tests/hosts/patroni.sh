@@ -77,4 +77,107 @@ case_switchover_refused() {
   expect_unharmed 2
 }
 
+readonly data=/var/lib/postgresql/pg config=/etc/patroni/config.yml
+
+start_connected() {
+  start_lab 3 patroni
+  connect patroni
+  primary=$(lab leader) first=$(followers | sed -n 1p) second=$(followers | sed -n 2p)
+}
+sql() { on "$1" "cd /; runuser -u postgres -- psql -qAtc \"$2\""; }
+configure() { on 1 "curl -fsS -o /dev/null -X PATCH -d '$1' 127.0.0.1:8008/config"; }
+tag() { on_each "$1" "sed -i /^tags:/d $config; echo 'tags: {$2}' >>$config; systemctl reload patroni"; }
+
+case_serving() {
+  start_connected
+  await_status 0
+  record_host patroni serving "$primary"
+  configure '{"pause": true}'
+  await_status 1 'maintenance mode'
+  configure '{"pause": null}'
+
+  tag "$first $second" 'nofailover: true'
+  await_status 1 nofailover
+  refused gate-refused node reboot "host-$primary" --yes
+  tag "$first" ''
+  tag "$second" "nosync: true, replicatefrom: host-$first"
+
+  note "the replicas do not reach each other's Patroni"
+  on "$first" "nft 'add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c ip saddr 10.78.0.1$second tcp dport 8008 drop'"
+  await_status 1 "host-$second cannot reach Patroni on host-$first"
+  on "$first" 'nft flush ruleset'
+
+  note "strict synchronous mode with one possible standby"
+  configure '{"synchronous_mode": true, "synchronous_mode_strict": true}'
+  await "a synchronous standby" on "$first" 'curl -fs 127.0.0.1:8008/sync'
+  await_status 0
+  refused checks-failed node reboot "host-$first" --yes
+  expect_output 'writes would wait'
+  on_each "$second $first" 'systemctl stop patroni'
+  await_status 2 'Writes are blocked'
+  configure '{"synchronous_mode": false, "postgresql": {"parameters": {"default_transaction_read_only": "on"}}}'
+  await_status 2 'Writes are refused'
+}
+
+case_pooler() {
+  start_connected
+  for host in $hosts; do lab install "$host" pgbouncer; done
+  on_each "$hosts" 'systemctl start pgbouncer; systemctl -q disable pgbouncer'
+  await_status 0
+  refused checks-failed node reboot "host-$first" --yes
+  expect_output pgbouncer
+  on "$first" 'systemctl stop pgbouncer'
+  await_status 1 "pooler on host-$first"
+  on "$primary" 'systemctl stop pgbouncer'
+  await_status 2 "pooler on host-$primary"
+}
+
+case_cannot_come_back() {
+  start_connected
+  on_each "$hosts" "echo '# A comment' >>$config; tar -cPf /root/good.tar $config /etc/default/etcd $data/*.conf"
+  ctl preflight
+  on 1 "echo 'tags: [' >>$config; echo ETCD_FORCE_NEW_CLUSTER=true >>/etc/default/etcd"
+  on 2 "sed -i 's/^scope:.*/scope: other/' $config; echo 'host all all all guess' >>$data/pg_hba.conf; touch $data/recovery.signal"
+  on 3 "echo 'watchdog: {mode: maybe}' >>$config; echo 'ssl = on' >>$data/postgresql.auto.conf"
+  preflight_finds 'cannot start with' 'force.new.cluster' 'changes the scope' 'method "guess"' recovery.signal watchdog.mode 'cannot read server.crt'
+  on_each "$hosts" "tar -xPf /root/good.tar; rm -f $data/recovery.signal"
+
+  note "PostgreSQL fails to start, although Patroni runs"
+  sql "$first" "alter system set shared_preload_libraries = absent"
+  plan patroni-restart
+  refused checks-failed upgrade --plan plan.yaml --yes
+  expect_output 'library absent'
+  exits 1 ctl upgrade --plan plan.yaml --yes --override postgresql-configuration
+  expect_stop operation-failed 'could not access file "absent"'
+  cancel_failed_run
+
+  note "the replica is reinitialised"
+  sql "$primary" 'create table kept as select 7'
+  exits 1 ctl member reinitialise "host-$primary" --yes
+  ctl member reinitialise "host-$first" --yes
+  expect_output "deletes the database on host-$first"
+  expect_equal "the copied row" "$(sql "$first" 'table kept')" 7
+  await_status 0
+}
+
+# One limit falls and another rises, so neither order alone applies both.
+case_pending_settings() {
+  start_connected
+  configure '{"postgresql": {"parameters": {"max_connections": 60, "max_worker_processes": 12}}}'
+  await "the pending restart" on "$primary" 'curl -s 127.0.0.1:8008/patroni | grep pending_restart'
+  plan patroni-restart
+  refused checks-failed upgrade --plan plan.yaml --yes
+  expect_output 'lower value of max_connections'
+  exits 1 ctl upgrade --plan plan.yaml --yes --override restart-order
+  expect_output 'still has a pending restart'
+  cancel_failed_run
+  lab load
+  plan patroni-apply-settings
+  ctl upgrade --plan plan.yaml --yes --accept users-cut-off --confirm patroni@host-1
+  for host in $hosts; do
+    expect_equal "the limits on host-$host" "$(sql "$host" 'show max_connections; show max_worker_processes' | xargs)" '60 12'
+  done
+  expect_unharmed
+}
+
 run_case "$@"

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2154 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2030,SC2031 # settings are variables, which some functions change for themselves
 
-# Prints the State of each instance, and every Address and Peer. keepalived writes them to a file on SIGUSR1, and logs that. It also
-# logs every change of state, so the file is current if nothing was logged since. The file's passwords stay on the host.
+# Prints the State of each instance, and every Address, Peer and Failing script. keepalived writes them to a file on SIGUSR1, and logs
+# that. It also logs every change of state, so the file is current if nothing was logged since. The file's passwords stay on the host.
 vrrp_state() (
   pid=$(service_pid "$keepalived_unit") && [ "$(cat "/proc/$pid/comm")" = keepalived ] || exit
   folder=$(process_variable "$pid" TMPDIR) tries=0
@@ -17,6 +17,7 @@ vrrp_state() (
     done
   fi
   awk '/^ VRRP Instance = / { inside = 1 } inside && $1 == "State" { print "State=" $3; inside = 0 }
+    /^ VRRP Script = / { script = $4 } /^   Status = BAD/ { print "Failing=" script }
     /^   Master router = [1-9a-f]/ { print "Peer=" $4 }
     !/^     / { list = /^   Virtual IP/ ? "Address=" : /^   Unicast Peer/ ? "Peer=" : ""; next }
     list && $1 ~ /[.:]./ { sub(/\/.*/, "", $1); print list $1 }' "$file"
@@ -40,30 +41,148 @@ vrrp_addresses() {
     sed -n 's/^Address=\([0-9a-fA-F]*[.:][0-9a-fA-F.:]*\).*/\1/p' | grep -iv ^fe80: | sort -uV | paste -sd ' '
 }
 
-# Prints ADDRESS=here, responds, unprobed or silent:PORT. Only the addresses of other nodes are probed, so the probe crosses the
-# network as a client's request does. Any reply counts, even one that is not HTTP.
-vrrp_probe() (
-  set -f
-  # shellcheck disable=SC2086 # one port for each address
-  set -- ${port:--}
+# COMMAND… Runs it for all virtual addresses at once, with $vip, its $port, $here if this node has it, and the port's $routes.
+vrrp_each() (
+  ports=${port:--} all=$(haproxy_routes 2>/dev/null) || true
   for vip in $(vrrp_addresses); do
-    case $vip in *:*) host="[$vip]" ;; *) host=$vip ;; esac
     here=$(ip -o address show to "$vip") || exit
-    if [ -n "$here" ]; then echo "$vip=here"
-    elif [ "$1" = - ]; then echo "$vip=unprobed"
-    else
-      status=0
-      curl -gs -m 1.5 --noproxy '*' -o /dev/null "http://$host:$1/" || status=$?
-      case $status in 0 | 1 | 8 | 52 | 56) echo "$vip=responds" ;; *) echo "$vip=silent:$1" ;; esac
-    fi &
-    [ $# = 1 ] || shift
+    port=${ports%% *} ports=${ports#* }
+    routes=$(printf '%s\n' "$all" | awk -v vip="$vip" '$1 == "*" || $1 == vip { print $2, $3 }')
+    "$@" &
   done
   wait
 )
 
+# Prints ADDRESS=here, unprobed or what proxy_ask prints. The request crosses the network, as a client's does.
+vrrp_ask_owner() {
+  if [ -n "$here" ]; then echo "$vip=here"; else echo "$vip=$(proxy_ask_twice "$vip")"; fi
+}
+
 vrrp_handed_over() {
-  vrrp_probe | awk -F = '$2 == "here" { print "This node still has the address " $1 "."; bad = 1 }
-    $2 ~ /^silent/ { print "No other node answers at " $1 "."; bad = 1 } $2 == "responds" { good = 1 } END { exit bad || !good }'
+  vrrp_each vrrp_ask_owner | awk -F = '$2 == "here" { print "This node still has the address " $1 "."; bad = 1 }
+    $2 ~ /^(silent|fails)/ { print "No other node serves at " $1 "."; bad = 1 } $2 ~ /^(responds|declines)/ { good = 1 } END { exit bad || !good }'
+}
+
+vrrp_guard_file() { echo "/etc/systemd/system/${keepalived_unit%.service}.service.d/quorate-wait-for-proxy.conf"; }
+
+# Makes keepalived's next start, also at boot, wait for the proxy.
+vrrp_guard() (
+  file=$(vrrp_guard_file) wait_seconds=60
+  mkdir -p "${file%/*}"
+  printf '%s\n' '# Written by Quorate during maintenance. It is removed when keepalived starts.' '[Service]' \
+    "ExecStartPre=+/usr/bin/timeout $wait_seconds /bin/sh -c 'until systemctl -q is-active -- $unit; do sleep 1; done'" \
+    "ExecStartPost=-+/bin/rm -f $file" >"$file"
+)
+
+# A node with the higher priority takes the address back even if its proxy is dead.
+vrrp_start() (
+  wait_seconds=60
+  deadline=$(($(date +%s) + wait_seconds))
+  until fault=$(proxy_serves 2>&1); do
+    ! systemctl -q is-active -- "$keepalived_unit" || systemctl stop -- "$keepalived_unit"
+    [ -n "$(service_property Job)" ] || service_check ||
+      die "keepalived stays stopped, because $unit is not running. $(service_failure | tail -n 1)"
+    [ "$(date +%s)" -lt "$deadline" ] || die "keepalived stays stopped. $fault"
+    sleep 1
+  done
+  file=$(vrrp_guard_file)
+  rm -f "$file"
+  rmdir "${file%/*}" 2>/dev/null || true
+  [ "$(service_property NeedDaemonReload "$keepalived_unit")" != yes ] || systemctl daemon-reload
+  systemctl start -- "$keepalived_unit" || service_failure "$keepalived_unit"
+)
+
+# keepalived's test also fails for warnings. Those with which it is running now do not count.
+vrrp_validate() (
+  [ -s "$config_file" ] || die "$config_file is missing or empty."
+  path=$(service_property ExecStart "$keepalived_unit" | sed -n 's/^{ path=\([^ ]*\/keepalived\) .*/\1/p')
+  identity=$(pid=$(service_pid "$keepalived_unit") && process_option "$pid" -i --config-id) || true
+  run_trusted "${path:=keepalived}" --help 2>&1 | grep -q -e --config-test || not_verified "$path cannot test its configuration."
+  if ! said=$(run_trusted "$path" -t -f "$config_file" ${identity:+-i "$identity"} 2>&1); then
+    known=$(journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$(service_property InvocationID "$keepalived_unit")" | sed 's/^([^)]*Line [0-9]*) //' | sort -u)
+    said=$(printf '%s\n' "${said:-The test failed without a message.}" |
+      grep -viE 'script_security not enabled|truncating auth_pass|default user .keepalived_script|is not used|deprecated' | uniq | while read -r line; do
+      printf '%s\n' "$known" | grep -qxFe "${line#(*Line *) }" || printf '%s\n' "$line"
+    done)
+    [ -z "$said" ] || die "keepalived rejects $config_file: $said"
+  fi
+  words=$(vrrp_configuration "$config_file" | cut -d / -f 1)
+  for vip in $(vrrp_addresses); do
+    case $vip in *:*) continue ;; esac # IPv6 has many spellings, and parameters can hide any address
+    printf '%s\n' "$words" | grep -qx -e "$vip" -e '[@~].*' -e '.*\$.*' || die "$config_file no longer has the virtual address $vip."
+  done
+)
+
+# SCHEME HOST. Prints the HTTP status, the target of a redirect or "-", and curl's exit status. Nothing secret is sent.
+proxy_request() {
+  curl -q -gks -m "${request_seconds:-1.5}" --noproxy '*' -o /dev/null -w '%{http_code} -%{redirect_url}' --connect-to "::$2:" \
+    --url "$1://${http_host:-$2}:$port/${http_path#/}" && echo ' 0' || echo " $?"
+}
+
+# ADDRESS. Prints responds, unprobed, silent:PORT, fails:PORT WHY, or declines:PORT if the proxy's rules may be why it refuses.
+# A proxy in TCP mode that has no backend closes the connection before the client has sent anything.
+# shellcheck disable=SC2046 # three words
+proxy_ask() (
+  set -f
+  [ "$port" != - ] || { echo unprobed; exit; }
+  case $1 in *:*) host="[$1]" ;; *) host=$1 ;; esac
+  set -- $(proxy_request http "$host")
+  case $1:$2:$3 in
+    30?:-https://*)
+      secure=$(echo "$2" | sed -En 's|^-https://[^/]*:([0-9]+)(/.*)?$|\1|p')
+      if [ -n "$(ss -Hltn "sport = :${secure:=443}")" ]; then
+        reply=$(port=$secure proxy_request https "$host")
+        case $reply in 5*) port=$secure; set -- "${reply%% *}" - 0 ;; esac
+      fi ;;
+    400:* | 000:-:5[256]) reply=$(proxy_request https "$host"); case $reply in [1-5]* | *' 28') set -- "${reply%% *}" - "${reply##* }" ;; esac ;;
+  esac
+  case $1:$3 in
+    50[0234]:*) why="returns HTTP $1" ;;
+    [1-5]* | *:[018]) echo responds; exit ;;
+    *:5[256])
+      idle_seconds=0.3 status=0
+      greeting=$(curl -q -gs -m "$idle_seconds" --noproxy '*' "telnet://$host:$port" </dev/null) || status=$?
+      case $status:$greeting in 0: | 56:) why="closes every connection" ;; 1:) echo "declines:$port"; exit ;; *) echo responds; exit ;; esac ;;
+    *) echo "silent:$port"; exit ;;
+  esac
+  if [ -z "$http_host${http_path#/}" ] && echo "$routes" | grep -qx "$port selective"; then echo "declines:$port"; else echo "fails:$port $why"; fi
+)
+
+# A busy service may fail one request.
+proxy_ask_twice() { proxy_ask "$1" | grep -v '^silent\|^fails' || proxy_ask "$1"; }
+
+proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }
+
+# Prints ADDRESS=what proxy_ask prints about this node's proxy. A standby cannot reach a listener that is bound to the virtual
+# address, so there, and if the proxy declines, HAProxy's own health checks ($backends) decide.
+proxy_ask_own() (
+  case $vip in *:*) loopback=::1 any='[::]' own="[$vip]" ;; *) loopback=127.0.0.1 any=0.0.0.0 own=$vip ;; esac
+  listeners=$(ss -Hltn | awk '{ sub(/%[^:]*/, "%", $4); print $4 }')
+  if [ -n "$here" ] || [ "$port" = - ]; then result=$(proxy_ask_twice "$vip")
+  elif echo "$listeners" | grep -qxF -e "$own:$port" -e "$own%:$port" -e "$any%:$port" -e "*%:$port"; then result=declines:$port
+  else result=$(proxy_ask_twice "$loopback"); fi
+  case $result in declines:*)
+    port=${result#*:}
+    states=$(echo "$routes" | sed -n "s/^$port to:/backend:/p" | while read -r name; do printf '%s\n' "$backends" | value_of "$name"; done)
+    case $states in *up*) result=responds ;; *unchecked*) ;; *down*) result="fails:$port has no backend" ;; esac ;;
+  esac
+  echo "$vip=$result"
+)
+
+proxy_state() (
+  backends=$(haproxy_backends 2>/dev/null) || true
+  printf '%s\n' "$backends"
+  vrrp_each proxy_ask_own
+)
+
+# Reads ADDRESS=RESULT lines, and fails with a sentence for each failure.
+proxy_failures() {
+  ! sed -n 's/^\(.*\)=silent:\(.*\)/\1=fails:\2 does not respond/; s/^\(.*\)=fails:\([0-9]*\) \(.*\)/The proxy for \1 \3 on port \2./p' | grep .
+}
+
+proxy_serves() {
+  systemctl -q is-active -- "$unit" || die "$unit is not running."
+  proxy_state | proxy_failures
 }
 
 # nginx may be a backend of a stopped HAProxy.
@@ -84,13 +203,99 @@ proxy_version() (
   printf '%s\n' "${version#*:}"
 )
 
-# PID. Prints USE=FILE for each certificate, and tls=ADDRESS for each listener that serves one.
-haproxy_certificates() {
-  process_arguments "$1" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }' | while read -r path; do
+# Prints the files and folders that HAProxy reads.
+haproxy_files() (
+  pid=${pid:-$(service_pid)} || { echo /etc/haproxy/haproxy.cfg; exit; }
+  process_arguments "$pid" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
+)
+
+haproxy_configuration() {
+  haproxy_files | while read -r path; do
     if [ -d "$path" ]; then awk 1 "$path"/*.cfg; else awk 1 <"$path"; fi
-  done | awk '
+  done | sed 's/#.*//' | tr -d "\"'"
+}
+
+# Prints "ADDRESS PORT FACT" for each listener. The facts are bind or transparent; to:BACKEND; stats, if it only shows statistics;
+# and selective, if it serves only certain requests or clients.
+haproxy_routes() {
+  haproxy_configuration | awk '
+    $1 ~ /^(global|defaults|frontend|listen|backend|peers|ring|resolvers|log-forward)$/ {
+      if (type == "defaults") inherited = fallback[n]
+      type = $1; name = $2; fallback[++n] = type == "listen" ? name : type == "frontend" ? inherited : "" }
+    $1 == "bind" && type ~ /frontend|listen/ { binds[n] = binds[n] "," $2; if (/ transparent/) free[n] = 1 }
+    $1 ~ /^server(-template)?$/ { filled[name] = 1 }
+    $1 == "default_backend" || ($1 == "use_backend" && NF == 2 && !/%/) { fallback[n] = $2; next }
+    $1 == "use_backend" { to[n] = to[n] " to:" $2 }
+    /^[ \t]*(tcp-request .*reject|monitor-uri|http-request (return|redirect).* (if|unless) )/ { if (/reject/) guarded[n] = 1; else partial[n] = 1 }
+    $1 == "stats" || /prometheus-exporter/ { stats[n] = partial[n] = 1 }
+    END { for (n in binds) for (b = split(binds[n], bind, ","); b > 1; b--) {
+      port = address = bind[b]; sub(/.*:/, "", port); sub(/-.*/, "", port); gsub(/^ipv[46]@|[][]|:[^:]*$/, "", address)
+      if (port !~ /^[0-9]+$/ || address ~ /@/) continue
+      if (address !~ /^([0-9.]+|.*:.*)$/ || address ~ /^(0\.0\.0\.0|::)$/) address = "*"
+      open = fallback[n] in filled
+      facts = (free[n] ? "transparent" : "bind") to[n] (open ? " to:" fallback[n] : stats[n] && to[n] == "" ? " stats" : "")
+      if (guarded[n] || (!open && (to[n] != "" || partial[n]))) facts = facts " selective"
+      for (f = split(facts, fact, " "); f; f--) print address, port, fact[f] } }'
+}
+
+# Prints backend:NAME=up, unchecked, down, or down-in-use if clients have asked for it. It needs the master or a statistics socket.
+haproxy_backends() (
+  pid=$(service_pid) || exit
+  socket=$(haproxy_configuration | awk '$1 $2 == "statssocket" && sub(/^(unix@)?\//, "/", $3) { print $3; exit }') worker=
+  [ -S "$socket" ] || socket=$(process_option "$pid" -S | cut -d , -f 1) worker='@1 '
+  [ -S "$socket" ] || exit
+  echo "${worker}show stat; quit" | curl -q -s -m 1 --noproxy '*' --unix-socket "$socket" telnet://localhost | awk -F , '
+    NR == 1 || NF < 18 || $2 == "FRONTEND" { next }
+    $2 != "BACKEND" { servers[$1] = 1; if ($18 ~ /^UP/) checked[$1] = 1; next }
+    servers[$1] { print "backend:" $1 "=" ($18 !~ /^UP/ ? "down" ($8 > 0 ? "-in-use" : "") : checked[$1] ? "up" : "unchecked") }'
+)
+
+# nginx's process title is all that is left of its arguments.
+nginx_file() { tr '\0' ' ' <"/proc/${pid:-$(service_pid || echo self)}/cmdline" | sed -n 's/^nginx.* -c \([^ ]*\).*/\1/p'; }
+
+# PROGRAM. Prints one directive a line, after "base FILE".
+nginx_configuration() (
+  file=$(nginx_file)
+  run_trusted "$1" -qT ${file:+-c "$file"} | sed '1s/^# configuration file/base/; s/#.*//' | tr ';{}' '[\n*]' | tr -d "\"'"
+)
+
+# HAProxy's configuration may use the variables of its service.
+proxy_validate() (
+  case ${program##*/} in
+    nginx*) file=$(nginx_file); set -- -qt ${file:+-c "$file"} ;;
+    *) set -- -c
+      for file in $(haproxy_files); do set -- "$@" -f "$file"; done
+      for name in $(haproxy_configuration | grep -oE '\$\{?[A-Z_][A-Z_0-9]*' | tr -d '{$' | grep -v '^\(LD_\|PATH$\)' | sort -u); do
+        if value=$(process_variable "$(service_pid)" "$name" | grep .); then export "$name=$value"; fi
+      done ;;
+  esac
+  said=$(run_trusted "$program" "$@" 2>&1) || die "$(printf '%s\n' "$said" | grep -m 2 -E 'ALERT|emerg' || printf '%s\n' "$said")"
+)
+
+# Neither validator notices a port that another program has, and HAProxy's does not try the addresses.
+proxy_can_listen() (
+  case ${program##*/} in
+    nginx*) nginx_configuration "$program" 2>/dev/null | sed -En '/\s(udp|quic)/d; s/^\s*listen\s+(([0-9.]+):|\S*:)?([0-9]+)(\s.*)?$/\2 \3 bind/p' | sed -E 's/^(0.0.0.0)? /* /' ;;
+    *) haproxy_routes ;;
+  esac | grep -E ' (bind|transparent)$' | while read -r address number how; do
+    other=$(ss -Hltnp "sport = :$number" | grep -vF -e "(\"${program##*/}\"," -e '("systemd",' |
+      awk -v address="$address" 'address == "*" || $4 ~ /^(\*|0\.0\.0\.0):/ || index($4, address ":") == 1' | cut -sd '"' -f 2 | head -n 1)
+    [ -z "$other" ] || die "$unit is configured to listen on port $number, which $other uses."
+    case $how:$address in transparent:* | *:\* | *:127.*) continue ;; *:*:*) family=ipv6 ;; *) family=ipv4 ;; esac
+    case " $virtual_address " in *" $address "*) ;; *) [ -z "$(ip -o address show to "$address")" ] || continue ;; esac
+    needs="$unit can listen at $address only with net.$family.ip_nonlocal_bind=1"
+    grep -qx 1 "/proc/sys/net/$family/ip_nonlocal_bind" || die "$needs, which is not set."
+    case " $actions " in *' reboot '*)
+      grep -qsE "^[ -]*net.$family.ip_nonlocal_bind *= *1" /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf ||
+        die "$needs, which no file in /etc/sysctl.d sets at boot." ;;
+    esac
+  done
+)
+
+# Prints USE=FILE for each certificate, and tls=ADDRESS for each listener that serves one.
+haproxy_certificates() {
+  haproxy_configuration | awk '
     function show(use, base, path) { if (path ~ /^[^#@]/) print use "=" (path ~ /^\// ? "" : base "/") path }
-    { sub(/#.*/, ""); gsub(/["\047]/, "") }
     $1 == "crt-base" { certificates = $2 } $1 == "ca-base" { authorities = $2 }
     $1 == "bind" && /[ \t]ssl([ \t]|$)/ && !/accept-proxy/ { print "tls=" $2 }
     { for (i = 2; i < NF; i++)
@@ -102,10 +307,8 @@ haproxy_certificates() {
     done
 }
 
-# The same for nginx, whose process title is all that is left of its arguments.
 nginx_certificates() (
-  file=$(tr '\0' ' ' <"/proc/$1/cmdline" | sed -n 's/.* -c \([^ ]*\).*/\1/p')
-  run_trusted "/proc/$1/exe" -qT ${file:+-c "$file"} | sed '1s/^# configuration file/base/; s/#.*//' | tr ';{}' '[\n*]' | tr -d "\"'" | awk '
+  nginx_configuration "/proc/$pid/exe" | awk '
     NR == 1 { base = $2; sub(/[^\/]*$/, "", base) }
     $1 == "listen" && /[ \t]ssl([ \t]|$)/ && !/proxy_protocol/ { print "tls=" $2 }
     $1 ~ /ssl_([a-z]+_)?certificate$/ && $2 !~ /[$:]/ {

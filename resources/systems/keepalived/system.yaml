@@ -10,9 +10,12 @@ package: {kind: [deb, rpm], running-version: ~}
 settings:
   - {id: port, title: Port on which the proxy responds (one for all virtual addresses or one for each), default: "80"}
   - {id: virtual-address, title: Virtual addresses (separated by spaces), default: ""}
+  - {id: http-host, title: Host name in the requests that test the proxy (optional), default: ""}
+  - {id: http-path, title: Path in the requests that test the proxy, default: /}
   - {id: probe-url, title: URL at the virtual address that this computer must be able to reach (optional), default: ""}
   - {id: config-file, title: Path of keepalived's configuration on the nodes, default: /etc/keepalived/keepalived.conf}
   - {id: keepalived-unit, title: Name of keepalived's systemd service, default: keepalived}
+  - {id: held-packages, title: Other packages that another cluster on these hosts must not update, default: keepalived}
 
 discover:
   answers:
@@ -33,7 +36,7 @@ discover:
         process_facts "$pid"
         name=$(cat "/proc/$pid/comm")
         ss -Hltnp | grep -F "(\"$name\"," | grep -oE '[^ ]+:[0-9]+ ' | sed 's/^/listens=/; s/ $//'
-        if [ "$name" = nginx ]; then nginx_certificates "$pid"; else haproxy_certificates "$pid"; fi
+        if [ "$name" = nginx ]; then nginx_certificates; else haproxy_certificates; haproxy_routes | awk '$3 == "stats" { print "stats=" $2 }'; fi
       as: pairs
   jq: |
     def each($name): .text | split("\n")[] | select(startswith($name + "="))[($name | length) + 1:];
@@ -42,11 +45,11 @@ discover:
     .vrrp.pairs as $vrrp | .proxy.pairs as $proxy
     | [$vrrp.Addresses // "" | scan("\\S+")] as $known
     | [$settings.virtual_address | scan("\\S+")] as $given
-    | [.proxy | each("listens") | socket] as $sockets
+    | [.proxy | each("listens") | socket] as $sockets | [.proxy | each("stats")] as $stats
     | def at($address): $sockets[] | select(.host == $address or (anywhere and (.host == "*" or (.host | test(":")) == ($address | test(":")))));
       [$known[] | select(any(at(.); .port == $settings.port))] as $atGivenPort
     | [(if $given == [] then $known else $given end)[] | [at(.)]
-       | min_by([.port != "80", .port != "443", anywhere, (.port | tonumber)]).port // "-"] as $ports
+       | min_by([(.port | IN($stats[])), .port != "80", .port != "443", anywhere, (.port | tonumber)]).port // "-"] as $ports
     | {found: ($proxy.program != null and ($vrrp.Runs != null or ($known != [] and $previous == {}))
                and ($settings.unit != "" or ($proxy.program | test("nginx$") | not) or ($previous.program // "nginx" | test("nginx$")))),
        settings: (($proxy | {unit, program, "installed-by": .["installed-by"], packages})
@@ -69,7 +72,8 @@ poll:
         have curl || die "curl is not installed."
         virtual_address=$(vrrp_addresses)
         printf '%s\n' "${virtual_address%% *}=first"
-        vrrp_probe
+        vrrp_each vrrp_ask_owner
+    own: {run: have curl && proxy_state}
     outside: {request: {url: "$probe_url"}}
     vrrp: {run: 'systemctl show -p LoadState -p ActiveState -- "$keepalived_unit" && vrrp_state', as: pairs}
     # /proc/PID/exe is the running program, even after the file on disk has been replaced.
@@ -77,6 +81,10 @@ poll:
   jq: |
     .vrrp.pairs as $vrrp
     | [.addresses.text | scan("(\\S+)=([a-z]+):?(.*)") | {address: .[0], state: .[1], port: .[2]}] as $all
+    | [.own.text | scan("(\\S+)=(responds|declines|silent|fails):?([0-9]*) ?(.*)") | {address: .[0], state: .[1],
+        fault: (if .[1] | IN("silent", "fails") then "The proxy for \(.[0]) on \($node) \(if .[1] == "silent" then "does not respond" else .[3] end) on port \(.[2])." else null end)}] as $own
+    | [.own.text | scan("backend:(\\S+)=(\\S+)") | {name: .[0], state: .[1]}] as $backends
+    | [.vrrp.text | scan("Failing=(\\S+)") | "keepalived's script \(.[0]) fails on \($node)."] as $scripts
     | [$all[] | select(.state == "here").address] as $owned
     | any($owned[]; . == $all[0].address) as $owner
     | [.vrrp.text | scan("\\bState=(\\w+)")[0]] as $states
@@ -89,7 +97,20 @@ poll:
        elif $all == [] or (.addresses.ok | not) then {unknown: "The virtual addresses cannot be checked. \(.addresses.error) Check the setting virtual-address."}
        elif $owned != [] and all($states[]; . == "BACKUP") then {reason: "keepalived is on standby, but the node has the virtual address."}
        else {ready: true} end) as $verdict
+    | [$own[] | select($owned == [] or (.address | IN($owned[])))] as $asked
+    | (if $verdict.unknown then null elif .proxy.ok | not then "The proxy is not running on \($node)."
+       else first($asked[].fault | values) // (select($owner).outside.status | select(. >= 500) | "\($settings.probe_url) returns HTTP \(.).") // null end) as $fault
+    | ($verdict.reason // $fault // first($own[].fault | values) // (select(any($own[]; .state == "declines")) | $scripts[0]) // null) as $unfit
     | {ready: false,
+       serving: (if $fault then false elif $asked != [] and all($asked[]; .state == "responds") then true else null end),
+       servingReason: $fault,
+       canTakeOver: ($unfit == null),
+       takeOverReason: $unfit,
+       needsOwner: ([$all[].address] | unique),
+       peers: ([$backends[] | select(.state != "unchecked")] | sort_by(.state)[:100] | map({"the backend \(.name)": (.state == "up")}) | add),
+       problems: [select($fault == null) | [$backends[] | select($owned != [] and .state == "down-in-use").name] | select(. != [])
+                  | {id: "backend-down", effect: "degraded", text: "HAProxy on \($node) has no server for \(.[:5] | join(", "))."}],
+       warnings: [select($owned != [] or $unfit) | $scripts[]],
        version: (.proxy.text | scan("\\S+") // null),
        leader: $owner,
        owns: ($owned | sort),
@@ -103,6 +124,55 @@ poll:
 
 rules:
   - exactly-one: owner
+
+probe:
+  title: Requests to the virtual address
+  run: |
+    results=$(vrrp_each proxy_ask_as_client)
+    echo "$results" | proxy_failures || exit
+    echo "$results" | grep -q =responds || not_verified "The proxy serves only certain requests. Give the setting http-host or http-path."
+
+preflight:
+  configuration:
+    title: The proxy accepts its configuration on disk
+    run: with_next_program proxy_validate
+    cure: Correct the configuration. The running proxy still uses the one that it loaded earlier.
+  listeners:
+    title: The proxy can open its ports
+    run: proxy_can_listen
+    cure: Free the port, set the kernel parameter, or correct the proxy's configuration.
+  keepalived-configuration:
+    title: keepalived accepts its configuration on disk
+    run: service_startable "$keepalived_unit"; vrrp_validate
+    cure: Correct the configuration, and test it with keepalived -t.
+  proxy-tools:
+    title: The tools for the handover are installed
+    run: need_tools curl ip ss timeout
+    cure: Install curl, iproute2 and coreutils.
+  proxy-serves:
+    title: The node's own proxy serves
+    run: |
+      results=$(proxy_state)
+      echo "$results" | proxy_failures || exit
+      ! echo "$results" | grep -q =declines ||
+        not_verified "The proxy listens only at the virtual address or serves only certain requests, and reports no health checks."
+    severity: info # the verdict blocks a handover to a proxy that fails
+
+recovery:
+  - title: Start the proxy, then keepalived
+    text: Start them on each node where they are stopped. If one fails, "quoratectl preflight" tests its configuration.
+    when: [not-ready, no-owner]
+  - title: Check the backends
+    text: A running proxy that returns an error or closes connections usually reaches none of its servers. Its log names them.
+    when: [not-serving, backend-down, partition]
+  - title: Move the address to a node that serves
+    text: If a standby's proxy serves and the owner's does not, run "systemctl stop keepalived" on the owner.
+    when: [not-serving]
+  - title: Leave the address on one node
+    text: >-
+      Check that VRRP packets pass between the nodes, and that virtual_router_id and the password match. If keepalived was killed
+      and left the address behind, start it again.
+    when: [two-owners]
 
 logs: |
   journalctl -q --no-pager -o short-unix --since "-${seconds}s" -u "${service:-$unit}" -u "${service:-$keepalived_unit}" |
@@ -124,9 +194,10 @@ actions:
       systemctl stop -- "$keepalived_unit"
       deadline=$(($(date +%s) + 10))
       until fault=$(vrrp_handed_over); do
-        [ "$(date +%s)" -lt "$deadline" ] || { systemctl start -- "$keepalived_unit"; die "$fault keepalived was started again."; }
+        [ "$(date +%s)" -lt "$deadline" ] || { echo "$fault"; vrrp_start; die "$fault keepalived was started again."; }
         sleep 0.2
       done
+      vrrp_guard
     check: |
       ! systemctl -q is-active -- "$keepalived_unit" || die "keepalived is still running."
       vrrp_handed_over
@@ -135,10 +206,15 @@ actions:
 
   start-keepalived:
     title: Start keepalived
-    run: systemctl start -- "$keepalived_unit" || service_failure "$keepalived_unit"
+    run: vrrp_start
     check: systemctl is-active -- "$keepalived_unit"
     takes-node-away: false
     repeatable: true
+
+  start-service:
+    run: |
+      if [ "${service%.service}" != "${keepalived_unit%.service}" ]; then systemctl start --no-block -- "$service"
+      else systemctl -q is-active -- "$service" || vrrp_start; fi
 
   # The mask keeps an update of keepalived from starting it.
   patch-os:
@@ -162,6 +238,6 @@ procedures:
     use: {drain: stop-keepalived, rejoin: start-keepalived}
   upgrade:
     title: Upgrade the proxy on the keepalived hosts
-    undo: The proxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.
+    undo: The proxy keeps no data. The upgrade can be rolled back at any time.
   restart: {title: "Restart the proxy and keepalived, one node at a time", use: {prepare: same-version-on-disk}}
   patch-os: {title: Patch the operating system of the keepalived hosts and reboot, use: {prepare: same-version-on-disk}}

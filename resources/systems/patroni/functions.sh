@@ -15,7 +15,7 @@ patroni_configuration() (
 
 # KEY… Prints the first that has a value. These three need $pid and its $configuration.
 patroni_option() { for key; do printf '%s\n' "$configuration" | value_of "$key" | grep . && break; done; }
-patroni_file() { process_path "$pid" "$(patroni_option "$@")"; }
+patroni_file() { process_path "$pid" "$(patroni_option "$@")" || true; }
 patroni_listener() { patroni_option "$1" | sed -E 's/,.*:/:/; s/^(0\.0\.0\.0|\*)?(:[0-9]+)?$/127.0.0.1\2/; s/^\[?::\]?:/[::1]:/'; }
 
 # Prints the URL and files with which the REST API answers, or else the likeliest ones.
@@ -34,9 +34,10 @@ patroni_connect() (
   done
 )
 
-# Prints PostgreSQL's certificates, and whether this replica is configured to stay behind.
+# Prints PostgreSQL's package and certificates, and whether this replica is configured to stay behind.
 patroni_database() (
   data=$(patroni_file postgresql.data_dir) folder=$(patroni_file postgresql.config_dir postgresql.data_dir)
+  package_owner "$(sed 's/ .*//; q' "$data/postmaster.opts")" | sed 's/.* /postgresql-package=/'
   { printf '%s\n' "$configuration" | sed -n 's/^postgresql\.[a-z_]*\.//p'; cat "$data/postgresql.auto.conf"; } |
     sed -n "s/^recovery_min_apply_delay *= *'\{0,1\}0*[1-9].*/delayed=yes/p"
   configuration=$configuration$(printf '\nssl_cert_file=server.crt\n'
@@ -86,6 +87,7 @@ patroni_find() (
     [ -z "$config_file" ] || [ "$(patroni_configuration "$pid" "$config_file" | value_of scope)" = "$(patroni_option scope)" ] || echo foreign=yes
     patroni_connect
     patroni_database 2>/dev/null
+    printf '%s\n' "pooler=$(patroni_pooler)"
   else
     printf '%s\n' "stopped=$(patroni_stopped_unit patroni)" "elsewhere=$([ -z "$unit" ] || unit='' process_find patroni)"
   fi
@@ -121,16 +123,22 @@ patroni_voters() (
   exit "$status"
 )
 
+# Takes over the variables of the Patroni with $pid.
+patroni_export() {
+  eval "$(LC_ALL=C sed -zn "s/'/'\\\\''/g; s/^\(PATRONI_[A-Z0-9_]*\)=\(.*\)/export \1='\2'/p" "/proc/$pid/environ" | tr '\0' '\n')"
+}
+
 patroni_ctl() (
   pid=$(process_find patroni patroni.py) || die "Patroni is not running."
-  eval "$(LC_ALL=C sed -zn "s/'/'\\\\''/g; s/^\(PATRONI_[A-Z0-9_]*\)=\(.*\)/export \1='\2'/p" "/proc/$pid/environ" | tr '\0' '\n')"
+  patroni_export
   [ ! -e "$config_file" ] || set -- -c "$config_file" "$@"
   run_trusted "$(program_beside "$program" patronictl)" "$@"
 )
 
 # Prints "RANK PRIORITY URL NAME" for each member: the leader (0), synchronous standbys (1), other candidates (2) and the rest (3).
-patroni_members() {
-  patroni_api -f --url "$endpoint/cluster" | json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
+patroni_members() { patroni_api -f --url "$endpoint/cluster" | patroni_rank; }
+patroni_rank() {
+  json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
     END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
       priority = v[m "tags.failover_priority"] == "" ? 1 : v[m "tags.failover_priority"] + 0
       barred = priority <= 0 || (v[m "tags.nofailover"] v[m "tags.noloadbalance"]) !~ /^(false)*$/
@@ -160,3 +168,208 @@ patroni_settled() (
 )
 
 patroni_check() { if [ "$kind" = witness ]; then service_check; else patroni_api -f -o /dev/null --url "$endpoint/health" || service_failure; fi; }
+
+# Sets $pid, $configuration, and PostgreSQL's $data, $folder (of its configuration), $bin and $owner. Patroni may be stopped.
+patroni_read() {
+  pid=$(service_pid) || pid=$$
+  configuration=$(patroni_configuration "$pid" "$config_file")
+  data=$(patroni_file postgresql.data_dir) folder=$(patroni_option postgresql.config_dir || printf %s "$data")
+  bin=$(patroni_option postgresql.bin_dir || sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null) || true
+  [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
+}
+
+patroni_needs_database() {
+  [ "$kind" != witness ] || not_applicable
+  [ "$installed_by" != container ] || not_verified "PostgreSQL runs in a container."
+  patroni_read || not_verified "$config_file names no data folder that contains a database."
+}
+
+# NAME ARGUMENT… Runs one of PostgreSQL's programs as its user. This and the other postgres functions need patroni_read.
+postgres_run() (
+  tool=$bin/$1
+  shift
+  cd / && [ "$owner" != 0 ] && run_as "$owner" "$tool" "$@"
+)
+
+# STATEMENT. Signs in as Patroni does.
+postgres_query() (
+  { read -r _; read -r _; read -r _; read -r number; read -r socket; read -r host; } <"$data/postmaster.pid" || exit
+  case $host in '*' | 0.0.0.0 | ::) host=localhost ;; esac
+  case $(patroni_option postgresql.listen) in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
+  case $(patroni_option postgresql.use_unix_socket) in [tTyY]* | on) host=${socket:-$host} ;; esac
+  eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/superuser\.username=/superuser.user=/
+    s/^(postgresql\.authentication\.)?superuser\.(user|password|sslmode|sslcert|sslkey|sslrootcert)=(.*)/export PG\U\2\E='\3'/p")"
+  export PGCONNECT_TIMEOUT=2 PGAPPNAME=quorate PGOPTIONS='-c statement_timeout=2s -c search_path=pg_catalog' LC_ALL=C
+  postgres_run psql -XwAtq -h "$host" -p "$number" -d "$(patroni_option postgresql.database || echo postgres)" -c "$1"
+)
+
+# HOST:PORT SECONDS. It needs no password, and also works with a pooler.
+postgres_accepts() { postgres_run pg_isready -h "$(echo "${1%:*}" | tr -d '[]')" -p "${1##*:}" -t "$2"; }
+
+# NAME. Prints its value in the files on disk. PostgreSQL fails if it rejects any of them.
+postgres_setting() { postgres_run postgres -C "$1" -D "$data" --config-file="$folder/postgresql.conf"; }
+
+# Prints NAME=VALUE lines about what a client would meet. A commit counts as stuck if it is still waiting at a second look.
+patroni_service() (
+  stuck_seconds=2 fresh_seconds=10
+  { patroni_read && [ -x "$bin/psql" ]; } || die "psql or the data folder was not found."
+  case $pooler in '' | none) ;; *)
+    postgres_accepts "$(echo "$pooler" | sed -E 's/^(\*|0\.0\.0\.0|\[::\]):/localhost:/')" 2 >/dev/null || echo Pooler=down ;;
+  esac
+  waiting="from pg_stat_activity where wait_event = 'SyncRep' and query_start < now() - interval '$stuck_seconds s'"
+  facts=$(postgres_query "select unnest(array['Standbys=' || current_setting('synchronous_standby_names'),
+    'Commit=' || current_setting('synchronous_commit'), 'ReadOnly=' || current_setting('default_transaction_read_only'),
+    'Synchronous=' || (select count(*) from pg_stat_replication where sync_state in ('sync', 'quorum')),
+    'Free=' || current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+      - (select count(*) from pg_stat_activity where backend_type = 'client backend' and application_name <> 'quorate'),
+    'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'), 'Waiting=' || (select min(pid) $waiting)])") ||
+    { [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"; exit 1; }
+  printf '%s\n' "$facts" | grep .
+  case $facts in *Waiting=[0-9]*) sleep "$stuck_seconds"; postgres_query "select 'Stuck=yes' $waiting and pid = ${facts##*Waiting=}" ;; esac
+)
+
+# Prints the last error of the past minute that is not about a client, from the journal or else from PostgreSQL's own log.
+postgres_error() (
+  logs=$(postgres_setting log_directory 2>/dev/null) || true
+  case $logs in /*) ;; *) logs=$data/${logs:-log} ;; esac
+  { find "$logs/" -maxdepth 1 -type f -user "$owner" -mmin -1 -exec tail -qn 50 {} + 2>/dev/null || true
+    journalctl -q -o cat -n 500 --since -1min -u "$unit"; } |
+    grep -vE 'the database system is|terminating |connection to|could not (connect|receive|send)|authentication|no pg_hba' |
+    awk '/LOG: +(invalid|unrecognized|syntax error|could not bind)/ { detail = $0; sub(/.*LOG: +/, ": ", detail) }
+      sub(/.*(FATAL|PANIC|CRITICAL)(: +|,[0-9A-Z]*,)/, "") { error = $0 detail; detail = "" } END { print substr(error, 1, 400) }'
+)
+
+# Patroni keeps running when PostgreSQL does not start. It may repair that in its next cycle, so only a lasting failure counts.
+# A start that is merely slow is left to the steps that follow.
+patroni_await_start() (
+  [ "$kind" != witness ] || exit 0
+  watch_seconds=60 failing_seconds=12 failed='' started=$(date +%s)
+  while now=$(date +%s) && [ "$now" -lt $((started + watch_seconds)) ]; do
+    [ -n "$(service_property Job)" ] || service_check || exit
+    case $(patroni_api --url "$endpoint/patroni" 2>/dev/null | json_flatten | value_of state) in
+      running) exit 0 ;;
+      *failed* | crashed | stopped)
+        if [ "$now" -ge $((${failed:=$now} + failing_seconds)) ] && patroni_read && error=$(postgres_error | grep .); then
+          die "PostgreSQL did not start. It reported: $error"
+        fi ;;
+    esac
+    sleep 0.5
+  done
+)
+
+# Prints the address of the connection pooler on this host, also if it should run but does not.
+patroni_pooler() (
+  if pid=$(unit='' process_find pgbouncer odyssey); then
+    ss -Hltnp | awk -v pid="pid=$pid," 'index($0, pid) { print $4 }' | LC_ALL=C sort | head -n 1
+  elif systemctl -q is-enabled pgbouncer 2>/dev/null; then
+    awk -F '[ \t=,]+' '$1 == "listen_addr" { host = $2 } $1 == "listen_port" { port = $2 }
+      END { if (host != "") print host ":" (port ? port : 6432) }' /etc/pgbouncer/pgbouncer.ini
+  fi
+)
+
+# Prints Patroni's list of members on one line, then "SECONDS NAME" for a connection to each one's REST API (0 if it failed).
+patroni_cluster() (
+  list=$(patroni_api -f --url "$endpoint/cluster") || exit
+  printf '%s\n' "$list"
+  printf '%s\n' "$list" | patroni_rank | {
+    while read -r _ _ url name; do
+      [ "$name" = "$member_name" ] || printf '%s\n' "$(patroni_api -o /dev/null -w '%{time_connect}' --url "$url/liveness" 2>/dev/null) $name" &
+    done
+    wait
+  }
+)
+
+# KEY VALUE. Reads the flattened list of members, and prints "HOST:PORT URL" of the one with this value.
+patroni_address() {
+  wanted=$2 awk -F = -v field="$1" '{ key = $1; sub(/^[^=]*=/, ""); sub(/^standby_leader$/, "leader"); v[key] = $0 }
+    END { for (i = 0; (m = "members." i ".") "name" in v; i++) if (v[m field] == ENVIRON["wanted"]) print v[m "host"] ":" v[m "port"], v[m "api_url"] }'
+}
+
+# Finds the primary as a load balancer does, and connects to it.
+patroni_probe() (
+  { [ "$kind" != witness ] && patroni_read && [ -x "$bin/pg_isready" ]; } || not_verified "This host has no pg_isready."
+  if ! list=$(patroni_api -f -m 0.8 --url "$endpoint/cluster"); then
+    case $(patroni_api -m 0.2 --url "$endpoint/patroni") in
+      *'"pause"'* | *failsafe_mode_is_active*) ;;
+      *'"role": "replica"'*cluster_unlocked*) die "This host knows of no primary." ;;
+    esac
+    not_verified "Patroni does not list its members."
+  fi
+  primary=$(printf '%s\n' "$list" | json_flatten | patroni_address role leader | grep .) || die "The cluster has no primary."
+  patroni_api -f -m 1 --url "${primary#* }" | grep -qE '"role": "(master|primary|standby_leader)"' || die "The leader is not running as the primary."
+  postgres_accepts "${primary%% *}" 1
+)
+
+# Prints the name of the best replica that streams from this primary, confirms that it is in sync, and accepts connections.
+# A busy replica may need a moment.
+patroni_successor() (
+  wait_seconds=10
+  deadline=$(($(date +%s) + wait_seconds))
+  patroni_read || bin=/nonexistent
+  until list=$(patroni_api -f --url "$endpoint/cluster") && streaming=$(patroni_followers "$endpoint") &&
+    printf '%s\n' "$list" | patroni_rank | grep '^[12] ' | while read -r _ _ url name; do
+      address=$(printf '%s\n' "$list" | json_flatten | patroni_address name "$name")
+      if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url" &&
+        { [ ! -x "$bin/pg_isready" ] || postgres_accepts "${address%% *}" 2 >&2; }; then printf '%s\n' "$name"; break; fi
+    done | grep .; do
+    [ "$(date +%s)" -lt "$deadline" ] || die "No replica is in sync, accepts connections and is allowed to take over. The primary was left alone."
+    sleep 1
+  done
+)
+
+patroni_leads() { [ "$kind" != witness ] && patroni_api -f -o /dev/null --url "$endpoint/leader" 2>/dev/null; }
+patroni_status() { patroni_api --url "$endpoint/patroni" | json_flatten | value_of "$1"; }
+
+# Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So its
+# findings count only if the configuration has changed since the start.
+patroni_validate() (
+  [ "$pid" = $$ ] || patroni_export
+  user=$(service_property User)
+  cd "/proc/$pid/cwd" || exit
+  if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
+  said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
+  case $said in *Traceback* | *FATAL*) die "Patroni cannot start with $config_file: $(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')" ;; esac
+  [ "$pid" = $$ ] || [ -n "$(find -L "$config_file" -newermt "-$(ps -o etimes= -p "$pid" | tr -d ' ') seconds")" ] || exit 0
+  ! printf '%s\n' "$said" | grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
+    sed -E 's/^([^ ]*(password|authentication|token)[^ ]*) .* (is not|didn)/\1 \3/' | grep .
+)
+
+# PostgreSQL loads libraries, keys and pg_hba.conf only when it starts, or keeps the old ones if a reload fails.
+postgres_validate() (
+  case $(stat -Lc %a "$data") in *7[05]0) ;; *) die "PostgreSQL refuses $data unless its mode is 0700 or 0750." ;; esac
+  libraries=$(postgres_setting shared_preload_libraries) || exit
+  if [ "$(postgres_setting ssl)" = on ]; then
+    cd "$data" || exit
+    certificate=$(postgres_setting ssl_cert_file) secret=$(postgres_setting ssl_key_file)
+    for file in "$certificate" "$secret" "$(postgres_setting ssl_ca_file)" "$(postgres_setting ssl_crl_file)"; do
+      [ -z "$file" ] || run_as "$owner" test -r "$file" || die "PostgreSQL cannot read $file."
+    done
+    case $(stat -Lc %u:%a "$secret") in "$owner":?00 | 0:?[04]0) ;; *) die "PostgreSQL refuses the key $secret, because others have access to it." ;; esac
+    certificates_valid "$certificate" || exit
+    ! public=$(openssl pkey -passin pass: -pubout -in "$secret" 2>/dev/null) || [ "$public" = "$(openssl x509 -noout -pubkey -in "$certificate")" ] ||
+      die "The key $secret does not belong to $certificate."
+  fi
+  path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting) from pg_config where name = 'PKGLIBDIR'") ||
+    not_verified "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
+  for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' | sed 's|.libdir/||g'); do
+    for place in '' $(echo "$path" | tr : ' '); do [ ! -f "$place/${name%.so}.so" ] || continue 2; done
+    die "The library $name in shared_preload_libraries is not installed."
+  done
+  errors=$(postgres_query "select 'Line ' || line_number || ' of pg_hba.conf: ' || error from pg_hba_file_rules
+    where error is not null and type is null") || exit
+  [ -z "$errors" ] || die "$errors"
+)
+
+# Prints the settings that wait for a restart with a lower value. A replica cannot use that before the primary does.
+postgres_lowered() {
+  postgres_query "select string_agg(name, ', ') from pg_settings s join (select distinct on (name) * from pg_file_settings order by name, seqno desc) f
+    using (name) where case when f.setting ~ '^[0-9]+$' and name in ('max_connections', 'max_prepared_transactions', 'max_locks_per_transaction',
+    'max_worker_processes', 'max_wal_senders') then f.setting::int < s.setting::int end"
+}
+
+patroni_applied() (
+  [ "$kind" != witness ] || exit 0
+  status=$(patroni_api --url "$endpoint/patroni" | json_flatten) || exit
+  names=$(printf '%s\n' "$status" | sed -n 's/^pending_restart_reason\.\(.*\)\.old_value=/\1 is still /p' | paste -sd ,)
+  [ "$(printf '%s\n' "$status" | value_of pending_restart)" != true ] || die "PostgreSQL still has a pending restart${names:+: $names}."
+)

@@ -16,6 +16,8 @@ settings:
   - {id: config-file, title: Path of Patroni's configuration on the nodes, default: /etc/patroni/config.yml}
   - {id: member-name, title: The node's name in Patroni, default: ""}
   - {id: max-lag, title: Largest lag of a replica that counts as in sync, default: 1MB}
+  - {id: pooler, title: Address and port of the connection pooler on each node (or none), default: ""}
+  - {id: held-packages, title: Other packages that another cluster on these hosts must not update, default: ""}
   - {id: dcs, title: Where Patroni keeps its state (only etcd is monitored), default: etcd}
   - {id: etcd-endpoint, title: Client URL of the local etcd member or URLs of remote ones, default: "http://127.0.0.1:2379"}
   - {id: etcd-ca-file, title: Path of etcd's CA certificate on the nodes (for TLS), default: ""}
@@ -28,7 +30,7 @@ kinds:
   delayed-database: {title: Delayed replica without etcd}
   witness: {title: Witness (etcd only), service: etcd, upgrade: false}
 
-# A stopped service does not change the kind of its host.
+# A stopped service does not change the kind of its host, and a damaged configuration does not replace what was found before.
 discover:
   answers:
     host: {run: patroni_find, as: pairs}
@@ -45,9 +47,11 @@ discover:
     | (if $h.foreign then "\($settings.config_file) is not this cluster's configuration. Correct the setting config-file."
        elif $h.program and $h.patronictl == null then "patronictl is neither beside \($h.program) nor on the PATH. Install it."
        else null end) as $noSwitchover
-    | {found: ($h.program != null or $witness or ($h.stopped != null and $previous == {})),
+    | {found: (($h.program != null and ($h.dcs != null or $previous == {})) or $witness or ($h.stopped != null and $previous == {})),
        settings: (only(if $witness then "etcd-" else "" end; "unit", "program", "installed-by", "packages")
          + only(""; "endpoint", "ca-file", "cert-file", "key-file", "insecure", "config-file", "member-name", "dcs")
+         + {pooler: ($h.pooler // $previous.pooler),
+            "held-packages": ([$h["etcd-packages"], $h["postgresql-package"], ($previous["held-packages"] // "" | scan("\\S+")) | values] | unique | join(" "))}
          + (only(""; "etcd-" + ("endpoint", "ca-file", "cert-file", "key-file"))
             | if $etcdStopped or ($h["etcd-silent"] and $previous["etcd-endpoint"]) then with_entries(.value = $previous[.key]) else . end)
          + (if $witness then {kind: "witness"} elif $h.delayed then {kind: (if $votes then "delayed" else "delayed-database" end)}
@@ -63,7 +67,9 @@ poll:
     patroni:
       run: |
         [ "$kind" = witness ] || patroni_api -w '\n%{http_code}\n' --url "$endpoint/leader" --url "$endpoint/replica?lag=$max_lag"
-    cluster: {run: '[ "$kind" = witness ] || patroni_api -f --url "$endpoint/cluster"'}
+    cluster: {run: '[ "$kind" = witness ] || patroni_cluster'}
+    mode: {run: '[ "$kind" = witness ] || patroni_api -f --url "$endpoint/config" | json_flatten | sed -n "/^synchronous_mode=/p"', as: pairs}
+    sql: {run: '[ "$kind" = witness ] || patroni_service', as: pairs}
     # Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
     host:
       run: |
@@ -93,13 +99,16 @@ poll:
     def why: .error | split("\n")[0] // "no valid response" | rtrimstr(".");
     (.patroni.text | split("\n")) as [$body, $leaderStatus, $_, $replicaStatus]
     | ($body // "" | (fromjson? | objects) // {}) as $status
-    | [.cluster.json.members?[]? | objects] as $members
+    | [.cluster.text | split("\n")[0] | fromjson? | .members?[]? | objects] as $members
+    | ($status.patroni.name // $settings.member_name) as $name | (.sql.pairs // {}) as $sql
+    | (first($members[] | select(.role | IN("leader", "standby_leader"))) // {}) as $leader
     | .host.pairs as $host | (.voters.pairs // {}) as $list | ([$host.Nodes // "" | scan("\\S+")] | length) as $listed
     | ($status.state == "running" and ($status.role | IN("master", "primary", "standby_leader"))) as $leads
     | (($settings.kind | test("delayed")) and ($leads | not)) as $delayed
     | ($settings.kind | test("database") | not) as $hasEtcd
     | (if $status.replication_state then $status.replication_state == "streaming" else $host.Receiver != null end) as $streams
-    | (first($members[] | select(.name == ($status.patroni.name // $settings.member_name)).lag | numbers) // null) as $lag
+    | (first($members[] | select(.name == $name).lag | numbers) // null) as $lag
+    | ($status.role == "replica" and ($delayed or $streams | not) and ($status.timeline // $leader.timeline) != ($leader.timeline // $status.timeline)) as $strayed
     | (($settings.max_lag | bytes) // null) as $lagMax
     | ((.etcd.json | objects | .health) // null) as $health
     | [$list | keys[] | scan("^(members\\.[0-9]+\\.)peerURLs\\.0$")[0] | select($list[. + "isLearner"] != "true")
@@ -108,12 +117,15 @@ poll:
     | (if $settings.kind == "witness" then null
        elif $status.state == null and .patroni.status == 28 then {reason: "Patroni does not respond: \(.patroni | why)"}
        elif $status.state == null then {unknown: "Patroni cannot be asked at \($settings.endpoint). Check the settings endpoint, ca-file, cert-file and key-file: \(.patroni | why)."}
-       elif $status.state != "running" then {reason: "PostgreSQL is not running; its state is \"\($status.state)\"."}
+       elif $status.state != "running" then {reason: "PostgreSQL is not running; its state is \"\($status.state)\".\($sql.Error // "" | if . == "" then . else " It reported: \(.)" end)"}
        elif $members == [] and ($host.Now // 0 | tonumber) - ($status.dcs_last_seen // infinite) > 30 then {reason: "Patroni cannot reach \($settings.dcs)."}
        elif $leads then (if $leaderStatus == "200" then null else {reason: "PostgreSQL leads without the leader lock."} end)
        elif $delayed then null
+       elif $strayed then {reason: "The replica is on timeline \($status.timeline), and does not follow the primary on timeline \($leader.timeline)."}
        elif $streams | not then {reason: "The replica is not streaming from the primary."}
+       elif $status.xlog.paused then {reason: "The replica's replay is paused. Continue it with pg_wal_replay_resume()."}
        elif $lagMax == null then {unknown: "The setting max-lag must be a size such as 16MB."}
+       elif $sql.Fresh == "true" then null
        elif $status.tags.noloadbalance and $lag == null then {unknown: "Patroni does not report this replica's lag. Check the setting member-name."}
        elif (if $status.tags.noloadbalance then $lag > $lagMax else $replicaStatus != "200" end) then {reason: "The replica is more than \($settings.max_lag) behind."}
        else null end) as $database
@@ -123,7 +135,35 @@ poll:
        end) as $store
     | "Patroni has \($members | length) members, and not all of them are connected. Add the others." as $unlisted
     | ($hasEtcd and $listed < ([$members, $voters | length] | min)) as $incomplete
+    | ($leads and $status.role != "standby_leader") as $writes
+    | ($sql.Standbys // "" | if . == "" or ($sql.Commit | IN("off", "local")) then 0 else capture("(?<n>[0-9]+) *\\(").n // 1 | tonumber end) as $standbysNeeded
+    | (if $status.state != "running" then null
+       elif $leads and $database.reason then $database.reason
+       elif $sql.Pooler then "The connection pooler on \($node) does not accept connections at \($settings.pooler)."
+       elif ($sql.Free // 1 | tonumber) <= 0 or (.sql.error | test("too many clients")) then "New connections are refused: \($node) has reached max_connections."
+       elif $writes | not then null
+       elif $sql.Stuck or $standbysNeeded > ($sql.Synchronous // 0 | tonumber) then "Writes are blocked: \($node) waits for a synchronous standby."
+       elif $sql.ReadOnly == "on" then "Writes are refused: default_transaction_read_only is on."
+       else null end) as $fault
+    | ($database.reason // $fault
+       // if $settings.kind == "witness" then "It has no database."
+          elif $leads then null
+          elif $status.tags.nofailover then "It has the tag nofailover."
+          elif ($status.tags.failover_priority // 1) <= 0 then "Its failover_priority is 0."
+          elif $delayed then "It is a delayed replica."
+          elif $status.watchdog_failed then "Its watchdog is required, but cannot be used."
+          elif (.mode.pairs.synchronous_mode // "" | test("^(true|on|yes|1|quorum)$"; "i")) and $leader.role == "leader"
+            and any($members[]; .name == $name and .role == "replica") then "It is not a synchronous standby."
+          else null end) as $unfit
     | {ready: ($database == null and $store == null),
+       serving: (if $fault then false elif $sql.Commit and $database == null and ($delayed | not) then true else null end),
+       servingReason: $fault,
+       canTakeOver: ($unfit == null),
+       takeOverReason: $unfit,
+       peers: ([(.cluster.text | split("\n")[1:][] | capture("^(?<time>[0-9.,]+) (?<name>.+)") | {"Patroni on \(.name)": (.time | test("[1-9]"))}),
+                (select($status.state) | {"Patroni on \($name)": true})] | add),
+       agree: {"system identifier": {value: $status.database_system_identifier}},
+       problems: [(select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over. End it with patronictl resume."})],
        version: $status.patroni.version,
        leader: $leads,
        kind: (if $leads | not then null elif $hasEtcd then "member" else "database" end),
@@ -133,13 +173,13 @@ poll:
        members: ([($members[] | select(.name != $settings.member_name).host | strings),
                   ($voters[] | select($hasEtcd and (.own | not) and ($voters | length) > ($members | length)).url | sub("^.*//\\[?"; "") | sub("\\]?:[0-9]+/?$"; ""))] | unique),
        warnings: [(select($status.pending_restart) | "PostgreSQL has changed settings that take effect at its next restart."),
+                  (select($leads and $fault == null and .sql.error != "" and (.sql.ok | not)) | "Whether clients can write is not verified: \(.sql | why)."),
                   (select($database == null and ($delayed or $status.role == "standby_leader") and ($streams | not)) | "PostgreSQL is not streaming, so it may lack recent changes."),
                   (select($leads and $listed < ($members | length) and ($incomplete | not)) | $unlisted),
                   (select($leads) | $voters[] | select(.reply and (.healthy | not)) | "The etcd member \(.url) does not report itself healthy to \($node)."),
                   (select($leads and $voters == []) | if $settings.dcs != "etcd" then "The quorum of \($settings.dcs) is not verified."
                    else "etcd does not list its members, so they are not verified: \(.voters | why)." end)],
-       errors: [(select($status.pause) | "Patroni is in maintenance mode. End it with patronictl resume."),
-                (select($leads and $incomplete) | $unlisted),
+       errors: [(select($leads and $incomplete) | $unlisted),
                 (select($delayed and $database == null) | $status.tags | select(.nofailover or .noloadbalance or (.failover_priority // 1) <= 0 | not)
                  | "This delayed replica could be promoted. Give it the tag nofailover.")]}
       + (if $voters == [] then {} else {voters: ($voters | length), votersReady: ($voters | map(select(.healthy)) | length)} end)
@@ -149,6 +189,121 @@ rules:
   - {exactly-one: primary, kinds: [member, database]}
   - {at-least: 1, role: replica in sync, kinds: [member, database], min-hosts: 3}
   - {majority: etcd member, kinds: [member, delayed, witness]}
+
+probe: {title: Connections to the primary, run: patroni_probe}
+
+preflight:
+  configuration:
+    title: Patroni accepts its configuration on disk
+    run: |
+      [ "$kind" != witness ] || not_applicable
+      [ "$installed_by" != container ] || not_verified "Patroni runs in a container."
+      patroni_read || true
+      [ -e "$config_file" ] || [ -z "$data" ] || not_verified "Patroni is configured by its environment."
+      [ -e "$config_file" ] || die "$config_file does not exist."
+      with_next_program patroni_validate || exit
+      [ "$(patroni_status state)" = running ] || exit 0
+      [ -f "$data/postmaster.pid" ] || die "$config_file names the data folder \"$data\", which PostgreSQL is not using."
+      for field in scope name; do
+        running=$(patroni_status "patroni.$field")
+        [ -z "$running" ] || [ "$running" = "$(patroni_option "$field" || echo "$running")" ] || die "$config_file changes the $field, which is now $running."
+      done
+      for field in certfile keyfile cafile; do
+        file=$(patroni_file "restapi.$field")
+        [ -z "$file" ] || run_as "$owner" test -r "$file" || die "Patroni cannot read $file."
+      done
+    cure: Correct the configuration, and test it with patroni --validate-config.
+  postgresql-configuration:
+    title: PostgreSQL accepts its configuration, libraries and certificates
+    run: patroni_needs_database; postgres_validate
+    cure: Correct the file, or the setting in Patroni from which it is written.
+  recovery-flags:
+    title: No recovery setting is left over
+    run: |
+      patroni_needs_database
+      [ ! -e "$data/recovery.signal" ] || die "$data/recovery.signal would start a recovery."
+      [ ! -e "$data/backup_label" ] || die "$data/backup_label would start a recovery from a backup."
+      [ ! -e "$data/recovery.conf" ] || [ "$(cut -d . -f 1 "$data/PG_VERSION")" -lt 12 ] || die "PostgreSQL does not start while $data/recovery.conf exists."
+      ! grep -sHE "^\s*recovery_target(_(name|time|xid|lsn))?\s*=\s*'?[^' ]" "$data/postgresql.auto.conf" "$folder/postgresql.conf"
+    cure: Remove the file or setting, unless a backup or recovery is in progress.
+  database-tools:
+    title: The programs that Patroni and the switchover need are installed
+    run: |
+      patroni_needs_database
+      need_tools curl ps "$(program_beside "$program" patronictl || echo patronictl)" "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
+    cure: Install the missing program, or correct bin_dir in Patroni's configuration.
+  etcd:
+    title: The etcd member on this host can start again
+    run: |
+      case $kind in *database) not_applicable ;; esac
+      unit=$(if pid=$(patroni_etcd '' etcd_pid); then process_unit "$pid"; else patroni_stopped_unit etcd; fi)
+      [ -n "$unit" ] || not_verified "etcd has no systemd service of its own."
+      endpoint=$etcd_endpoint ca_file=$etcd_ca_file cert_file=$etcd_cert_file key_file=$etcd_key_file
+      program=$(process_program "$(service_pid)") installed_by='' package='' package_dir='' target_version=
+      etcd_can_restart
+    cure: Correct etcd's configuration or certificates on this host.
+    before: [reboot]
+  successor:
+    title: A replica can take over and accepts connections
+    run: patroni_leads || not_applicable; patroni_successor
+    cure: Let a replica catch up, open its port, or remove its tag nofailover or noloadbalance.
+    before: [hand-over]
+  synchronous-standby:
+    title: Writes continue while this node is offline
+    run: |
+      [ "$kind" != witness ] && [ "$(patroni_status state)" = running ] || not_applicable
+      config=$(patroni_api -f --url "$endpoint/config" | json_flatten) || not_verified "Patroni does not report its configuration."
+      [ "$(printf '%s\n' "$config" | grep -ciE '^synchronous_mode(_strict)?=(true|on|yes|1|quorum)$')" = 2 ] || not_applicable
+      patroni_api -f --url "$endpoint/cluster" | json_flatten | own=$member_name awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
+        END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
+          if (v[m "role"] == "standby_leader") exit
+          left += v[m "name"] != ENVIRON["own"] && v[m "state"] ~ /running|streaming/ && (v[m "role"] == "leader" || v[m "tags.nosync"] != "true") }
+          exit left < 2 }' || die "In strict synchronous mode, writes would wait until this node is back: no synchronous standby would remain."
+    cure: Add a replica, remove a nosync tag, or turn off synchronous_mode_strict for the maintenance.
+  restart-order:
+    title: A rolling restart can apply the pending settings
+    run: |
+      case " $actions " in *' restart '*) patroni_leads || not_applicable ;; *) not_applicable ;; esac
+      [ "$(patroni_status pending_restart)" = true ] || not_applicable
+      patroni_needs_database
+      lowered=$(postgres_lowered) || not_verified "PostgreSQL cannot be asked."
+      [ -z "$lowered" ] || die "The lower value of $lowered takes effect only if the primary restarts before its replicas."
+    cure: Run patroni-apply-settings.
+  pending-restart:
+    title: The pending settings took effect
+    run: |
+      case " $actions " in *' restart '*) patroni_applied ;; *) not_applicable ;; esac
+    cure: Cancel the run, and run patroni-apply-settings.
+    after: [restart]
+  still-pending:
+    title: No setting is waiting for another restart
+    run: patroni_applied
+    cure: Run patroni-apply-settings afterwards.
+    after: [install, reboot]
+    severity: info
+
+recovery:
+  - title: Restore the quorum of Patroni's store
+    text: >-
+      Without its store, Patroni demotes the primary. Start the stopped members. If the store lost its data, start Patroni on the last
+      primary first: a node with an empty data folder would create a new database.
+    when: [no-owner]
+  - title: End the maintenance mode
+    text: While it is paused, Patroni elects no leader and does not start PostgreSQL. Run "patronictl resume".
+    when: [paused]
+  - title: Remove what blocks the clients
+    text: >-
+      Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with
+      "patronictl edit-config"; new writes then exist on only one host.
+    when: [not-serving]
+  - title: Promote a replica
+    text: >-
+      If the primary cannot return, make sure that it is off, and run "patronictl failover" with the most advanced replica. Writes that
+      have not reached it are lost.
+    when: [no-owner]
+  - title: Reinitialise a replica that cannot follow the primary
+    text: Use the Members page or "quoratectl member reinitialise HOST". It needs a running primary, and deletes the replica's data.
+    when: [not-ready, diverged]
 
 actions:
   same-version-on-disk:
@@ -165,30 +320,66 @@ actions:
       [ "$running" = "$installed" ] || die "A restart would change ${program##*/} from $running to $installed. Use ${program##*/}-upgrade."
     check-timeout: 10 s
 
-  # The candidate must stream from this primary and confirm itself that it is in sync. patronictl exits with 0 when it is refused.
+  # patronictl exits with 0 when it is refused.
   # A delayed replica reconnects only when it has replayed what it has, so those that are no candidates get 30 s to follow.
   switchover:
     title: Switch over to a replica that is in sync
     run: |
+      [ "$kind" != witness ] || exit 0
       status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
       [ "$status" = 200 ] || { echo "This node is no longer the primary."; exit 0; }
-      all=$(patroni_members) streaming=$(patroni_followers "$endpoint")
-      candidate=$(printf '%s\n' "$all" | grep '^[12] ' | while read -r _ _ url name; do
-        if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url"; then printf %s "$name"; break; fi
-      done)
-      [ -n "$candidate" ] || die "No replica is in sync and allowed to take over. The primary was left alone."
+      all=$(patroni_members)
+      candidate=$(patroni_successor)
       result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 4-)" --candidate "$candidate" --force 2>&1) || true
       printf '%s\n' "$result"
       echo "$result" | grep -q 'Successfully switched over'
       deadline=$(($(date +%s) + 30))
       until patroni_settled 3 2>/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do sleep 1; done
-    check: patroni_settled 2
+    check: '[ "$kind" = witness ] || patroni_settled 2'
     check-timeout: 3 min
     hands-over: true
     takes-node-away: false
 
-  install: {title: Install the packages and restart Patroni, check: patroni_check, check-timeout: 3 min}
-  restart: {title: Restart Patroni and PostgreSQL, check: patroni_check, check-timeout: 3 min}
+  install:
+    title: Install the packages and restart Patroni
+    run: service_restart_after package_install; patroni_await_start
+    check: patroni_check
+    check-timeout: 3 min
+  roll-back: {run: service_restart_after package_roll_back; patroni_await_start, check: patroni_check, check-timeout: 3 min}
+  restart: {title: Restart Patroni and PostgreSQL, run: service_restart; patroni_await_start, check: patroni_check, check-timeout: 3 min}
+  await-start: {title: Check that PostgreSQL starts, run: patroni_await_start, takes-node-away: false, repeatable: true}
+
+  # Patroni keeps the leader lock meanwhile.
+  restart-pending:
+    run: |
+      ! patroni_applied 2>/dev/null || { echo "No setting is pending."; exit 0; }
+      result=$(patroni_ctl restart --force -- "$(patroni_status patroni.scope)" "$member_name" 2>&1) || true
+      printf '%s\n' "$result"
+      patroni_await_start
+      echo "$result" | grep -q '^Success'
+    check: patroni_check
+    check-timeout: 3 min
+  settings-applied: {check: patroni_applied, check-timeout: 10 s}
+
+  reinitialise:
+    title: Reinitialise the replica
+    destroys: Patroni deletes the database on {node}, then copies the primary's. Changes that exist only on {node} are lost.
+    run: |
+      [ "$kind" != witness ] || die "This host has no database."
+      before=$(patroni_status postmaster_start_time) idle=0 idle_seconds=120
+      result=$(patroni_ctl reinit --force -- "$(patroni_status patroni.scope)" "$member_name" 2>&1) || true
+      printf '%s\n' "$result"
+      echo "$result" | grep -q '^Success'
+      while sleep 1; do
+        case $(patroni_status state) in
+          running) [ "$(patroni_status postmaster_start_time)" = "$before" ] || break ;;
+          'creating replica' | starting) continue ;;
+        esac
+        [ $((idle += 1)) -lt "$idle_seconds" ] || service_failure
+      done
+    check: |
+      patroni_members | while read -r _ _ url _; do patroni_followers "$url"; done | grep -qxFe "$member_name" || die "The replica is not streaming."
+    check-timeout: 10 min
 
   # This includes PostgreSQL's minor releases, but holds back Patroni and etcd.
   patch-os:
@@ -214,11 +405,9 @@ procedures:
           mixed, the failover may not work as expected. To avoid that, upgrade to the latest 3.x release first.
       - {from: ">=3.0.0 <4.0.0", to: ">=3.0.0 <4.0.0"}
       - {from: ">=3.1.0 <5.0.0", to: ">=4.0.0 <5.0.0"}
-    undo: >-
-      PostgreSQL's version and data do not change. To go back, install the old packages on the replicas, switch over, and
-      install them on the former primary.
+    undo: PostgreSQL's version and data do not change, so the upgrade can be rolled back at any time.
   restart:
     title: Restart Patroni and PostgreSQL, one node at a time
     kinds: [member, database, delayed, delayed-database]
     use: {prepare: same-version-on-disk}
-  patch-os: {title: Patch the operating system of the Patroni hosts and reboot, use: {prepare: same-version-on-disk}}
+  patch-os: {title: Patch the operating system of the Patroni hosts and reboot, use: {prepare: same-version-on-disk, rejoin: await-start}}

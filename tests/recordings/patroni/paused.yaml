@@ -9,4 +9,4 @@ poll:
         200
   expect:
     verdict: ready
-    errors: [Patroni is in maintenance mode. End it with patronictl resume.]
+    problems: [{id: paused, effect: degraded}]
