@@ -50,7 +50,7 @@ data_state() (
   if [ "${state:-diverged}" = diverged ] || [ -z "$(find "$kept" -mmin "-$hash_minutes")" ]; then
     bytes=$(etcd_field dbSizeInUse) || exit 0
     now=$([ "$bytes" -le "$hash_bytes_max" ] && etcd_read_process && etcd_compare "$compare_seconds") || true
-    [ "$state$now" = diverged ] || state=${now:-unknown}
+    [ "$state:$now" = diverged: ] || state=${now:-unknown}
     echo "$running=$state" >"$kept"
   fi
   echo "$state"
