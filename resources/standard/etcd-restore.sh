@@ -11,7 +11,7 @@ etcd_snapshot_intact() {
 # Reads the configuration. Sets $server, $tool, the service's $owner, and the $runner who may run the two programs.
 etcd_snapshot_tools() {
   [ "$installed_by" != container ] || die "etcd runs in a container. Use the restore procedure of the tool that deployed it."
-  owner=$([ -z "$unit" ] || unit_value User) home=$([ -z "$unit" ] || unit_value WorkingDirectory)
+  owner=$([ -z "$unit" ] || service_property User) home=$([ -z "$unit" ] || service_property WorkingDirectory)
   case $home in /*) [ -d "$home" ] || die "The service $unit needs the folder $home. Create it for the user ${owner:-root}." ;; esac
   etcd_read_disk
   server=${program:-$([ -n "$unsure" ] || command -v -- "$binary")}

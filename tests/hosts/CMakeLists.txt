@@ -29,6 +29,7 @@ function(quorate_host_tests script part)
 endfunction()
 
 quorate_host_tests(etcd etcd)
+quorate_host_tests(restore etcd)
 quorate_host_tests(etcd-repair etcd)
 quorate_host_tests(keepalived keepalived)
 quorate_host_tests(patroni patroni)

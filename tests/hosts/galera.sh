@@ -50,13 +50,15 @@ case_three_servers() {
   start_lab 3 galera
   connect galera
   upgrade_under_load "$hosts"
+  ctl run show
+  expect_output 'Reads from .* were served'
 }
 
 case_states() {
   start_lab 3 galera arbiter
   connect galera
   sql 2 'set global wsrep_desync = on'
-  ctl status
+  exits 1 ctl status
   expect_output 'host-2 is not ready.*Donor/Desynced'
   sql 2 'set global wsrep_desync = off'
 
@@ -86,6 +88,66 @@ case_states() {
   (umask 077 && printf 'in the lab' >password)
   ctl system test galera host-1 --ssh-config "$folder/lab/ssh_config" --secret password=password
   expect_output Synced
+}
+
+case_preflight() {
+  local fault
+  start_lab 3 galera arbiter
+  connect galera
+  sql 2 "install soname 'server_audit'"
+  configure() { on 2 "printf '[mysqld]\\n%s\\n' '$1' >/etc/mysql/mariadb.conf.d/99-zz.cnf"; }
+  configure server_audit_events=connect
+  ctl preflight
+  expect_output 'Passed: .*configuration; host-1 and host-2'
+  for fault in 'bogus=1|unknown variable' 'wsrep_cluster_address=gcomm://|lists no members' 'ssl_cert=/etc/mysql/gone.pem|gone.pem'; do
+    configure "${fault%|*}"
+    exits 1 ctl preflight
+    expect_output "${fault#*|}"
+  done
+  configure ''
+  on 2 'systemctl set-environment _WSREP_NEW_CLUSTER=--wsrep-new-cluster'
+  plan galera-restart
+  refused checks-failed upgrade --plan plan.yaml --yes
+  expect_output 'wsrep-new-cluster is left'
+  on 2 'systemctl unset-environment _WSREP_NEW_CLUSTER'
+
+  sql 1 'set global wsrep_reject_queries = ALL'
+  exits 1 ctl status
+  sql 2 'set global wsrep_reject_queries = ALL'
+  exits 2 ctl status
+  expect_output wsrep_reject_queries
+
+  configure wsrep_on=OFF
+  on 2 'sed -i /wsrep_provider=/d /etc/mysql/mariadb.conf.d/99-cluster.cnf; systemctl restart mariadb'
+  ctl system test galera host-2 --ssh-config lab/ssh_config --record -o plain.yaml || true
+  grep -q 'found: false' plain.yaml || fail "a plain MariaDB is taken for Galera"
+}
+
+# The nodes end at three positions. The last one crashes, and after the reboot it waits for the others.
+case_bootstrap() {
+  local host
+  start_lab 3 galera
+  connect galera
+  refused checks-failed recover galera-bootstrap --yes
+  expect_output 'cluster still exists'
+  on 1 'systemctl stop mariadb'
+  sql 2 "insert into lab.writes values ('crash', 1)"
+  sql 2 "set global wsrep_provider_options = 'pc.weight=3'"
+  lab off 3
+  sql 2 "insert into lab.writes values ('crash', 2); flush engine logs"
+  on 2 'rm /var/lib/mysql/gvwstate.dat' # or it would form the cluster again by itself
+  lab off 2
+  lab on 3
+  refused host-missing recover galera-bootstrap --yes
+  lab on 2
+  exits 2 ctl status
+  expect_output 'quoratectl recover galera-bootstrap'
+  ctl recover galera-bootstrap --yes
+  for host in $hosts; do expect_equal "the rows on host-$host" "$(sql "$host" 'select count(*) from lab.writes')" 2; done
+
+  on 1 'systemctl stop mariadb'
+  ctl recover galera-start --yes
+  ctl status
 }
 
 run_case "$@"

@@ -1,29 +1,56 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+# MariaDB with Galera 4 (docs/systems/galera.md)
 format: 2
 id: galera
 title: MariaDB Galera Cluster
 ssh: {sudo: true}
 service: mariadb
 package: {kind: [deb, rpm]}
+
 settings:
   - {id: password, title: Password of MariaDB's root user, secret: true, env: MYSQL_PWD, optional: true}
+
 kinds:
   arbiter: {title: Arbiter, service: garb, upgrade: false}
+
+discover:
+  answers:
+    process: {run: find_galera, as: pairs}
+  jq: |
+    .process.text as $text | .process.pairs
+    | {found: (.unit != null),
+       settings: {unit, program, "installed-by", packages},
+       certificates: [$text | splits("\n") | capture("^certificate=(?<use>[^|]+)\\|(?<file>/.*)")],
+       refuses: ({install: .["cannot-install"]} | with_entries(select(.value)))}
+
 poll:
   answers:
     db:
       run: |
-        echo "hosts=$(echo "$nodes" | wc -w)"
-        timeout 3 mariadb -NBe "show global status like 'wsrep%'; select 'version', @@version; select 'peers', @@wsrep_cluster_address"
+        printf '%s\n' "hosts=$(echo "$nodes" | wc -w)" "listed=$nodes"
+        sql "show global status like 'wsrep%'; select 'version', @@version; select 'peers', @@wsrep_cluster_address;
+          show global status like 'Threads_connected'; select 'max_connections', @@max_connections;
+          select 'rejects', @@wsrep_reject_queries; select 'replicates', @@global.wsrep_on + 0"
       as: pairs
     arbiter: {run: '[ "$kind" = arbiter ] && ss -Htnp state established | grep -c garbd'}
   jq: |
     .arbiter.ok as $arbiter | .db.pairs | (.wsrep_cluster_status == "Primary") as $primary
     | (if $primary then (.wsrep_cluster_size | tonumber) - (.hosts | tonumber) else 0 end) as $unlisted
     | ($primary and .wsrep_ready == "ON") as $serves
+    | (if (.rejects // "NONE") != "NONE" then "Queries are rejected, because wsrep_reject_queries is \(.rejects)."
+       elif (.Threads_connected // 0 | tonumber) > (.max_connections // infinite | tonumber) then "All \(.max_connections) connections are in use."
+       else null end) as $refusal
+    | (if .wsrep_cluster_size == "1" then false elif $primary and $unlisted == 0 then true else null end) as $reaches
     | {ready: ($arbiter or $serves and .wsrep_local_state_comment == "Synced"), version, member: .wsrep_gcomm_uuid,
        reason: (if $primary then .wsrep_local_state_comment else .wsrep_cluster_status end
                 | if . then "Galera's state is \(.)." elif $settings.kind == "arbiter" and ($arbiter | not) then "garbd reaches no member." else null end),
+       serving: (if $settings.kind == "arbiter" then null else $serves and $refusal == null end), servingReason: $refusal,
+       peers: ([.listed // "" | scan("[^ ]+") | select(. != $node and $reaches != null) | {(.): $reaches}] | add),
+       agree: (if $serves then {history: {value: .wsrep_local_state_uuid}} else null end),
+       problems: [
+         (select(.wsrep_local_state_comment == "Inconsistent")
+          | {id: "diverged", effect: "degraded", text: "The other members voted \($node) out, because its data has diverged"}),
+         (select($primary and .replicates == "0") | {id: "not-replicating", effect: "degraded", text: "Writes on \($node) are not replicated: wsrep_on is off"})],
        roles: [(select($arbiter or $primary) | "voter"), (select($serves) | "server")],
        cluster: (if $primary then .wsrep_cluster_state_uuid else null end),
        voters: (if $unlisted > 0 then .wsrep_cluster_size else null end),
@@ -31,10 +58,70 @@ poll:
        errors: [(select($unlisted < 0) | "Only \(.wsrep_cluster_size) of the \(.hosts) hosts are in the cluster."),
                 (select(.peers == "gcomm://") | "List the members in wsrep_cluster_address, or a restart splits the cluster."),
                 (select($primary and .wsrep_cluster_weight != .wsrep_cluster_size) | "Set pc.weight to 1 on every member.")]}
+
 rules:
   - majority: voter # a donor is not ready, but it still votes and serves
   - {at-least: 1, role: server}
+
+probe: {title: Reads, run: probe_reads}
+
+preflight:
+  recovery-flags:
+    title: The server would rejoin the cluster
+    run: check_flags
+    cure: Correct the option files, the unit, or what "systemctl show-environment" lists.
+    before: [restart, start-service, start-stopped]
+  configuration:
+    title: The program accepts the configuration on disk
+    run: check_configuration
+    cure: Correct MariaDB's option files.
+  state-transfer:
+    title: The tools for a state transfer are installed
+    run: check_state_transfer
+    cure: Install them on every server.
+  dump-space:
+    title: There is space for a dump
+    run: check_dump_space
+    cure: Free some disk space on the node.
+    before: [take-backup]
+  series:
+    title: The former version is of the same release series
+    run: check_series
+    cure: Install the former series on empty data folders, and restore the backup from before the upgrade.
+    before: [roll-back]
+  no-primary:
+    title: The cluster has no primary component
+    run: no_primary
+    cure: Start the stopped nodes instead. They join that component.
+    before: [stop-for-bootstrap]
+
+recovery:
+  - title: Start the stopped nodes
+    text: This is enough while the cluster still serves, or if all nodes crashed at the same moment.
+    when: [stopped]
+    procedure: galera-start
+  - title: Start Galera from its most advanced node
+    text: Use this if no node is in a primary component. It compares the nodes' positions, so that no committed write is lost.
+    procedure: galera-bootstrap
+  - title: Restore a dump
+    text: Only if no node has usable data. Bootstrap one empty server, load the latest backup with the mariadb client, and start the others.
+
 actions:
-  take-backup: {run: 'mariadb-dump --all-databases --single-transaction --routines --events >"$backup"', backup: galera.sql}
+  take-backup:
+    run: |
+      mariadb-dump --all-databases --single-transaction --routines --events --comments >"$backup"
+      tail -n 1 "$backup" | grep -q '^-- Dump completed' || die "The dump is incomplete."
+    backup: galera.sql
+  stop-for-bootstrap: {run: stop_node, repeatable: true}
+  read-position: {run: 'if [ "$kind" = arbiter ]; then echo none; else read_position; fi', takes-node-away: false, repeatable: true}
+  bootstrap: {run: form_cluster, takes-node-away: false, repeatable: true}
+
 procedures:
-  upgrade: {undo: "Within a release series, install the former packages on one node at a time. Otherwise, restore the backup."}
+  upgrade:
+    undo: Within a release series, Roll back… reinstalls the former packages, one node at a time.
+    no-return:
+      change: minor
+      at: first
+      text: >-
+        MariaDB cannot go back to an earlier release series once the new one has opened the data. Install the former series on empty
+        data folders and restore the backup that this run took.

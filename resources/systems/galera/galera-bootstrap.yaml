@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: galera-bootstrap
+title: Start Galera from its most advanced node
+system: galera
+purpose: recovery
+needs-package: false
+source: {document: MariaDB documentation, section: Resetting the quorum}
+users:
+  cut-off: true
+  impact: All nodes are stopped. The one with the most transactions forms a new cluster, and the others join it.
+undo: Galera may overwrite the data of the joining nodes with a full copy. That cannot be undone.
+repairs: [not-ready, not-serving, partition, diverged, node-error]
+stabilisation: 10 s
+checks: [all-nodes-ready]
+parameters:
+  - {id: hosts-off, type: text, title: Hosts that are confirmed to be off, default: ""}
+values:
+  - {id: position, title: Position in the cluster's history, format: 'none|[-0-9a-f]{36}:-?[0-9]+'}
+obligations:
+  - {id: stopped, title: The service is stopped}
+steps:
+  - outage:
+      steps:
+        - on-nodes:
+            steps:
+              - {do: run, action: stop-for-bootstrap, opens: stopped, title: Stop the service, expected: 3 s, limit: 20 min}
+        - on-nodes:
+            steps:
+              - {do: run, action: read-position, capture: position, title: Read the node's position, expected: 5 s, limit: 1 h}
+        - on-nodes:
+            kinds: [member]
+            steps:
+              - {do: run, action: bootstrap, title: Form the cluster if this node is the most advanced, expected: 3 s, limit: 1 h}
+        - on-nodes:
+            steps:
+              - {do: run, action: start-stopped, closes: stopped, title: Start the service, expected: 2 s, limit: 5 min}
+        - {do: wait-all-ready, title: Wait until all nodes are in sync, expected: 30 s, limit: 2 h}

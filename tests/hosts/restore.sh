@@ -1,0 +1,180 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Backups of real etcd: their source, the test restore, the restore, and starting stopped members.
+# shellcheck source=tests/hosts/lib.sh
+source "$(dirname "$0")/lib.sh"
+# shellcheck source=tests/hosts/etcd-layout.sh
+source "$(dirname "$0")/etcd-layout.sh"
+
+readonly restore=(backup restore latest --yes --confirm kv)
+client_options=
+
+kv() { on "$1" "etcdctl --command-timeout 20s --endpoints http${client_options:+s}://10.78.0.1$1:2379 $client_options $2"; } # host arguments
+revision() { kv 1 'get a -w json' | jq .header.revision; }
+cluster_id() { kv 1 'get a -w fields' | grep ClusterID; }
+latest() { ctl_json backup list | jq -r ".backups[0].$1"; }
+ways_out() { { ctl_json status || true; } | jq -r '[.recovery[]?.procedure | select(. != "")] | join(" ")'; }
+stop_all() { on_each "$hosts" "systemctl stop $unit"; }
+
+# The backup has the keys a and b.
+back_up() {
+  local command
+  for command in 'put a 1' 'put b 2' 'put gone 3' 'del gone'; do kv 1 "$command" >/dev/null; done
+  connect etcd --name kv
+  ctl backup create --yes
+  kv 1 'put later 4'
+}
+
+expect_keys() { # keys [hosts]
+  local host
+  for host in ${2:-$hosts}; do
+    expect_equal "the keys on host-$host" "$(kv "$host" 'get "" --prefix --keys-only --consistency s' | xargs)" "$1"
+  done
+}
+
+expect_restored() { # [hosts]
+  expect_phase succeeded
+  expect_keys 'a b' "$@"
+  expect_nothing_owed
+  ctl status
+}
+
+case_total_loss() {
+  local id
+  start_lab 3 etcd
+  back_up
+  id=$(cluster_id)
+  expect_equal "the backup's version" "$(latest version)" "$(on 1 'etcd --version' | sed -n 's/^etcd Version: //p')"
+  expect_equal "the last test" "$(latest lastTest)" null
+  ctl backup test latest
+  expect_output 'has 2 keys at revision 5'
+  expect_equal "the last test" "$(latest lastTest.passed)" true
+  expect_keys 'a b later'
+
+  stop_all
+  expect_equal "the ways out" "$(ways_out)" 'etcd-start etcd-restore'
+  on_each "$hosts" 'rm -rf /var/lib/etcd /var/lib/quorate'
+  exits 2 ctl status
+  expect_output 'quoratectl backup restore latest'
+  refused nothing-to-start recover etcd-start --yes
+  exits 2 ctl backup restore latest --yes --confirm other
+  expect_output 'old. Every change since .* will be lost'
+  ctl "${restore[@]}"
+  expect_output 'cannot keep revisions from falling'
+  expect_restored
+  [[ $(cluster_id) != "$id" ]] || fail "the cluster has its old ID, so old members are not shut out"
+  expect_equal "files of other users" "$(on 2 'find /var/lib/etcd/default ! -user etcd')" ''
+  expect_equal "copies of the snapshot" "$(on_each "$hosts" 'ls /var/lib/quorate/packages')" ''
+}
+
+# A tarball with TLS and a configuration file; the log is in a folder of its own, which on host-1 is a mount point.
+case_interrupted() {
+  local before host
+  style=file release=3.5 unit=kv bin=/opt/kv
+  deploy_etcd
+  client_options="--cacert $tls/ca.crt --cert $tls/operator.cer --key $tls/private-part"
+  stop_all
+  on_each "$hosts" "ln -s $bin/etcdctl /usr/bin; mv /var/lib/etcd/data/member/wal /srv/log; echo 'wal-dir: /srv/log' >>/srv/kv/member.yml
+    systemctl -q add-wants multi-user.target kv"
+  on 1 'mount --bind /srv/log /srv/log'
+  on_each "$hosts" 'systemctl start --no-block kv'
+  back_up
+  before=$(revision)
+
+  # The power fails on host-2 when its database has been replaced, but its log has not.
+  trace swap mv '*/srv/log.before-*'
+  on 2 'touch /run/hold-swap'
+  ctl_start "${restore[@]}"
+  await "host-2 to move its log" grep -q swap "$(host_file 2 /var/log/trace)"
+  ctl_kill
+  lab off 2
+  lab on 2
+  expect_equal "etcd after the power cut" "$(on 2 'systemctl is-active kv || true')" inactive
+  ctl run resume || ctl run retry
+  expect_restored
+  (($(revision) > before)) || fail "the revision fell"
+  for host in $hosts; do
+    on "$host" 'grep -q later /var/lib/etcd/data/member.before-*/snap/db; find /srv/log* -path "*before-*.wal" | grep -q .' ||
+      fail "the former data of host-$host was not kept"
+  done
+
+  kv 1 'put later 5'
+  before=$(revision)
+  ctl "${restore[@]}"
+  expect_restored
+  (($(revision) > before)) || fail "the revision fell in the second restore"
+}
+
+case_refusals() {
+  local file
+  start_lab 3 etcd
+  back_up
+  file=$(latest path)
+  refuses_record() { # code jq
+    cp "$file" copy.db
+    jq "$2" "$file.json" >copy.db.json
+    refused "$1" backup restore copy.db --yes --confirm kv
+  }
+  refuses_record other-cluster '.clusterId = "1"'
+  refuses_record backup-newer '.version = "3.5.16"'
+  refuses_record backup-damaged '.sha256 = "00"'
+  rm copy.db.json
+  printf x | dd of=copy.db bs=1 seek=9000 conv=notrunc status=none
+  refused backup-refused backup restore copy.db --yes --confirm kv
+  refused backup-refused backup test copy.db
+  expect_output 'SHA-256 at its end'
+  expect_equal "the test's record" "$(jq .testPassed copy.db.json)" false
+  head -c -32 "$file" | LC_ALL=C sed 's/10\.78\.0\./10.79.0./g' >body
+  { cat body && openssl dgst -sha256 -binary body; } >foreign.db
+  refused backup-refused backup restore foreign.db --yes --confirm kv
+  expect_output 'another cluster'
+  refused host-running "${restore[@]}" --off host-3
+
+  # One member's loss is no reason for a restore, and it supplies no backup.
+  on 1 'systemctl stop etcd; rm -r /var/lib/etcd/default'
+  exits 1 ctl status
+  expect_output 'member reinitialise'
+  expect_equal "the ways out" "$(ways_out)" ''
+  refused gate-refused backup create host-1 --yes
+  ctl backup create --yes
+  expect_equal "the source" "$(latest node)" host-2
+
+  stop_all
+  refuses_record backup-refused '.version = "3.5.16"'
+  expect_output 'newer than the installed'
+  ctl recover etcd-start --yes
+  expect_keys 'a b later' '2 3'
+  on 1 '[ ! -e /var/lib/etcd/default ]' || fail "the member without data was started"
+}
+
+# The backup is one of an earlier release, which kept no record.
+case_host_off() {
+  start_lab 3 etcd
+  back_up
+  rm "$(latest path).json"
+  lab off 1
+  refused host-missing "${restore[@]}"
+  expect_output '--off host-1'
+  ctl "${restore[@]}" --off host-1
+  expect_output 'were not recorded'
+  expect_restored '2 3'
+}
+
+case_full_database() {
+  start_lab 3 etcd
+  on_each "$hosts" 'echo ETCD_QUOTA_BACKEND_BYTES=2000000 >>/etc/default/etcd; systemctl restart etcd'
+  await "a leader" kv 1 'put a 1'
+  connect etcd --name kv
+  on 1 'while head -c 200000 /dev/zero | tr "\0" x | etcdctl put b >/dev/null; do sleep 0.1; done'
+  ctl backup create --yes
+  ctl backup test latest
+  expect_output 'NOSPACE alarm'
+  exits 1 ctl "${restore[@]}"
+  expect_stop '.*' 'database is full'
+  ctl backup create --yes # beside the stopped run
+  ctl recover etcd-reclaim-space --yes
+  kv 1 'put b 2'
+  expect_keys 'a b'
+}
+
+run_case "$@"
