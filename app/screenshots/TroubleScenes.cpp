@@ -114,10 +114,32 @@ QWidget* unknownVoters(std::unique_ptr<Stage>& stage, ui::Theme& theme)
             cut + 1, {cut->at + std::chrono::minutes(3), 0, cut->voters, /*known*/ false});
         view.votersSeen.insert(cut + 2, {cut->at + std::chrono::minutes(8), 2, cut->voters});
     }
+    const auto at = [&view](int seconds) { return *view.startedAt + Seconds(seconds); };
+    const NodeId source{QStringLiteral("node-1")};
+    view.probe = {QStringLiteral("Reads"),
+                  {{at(0), at(500), true, source},
+                   {at(800), at(1500), true, source},
+                   {at(1500), at(1504), false, source},
+                   {at(1504), *view.endedAt, true, source}}};
     const RunId id = view.id;
     stage->runs.add(std::move(view));
     stage->window->showPane(QStringLiteral("upgradePane"));
     stage->window->upgradePane().showRun(id);
+    return stage->window.get();
+}
+
+/// Both proxies run, but the owner refuses its clients.
+QWidget* notServing(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    auto status = fixtures::proxyPair();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    snapshot->nodes.front().last->self.service = {.serving = false,
+                                                  .servingReason = QStringLiteral("HTTP 503"),
+                                                  .peers = {{QStringLiteral("lb-2"), true}}};
+    status.snapshot = snapshot;
+    status.assessment = quorum::assess(*snapshot, status.assessedAt);
+    stage = std::make_unique<Stage>(theme, fleet(std::move(status)));
+    stage->window->showPane(QStringLiteral("overviewPane"));
     return stage->window.get();
 }
 
@@ -160,6 +182,7 @@ std::vector<Scene> troubleScenes()
         {QStringLiteral("run-restored"), restored},
         {QStringLiteral("connect-changed"), changedCertificate},
         {QStringLiteral("run-voters-unknown"), unknownVoters},
+        {QStringLiteral("overview-not-serving"), notServing},
         {QStringLiteral("quit-during-act"), quitQuestion},
     };
 }

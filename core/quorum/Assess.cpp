@@ -254,7 +254,8 @@ void addReasons(const detail::Evidence& evidence, Assessment& a)
         }
     }
     for (const Problem& problem : a.service.problems) {
-        if (!a.reasons.contains(problem.text)) {
+        // Two owners are among the disagreements.
+        if (problem.id != kTwoOwners && !a.reasons.contains(problem.text)) {
             a.reasons.append(problem.text);
         }
     }

@@ -252,7 +252,7 @@ void addConflicts(const Evidence& evidence, const Assessment& a, Problems& list)
                 {one.kind == DisagreementKind::Leader ? kTwoOwners : kPartition, {}, one.text});
         }
     }
-    if (evidence.leaderExpected && !a.leader && a.voters > 1) {
+    if (evidence.leaderExpected && !a.leader && a.voters > 1 && evidence.haveMajority.empty()) {
         list.push_back({kNoOwner, {}, Text::tr("No node currently reports a leader")});
     }
 }

@@ -69,8 +69,8 @@ case_probe_agrees() {
   expect_agreement
   availability "first(.spans[] | select(.served | not)).source != \"host-$(events restart | cut -c 1)\"" ||
     fail "the probe ran on the host that was being worked on"
-  ctl run report -o report.html
-  grep -qF "$(availability .sentence | jq -r .)" report.html || fail "the report lacks the sentence"
+  ctl run report --report report
+  grep -qF "$(availability .sentence | jq -r .)" report/*.html || fail "the report lacks the sentence"
 }
 
 # Only SSH is cut, so clients notice nothing.

@@ -57,7 +57,8 @@ private:
                   + "\nssh: {sudo: false}\nrules: [{at-least: 1}]\n" + rest);
     }
 
-    /// The poll reports its port and the length of its PIN as a role.
+    /// The poll reports its port and the length of its PIN as a role. The files "more" and "once"
+    /// add to its output, the latter for one poll.
     static constexpr const char* kSystem = R"yaml(
 settings: [{id: port, default: "80"}, {id: pin, secret: true, optional: true}]
 kinds: {witness: {title: Witness, upgrade: false}}
@@ -68,9 +69,10 @@ poll:
   answers:
     used: {run: 'printf %s "$port/${#pin}"; : "$pin"'}
     members: {run: 'cat "$HOST/members"'}
+    more: {run: 'cat "$HOST/once" && rm "$HOST/once" || cat "$HOST/more"'}
   jq: |
     if $settings.port == "0" then {unknown: "Check the setting port"}
-    else {ready: true, version: "1.0", member: $node, roles: [.used.text], members: (.members.json // [])} end
+    else {ready: true, version: "1.0", member: $node, roles: [.used.text], members: (.members.json // [])} + .more.json end
 actions:
   restart:
     takes-node-away: true

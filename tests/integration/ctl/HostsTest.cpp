@@ -99,6 +99,31 @@ TEST_F(CtlHosts, discoverSignsInOnceAndContactsNoMember)
     EXPECT_EQ(hosts.logins("b"), 1);
 }
 
+TEST_F(CtlHosts, statusJudgesTheServiceByTwoPolls)
+{
+    call("connect --system demo --ssh-config ~/config a b c");
+    const auto stateAfter = [this](const char* file, const char* output, int exitCode) {
+        hosts.write(file, output);
+        return call("status", exitCode).last().value(u"service")[u"state"].toString();
+    };
+    EXPECT_EQ(stateAfter("a/more", R"({"owns": ["x"], "serving": true})", 0), u"serving");
+    EXPECT_EQ(stateAfter("b/more", R"({"serving": false})", 1), u"degraded");
+    EXPECT_EQ(stateAfter("b/more", R"({"owns": ["x"]})", 2), u"not-serving");
+    EXPECT_THAT(printed("status"), testing::StartsWith("a and b each claim x."));
+
+    hosts.write("b/more", "{}");
+    const auto services = openServices();
+    service::ClusterService& cluster =
+        *services->clusters().service(services->clusters().clusters().front());
+    ASSERT_TRUE(test::waitFor(cluster.refresh()));
+    QObject::connect(&cluster, &service::ClusterService::statusChanged, [&cluster] {
+        EXPECT_NE(cluster.status()->assessment.service.state, quorum::ServiceLevel::NotServing);
+    });
+    hosts.write("b/once", R"({"owns": ["x"]})"); // as during a handover
+    ASSERT_TRUE(test::waitFor(cluster.refresh()));
+    EXPECT_FALSE(QFile::exists(hosts.path("b/once")));
+}
+
 TEST_F(CtlHosts, discoverTellsAbsentFromUnchecked)
 {
     hosts.write("a/demo", R"({"settings": {"kind": "witness"}})");

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/Platform.h"
+#include "core/platform/feature/ClientProbes.h"
 #include "core/run/Journal.h"
 #include "core/simulate/ModelAnswers.h"
 #include "core/simulate/ModelCluster.h"
@@ -14,6 +15,13 @@ namespace quorate::test {
 /// The simulator's cluster behind the real interface, with answers that can hang or be garbage.
 class ModelPlatform final : public platform::Platform {
 public:
+    platform::ClientProbes* probes = nullptr;
+    Result<void*> findOffered(std::type_index type) override
+    {
+        return probes != nullptr && type == typeid(platform::ClientProbes) ? Result<void*>(probes)
+                                                                           : notOffered();
+    }
+
     ModelPlatform(const procedure::Plan& plan, ManualTime& time)
         : cluster(plan, time.clock.now(), 1)
         , m_time(time)

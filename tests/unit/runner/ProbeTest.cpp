@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The client's view of a run, from the platform's attempts to the journal and the sentence.
+#include "core/run/Availability.h"
+#include "tests/unit/runner/RunnerFixture.h"
+
+namespace quorate::test {
+namespace {
+
+class ProbedRun : public RunnerTest, public platform::ClientProbes {
+protected:
+    using Attempts = std::vector<platform::ClientAttempt>;
+
+    [[nodiscard]] Text title() const override { return u"Reads"_qs; }
+    Async<Attempts> collect(const NodeId& source, bool isLast) override
+    {
+        EXPECT_TRUE(isLast || runner->state().nodeOut != source);
+        const TimePoint from = std::exchange(askedAt, time.clock.now());
+        return isServed ? ready<Attempts>(Attempts{{from, askedAt, *isServed, source}})
+                        : ready<Attempts>(fail(ErrorKind::Transport, u"lost"_qs, u"Lost"_qs));
+    }
+    /// Disturbs the probe once a node is out. Returns the sentence as the journal has it.
+    std::string sentenceAfter(std::optional<bool> result, Millis duration)
+    {
+        platform.probes = this;
+        runner = make();
+        EXPECT_TRUE(runner->start({}, u"op"_qs));
+        drive(*runner, [this] { return runner->state().nodeOut && askedAt == time.clock.now(); });
+        isServed = result;
+        drive(*runner, [this, until = askedAt + duration] { return askedAt >= until; });
+        isServed = true;
+        drive(*runner);
+        const auto reader = make();
+        EXPECT_TRUE(reader->load());
+        return run::availabilityOf(reader->view(), time.clock.now())
+            .sentence.english()
+            .toStdString();
+    }
+
+    std::optional<bool> isServed = true; ///< nullopt: our connection is lost
+    TimePoint askedAt = plan.plannedAt;
+    std::unique_ptr<service::Runner> runner;
+};
+
+TEST_F(ProbedRun, ABriefInterruptionIsMeasured)
+{
+    EXPECT_THAT(
+        sentenceAfter(false, Seconds(1)),
+        testing::MatchesRegex(
+            "Reads from node-.* were served throughout; the longest interruption was 1.. s."));
+}
+
+TEST_F(ProbedRun, ALostConnectionIsNoInterruption)
+{
+    plan.interruptionMax = Seconds(5);
+    EXPECT_THAT(sentenceAfter({}, Seconds(20)),
+                testing::EndsWith(
+                    "served whenever they were tested. There is no data for 20 s of the run."));
+    EXPECT_EQ(runner->state().phase, run::RunPhase::Succeeded);
+}
+
+TEST_F(ProbedRun, AnInterruptionBeyondTheLimitStopsTheRun)
+{
+    plan.interruptionMax = Seconds(5);
+    EXPECT_THAT(sentenceAfter(false, Seconds(8)),
+                testing::HasSubstr("were interrupted; the longest interruption was 8."));
+    EXPECT_EQ(runner->view().attention.value_or(run::Attention{}).code, u"service-interrupted");
+}
+
+TEST_F(ProbedRun, WithoutAProbeNothingIsClaimed)
+{
+    runner = make();
+    ASSERT_TRUE(runner->start({}, u"op"_qs));
+    drive(*runner);
+    EXPECT_TRUE(run::availabilityJson(runner->view(), time.clock.now()).isNull());
+}
+
+} // namespace
+} // namespace quorate::test
