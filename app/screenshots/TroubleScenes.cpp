@@ -2,8 +2,11 @@
 // What an operator sees when something is left over, damaged, changed or unknown.
 #include "app/screenshots/Scenes.h"
 
+#include "core/service/run/Rollback.h"
+#include "tests/fixtures/FailedUpgrade.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -156,6 +159,32 @@ QWidget* quitQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window->findChild<QDialog*>();
 }
 
+QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    fixtures::FixtureUpgradeService upgrades;
+    fixtures::FixtureRunService runs;
+    fixtures::FailedUpgrade night(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    const run::RunView view = night.stopAt(runs, u"kv-2"_qs);
+    stage = std::make_unique<Stage>(theme, fleet(night.status()));
+    stage->upgrades.shipped = upgrades.shipped;
+    stage->upgrades.nextPlan =
+        night.planFor(service::rollbackRequest(runs, upgrades, view.id).value());
+    stage->runs.plans = runs.plans;
+    stage->runs.add(view);
+    stage->window->showRun(view.id);
+    return stage->window.get();
+}
+
+QWidget* rollbackPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    failedUpgrade(stage, theme)->findChild<QAbstractButton*>(u"rollBackRunButton"_qs)->click();
+    const ui::UpgradeController& wizard = stage->window->upgradePane().wizard()->controller();
+    while (!wizard.simulation() && !wizard.problem()) {
+        QCoreApplication::processEvents();
+    }
+    return stage->window.get();
+}
+
 QWidget* cleanupList(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     obligationsLeft(stage, theme);
@@ -179,6 +208,8 @@ std::vector<Scene> troubleScenes()
         {QStringLiteral("cleanup"), cleanupList},
         {QStringLiteral("cleanup-empty"), noCleanup},
         {QStringLiteral("run-obligations-left"), obligationsOfRun},
+        {QStringLiteral("run-failed-upgrade"), failedUpgrade},
+        {QStringLiteral("wizard-rollback"), rollbackPlan},
         {QStringLiteral("run-restored"), restored},
         {QStringLiteral("connect-changed"), changedCertificate},
         {QStringLiteral("run-voters-unknown"), unknownVoters},
