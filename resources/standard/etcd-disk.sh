@@ -40,8 +40,7 @@ etcd_read_disk() {
   esac
   binary=$(printf '%s\n' "$words" | head -n 1) arguments=$(printf '%s\n' "$words" | sed 1d)
   environment=$(printf '%s\n' "${etcd_defaults:-}" "$environment" | grep '^ETCD_.*=.' || true)
-  case $binary in /*) [ -x "$binary" ] || die "The service $unit starts $binary, which is missing or not executable." ;; esac
-  if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } || [ -n "$(program_interpreter "$(command -v -- "$binary")")" ] ||
+  if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } || [ -n "$(program_interpreter "$(command -v -- "$binary")" 2>/dev/null)" ] ||
     printf '%s\n' "$arguments" "$environment" | grep -q '%[a-zA-Z]\|[$`;|>]'; then
     unsure="The options of etcd are computed when the service $unit starts (through $binary)."
     if running=$(etcd_pid); then
@@ -156,6 +155,7 @@ etcd_trial_start() (
 )
 
 etcd_check_start() (
+  case $binary in /*) [ -x "$binary" ] || die "The service $unit starts $binary, which is missing or not executable." ;; esac
   [ -z "$unsure" ] || exit 0
   # The others keep calling the URL that is registered with them.
   if url=$(etcd_members 2>/dev/null | etcd_member_lines | grep "^$(etcd_own_id 2>/dev/null) " | cut -d ' ' -f 3 | grep .) &&

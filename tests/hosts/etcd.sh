@@ -351,7 +351,9 @@ case_half_installed() {
   cancel_failed_run
   # A rolling restart must not upgrade that member by surprise.
   plan etcd-restart --nodes "host-$host"
-  exits 1 ctl upgrade --plan plan.yaml --yes
+  refused checks-failed upgrade --plan plan.yaml --yes
+  expect_output etcd-server
+  exits 1 ctl upgrade --plan plan.yaml --yes --override packages
   expect_stop operation-failed 'restart would change the version'
   expect_etcd_version 3.4
   expect_unharmed

@@ -1,0 +1,81 @@
+node: host-1
+discover:
+  answers:
+    etcd:
+      text: |
+        program=/usr/bin/etcd
+        unit=etcd
+        user=etcd
+        container=
+        installed-by=deb
+        packages=etcd-server
+        endpoint=http://127.0.0.1:2379
+        http-endpoint=
+        etcdctl=/usr/bin/etcdctl
+        ca-file=
+        cert-file=
+        key-file=
+  expect:
+    certificates: []
+    found: true
+    problems: []
+    refuses: {}
+    settings:
+      ca-file: ""
+      cert-file: ""
+      endpoint: "http://127.0.0.1:2379"
+      etcdctl: "/usr/bin/etcdctl"
+      http-endpoint: ""
+      installed-by: deb
+      key-file: ""
+      packages: etcd-server
+      program: "/usr/bin/etcd"
+      unit: etcd
+poll:
+  answers:
+    data:
+      text: |
+        diverged
+    health:
+      text: |-
+        {"health":"true"}
+    members:
+      text: |
+        {"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","raft_term":"3"},"members":[{"ID":"6016556745177796999","name":"host-1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]},{"ID":"13622028463230845781","name":"host-3","peerURLs":["http://10.78.0.13:2380"],"clientURLs":["http://10.78.0.13:2379"]},{"ID":"16131071997382536724","name":"host-2","peerURLs":["http://10.78.0.12:2380"],"clientURLs":["http://10.78.0.12:2379"]}]}
+    metrics:
+      text: |
+        13622028463230845781=1
+        16131071997382536724=1
+        quota=2147483648
+    process: {}
+    service:
+      text: |
+        Units=etcd
+        Result=success
+        LoadState=loaded
+        ActiveState=active
+        InvocationID=09c3da36ff0e458e8e1a93ff1d0c2093
+    status:
+      text: |
+        [{"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"492","raft_term":"3"},"version":"3.4.23","dbSize":"73728","leader":"13622028463230845781","raftIndex":"556","raftTerm":"3","raftAppliedIndex":"556","dbSizeInUse":"69632"}, {"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"494","raft_term":"3"},"version":"3.4.23","dbSize":"73728","leader":"13622028463230845781","raftIndex":"559","raftTerm":"3","raftAppliedIndex":"559","dbSizeInUse":"69632"}]
+  expect:
+    canTakeOver: false
+    cluster: "1046498493051022180"
+    instance: "09c3da36ff0e458e8e1a93ff1d0c2093"
+    kind: member
+    leader: false
+    member: "6016556745177796999"
+    members: ["http://10.78.0.13:2380", "http://10.78.0.12:2380"]
+    peers:
+      "13622028463230845781": true
+      "16131071997382536724": true
+    problems:
+      - {effect: degraded, id: diverged, text: The data on host-1 has diverged from that of the other members}
+    rebootNeeded: false
+    services:
+      - {id: etcd, running: true}
+    serving: true
+    verdict: ready
+    version: "3.4.23"
+    voters: 3
+    warnings: []
