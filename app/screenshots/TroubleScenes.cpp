@@ -5,6 +5,7 @@
 #include "core/service/run/Rollback.h"
 #include "tests/fixtures/FailedUpgrade.h"
 #include "ui/connect/ConnectDialog.h"
+#include "ui/upgrade/PreflightMessage.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
@@ -185,6 +186,37 @@ QWidget* rollbackPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+QWidget* failedPreflight(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    using procedure::CheckOutcome;
+    stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
+    const NodeId node{QStringLiteral("node-2")};
+    const std::vector<procedure::CheckResult> results{
+        {{},
+         Text::tr("Every running service starts at boot"),
+         Severity::Error,
+         CheckOutcome::Failed,
+         node,
+         QStringLiteral("pgbouncer.service (disabled)"),
+         Text::tr("Enable each service with systemctl enable, or stop it if it is not needed")},
+        {{},
+         Text::tr("No certificate has expired"),
+         Severity::Error,
+         CheckOutcome::NotVerified,
+         node,
+         Text::tr("openssl is not installed on the host"),
+         {}},
+        {{},
+         Text::tr("No package is partly installed"),
+         Severity::Error,
+         CheckOutcome::Passed,
+         node,
+         {},
+         {}}};
+    stage->dialogs.showMessage(ui::preflightMessage(gatewayProd().identity.name, results), {});
+    return stage->window->findChild<QDialog*>();
+}
+
 QWidget* cleanupList(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     obligationsLeft(stage, theme);
@@ -205,6 +237,7 @@ std::vector<Scene> troubleScenes()
     return {
         {QStringLiteral("start-damaged-run"), damagedRun},
         {QStringLiteral("obligations-left"), obligationsLeft},
+        {QStringLiteral("preflight"), failedPreflight},
         {QStringLiteral("cleanup"), cleanupList},
         {QStringLiteral("cleanup-empty"), noCleanup},
         {QStringLiteral("run-obligations-left"), obligationsOfRun},

@@ -203,6 +203,6 @@ check_tools() (
 check_no_validator() { not_verified "The system definition has no check of the configuration."; }
 
 check_files() (
-  [ $# -gt 0 ] && [ "$(id -u)" = 0 ] || not_applicable
+  if [ $# = 0 ] || [ "$(id -u)" != 0 ]; then not_applicable; fi
   for file; do [ -s "$file" ] || die "$file is missing or empty."; done
 )

@@ -4,7 +4,7 @@
 # shellcheck source=tests/hosts/lib.sh
 source "$(dirname "$0")/lib.sh"
 
-blocking() { { ctl_json preflight "$@" || true; } | jq -r '[.checks[] | select(.blocks) | "\(.node):\(.id)"] | unique | join(" ")'; }
+blocking() { { ctl_json preflight || true; } | jq -r '[.checks[] | select(.blocks) | "\(.node):\(.id)"] | unique | join(" ")'; }
 boot_of() { on "$1" 'cat /proc/sys/kernel/random/boot_id'; }
 
 # A definition with no checks of its own.

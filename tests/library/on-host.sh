@@ -227,7 +227,7 @@ test_boot_services() {
   (start_unit nightly "ExecStart=$(listener 7001)" && start_unit errand 'ExecStart=sleep 600')
   systemctl start nightly.timer systemd-timedated
   systemd-run -q sleep 600
-  $(listener 45678) >/dev/null 2>&1 &
+  python3 -m http.server -b 127.0.0.1 45678 >/dev/null 2>&1 &
   children=$!
   mkdir -p /var/lib/docker/volume && mount -t tmpfs tmpfs /var/lib/docker/volume
   await listens 7001 && await listens 45678
