@@ -24,7 +24,12 @@ etcd_snapshot_tools() {
   etcd_snapshot restore --help | grep -q -e --data-dir || die "$tool cannot restore a snapshot. Install etcdutl."
 }
 
-etcd_snapshot() { run_as "$runner" env -i -C / ETCDCTL_API=3 "$tool" snapshot "$@"; }
+# The tool's log is shown only if it fails.
+etcd_snapshot() {
+  { logged=$(run_as "$runner" env -i -C / ETCDCTL_API=3 "$tool" snapshot "$@" 2>&1 >&3); } 3>&1 ||
+    die "$(printf '%s\n' "$logged" | grep -m 1 '^Error\|^panic' || printf '%s\n' "$logged")"
+}
+
 etcd_can_bump() { etcd_snapshot restore --help | grep -q -e --bump-revision; }
 
 # FOLDER. Makes it anew, private to $runner, with a copy of the snapshot.

@@ -85,7 +85,7 @@ case_interrupted() {
   trace swap mv '*/srv/log.before-*'
   on 2 'touch /run/hold-swap'
   ctl_start "${restore[@]}"
-  await "host-2 to move its log" grep -q swap "$(host_file 2 /var/log/trace)"
+  await_event swap
   ctl_kill
   lab off 2
   lab on 2

@@ -108,10 +108,8 @@ PlanRequest recoveryPlanRequest(const ClusterStatus& status, const procedure::Pr
     return made;
 }
 
-Async<RunId> uploadAndStart(const Recovery& of, const RecoveryRequest& request,
-                            const std::optional<Package>& backup, const procedure::Plan& plan)
+Async<RunId> startPlanned(RunService& runs, StartRequest start, const procedure::Plan& plan)
 {
-    StartRequest start = request.start;
     start.plan = plan;
     start.consented = true;
     // They are about taking nodes out of a running cluster, one at a time.
@@ -120,11 +118,7 @@ Async<RunId> uploadAndStart(const Recovery& of, const RecoveryRequest& request,
         std::ranges::transform(plan.warnings, std::back_inserter(start.acceptedWarnings),
                                &procedure::PlanWarning::id);
     }
-    if (!backup) {
-        return of.runs.start(start);
-    }
-    return andThen(of.upgrades.stage(plan.cluster.id, *backup, plan.order, request.onUpload, {}),
-                   [of, start](const std::vector<StagedPackage>&) { return of.runs.start(start); });
+    return runs.start(std::move(start));
 }
 
 Async<RunId> startWithoutHostsOff(const Recovery& of, const RecoveryRequest& request,
@@ -141,7 +135,7 @@ Async<RunId> startWithoutHostsOff(const Recovery& of, const RecoveryRequest& req
         return ready<RunId>(fail(saved.error()));
     }
     auto started = andThen(of.upgrades.plan(planned), [=](const procedure::Plan& plan) {
-        return uploadAndStart(of, request, planned.package, plan);
+        return startPlanned(of.runs, request.start, plan);
     });
     const Resolver<RunId> out;
     deliver(std::move(started), &of.cluster, [=](const Result<RunId>& run) {
@@ -149,6 +143,23 @@ Async<RunId> startWithoutHostsOff(const Recovery& of, const RecoveryRequest& req
         out.resolve(undone.and_then([&run] { return run; }));
     });
     return out.future();
+}
+
+/// The plan is made afterwards, because a cluster in trouble may change during a long upload.
+Async<RunId> uploadAndStart(const Recovery& of, const RecoveryRequest& request, PlanRequest planned,
+                            const Package& backup)
+{
+    std::vector<NodeId> nodes;
+    for (const ClusterFileNode& node : of.cluster.clusterFile().nodes) {
+        if (!request.hostsOff.contains(node.id.value)) {
+            nodes.push_back(node.id);
+        }
+    }
+    planned.package = backup;
+    return andThen(of.upgrades.stage(planned.cluster, backup, nodes, request.onUpload, {}),
+                   [of, request, planned](const std::vector<StagedPackage>&) {
+                       return startWithoutHostsOff(of, request, planned);
+                   });
 }
 
 } // namespace
@@ -249,9 +260,7 @@ Async<RunId> Recovery::start(const RecoveryRequest& request, TimePoint now) cons
         }
         return andThen(backupPackage(&of.cluster, *request.backup, status->identity.system),
                        [of, request, planned](const Package& package) {
-                           PlanRequest withBackup = planned;
-                           withBackup.package = package;
-                           return startWithoutHostsOff(of, request, withBackup);
+                           return uploadAndStart(of, request, planned, package);
                        });
     });
 }
