@@ -1,0 +1,14 @@
+like: synced
+poll:
+  answers:
+    db:
+      text: |
+        hosts=3
+        listed=host-1 host-2 host-3
+        wsrep_local_state_comment	Synced
+        wsrep_cluster_weight	1
+        wsrep_cluster_size	1
+        wsrep_cluster_status	Primary
+        wsrep_ready	ON
+        wsrep_local_state_uuid	d9cee823-0279-11f2-9005-136a2f8600ac
+  expect: {serving: true, peers: {host-2: false, host-3: false}}
