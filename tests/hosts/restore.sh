@@ -103,6 +103,8 @@ case_interrupted() {
   ctl "${restore[@]}"
   expect_restored
   (($(revision) > before)) || fail "the revision fell in the second restore"
+  ctl member reinitialise host-3 --yes
+  expect_keys 'a b' 3
 }
 
 case_refusals() {

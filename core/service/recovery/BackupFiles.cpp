@@ -120,7 +120,9 @@ Result<void> judgeBackup(const product::Backup& backup, const ClusterStatus& sta
             return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
                         Text::tr("This backup is from another cluster: %1 (%2 on %3)")
                             .arg(origin.name, origin.system, Text::list(origin.hosts)),
-                        Text::tr("Choose a backup of %1").arg(status.identity.name));
+                        Text::tr("Choose a backup of %1. If the cluster was renamed, give it its "
+                                 "former name first")
+                            .arg(status.identity.name));
         }
         if (!hasSameKey && !keys.isEmpty() && !origin.clusterKey.isEmpty() && !wasRestored) {
             return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
