@@ -11,12 +11,14 @@ namespace quorate::run {
 namespace {
 
 /// A manual step is inspected like an action with the same effects.
-Act inspectedAct(const procedure::PlanStep& step)
+Act inspectedAct(const procedure::Plan& plan, const procedure::PlanStep& step)
 {
     if (step.kind != procedure::StepKind::Manual) {
         return *step.act;
     }
-    return act::Command{.isJob = false,
+    const bool rollsBack = plan.purpose == procedure::Purpose::Rollback && detail::isInstall(step);
+    return act::Command{.action = rollsBack ? QStringLiteral("roll-back") : QString(),
+                        .isJob = false,
                         .takesNodeAway = step.takesVoterAway,
                         .installs = detail::isInstall(step),
                         .restarts = step.guide.restarts ? act::Command::Restarts::Host
@@ -64,7 +66,7 @@ procedure::InspectionRequest inspectionRequest(const procedure::Plan& plan, cons
         if (step.act && (!isWanted || isWanted(index))
             && (step.node == node
                 || std::ranges::count(detail::disturbedBy(plan, index), node) > 0)) {
-            request.acts.push_back(inspectedAct(step));
+            request.acts.push_back(inspectedAct(plan, step));
         }
     }
     if (plan.installs() && !plan.targetVersion.isNull()) {

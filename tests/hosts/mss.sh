@@ -21,6 +21,7 @@ operator() { # title host
     'Power off'*) on_each "$hosts" 'systemctl stop csp csp-etcd nginx' ;;
     Revert*) on_each "$hosts" 'rm -r /var/opt/opentext/csp /var/lib/rpm; rm -rf /var/lib/quorate/*; tar -xf /var/tmp/snapshot.tar -C /' ;;
     'Power on'*) on_each "$hosts" 'systemctl enable -q --now csp nginx' ;;
+    'Shut down, revert'*) operator 'Power off' && operator Revert && operator 'Power on' ;;
     Delete*) on "$2" "appliance-console delete ${1#Delete }" ;;
     Join*)
       told=$instructions

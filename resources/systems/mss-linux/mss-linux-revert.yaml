@@ -11,9 +11,7 @@ repairs: [not-ready, not-serving, node-error, pressure, space, tools, executable
 users:
   cut-off: true
   impact: All nodes are powered off together. Everything that has changed since the snapshots is lost.
-undo: >-
-  Until the nodes are reverted, cancelling has you power them on again. After that, only a snapshot of the newer state
-  can bring it back.
+undo: Once the nodes are reverted, only a snapshot of the newer state can bring it back.
 needs-package: false
 target: $version
 stabilisation: $stabilisation
@@ -21,9 +19,6 @@ stabilisation: $stabilisation
 parameters:
   - {id: version, type: text, title: The version before the upgrade}
   - {id: stabilisation, type: duration, title: How long all servers must stay healthy at the end (at least 10 s), default: 1 min}
-
-obligations:
-  - {id: power, title: The nodes are powered off}
 
 checks: [no-foreign-work]
 
@@ -40,31 +35,18 @@ steps:
           limit: 24 h
   - outage:
       steps:
+        # One step, because the maintenance lease cannot be renewed while all nodes are off.
         - do: manual
-          title: Power off all nodes
+          title: Shut down, revert and start all nodes
           instructions: >-
-            Shut down these nodes: {nodes}. A node that kept running would pass its newer data on to the reverted ones.
-          question: Are all nodes powered off?
-          takes-node-away: true
-          opens: power
-          expected: 5 min
-          limit: 24 h
-        - do: manual
-          title: Revert all nodes
-          instructions: >-
-            Take a snapshot of the present state if you may need it. Then revert every node to its snapshot from before the
-            upgrade.
-          question: Is every node reverted?
+            First shut down all of these nodes: {nodes}. A node that kept running would pass its newer data on to the reverted
+            ones. Take a snapshot of the present state if you may need it. Then revert every node to its snapshot from before the
+            upgrade, power it on, and check its clock. If this run has paused in the meantime, resume it.
+          question: Is every node reverted and running?
           installs: true
+          takes-node-away: true
           point-of-no-return: true
-          expected: 10 min
-          limit: 24 h
-        - do: manual
-          title: Power on all nodes
-          instructions: Power on every node, and check that its clock is correct.
-          question: Are all nodes running?
-          closes: power
-          expected: 2 min
+          expected: 20 min
           limit: 24 h
         - {do: wait-all-ready, title: Wait until all nodes are Ready, expected: 5 min, limit: 30 min}
   - on-nodes:
