@@ -41,13 +41,16 @@ void ModelSteps::judgeLeaving(const ModelNode& leaving, const procedure::PlanSte
         return;
     }
     const bool isReady = leaving.serves();
+    const procedure::Plan& plan = *m_cluster.m_plan;
+    const bool mustServe =
+        !plan.cutsUsersOff
+        && (plan.policy.repairs.isEmpty() || plan.purpose == procedure::Purpose::Rollback);
     ModelRules(m_cluster).checkLeaving(leaving, m_cluster.m_violations);
     for (const ModelNode& other : m_cluster.m_nodes) {
         if (other.id != leaving.id && other.takenByUs && !m_cluster.isBackLongEnough(other, now)) {
             m_cluster.m_violations.push_back(QStringLiteral("two-out"));
         }
-        if (other.id != leaving.id && isReady && other.failsClients
-            && m_cluster.m_plan->policy.repairs.isEmpty()) {
+        if (other.id != leaving.id && isReady && other.failsClients && mustServe) {
             m_cluster.m_violations.push_back(QStringLiteral("not-serving"));
         }
         if (other.id != leaving.id && other.lacksService && m_cluster.m_owed.empty()) {

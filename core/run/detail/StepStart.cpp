@@ -97,20 +97,57 @@ void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
     }
 }
 
-std::vector<procedure::CheckResult> problemsAsChecks(Flow& flow)
+void refuseToLeave(Flow& flow, const Text& why, const std::vector<quorum::Problem>& problems)
 {
-    std::vector<procedure::CheckResult> results;
-    for (const quorum::Problem& problem :
-         quorum::openProblems(quorum::findFaults(flow.reading()), flow.policy())) {
-        results.push_back({problem.id,
-                           problem.text,
-                           Severity::Error,
-                           procedure::CheckOutcome::Failed,
-                           std::nullopt,
-                           problem.text,
-                           {}});
+    pauseOnceSettled(flow, QStringLiteral("gate-refused"), why);
+    for (const quorum::Problem& problem : problems) {
+        procedure::CheckResult check;
+        check.id = problem.id;
+        flow.offerOverrides({check});
     }
-    return results;
+}
+
+/// What the node itself reports as wrong, unless the operator or the plan has accepted that.
+std::optional<quorum::Problem> ownProblem(Flow& flow, const NodeId& node)
+{
+    const NodeRecord* record = flow.state().live.snapshot->node(node);
+    if (record == nullptr || !record->isReachable()) {
+        return std::nullopt;
+    }
+    const NodeSelf& self = record->last->self;
+    const QStringList accepted = overridesFor(flow.state());
+    const auto error = std::ranges::find(self.conditions, Severity::Error, &Condition::severity);
+    if (error != self.conditions.end() && !accepted.contains(quorum::kNodeError)) {
+        return quorum::Problem{quorum::kNodeError, node, error->text};
+    }
+    if (!self.service.serving.value_or(true) && !flow.plan().cutsUsersOff
+        && !accepted.contains(quorum::kNotServing)) {
+        return quorum::Problem{quorum::kNotServing, node, self.service.servingReason};
+    }
+    return std::nullopt;
+}
+
+/// A rollback tolerates broken nodes. If it has left one broken, it must not go on to a sound one.
+bool stopsFailingRollback(Flow& flow, const NodeId& leaving)
+{
+    if (flow.plan().purpose != procedure::Purpose::Rollback || flow.state().nodeOut
+        || !isInService(flow.state(), leaving) || ownProblem(flow, leaving)) {
+        return false;
+    }
+    for (const NodeId& node : doneNodes(flow.plan(), flow.state())) {
+        if (const std::optional<quorum::Problem> problem = ownProblem(flow, node)) {
+            refuseToLeave(
+                flow,
+                Text::sentences(
+                    {Text::join({Text::tr("%1 is not healthy after its rollback").arg(node.value),
+                                 problem->text},
+                                ": "),
+                     Text::tr("Fix this first, or override the check \"%1\".").arg(problem->id)}),
+                {*problem});
+            return true;
+        }
+    }
+    return false;
 }
 
 } // namespace
@@ -393,14 +430,14 @@ bool StepStart::mayLeave(Text* sentence)
         if (sentence != nullptr) {
             *sentence = verdict.sentence;
         }
-        return true;
+        return !stopsFailingRollback(m_flow, leaving);
     case quorum::Verdict::No:
         if (isOnlyForLeading(verdict)) {
             letOthersGoFirst(m_flow);
             return false;
         }
-        pauseOnceSettled(m_flow, QStringLiteral("gate-refused"), verdict.refusal);
-        m_flow.offerOverrides(problemsAsChecks(m_flow));
+        refuseToLeave(m_flow, verdict.refusal,
+                      quorum::openProblems(quorum::findFaults(m_flow.reading()), m_flow.policy()));
         return false;
     case quorum::Verdict::Unknown: m_flow.waitFor(undecided(verdict)); return false;
     }

@@ -161,7 +161,7 @@ TEST(EventJson, WhatIsNotAnEventIsRefused)
     object[QStringLiteral("event")] = QStringLiteral("exploded");
     EXPECT_FALSE(eventFromJson(object));
     EXPECT_FALSE(eventFromJson({}));
-    QJsonObject command = toJson(oneOfEach()[14]);
+    QJsonObject command = toJson(oneOfEach()[16]);
     command[QStringLiteral("command")] = QStringLiteral("format-disk");
     EXPECT_FALSE(eventFromJson(command));
 }
