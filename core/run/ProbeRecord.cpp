@@ -6,22 +6,29 @@
 
 #include <QJsonArray>
 
+#include <algorithm>
+
 namespace quorate::run {
 
 void ProbeRecord::add(const ProbeRecord& later)
 {
     title = later.title;
     for (ProbeSpan span : later.spans) {
-        ProbeSpan* last = spans.empty() ? nullptr : &spans.back();
-        span.from = last == nullptr ? span.from : std::max(span.from, last->until);
-        if (span.until <= span.from) {
-            continue;
-        }
-        if (last != nullptr && last->until == span.from && last->isServed == span.isServed
-            && last->source == span.source) {
-            last->until = span.until;
-        } else {
-            spans.push_back(span);
+        // A slow host may report after its successor, and then fills the gaps.
+        for (const TimePoint end = span.until; span.from < end; span.from = span.until) {
+            const auto next = std::ranges::upper_bound(spans, span.from, {}, &ProbeSpan::until);
+            if (next != spans.end() && next->from <= span.from) {
+                span.until = next->until;
+                continue;
+            }
+            span.until = next == spans.end() ? end : std::min(end, next->from);
+            ProbeSpan* last = next == spans.begin() ? nullptr : &*std::prev(next);
+            if (last != nullptr && last->until == span.from && last->isServed == span.isServed
+                && last->source == span.source) {
+                last->until = span.until;
+            } else {
+                spans.insert(next, span);
+            }
         }
     }
 }

@@ -51,8 +51,10 @@ freeze() { # unit
 
 expect_agreement() {
   local probe writer host
+  ctl run pause
   release restart
-  ctl_wait
+  ctl_wait || expect_phase paused
+  availability .spans | jq -c '.[]'
   expect_output ' from host-.* were interrupted; the longest interruption was'
   lab verdict || true # the freeze has broken its rule
   probe=$(availability .longestInterruptionMs)

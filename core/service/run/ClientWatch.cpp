@@ -12,7 +12,9 @@ namespace {
 
 // Source: docs/limits.md.
 constexpr Millis kCollectInterval{500};
-constexpr Millis kSourcePatience = Seconds(5);
+constexpr int kEmptyAnswersMax = 10;
+/// Long, because results queue behind polls, which are slowest while the service hangs.
+constexpr Millis kSourcePatience = Seconds(20);
 constexpr Millis kJournalInterval = Seconds(10);
 constexpr Millis kJournalIntervalPaused = Seconds(60);
 
@@ -37,7 +39,9 @@ run::ProbeRecord ClientWatch::take()
 
 void ClientWatch::tick()
 {
-    if (!m_source.isEmpty() && m_run.clock.now() - m_heardAt > kSourcePatience) {
+    if (!m_source.isEmpty()
+        && (m_emptyAnswers >= kEmptyAnswersMax
+            || m_run.clock.now() - m_heardAt > kSourcePatience)) {
         m_givenUpAt[m_source] = m_run.clock.now();
         switchTo({});
     }
@@ -59,6 +63,7 @@ void ClientWatch::switchTo(const NodeId& source)
     if (source != m_source) {
         collect(std::exchange(m_source, source), true);
         m_heardAt = m_run.clock.now();
+        m_emptyAnswers = 0;
         collect(source, false);
     }
 }
@@ -74,9 +79,11 @@ void ClientWatch::collect(const NodeId& source, bool isLast)
             m_run.platform, [&](auto& probes) { return probes.collect(source, isLast); }),
         this, [this, source](const Result<Attempts>& attempts) {
             m_asking.erase(source);
+            ++m_emptyAnswers;
             for (const platform::ClientAttempt& one : attempts.value_or(Attempts{})) {
                 m_pending.add({m_pending.title, {{one.from, one.until, one.isServed, one.source}}});
                 m_heardAt = m_run.clock.now();
+                m_emptyAnswers = 0;
             }
         });
 }

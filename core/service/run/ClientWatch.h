@@ -46,6 +46,7 @@ private:
     std::map<NodeId, TimePoint> m_givenUpAt;
     TimePoint m_heardAt; ///< when `m_source` was chosen, or last delivered
     TimePoint m_takenAt;
+    int m_emptyAnswers = 0; ///< since `m_heardAt`
     bool m_isTicking = false;
 };
 

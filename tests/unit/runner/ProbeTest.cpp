@@ -66,6 +66,15 @@ TEST_F(ProbedRun, AnInterruptionBeyondTheLimitStopsTheRun)
     EXPECT_EQ(runner->view().attention.value_or(run::Attention{}).code, u"service-interrupted");
 }
 
+TEST(ProbeRecord, LateResultsFillAGap)
+{
+    const auto at = [](int second) { return TimePoint(Seconds(second)); };
+    run::ProbeRecord record{.spans = {{at(0), at(2)}, {at(8), at(9)}}};
+    record.add({.spans = {{at(1), at(10), false}}});
+    EXPECT_EQ(record.longestInterruption(), Seconds(6));
+    EXPECT_EQ(record.spans.size(), 4U);
+}
+
 TEST_F(ProbedRun, WithoutAProbeNothingIsClaimed)
 {
     runner = make();
