@@ -160,8 +160,12 @@ preflight:
 
 recovery:
   - title: Start the proxy, then keepalived
-    text: Start them on each node where they are stopped. If one fails, "quoratectl preflight" tests its configuration.
-    when: [not-ready, no-owner]
+    text: keepalived is started only where the proxy serves. If one of them fails, "quoratectl preflight" tests its configuration.
+    when: [stopped]
+    procedure: keepalived-start
+  - title: Clear keepalived's fault
+    text: A node in the state FAULT takes no address. Its log names the tracked script, file or interface that failed.
+    when: [no-owner]
   - title: Check the backends
     text: A running proxy that returns an error or closes connections usually reaches none of its servers. Its log names them.
     when: [not-serving, backend-down, partition]
@@ -215,6 +219,12 @@ actions:
     run: |
       if [ "${service%.service}" != "${keepalived_unit%.service}" ]; then systemctl start --no-block -- "$service"
       else systemctl -q is-active -- "$service" || vrrp_start; fi
+
+  start-stopped:
+    run: |
+      systemctl reset-failed -- "$unit" 2>/dev/null || true
+      systemctl start -- "$unit" || service_failure
+      systemctl -q is-active -- "$keepalived_unit" || vrrp_start
 
   # The mask keeps an update of keepalived from starting it.
   patch-os:

@@ -329,7 +329,7 @@ patroni_validate() (
   if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
   said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
   case $said in *Traceback* | *FATAL*) die "Patroni cannot start with $config_file: $(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')" ;; esac
-  [ "$pid" = $$ ] || [ -n "$(find -L "$config_file" -newermt "-$(ps -o etimes= -p "$pid" | tr -d ' ') seconds")" ] || exit 0
+  [ "$pid" = $$ ] || [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3)")" ] || exit 0
   ! printf '%s\n' "$said" | grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
     sed -E 's/^([^ ]*(password|authentication|token)[^ ]*) .* (is not|didn)/\1 \3/' | grep .
 )

@@ -230,7 +230,7 @@ preflight:
     title: The programs that Patroni and the switchover need are installed
     run: |
       patroni_needs_database
-      need_tools curl ps "$(program_beside "$program" patronictl || echo patronictl)" "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
+      need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
     cure: Install the missing program, or correct bin_dir in Patroni's configuration.
   etcd:
     title: The etcd member on this host can start again
@@ -243,6 +243,14 @@ preflight:
       etcd_can_restart
     cure: Correct etcd's configuration or certificates on this host.
     before: [reboot]
+  empty-data:
+    title: A node without data has a primary to copy
+    run: |
+      [ "$kind" != witness ] && [ "$installed_by" != container ] && ! service_pid >/dev/null && ! patroni_read || not_applicable
+      run_trusted "$(program_beside "$program" patronictl)" -c "$config_file" list -f json | grep -q 'Leader"' ||
+        die "This node has no data and finds no primary, so Patroni could create a new, empty database."
+    cure: Start etcd, and Patroni on the last primary, first.
+    before: [start-stopped, start-service]
   successor:
     title: A replica can take over and accepts connections
     run: patroni_leads || not_applicable; patroni_successor
@@ -349,6 +357,13 @@ actions:
   restart: {title: Restart Patroni and PostgreSQL, run: service_restart; patroni_await_start, check: patroni_check, check-timeout: 3 min}
   await-start: {title: Check that PostgreSQL starts, run: patroni_await_start, takes-node-away: false, repeatable: true}
 
+  start-stopped:
+    run: |
+      for name in $(case $kind in member | delayed) patroni_stopped_unit etcd ;; esac) "$unit"; do
+        systemctl reset-failed -- "$name" 2>/dev/null || true
+        systemctl start --no-block -- "$name"
+      done
+
   # Patroni keeps the leader lock meanwhile.
   restart-pending:
     run: |
@@ -366,6 +381,7 @@ actions:
     destroys: Patroni deletes the database on {node}, then copies the primary's. Changes that exist only on {node} are lost.
     run: |
       [ "$kind" != witness ] || die "This host has no database."
+      service_pid >/dev/null || die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
       before=$(patroni_status postmaster_start_time) idle=0 idle_seconds=120
       result=$(patroni_ctl reinit --force -- "$(patroni_status patroni.scope)" "$member_name" 2>&1) || true
       printf '%s\n' "$result"
