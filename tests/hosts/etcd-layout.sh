@@ -70,7 +70,8 @@ deploy_member() { # host
       member_options "$1" | sed -E 's/=/: /; s/^cert-file/client-transport-security:\n  &/; s/^peer-(cert-file)/peer-transport-security:\n  \1/
         s/^(peer-)?(key-file|trusted|client-cert)/  \2/' >"$files/member.yml" ;;
   esac
-  printf '%s\n' '[Service]' Type=notify User=etcd EnvironmentFile=-/srv/kv/environment "ExecStart=$bin/etcd $arguments" >"$files/$unit.service"
+  printf '%s\n' '[Service]' Type=notify User=etcd EnvironmentFile=-/srv/kv/environment "ExecStart=$bin/etcd $arguments" \
+    "[Install]" WantedBy=multi-user.target >"$files/$unit.service"
   # The image's TLS folder is a volume, which has another path on the host.
   cat >"$files/start-container" <<SCRIPT
 mkdir -p /srv/image/{usr,proc,var/lib/etcd,$tls,$bin}
@@ -90,7 +91,7 @@ SCRIPT
   if [[ -n $container ]]; then
     on "$1" 'bash -e /srv/kv/start-container'
   else
-    on "$1" "mv /srv/kv/$unit.service /etc/systemd/system; systemctl daemon-reload; systemctl start --no-block $unit"
+    on "$1" "mv /srv/kv/$unit.service /etc/systemd/system; systemctl -q enable --now --no-block $unit"
   fi
 }
 

@@ -6,13 +6,15 @@ read_health() { etcd_http '/health?exclude=NOSPACE' "$@"; }
 
 # Some releases exclude no alarm from the health check, or only the first member's.
 serves_reads() {
-  read_health -f "$@" || { [ $? = 22 ] && etcd_alarms | grep -q NOSPACE && ! etcd_status | grep -q 'no leader\|CORRUPT'; }
+  read_health -f "$@" && return
+  set -- $?
+  [ "$1" = 22 ] && etcd_alarms | grep -q NOSPACE && ! etcd_status | grep -q 'no leader\|CORRUPT' || return "$1"
 }
 
 is_healthy() { serves_reads || { service_check && service_failure; }; }
 
 # A lease is checked against every member's quota, but changes no key.
-accepts_writes() { etcd_change lease/grant '{"TTL": 2}' lease grant 2 && etcd_health -f; }
+accepts_writes() { etcd_change lease/grant '{"TTL": 2}' lease grant 2 && etcd_health -f >/dev/null; }
 
 # Like a client, this turns to the other members if the one on this host refuses.
 probe_reads() (
@@ -36,24 +38,37 @@ metrics() (
   done
 )
 
-# Prints "agrees", "diverged", "lost" or nothing. Hashing reads the whole database, so a result is kept for a while.
-data_state() (
-  hash_minutes=1 hash_bytes_max=100000000 compare_seconds=2
-  if ! running=$({ [ -n "$unit" ] && service_pid; } || etcd_pid); then
-    etcd_read_disk
-    # Started without its log, a member finds that the leader remembers more.
-    if [ -z "$unsure" ] && { ! etcd_has_data || journalctl -q -o cat -n 40 -u "$unit" | grep -q 'Was the raft log corrupted'; }; then echo lost; fi
-    exit
-  fi
-  kept=/run/quorate-etcd-${unit:-member}
-  state=$(value_of "$running" 2>/dev/null <"$kept") || true
-  if [ "${state:-diverged}" = diverged ] || [ -z "$(find "$kept" -mmin "-$hash_minutes")" ]; then
-    bytes=$(etcd_field dbSizeInUse) || exit 0
+# Started without its log, a member finds that the leader remembers more.
+has_lost_data() (
+  etcd_read_disk
+  [ -z "$unsure" ] && { ! etcd_has_data || journalctl -q -o cat -n 40 -u "$unit" | grep -q 'Was the raft log corrupted'; }
+)
+
+# Writes the state of the $running member's data to the file $kept. A divergence stands until a comparison disproves it.
+examine_data() (
+  hash_bytes_max=100000000 compare_seconds=10 now=''
+  if [ "$running" = stopped ]; then
+    if has_lost_data; then now=lost; fi
+  else
+    bytes=$(etcd_field dbSizeInUse) || exit
     now=$([ "$bytes" -le "$hash_bytes_max" ] && etcd_read_process && etcd_compare "$compare_seconds") || true
-    [ "$state:$now" = diverged: ] || state=${now:-unknown}
-    echo "$running=$state" >"$kept"
   fi
-  echo "$state"
+  [ "$state:$now" = diverged: ] || { echo "$running=${now:-unknown}" >"$kept.new" && mv "$kept.new" "$kept"; }
+)
+
+# Prints "agrees", "diverged", "lost" or "unknown". Hashing reads the whole database, so a good result is kept for a while. On a
+# slow host, the poll goes on and a later one gets the result.
+data_state() (
+  hash_minutes=1 wait_seconds=3 kept=/run/quorate-etcd-${unit:-member}
+  umask 077
+  running=$(if [ -n "$unit" ]; then service_pid; else etcd_pid; fi) || running=stopped
+  state=$(value_of "$running" 2>/dev/null <"$kept") || true
+  if [ "$running" = stopped ] || [ "${state:-diverged}" = diverged ] || [ -z "$(find "$kept" -mmin "-$hash_minutes")" ]; then
+    ( exec 3>"$kept.lock" </dev/null >/dev/null 2>&1; flock -n 3 || exit 0; examine_data & )
+    flock -w "$wait_seconds" "$kept.lock" true || true
+    state=$(value_of "$running" 2>/dev/null <"$kept") || true
+  fi
+  echo "${state:-unknown}"
 )
 
 # With the same quota, the next write would raise the alarm again.
