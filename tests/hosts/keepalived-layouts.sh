@@ -193,7 +193,7 @@ case_bad_configuration() {
 
   note "neither a cancelled run nor a boot starts keepalived beside the dead proxy"
   lab load
-  exits 1 ctl upgrade --plan plan.yaml --yes --override configuration
+  exits 1 ctl upgrade --plan plan.yaml --yes --override configuration --override certificates
   expect_stop operation-failed removed.pem
   exits 1 ctl run cancel
   expect_output 'keepalived is stopped'

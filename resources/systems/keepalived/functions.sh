@@ -129,8 +129,8 @@ proxy_ask() (
   set -- $(proxy_request http "$host")
   case $1:$2:$3 in
     30?:-https://*)
-      secure=$(echo "$2" | sed -En 's|^-https://[^/]*:([0-9]+)(/.*)?$|\1|p')
-      if [ -n "$(ss -Hltn "sport = :${secure:=443}")" ]; then
+      secure=$(echo "$2" | sed -En 's|^-https://[^/]*:([0-9]+)(/.*)?$|\1|p' | grep .) || secure=443
+      if [ -n "$(ss -Hltn "sport = :$secure")" ]; then
         reply=$(port=$secure proxy_request https "$host")
         case $reply in 5*) port=$secure; set -- "${reply%% *}" - 0 ;; esac
       fi ;;
