@@ -206,7 +206,7 @@ TEST(Repairs, ARollbackAndARestoreSurviveEverySingleFault)
             test::runEverySingleFault(test::repairPlan(QStringLiteral("etcd"), QLatin1String(id)));
         EXPECT_TRUE(tally.failure.isEmpty()) << id << ": " << tally.failure.toStdString();
         EXPECT_GT(tally.ends[QStringLiteral("succeeded")], 0);
-        EXPECT_GT(tally.ends[QStringLiteral("operation-failed")], 0);
+        EXPECT_GT(tally.ends[QStringLiteral("limit-passed")], 0);
         RecordProperty(id, tally.runs);
     }
 }

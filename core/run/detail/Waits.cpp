@@ -31,6 +31,25 @@ void addErrors(const NodeRecord& record, quorum::BackReading& reading)
     }
 }
 
+void addFaults(const quorum::Assessment& now, const quorum::Policy& policy,
+               quorum::BackReading& reading)
+{
+    for (const quorum::VoterVerdict& verdict : now.verdicts) {
+        if (verdict.state != quorum::VoterState::Ready) {
+            reading.missing.append(verdict.text);
+        }
+    }
+    for (const quorum::RuleCount& count : now.rules) {
+        if (count.margin < 0) {
+            reading.missing.append(
+                Text::tr("The rule \"%1\" is not met").arg(count.rule.toString()));
+        }
+    }
+    for (const quorum::Problem& problem : quorum::openProblems(now, policy)) {
+        reading.missing.append(problem.text);
+    }
+}
+
 /// During an outage the other nodes and the availability rules say nothing about this one.
 quorum::BackReading readAlone(const NodeRecord* record, const quorum::BackCriteria& criteria)
 {
@@ -218,20 +237,7 @@ void Waits::judgeWaitReady()
     if (!m_flow.isRoundComplete()) {
         reading.missing.append(Text::tr("Not all nodes have been polled yet"));
     }
-    for (const quorum::VoterVerdict& verdict : now.verdicts) {
-        if (verdict.state != quorum::VoterState::Ready) {
-            reading.missing.append(verdict.text);
-        }
-    }
-    for (const quorum::RuleCount& count : now.rules) {
-        if (count.margin < 0) {
-            reading.missing.append(
-                Text::tr("The rule \"%1\" is not met").arg(count.rule.toString()));
-        }
-    }
-    for (const quorum::Problem& problem : quorum::openProblems(now, m_flow.policy())) {
-        reading.missing.append(problem.text);
-    }
+    addFaults(now, m_flow.policy(), reading);
     reading.missing += changedKinds(m_plan, m_state);
     if (now.voters < m_plan.voters) {
         reading.missing.append(
