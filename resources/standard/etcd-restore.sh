@@ -40,6 +40,7 @@ etcd_snapshot_copy() {
 # Without a record, the snapshot's own entries tell its version and its members.
 etcd_snapshot_check() {
   etcd_snapshot_intact "$package"
+  sync -f "$package"
   etcd_snapshot_tools
   made_by=$target_version installed=$(run_trusted "$server" --version | sed -n 's/^etcd Version: //p')
   if [ "$made_by" = 0.0.0 ]; then
@@ -52,11 +53,13 @@ etcd_snapshot_check() {
 
 # Starts it as a cluster of one, on a network of its own. The metric needs no password.
 etcd_snapshot_test() {
-  start_seconds=600 spare_bytes=300000000 work=$QUORATE_DIR/test-restore
-  trap 'rm -rf "$work" "$package_dir"' EXIT
+  start_seconds=600 spare_bytes=300000000 outer=$(mktemp -d /var/tmp/quorate-test-restore.XXXXXX)
+  trap 'rm -rf "$outer" "$package_dir"' EXIT
+  chmod 711 "$outer"
+  work=$outer/work
   etcd_snapshot_tools
   need_tools ip unshare curl
-  need_space "$QUORATE_DIR" $((2 * $(wc -c <"$package") + spare_bytes))
+  need_space "$outer" $((2 * $(wc -c <"$package") + spare_bytes))
   etcd_snapshot_copy "$work"
   etcd_snapshot status "$work/snapshot"
   etcd_snapshot restore "$work/snapshot" --data-dir "$work/data"
