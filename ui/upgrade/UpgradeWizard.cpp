@@ -243,9 +243,15 @@ void UpgradeWizard::takeFocus()
     next->setFocus(Qt::OtherFocusReason);
     // Once the page is laid out, shows as much of its top as the focus allows.
     QTimer::singleShot(
-        0, next, [scroll = findChild<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly), next] {
+        0, next,
+        [scroll = findChild<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly), next,
+         summary = page->findChild<QWidget*>(QStringLiteral("planSummary"))] {
             scroll->verticalScrollBar()->setValue(0);
             scroll->ensureWidgetVisible(next, 0, 0);
+            if (summary != nullptr && next->hasFocus()
+                && scroll->verticalScrollBar()->value() > 0) {
+                summary->setFocus(); // a plan is read before its warnings are accepted
+            }
         });
 }
 

@@ -29,6 +29,8 @@ protected:
         if (!upgrades.nextPlan) {
             return upgrades.nextPlan.error().code.toStdString();
         }
+        const auto allowed = service::admit(*upgrades.nextPlan, {}, {}).value().allows({}, false);
+        EXPECT_TRUE(allowed) << allowed.error().message.english().toStdString();
         QStringList words{upgrades.nextPlan->targetVersion.toString()};
         std::ranges::transform(upgrades.nextPlan->order, std::back_inserter(words), &NodeId::value);
         return words.join(u' ').toStdString();
@@ -101,6 +103,8 @@ TEST_F(RunRollback, OfGaleraEndsWithTheFirstNodeOfANewSeries)
 
 TEST_F(RunRollback, ThePlanOpensAtItsSummaryAndProposesThePauseInProduction)
 {
+    upgrades.nextPlan->warnings.resize(40, {u"note"_qs, Severity::Info, u"A note"_qs});
+    upgrades.nextPlan->warnings.push_back({u"far-down"_qs, Severity::Warning, u"A warning"_qs});
     open(night->status());
     window->activateWindow();
     window->showPane(u"upgradePane"_qs);
