@@ -113,9 +113,16 @@ Async<Inspection> unconnectedSystems(Context& context, ClusterService& cluster, 
     const HostList list{.hosts = {hostText(*host)},
                         .sshConfig = file.sshConfig,
                         .sshUser = able.definition->sshUser};
+    // A rule such as "majority: etcd member" already protects that system.
+    const auto isCounted = [&able](const QString& system) {
+        return std::ranges::any_of(able.definition->rules, [&system](const AvailabilityRule& rule) {
+            return rule.role.section(u' ', 0, 0) == system;
+        });
+    };
     // Only the login that is already open, so that nothing prompts.
     const auto isSought = [&](const systems::Definition& other) {
-        return !connected.contains(other.id) && other.sudo == able.definition->sudo;
+        return !connected.contains(other.id) && !isCounted(other.id)
+               && other.sudo == able.definition->sudo;
     };
     const Resolver<Inspection> out;
     deliver(surveyHost(Systems(context), list, &cluster, isSought), &cluster,
