@@ -8,7 +8,7 @@ readonly v8=2.8.1+7031 v9=2.9.0+7577 v10=2.10.0+7973 v11=2.11.0+9432
 
 # shellcheck disable=SC2086 # one name for each host
 connect_managers() { # options…
-  ctl connect --system ciphertrust --name vault --ssh-config lab/ssh_config --environment test --user admin --password-stdin \
+  ctl connect --system ciphertrust --ssh-config lab/ssh_config --environment test --user admin --password-stdin \
     --secret backup-password=key-password "$@" $(printf 'host-%s ' $hosts) <lab/password
 }
 
@@ -277,15 +277,15 @@ case_rejoin() {
 
   note "a healthy member is not erased"
   plan_rejoin
-  exits 1 ctl upgrade --plan plan.yaml --yes --accept manual-steps
+  exits 1 operate fail upgrade --plan plan.yaml --yes --accept manual-steps
   expect_stop operation-failed 'needs no rejoin'
   cancel_failed_run
 
   note "one member is out of step, and another no longer exists"
-  members=$(stand_in 1 | jq -c '{members: (.members + [{nodeID: ("9" * 32), host: "10.78.0.19", port: 5432}])}')
+  members=$(stand_in 1 | jq -c '{members: (.members + [{nodeID: ("9" * 32), host: "gone.invalid", port: 5432}])}')
   stand_in 1 "$members" >/dev/null
   stand_in 2 "$(jq -c '.code = "x"' <<<"$members")" >/dev/null
-  plan_rejoin --param obsolete=10.78.0.19
+  plan_rejoin --param obsolete=gone.invalid
   ctl_start upgrade --plan plan.yaml --yes --accept manual-steps
   guided 'is switched off'
   guided 'may lose its data'
@@ -316,8 +316,9 @@ case_restore() {
   for host in $hosts; do stand_in "$host" '{"services": "error"}' >/dev/null; done
   exits 2 ctl status
   expect_output ciphertrust-restore
-  ctl plan --procedure ciphertrust-restore --param version=2.10.0 -o plan.yaml
-  exits 1 operate restoring_operator upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps) --confirm vault
+  plan ciphertrust-restore --param version=2.10.0
+  exits 1 operate restoring_operator upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps) \
+    --confirm ciphertrust@host-1
   expect_stop operation-failed 'no completed restore'
   on 1 "curl -fsS -d '{}' 127.0.0.1:5432/stand-in/restore"
   operate restoring_operator run retry

@@ -204,7 +204,7 @@ case_rollback() {
   stand_in 2 '{"version": "22.7R2.3", "previous": "22.5R2.4"}' >/dev/null
   ctl run deny
   exits 1 ctl_wait
-  exits 1 ctl run rollback --yes $(accepting manual-steps no-lease users-cut-off outage)
+  exits 1 operate fail run rollback --yes $(accepting manual-steps no-lease users-cut-off outage)
   expect_output 'previous version is 22.5R2.4'
   stand_in 2 '{"previous": "22.6R2.3"}' >/dev/null
   on 2 'systemctl stop nginx'

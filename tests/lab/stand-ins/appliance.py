@@ -68,6 +68,8 @@ def later(seconds: float, work: Callable[[], object]) -> None:
 
 
 def call_peer(address: str, path: str, body: Json | None = None) -> Json | None:
+    if address.endswith(".invalid"):  # a member that no longer exists
+        return None
     connection = HTTPConnection(address, PEER_PORT, timeout=3)
     try:
         connection.request("POST", f"/stand-in/{path}", json.dumps(body or {}))
