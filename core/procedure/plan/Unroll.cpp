@@ -92,7 +92,8 @@ private:
     [[nodiscard]] bool awaitsRepair(const NodeId& id) const
     {
         const NodeRecord* node = m_input.snapshot.node(id);
-        return m_procedure.repairs.contains(QLatin1String("not-ready"))
+        return (m_plan.purpose != Purpose::Maintenance
+                || m_procedure.repairs.contains(QLatin1String("not-ready")))
                && (node == nullptr || !node->isReachable()
                    || node->last->self.state != NodeState::Ready);
     }
