@@ -286,7 +286,8 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
         } else if (!isOwnerRule(count) && after < reserve && (costs || isReady)) {
             (after + silentNodes(evidence, count.rule) < reserve ? refusing : unclear)
                 .append(Text::tr("%1: %2 would remain, %3 needed")
-                            .arg(roleText(count), QString::number(after + count.needed),
+                            .arg(roleText(count),
+                                 QString::number(std::max(after + count.needed, 0)),
                                  QString::number(count.needed + reserve)));
         }
     }

@@ -70,7 +70,7 @@ q_probe_start() {
 q_probe_take() { # NAME [last]
   q_dir=$q_lease_dir/probe.$1
   read -r q_now _ </proc/uptime && echo "now $q_now"
-  [ -e "$q_dir/new" ] && mv -f "$q_dir/new" "$q_dir/taken" && cat "$q_dir/taken"
+  [ -e "$q_dir/new" ] && mv -f "$q_dir/new" "$q_dir/taken" && while read -r q_line; do echo "$q_line"; done <"$q_dir/taken"
   [ $# = 1 ] || rm -rf "$q_dir"
 }
 
