@@ -2,7 +2,7 @@
 # What the etcd member of the service $unit would meet at its next start.
 # shellcheck shell=sh disable=SC2154,SC2030,SC2031,SC2034 # settings are variables, which some functions change for themselves
 
-etcd_is_on() { etcd_option "$1" | grep -qix 'true\|t\|1\|yes\|on'; }
+etcd_is_on() { etcd_lookup "$1"; case $value in [tTyY1]* | [oO][nN]) ;; *) false ;; esac; }
 
 etcd_locate_data() {
   data_dir=$(etcd_file data-dir "$(etcd_option name default).etcd")
@@ -32,15 +32,18 @@ etcd_read_disk() {
     masked) die "The service $unit is masked." ;;
   esac
   unit_text=$(unit_lines)
-  environment=$(unit_environment) && work_dir=$(as_unit pwd) || exit 1
-  words=$(unit_command)
+  environment=$(unit_environment) && unit_start=$(unit_prefix) || exit 1
+  words=$(unit_command "$environment") nl='
+'
+  work_dir=${unit_start##*"$nl"}
   # Red Hat's unit runs: bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd …"
-  case $(printf '%s\n' "$words" | head -n 2 | tr '\n' ' ') in *sh' -c ')
+  case $words in *"sh$nl-c$nl"*)
     words=$(printf '%s\n' "$words" | sed -n 3p | unit_words "$environment" | awk 'found || !/^(exec$|GO[A-Z]*=)/ { found = 1; print }') ;;
   esac
-  binary=$(printf '%s\n' "$words" | head -n 1) arguments=$(printf '%s\n' "$words" | sed 1d)
+  binary=${words%%"$nl"*}
+  [ "$binary" = "$words" ] || arguments=${words#*"$nl"}
   environment=$(printf '%s\n' "${etcd_defaults:-}" "$environment" | grep '^ETCD_.*=.' || true)
-  if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } || [ -n "$(program_interpreter "$(command -v -- "$binary")" 2>/dev/null)" ] ||
+  if ! { [ "${binary##*/}" = etcd ] || [ "$binary" = "${program:-}" ]; } || [ "$(head -c 2 "$(command -v -- "$binary")" 2>/dev/null)" = '#!' ] ||
     printf '%s\n' "$arguments" "$environment" | grep -q '%[a-zA-Z]\|[$`;|>]'; then
     unsure="The options of etcd are computed when the service $unit starts (through $binary)."
     if running=$(etcd_pid); then
@@ -67,9 +70,10 @@ etcd_for_each_start() (
 )
 
 etcd_check_flags() (
+  etcd_is_on force-new-cluster || [ -n "$unsure" ] || exit 0
   places=$({ printf '%s\n' "$config_file" "$binary"; [ -z "$unit_text" ] || { unit_files; unit_values EnvironmentFile | sed 's/^-//'; }; } |
     xargs -rd '\n' grep -Iils '^[^#;]*force.new.cluster\($\|[ "]\|[=:][ "]*[t1]\)' | xargs)
-  etcd_is_on force-new-cluster || { [ -n "$unsure" ] && [ -n "$places" ]; } || exit 0
+  etcd_is_on force-new-cluster || [ -n "$places" ] || exit 0
   die "force-new-cluster (ETCD_FORCE_NEW_CLUSTER) is set${places:+ in $places}. At its next start, this member would remove all the others."
 )
 
@@ -99,7 +103,8 @@ etcd_check_certificates() (
   set --
   for side in '' client- peer- peer-client-; do
     case $side in peer*) listener=peer ;; *) listener=client ;; esac
-    etcd_option "listen-$listener-urls" | grep -q https: || continue
+    etcd_lookup "listen-$listener-urls"
+    case $value in *https:*) ;; *) continue ;; esac
     cert=$(etcd_file "${side}cert-file") key=$(etcd_file "${side}key-file") ca=$(etcd_file "${side}trusted-ca-file")
     for file in ${cert:+"$cert"} ${key:+"$key"} ${ca:+"$ca"}; do
       [ -e "$file" ] || die "$file does not exist."
@@ -117,7 +122,7 @@ etcd_check_certificates() (
 )
 
 # Prints the words that start a program as the service would start etcd.
-etcd_launcher() { unit_prefix && printf '%s\n' -i "$environment" "$1" | grep . && { [ -z "$arguments" ] || printf '%s\n' "$arguments"; }; }
+etcd_launcher() { printf '%s\n' "$unit_start" -i "$environment" "$1" | grep . && { [ -z "$arguments" ] || printf '%s\n' "$arguments"; }; }
 
 # Picks the cause from the output of a failed start.
 etcd_complaint() {
@@ -158,7 +163,8 @@ etcd_check_start() (
   case $binary in /*) [ -x "$binary" ] || die "The service $unit starts $binary, which is missing or not executable." ;; esac
   [ -z "$unsure" ] || exit 0
   # The others keep calling the URL that is registered with them.
-  if url=$(etcd_members 2>/dev/null | etcd_member_lines | grep "^$(etcd_own_id 2>/dev/null) " | cut -d ' ' -f 3 | grep .) &&
+  if url=$(etcd_members 2>/dev/null | json_flatten | awk -F '[.=]' '$2 == "member_id" { self = $3 } $3 == "ID" && $4 == self "" { own = $2 }
+    $2 == own "" && $3 == "peerURLs" { sub(/[^=]*=/, ""); print; exit }') && [ -n "$url" ] &&
     ip -o address | grep -qF " $(echo "$url" | sed 's|.*//\[\{0,1\}||; s|]\{0,1\}:[0-9]*$||')/"; then
     etcd_option listen-peer-urls http://127.0.0.1:2380 | sed s/localhost/127.0.0.1/ |
       grep -qF -e "$url" -e "${url%%:*}://0.0.0.0:${url##*:}" -e "${url%%:*}://[::]:${url##*:}" ||

@@ -2,7 +2,7 @@
 # Asking etcd's members as they ask each other. That needs no gateway, etcdctl or password, only $options (etcd-disk.sh).
 # shellcheck shell=sh disable=SC2154 # settings are variables
 
-etcd_own_url() { etcd_option initial-advertise-peer-urls http://localhost:2380 | cut -d , -f 1; }
+etcd_own_url() { etcd_lookup initial-advertise-peer-urls http://localhost:2380; printf '%s\n' "${value%%,*}"; }
 
 # URL OPTION… With automatic TLS, the members do not verify each other.
 etcd_peer() (

@@ -25,6 +25,10 @@ etcd_ask() (
   reply=$(etcd_http "/v3/$1" -d '{}') || exit
   case $reply in *'"header"'* | *'for learner'*) printf '%s\n' "$reply"; exit ;; esac
   shift
+  etcd_ctl_json "$@"
+)
+
+etcd_ctl_json() (
   { error=$(etcd_password='' etcd_ctl -w json --command-timeout 2s "$@" 2>&1 >&3); } 3>&1 && exit
   if [ -n "${etcd_password:-}" ] && etcd_denied "$error"; then
     { error=$(etcd_ctl -w json --command-timeout 2s "$@" 2>&1 >&3); } 3>&1 && exit
@@ -37,7 +41,6 @@ etcd_members() { etcd_ask cluster/member/list member list; }
 
 # NAME. Prints a field of the status.
 etcd_field() { etcd_status | json_flatten | sed 's/^0\.Status\.//' | value_of "$1" | grep .; }
-etcd_own_id() { etcd_field header.member_id; }
 
 # Otherwise the JSON gateway does the work.
 has_etcdctl() { etcd_ctl endpoint status >/dev/null 2>&1; }
@@ -68,6 +71,10 @@ etcd_health() { etcd_http /health "$@"; }
 
 # The same program also serves as a proxy. In the service $unit, it may have any name.
 etcd_pid() (
+  if [ -n "${unit:-}" ] && pid=$(service_property MainPID) && read -r name 2>/dev/null <"/proc/$pid/comm" && [ "$name" = etcd ]; then
+    echo "$pid"
+    exit
+  fi
   for pid in $(process_list etcd); do
     case $(process_arguments "$pid" | head -n 1) in grpc-proxy | gateway) ;; *) echo "$pid"; exit ;; esac
   done
@@ -86,18 +93,25 @@ etcd_file_options() { yaml_flatten <"$1" | sed 's/^client-transport-security\.//
 # PID. Prints FLAG=VALUE lines. With a configuration file, etcd ignores its flags and variables.
 etcd_options() (
   given=$(etcd_given "$(process_environment "$1")" "$(process_arguments "$1")")
-  file=$(process_path "$1" "$(printf '%s\n' "$given" | value_of config-file)")
+  file=$(process_path "$1" "$(options=$given etcd_option config-file)")
   if [ -n "$file" ]; then etcd_file_options "$file"; else printf '%s\n' "$given"; fi
 )
 
-# FLAG [DEFAULT]. These three need $pid, its $options and its $container.
-etcd_option() {
-  value=$(printf '%s\n' "$options" | value_of "$1")
-  printf '%s\n' "${value:-${2:-}}"
+# FLAG [DEFAULT]. These need $pid, its $options and its $container.
+etcd_lookup() {
+  value=''
+  while IFS= read -r q_line; do
+    case $q_line in "$1="*) value=${q_line#*=} ;; esac
+  done <<LINES
+$options
+LINES
+  value=${value:-${2:-}}
 }
 
+etcd_option() { etcd_lookup "$@"; printf '%s\n' "$value"; }
+
 etcd_file() {
-  value=$(etcd_option "$@")
+  etcd_lookup "$@"
   case $pid:$container$value in
     : | "$pid":/*) printf '%s\n' "$value" ;;
     :*) realpath -ms "${work_dir:-}/$value" ;;

@@ -4,26 +4,29 @@
 
 # Prints the unit's file, then its drop-ins in the order in which they apply. systemd lists only those that it has loaded.
 unit_files() (
-  id=$(service_property Id)
-  { if [ -f "/etc/systemd/system/$id" ]; then echo "/etc/systemd/system/$id"; else service_property FragmentPath; fi
-    for root in /etc /run /usr/local/lib /usr/lib /lib; do
-      for name in $(service_property Names) "${id%@*}@.service" service; do
-        find "$root/systemd/system/$name.d/" -maxdepth 1 -name '*.conf' -printf '%f %p\n' 2>/dev/null || true
-      done
-    done | awk '!seen[$1]++' | LC_ALL=C sort | cut -d ' ' -f 2-
-  } | grep .
+  id=${unit_id:-$(service_property Id)} names=$(service_property Names)
+  set +f
+  if [ -f "/etc/systemd/system/$id" ]; then echo "/etc/systemd/system/$id"; else service_property FragmentPath | grep . || true; fi
+  set --
+  for root in /etc /run /usr/local/lib /usr/lib /lib; do
+    for name in $names "${id%@*}@.service" service; do
+      for file in "$root/systemd/system/$name.d"/*.conf; do [ ! -e "$file" ] || set -- "$@" "${file##*/}$file"; done
+    done
+  done
+  [ $# = 0 ] || printf '%s\n' "$@" | LC_ALL=C sort -sut / -k 1,1 | sed 's|^[^/]*||'
 )
 
 # Prints the KEY=VALUE lines of the section Service. Specifiers other than those for the unit's and the host's name remain.
-unit_lines() {
+unit_lines() (
   if [ -n "${unit_loaded:-}" ]; then
     systemctl show -p ExecStart,Environment,EnvironmentFiles,UnsetEnvironment,User,Group,SupplementaryGroups,WorkingDirectory -- "$unit" |
       sed 's/^ExecStart=.* argv\[\]=\(.*\) ; ignore_errors.*/ExecStart=\1/; s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=yes)$/\1=-\2/
         s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=no)$/\1=\2/'
-    return
+    exit
   fi
+  unit_id=$(service_property Id)
   # shellcheck disable=SC2016
-  unit_files | xargs -rd '\n' awk -v id="$(service_property Id)" -v host="$(uname -n)" '
+  unit_files | xargs -rd '\n' awk -v id="$unit_id" -v host="$(uname -n)" '
     BEGIN {
       is["n"] = id; sub(/\.service$/, "", id); is["N"] = id; split(id, part, "@"); is["p"] = part[1]; is["i"] = part[2]
       is["H"] = host; sub(/\..*/, "", host); is["l"] = host; is["S"] = "/var/lib"; is["E"] = "/etc"; is["t"] = "/run"; is["%"] = "%"
@@ -37,14 +40,20 @@ unit_lines() {
       for (out = ""; (at = index($0, "%")); $0 = substr($0, at + 2)) { c = substr($0, at + 1, 1); out = out substr($0, 1, at - 1) (c in is ? is[c] : "%" c) }
       print out $0
     }'
-}
+)
 
 # KEY. Prints its values since the last empty one. A caller that needs several can keep unit_lines in $unit_text.
 unit_values() {
-  printf '%s\n' "${unit_text:-$(unit_lines)}" |
-    awk -v key="$1=" 'index($0, key) == 1 { all = $0 == key ? "" : all substr($0, length(key) + 1) "\n" } END { printf "%s", all }'
+  q_key=$1
+  set --
+  while IFS= read -r q_line; do
+    case $q_line in "$q_key=") set -- ;; "$q_key="*) q_last=${q_line#*=}; set -- "$@" "$q_last" ;; esac
+  done <<LINES
+${unit_text:-$(unit_lines)}
+LINES
+  if [ $# = 0 ]; then q_last=''; else printf '%s\n' "$@"; fi
 }
-unit_value() { unit_values "$1" | tail -n 1; }
+unit_value() { unit_values "$1" >/dev/null; printf '%s\n' "$q_last"; }
 
 # [VARIABLES]. Splits standard input into words, one a line. Given NAME=VALUE lines, it also expands $NAME and ${NAME}.
 unit_words() {
@@ -89,23 +98,28 @@ unit_environment() (
           { gsub("\001", "\"", rest); print substr($0, 1, at) rest }' "$file"
       done
     done) || exit
-  printf '%s\n' "$lines" | tac | awk -F = -v unset=" $(unit_values UnsetEnvironment | xargs) " 'NF && !seen[$1]++ && !index(unset, " " $1 " ")' | tac
+  printf '%s\n' "$lines" | unset=" $(unit_values UnsetEnvironment) " awk -F = 'NF { last[$1] = $0 }
+    END { for (name in last) if (ENVIRON["unset"] !~ "[ \n]" name "[ \n]") print last[name] }'
 )
 
-# Prints the program and its arguments, one a line.
-unit_command() { unit_value ExecStart | sed 's/^[-+!]*//' | unit_words "$(unit_environment)"; }
+# [VARIABLES]. Prints the program and its arguments, one a line.
+unit_command() { unit_value ExecStart | sed 's/^[-+!]*//' | unit_words "${1-$(unit_environment)}"; }
 
 # Prints the words that run a command as the service's user, with its groups and in its folder.
 unit_prefix() (
   user=$(unit_value User) group=$(unit_value Group) folder=$(unit_value WorkingDirectory)
-  id "${user:=root}" >/dev/null 2>&1 || die "The service $unit runs as the user $user, who does not exist."
-  groups=$({ id -G "$user"; unit_values SupplementaryGroups | xargs -r getent group | cut -d : -f 3; } | xargs | tr ' ' ,)
+  user=${user:-root}
+  ids=$(id -G "$user" 2>/dev/null) || die "The service $unit runs as the user $user, who does not exist."
+  groups=''
+  for name in $(unit_values SupplementaryGroups); do ids="$ids $(getent group "$name" | cut -d : -f 3)"; done
+  for name in $ids; do groups=$groups${groups:+,}$name; done
   case $folder in /*) ;; *'~') folder=$(getent passwd "$user" | cut -d : -f 6) ;; *) folder=${folder#?}; [ -d "$folder" ] || folder=/ ;; esac
-  printf '%s\n' setpriv --reuid "$user" --regid "${group:-$(id -g "$user")}" --groups "$groups" -- env -C "$folder"
+  printf '%s\n' setpriv --reuid "$user" --regid "${group:-${ids%% *}}" --groups "$groups" -- env -C "$folder"
 )
 
+# COMMAND… A caller can keep unit_prefix in $unit_start.
 as_unit() (
-  prefix=$(unit_prefix) || exit
+  prefix=${unit_start:-$(unit_prefix)} || exit
   IFS='
 '
   set -f

@@ -29,14 +29,23 @@ probe_reads() (
   exit 1
 )
 
+# Prints a JSON list with the status, the status again, and the members. etcd reads the revision and the index at different
+# moments, so they belong together only if nothing was applied between two samples.
+status_and_members() {
+  url=${http_endpoint:-$endpoint}/v3/maintenance/status members=''
+  reply=$(etcd_http /v3/cluster/member/list --fail-early -d '{}' -w , --url "$url" --url "$url") || return
+  case $reply in *'"raftIndex"'*'"raftIndex"'*) ;; *) reply=$(etcd_ctl_json endpoint status --endpoints "$endpoint"), || return ;; esac
+  case $reply in *'"members"'* | *'"isLearner"'*) ;; *) members=$(etcd_ctl_json member list 2>/dev/null) || true ;; esac
+  printf '[%s%s]\n' "$reply" "${members:-null}"
+}
+
 # Prints the quota, and MEMBER=1 for each peer that is connected.
-metrics() (
-  lines=$(etcd_http /metrics -f) || exit
-  printf '%s\n' "$lines" | awk '$1 == "etcd_server_quota_backend_bytes" { printf "quota %.0f\n", $2 }
-    /^etcd_network_active_peers/ && $2 > 0 { sub(/.*Remote="/, ""); sub(/".*/, ""); print }' | while read -r name bytes; do
-    if [ -n "$bytes" ]; then echo "$name=$bytes"; else printf '%u=1\n' "0x$name"; fi
+metrics() {
+  for word in $(etcd_http /metrics -f | awk '$1 == "etcd_server_quota_backend_bytes" { printf "quota=%.0f\n", $2 }
+    /^etcd_network_active_peers/ && $2 > 0 { sub(/.*Remote="/, ""); sub(/".*/, ""); print }'); do
+    case $word in quota=*) echo "$word" ;; *) printf '%u=1\n' "0x$word" ;; esac
   done
-)
+}
 
 # Started without its log, a member finds that the leader remembers more.
 has_lost_data() (
@@ -53,23 +62,26 @@ examine_data() (
     bytes=$(etcd_field dbSizeInUse) || exit
     now=$([ "$bytes" -le "$hash_bytes_max" ] && etcd_read_process && etcd_compare "$compare_seconds") || true
   fi
-  [ "$state:$now" = diverged: ] || { echo "$running=${now:-unknown}" >"$kept.new" && mv "$kept.new" "$kept"; }
+  [ "$state:$now" = diverged: ] || { echo "$running $uptime ${now:-unknown}" >"$kept.new" && mv "$kept.new" "$kept"; }
 )
 
-# Prints "agrees", "diverged", "lost" or "unknown". Hashing reads the whole database, so a good result is kept for a while. On a
-# slow host, the poll goes on and a later one gets the result.
-data_state() (
-  hash_minutes=1 wait_seconds=3 kept=/run/quorate-etcd-${unit:-member}
-  umask 077
-  running=$(if [ -n "$unit" ]; then service_pid; else etcd_pid; fi) || running=stopped
-  state=$(value_of "$running" 2>/dev/null <"$kept") || true
-  if [ "$running" = stopped ] || [ "${state:-diverged}" = diverged ] || [ -z "$(find "$kept" -mmin "-$hash_minutes")" ]; then
-    ( exec 3>"$kept.lock" </dev/null >/dev/null 2>&1; flock -n 3 || exit 0; examine_data & )
+read_kept() { [ -e "$kept" ] && read -r of at state <"$kept" && [ "$of" = "$running" ] || state='' at=0; }
+
+# Prints "agrees", "diverged", "lost" or "unknown". Hashing reads the whole database, so a result is kept for a while. On a slow
+# host, the poll goes on and a later one gets the result.
+data_state() {
+  keep_seconds=60 recheck_seconds=10 wait_seconds=3 kept=/run/quorate-etcd-${unit:-member}
+  running=$(if [ -n "$unit" ]; then service_property MainPID; else etcd_pid; fi) && [ "$running" != 0 ] || running=stopped
+  IFS=. read -r uptime _ </proc/uptime
+  read_kept
+  case $running:$state in stopped:* | *:diverged) keep_seconds=$recheck_seconds ;; esac
+  if [ -z "$state" ] || [ $((uptime - at)) -ge "$keep_seconds" ]; then
+    ( umask 077; exec 3>"$kept.lock" </dev/null >/dev/null 2>&1; flock -n 3 || exit 0; examine_data & )
     flock -w "$wait_seconds" "$kept.lock" true || true
-    state=$(value_of "$running" 2>/dev/null <"$kept") || true
+    read_kept
   fi
   echo "${state:-unknown}"
-)
+}
 
 # With the same quota, the next write would raise the alarm again.
 quota_has_room() (

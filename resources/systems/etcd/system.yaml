@@ -40,12 +40,10 @@ discover:
 
 poll:
   answers:
-    # etcd reads the revision and the index at different moments. They belong together only if nothing was applied in between.
-    status: {run: 'first=$(etcd_status) && second=$(etcd_status) && printf "[%s, %s]\n" "$first" "$second"'}
+    status: {run: status_and_members}
     health: {run: read_health}
     metrics: {run: metrics, as: pairs}
     data: {run: data_state}
-    members: {run: etcd_members}
     # Without a service, the process ID and start time identify the instance.
     process: {run: '[ -n "$unit" ] || cut -d " " -f 1,22 "/proc/$(etcd_pid || echo 0)/stat" || echo stopped'}
   jq: |
@@ -56,7 +54,7 @@ poll:
     | (.metrics.pairs // {}) as $metrics
     | (.data.text // "" | rtrimstr("\n")) as $data
     | (.health.json | objects // {}) as $health
-    | (.members.json.members? // null) as $members
+    | ([.status.json | arrays[] | objects | .members // empty][0]) as $members
     | (.process.text | rtrimstr("\n")) as $process
     | (if $process == "stopped" then {reason: "etcd is not running."}
        elif .status.status == 28 then {reason: "etcd does not respond at \($settings.endpoint)."}

@@ -28,9 +28,6 @@ poll:
     health:
       error: "curl: (7) Failed to connect to 10.78.0.12 port 2379 after 0 ms: Couldn't connect to server"
       status: 7
-    members:
-      error: "curl: (7) Failed to connect to 10.78.0.12 port 2379 after 0 ms: Couldn't connect to server"
-      status: 7
     metrics:
       error: "curl: (7) Failed to connect to 10.78.0.12 port 2379 after 0 ms: Couldn't connect to server"
       status: 7

@@ -36,9 +36,6 @@ poll:
     health:
       text: |-
         {"health":"true"}
-    members:
-      text: |
-        {"header":{"cluster_id":"13682564391410660011","member_id":"6016556745177796999","raft_term":"2"},"members":[{"ID":"6016556745177796999","name":"host-1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]}]}
     process: {}
     service:
       text: |
@@ -48,7 +45,7 @@ poll:
         InvocationID=10244535237b4f039c9d1bbd436f3a76
     status:
       text: |
-        {"header":{"cluster_id":"13682564391410660011","member_id":"6016556745177796999","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","leader":"6016556745177796999","raftIndex":"10","raftTerm":"2","raftAppliedIndex":"10","dbSizeInUse":"16384"}
+        [{"header":{"cluster_id":"13682564391410660011","member_id":"6016556745177796999","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","leader":"6016556745177796999","raftIndex":"10","raftTerm":"2","raftAppliedIndex":"10","dbSizeInUse":"16384"},{"header":{"cluster_id":"13682564391410660011","member_id":"6016556745177796999","raft_term":"2"},"members":[{"ID":"6016556745177796999","name":"host-1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]}]}]
   expect:
     cluster: "13682564391410660011"
     instance: "10244535237b4f039c9d1bbd436f3a76"

@@ -39,9 +39,6 @@ poll:
     health:
       text: |-
         {"health":"true"}
-    members:
-      text: |
-        {"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","raft_term":"3"},"members":[{"ID":"6016556745177796999","name":"host-1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]},{"ID":"13622028463230845781","name":"host-3","peerURLs":["http://10.78.0.13:2380"],"clientURLs":["http://10.78.0.13:2379"]},{"ID":"16131071997382536724","name":"host-2","peerURLs":["http://10.78.0.12:2380"],"clientURLs":["http://10.78.0.12:2379"]}]}
     metrics:
       text: |
         13622028463230845781=1
@@ -57,7 +54,7 @@ poll:
         InvocationID=09c3da36ff0e458e8e1a93ff1d0c2093
     status:
       text: |
-        [{"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"492","raft_term":"3"},"version":"3.4.23","dbSize":"73728","leader":"13622028463230845781","raftIndex":"556","raftTerm":"3","raftAppliedIndex":"556","dbSizeInUse":"69632"}, {"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"494","raft_term":"3"},"version":"3.4.23","dbSize":"73728","leader":"13622028463230845781","raftIndex":"559","raftTerm":"3","raftAppliedIndex":"559","dbSizeInUse":"69632"}]
+        [[{"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"492","raft_term":"3"},"version":"3.4.23","dbSize":"73728","leader":"13622028463230845781","raftIndex":"556","raftTerm":"3","raftAppliedIndex":"556","dbSizeInUse":"69632"}, {"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"494","raft_term":"3"},"version":"3.4.23","dbSize":"73728","leader":"13622028463230845781","raftIndex":"559","raftTerm":"3","raftAppliedIndex":"559","dbSizeInUse":"69632"}],{"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","raft_term":"3"},"members":[{"ID":"6016556745177796999","name":"host-1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]},{"ID":"13622028463230845781","name":"host-3","peerURLs":["http://10.78.0.13:2380"],"clientURLs":["http://10.78.0.13:2379"]},{"ID":"16131071997382536724","name":"host-2","peerURLs":["http://10.78.0.12:2380"],"clientURLs":["http://10.78.0.12:2379"]}]}]
   expect:
     canTakeOver: false
     cluster: "1046498493051022180"

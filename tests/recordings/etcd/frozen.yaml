@@ -37,9 +37,6 @@ poll:
     health:
       error: "curl: (28) Operation timed out after 2001 milliseconds with 0 bytes received"
       status: 28
-    members:
-      error: "curl: (28) Operation timed out after 2001 milliseconds with 0 bytes received"
-      status: 28
     process: {}
     service:
       text: |

@@ -37,9 +37,6 @@ poll:
     health:
       text: |
         {"health":"false"}
-    members:
-      text: |
-        {"header":{"cluster_id":"1046498493051022180","member_id":"16131071997382536724","raft_term":"2"},"members":[{"ID":"6016556745177796999","name":"host-1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]},{"ID":"13622028463230845781","name":"host-3","peerURLs":["http://10.78.0.13:2380"],"clientURLs":["http://10.78.0.13:2379"]},{"ID":"16131071997382536724","name":"host-2","peerURLs":["http://10.78.0.12:2380"],"clientURLs":["http://10.78.0.12:2379"]}]}
     process: {}
     service:
       text: |
@@ -49,7 +46,7 @@ poll:
         InvocationID=790e1a45c68e4014b74242e4ede3239d
     status:
       text: |
-        {"header":{"cluster_id":"1046498493051022180","member_id":"16131071997382536724","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","raftIndex":"58","raftTerm":"2","raftAppliedIndex":"58","errors":["etcdserver: no leader"],"dbSizeInUse":"16384"}
+        [{"header":{"cluster_id":"1046498493051022180","member_id":"16131071997382536724","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","raftIndex":"58","raftTerm":"2","raftAppliedIndex":"58","errors":["etcdserver: no leader"],"dbSizeInUse":"16384"},{"header":{"cluster_id":"1046498493051022180","member_id":"16131071997382536724","raft_term":"2"},"members":[{"ID":"6016556745177796999","name":"host-1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]},{"ID":"13622028463230845781","name":"host-3","peerURLs":["http://10.78.0.13:2380"],"clientURLs":["http://10.78.0.13:2379"]},{"ID":"16131071997382536724","name":"host-2","peerURLs":["http://10.78.0.12:2380"],"clientURLs":["http://10.78.0.12:2379"]}]}]
   expect:
     cluster: "1046498493051022180"
     instance: "790e1a45c68e4014b74242e4ede3239d"

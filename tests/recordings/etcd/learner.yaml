@@ -38,9 +38,6 @@ poll:
     health:
       text: |-
         {"health":"true"}
-    members:
-      text: |
-        {"error":"etcdserver: rpc not supported for learner","message":"etcdserver: rpc not supported for learner","code":14}
     process: {}
     service:
       text: |

@@ -54,9 +54,6 @@ poll:
     health:
       text: |-
         {"health":"true"}
-    members:
-      error: The program etcdctl was not found.
-      status: 1
     process: {}
     service:
       text: |

@@ -52,9 +52,6 @@ poll:
     health:
       text: |-
         {"health":"true"}
-    members:
-      text: |
-        {"header":{"cluster_id":7336571557431432500,"member_id":9466897300446105021,"raft_term":2},"members":[{"ID":9466897300446105021,"name":"m1","peerURLs":["https://10.78.0.11:2380"],"clientURLs":["https://10.78.0.11:2379"]},{"ID":9534654808930265624,"name":"m2","peerURLs":["https://10.78.0.12:2380"],"clientURLs":["https://10.78.0.12:2379"]},{"ID":17266021350495018330,"name":"m3","peerURLs":["https://10.78.0.13:2380"],"clientURLs":["https://10.78.0.13:2379"]}]}
     process: {}
     service:
       text: |
@@ -64,7 +61,7 @@ poll:
         InvocationID=a9a2f897940946a3b86ec9c023d17aad
     status:
       text: |
-        [{"Endpoint":"https://10.78.0.11:2379","Status":{"header":{"cluster_id":7336571557431432500,"member_id":9466897300446105021,"revision":1,"raft_term":2},"version":"3.4.23","dbSize":20480,"leader":9466897300446105021,"raftIndex":20,"raftTerm":2,"raftAppliedIndex":20,"dbSizeInUse":16384}}]
+        [[{"Endpoint":"https://10.78.0.11:2379","Status":{"header":{"cluster_id":7336571557431432500,"member_id":9466897300446105021,"revision":1,"raft_term":2},"version":"3.4.23","dbSize":20480,"leader":9466897300446105021,"raftIndex":20,"raftTerm":2,"raftAppliedIndex":20,"dbSizeInUse":16384}}],{"header":{"cluster_id":7336571557431432500,"member_id":9466897300446105021,"raft_term":2},"members":[{"ID":9466897300446105021,"name":"m1","peerURLs":["https://10.78.0.11:2380"],"clientURLs":["https://10.78.0.11:2379"]},{"ID":9534654808930265624,"name":"m2","peerURLs":["https://10.78.0.12:2380"],"clientURLs":["https://10.78.0.12:2379"]},{"ID":17266021350495018330,"name":"m3","peerURLs":["https://10.78.0.13:2380"],"clientURLs":["https://10.78.0.13:2379"]}]}]
   expect:
     cluster: "7336571557431432500"
     instance: a9a2f897940946a3b86ec9c023d17aad

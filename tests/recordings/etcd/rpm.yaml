@@ -36,9 +36,6 @@ poll:
     health:
       text: |-
         {"health":"true"}
-    members:
-      text: |
-        {"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","raft_term":"2"},"members":[{"ID":"6016556745177796999","name":"m1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]},{"ID":"13622028463230845781","name":"m3","peerURLs":["http://10.78.0.13:2380"],"clientURLs":["http://10.78.0.13:2379"]},{"ID":"16131071997382536724","name":"m2","peerURLs":["http://10.78.0.12:2380"],"clientURLs":["http://10.78.0.12:2379"]}]}
     process: {}
     service:
       text: |
@@ -48,7 +45,7 @@ poll:
         InvocationID=e85eafad74744344a98c77d3dad6e16b
     status:
       text: |
-        {"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","leader":"6016556745177796999","raftIndex":"19","raftTerm":"2","raftAppliedIndex":"19","dbSizeInUse":"16384"}
+        [{"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","revision":"1","raft_term":"2"},"version":"3.4.23","dbSize":"20480","leader":"6016556745177796999","raftIndex":"19","raftTerm":"2","raftAppliedIndex":"19","dbSizeInUse":"16384"},{"header":{"cluster_id":"1046498493051022180","member_id":"6016556745177796999","raft_term":"2"},"members":[{"ID":"6016556745177796999","name":"m1","peerURLs":["http://10.78.0.11:2380"],"clientURLs":["http://10.78.0.11:2379"]},{"ID":"13622028463230845781","name":"m3","peerURLs":["http://10.78.0.13:2380"],"clientURLs":["http://10.78.0.13:2379"]},{"ID":"16131071997382536724","name":"m2","peerURLs":["http://10.78.0.12:2380"],"clientURLs":["http://10.78.0.12:2379"]}]}]
   expect:
     cluster: "1046498493051022180"
     instance: e85eafad74744344a98c77d3dad6e16b

@@ -25,9 +25,6 @@ poll:
     health:
       error: "curl: (7) Failed to connect to 127.0.0.1 port 2379 after 0 ms: Couldn't connect to server"
       status: 7
-    members:
-      error: "curl: (7) Failed to connect to 127.0.0.1 port 2379 after 0 ms: Couldn't connect to server"
-      status: 7
     process: {}
     service:
       text: |

@@ -54,9 +54,6 @@ poll:
     health:
       text: |-
         {"health":"true","reason":""}
-    members:
-      text: |
-        {"header":{"cluster_id":18365341028575653622,"member_id":9466897300446105021,"raft_term":2},"members":[{"ID":9466897300446105021,"name":"m1","peerURLs":["https://10.78.0.11:2380"],"clientURLs":["https://10.78.0.11:2379"]}]}
     process: {}
     service:
       text: |
@@ -66,7 +63,7 @@ poll:
         InvocationID=0216cbd197f34927a526b49d2fd21fa3
     status:
       text: |
-        [{"Endpoint":"https://10.78.0.11:2379","Status":{"header":{"cluster_id":18365341028575653622,"member_id":9466897300446105021,"revision":1,"raft_term":2},"version":"3.5.16","dbSize":20480,"leader":9466897300446105021,"raftIndex":17,"raftTerm":2,"raftAppliedIndex":17,"dbSizeInUse":16384}}]
+        [[{"Endpoint":"https://10.78.0.11:2379","Status":{"header":{"cluster_id":18365341028575653622,"member_id":9466897300446105021,"revision":1,"raft_term":2},"version":"3.5.16","dbSize":20480,"leader":9466897300446105021,"raftIndex":17,"raftTerm":2,"raftAppliedIndex":17,"dbSizeInUse":16384}}],{"header":{"cluster_id":18365341028575653622,"member_id":9466897300446105021,"raft_term":2},"members":[{"ID":9466897300446105021,"name":"m1","peerURLs":["https://10.78.0.11:2380"],"clientURLs":["https://10.78.0.11:2379"]}]}]
   expect:
     cluster: "18365341028575653622"
     instance: "0216cbd197f34927a526b49d2fd21fa3"

@@ -60,15 +60,6 @@ poll:
         establish a secure connection to it. To learn more about this situation and
         how to fix it, please visit the web page mentioned above.
       status: 60
-    members:
-      error: |-
-        curl: (60) SSL certificate problem: unable to get local issuer certificate
-        More details here: https://curl.se/docs/sslcerts.html
-
-        curl failed to verify the legitimacy of the server and therefore could not
-        establish a secure connection to it. To learn more about this situation and
-        how to fix it, please visit the web page mentioned above.
-      status: 60
     process: {}
     service:
       text: |

@@ -55,9 +55,6 @@ poll:
     health:
       error: "curl: (55) getpeername() failed with errno 107: Transport endpoint is not connected"
       status: 55
-    members:
-      error: "curl: (55) getpeername() failed with errno 107: Transport endpoint is not connected"
-      status: 55
     process: {}
     service:
       text: |

@@ -42,9 +42,6 @@ poll:
     health:
       error: "curl: (52) Empty reply from server"
       status: 52
-    members:
-      error: "curl: (52) Empty reply from server"
-      status: 52
     process: {}
     service:
       text: |
