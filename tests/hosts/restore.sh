@@ -71,7 +71,7 @@ case_total_loss() {
 case_interrupted() {
   local before host
   style=file release=3.5 unit=kv bin=/opt/kv
-  deploy_etcd
+  deploy_etcd 3
   client_options="--cacert $tls/ca.crt --cert $tls/operator.cer --key $tls/private-part"
   stop_all
   on_each "$hosts" "ln -s $bin/etcdctl /usr/bin; mv /var/lib/etcd/data/member/wal /srv/log; echo 'wal-dir: /srv/log' >>/srv/kv/member.yml
