@@ -42,7 +42,7 @@ case_refusals() {
   plan web-restart
 
   on 1 'systemctl -q disable nginx; mount -t tmpfs tmpfs /srv'
-  on 2 'systemctl -q mask nginx; mv /usr/bin/logger /root'
+  on 2 'systemctl -q mask nginx; mv /usr/bin/logger /opt'
   expect_equal "the failed checks" "$(blocking)" 'host-1:mounts host-1:starts-at-boot host-2:starts-at-boot host-2:tools host-2:unit'
   exits 1 ctl preflight --procedure web-restart
   refused checks-failed node reboot host-1 --yes
@@ -53,7 +53,7 @@ case_refusals() {
   expect_equal "restarts" "$(events restart)" ''
 
   # Nothing here can test nginx's configuration, so the restart fails. It says why.
-  on 2 'systemctl -q unmask nginx; mv /root/logger /usr/bin'
+  on 2 'systemctl -q unmask nginx; mv /opt/logger /usr/bin'
   on_each "$hosts" 'echo "no_such_directive;" >>/etc/nginx/nginx.conf'
   exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop '.*' 'unknown directive'

@@ -33,9 +33,14 @@ constexpr NoText kNoTexts[] = {
      R"(^set -[eu]$|\bq_main\b|^\[ -z |^# ssh )"}, // shell
     {"^core/platform/",
      R"(^ count=1 |\| (map|tonumber)|^not supported for learner$)"}, // dd, jq, etcd
-    {"^app/quoratectl/commands/", "^quoratectl run confirm "},
-    {"^core/metering/report/Sheet", ""},         // PDF
-    {"^core/report/PdfWriter", "begin|endcmap"}, // a character map
+    {"^app/quoratectl/commands/", "^quoratectl run confirm |^cancel --now$"},
+    {"^app/quoratectl/commands/recovery/", "^quoratectl [a-z]|^%1:? --"},
+    {"^core/run/detail/Cancelling", "^cspctl "},
+    {"^core/system/(HostChecks|check/Scripts)",
+     "^(dd readlink|restart install|host_inventory|leader leaving) "},
+    {"^core/platform/described/Inspector", "^Not verified: $"}, // what a definition's jq says
+    {"^core/metering/report/Sheet", ""},                        // PDF
+    {"^core/report/PdfWriter", "begin|endcmap"},                // a character map
     {"^core/(metering/)?store/",
      "\\b(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|PRAGMA|BEGIN|FROM|WHERE|ORDER BY|AND|JOIN|"
      "VALUES|LIMIT|LOCK TABLE|TEXT|INTEGER|BIGINT|SET)\\b| = \\?|^[a-z_]+(, [a-z_]+){3}"},
@@ -63,8 +68,8 @@ constexpr NoText kNoTexts[] = {
     {"^core/service/certificate/ExchangeRestore", "^the previous certificate$"}, // JSON
     {"^core/service/change/StepEntries", "^: "}, // how the releases worded activity entries
     // Stored words, and what is matched in a server's response.
-    {"",
-     "^(cut off|not ready|rule broken|out of reach|licence log|table of events|control plane)$"},
+    {"", "^(cut off|not ready|not serving|rule broken|out of reach|licence log|table of "
+         "events|control plane)$"},
     {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
     {"^core/(certificate/X509|procedure/(Paths|load/LoaderSteps))",
      R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},

@@ -8,7 +8,7 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/run/HostChecks.h"
 #include "core/service/change/ActChecks.h"
-#include "core/service/run/CheckVerdict.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"

@@ -2,7 +2,7 @@
 #include "ui/upgrade/UpgradeController.h"
 
 #include "core/procedure/plan/Planner.h"
-#include "core/service/run/CheckVerdict.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/run/RunService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/MethodChoice.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/WizardPages.h"
 
-#include "core/service/run/CheckVerdict.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"

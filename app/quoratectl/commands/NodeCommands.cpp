@@ -5,8 +5,8 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/StopWish.h"
 #include "core/service/change/ActChecks.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/StatusWords.h"
-#include "core/service/run/CheckVerdict.h"
 
 #include <QTextStream>
 

@@ -367,6 +367,20 @@ bool hasTerms(const ClusterSnapshot& snapshot)
     });
 }
 
+void adjustOrder(Plan& plan, const quorum::Assessment& assessment, const PlanOptions& options)
+{
+    if (!plan.rollsBack.value.isEmpty() && !options.nodes.empty()) { // where that run stopped
+        std::stable_partition(plan.order.begin(), plan.order.end(), [&](const NodeId& node) {
+            const quorum::VoterVerdict* verdict = assessment.verdictOf(node);
+            return (verdict != nullptr && verdict->state != quorum::VoterState::Ready)
+                   || (node == options.nodes.front() && node != assessment.leader);
+        });
+    }
+    if (std::ranges::is_permutation(plan.order, options.order)) {
+        plan.order = options.order;
+    }
+}
+
 } // namespace
 
 Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
@@ -410,16 +424,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (auto narrowed = detail::narrowOrder(plan, procedure, snapshot, options.nodes); !narrowed) {
         return fail(std::move(narrowed).error());
     }
-    if (!plan.rollsBack.value.isEmpty() && !options.nodes.empty()) { // where that run stopped
-        std::stable_partition(plan.order.begin(), plan.order.end(), [&](const NodeId& node) {
-            const quorum::VoterVerdict* verdict = assessment.verdictOf(node);
-            return (verdict != nullptr && verdict->state != quorum::VoterState::Ready)
-                   || (node == options.nodes.front() && node != assessment.leader);
-        });
-    }
-    if (std::ranges::is_permutation(plan.order, options.order)) {
-        plan.order = options.order;
-    }
+    adjustOrder(plan, assessment, options);
     if (auto unrolled = detail::unroll(plan, procedure,
                                        {snapshot, voters, options.capabilities, *values,
                                         options.variables, options.estimates, options.hosts});

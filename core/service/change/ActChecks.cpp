@@ -4,7 +4,7 @@
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/service/change/ActWords.h"
-#include "core/service/run/CheckVerdict.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
 #include "core/service/shared/Sharers.h"
 

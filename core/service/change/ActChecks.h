@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/run/Inspect.h"
+#include "core/service/cluster/Inspect.h"
 
 namespace quorate::service {
 

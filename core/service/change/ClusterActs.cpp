@@ -8,9 +8,9 @@
 #include "core/service/change/ActWords.h"
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ChangeRun.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
-#include "core/service/run/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
 #include "core/system/Library.h"
 

@@ -254,14 +254,14 @@ Async<MemberWish> prepareHostWish(ClusterService& cluster, MemberWish wish)
         cluster.platform(), [&wish](platform::HostMembers& of) {
             return wish.leaving ? of.addressOf(*wish.leaving) : ready<QString>(QString());
         });
-    const auto described = andThen(address, [alive, wish](const QString& name) {
+    const auto withFacts = andThen(address, [alive, wish](const QString& name) {
         MemberWish known = wish;
         known.variables[QStringLiteral("leaving_address")] = name;
         return withMemberFacts(alive, known, kDescribeCluster, known.via,
                                QStringLiteral("cluster_facts"));
     });
     const QString facts = QStringLiteral("newcomer_facts");
-    const auto checked = andThen(described, [alive, facts](const MemberWish& known) {
+    const auto checked = andThen(withFacts, [alive, facts](const MemberWish& known) {
         return withMemberFacts(alive, known, kCheckNewcomer,
                                known.newcomer ? known.newcomer->id : NodeId{}, facts);
     });

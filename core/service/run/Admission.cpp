@@ -3,7 +3,7 @@
 
 #include "core/base/Async.h"
 #include "core/run/Machine.h"
-#include "core/service/run/CheckVerdict.h"
+#include "core/service/cluster/CheckVerdict.h"
 
 #include <algorithm>
 #include <map>

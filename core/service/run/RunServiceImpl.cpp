@@ -2,8 +2,8 @@
 #include "core/service/run/RunServiceImpl.h"
 
 #include "core/procedure/plan/Planner.h"
+#include "core/service/cluster/Inspect.h"
 #include "core/service/cluster/StatusWords.h"
-#include "core/service/run/Inspect.h"
 #include "core/service/run/RunForwarding.h"
 #include "core/service/run/Runner.h"
 #include "core/service/run/UpgradeServiceImpl.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/procedure/Plan.h"
-#include "core/service/run/Inspect.h"
+#include "core/service/cluster/Inspect.h"
 
 namespace quorate::service {
 

@@ -2,7 +2,7 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "core/run/HostChecks.h"
-#include "core/service/run/CheckVerdict.h"
+#include "core/service/cluster/CheckVerdict.h"
 
 #include <QJsonArray>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/run/Inspect.h"
+#include "core/service/cluster/Inspect.h"
 
 #include "core/platform/feature/Inspections.h"
 #include "core/run/HostChecks.h"
-#include "core/service/run/CheckVerdict.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
 
 #include <QPointer>
