@@ -71,8 +71,8 @@ case_cancel_after_failed_start() {
   on "$first" 'echo ETCD_ELECTION_TIMEOUT=soon >>/etc/default/etcd'
   release install
   exits 1 ctl_wait
-  expect_equal "lines with the cause" "$(grep -c 'invalid value.*soon' "$output")" 1
   expect_stop operation-failed 'invalid value.*soon'
+  expect_equal "lines of 'run show' with the cause" "$(grep -c 'invalid value.*soon' "$output")" 1
   within "$cancel_max" cancel_failed_run
   expect_output "Pending cleanup: The installation on host-$first"
   ctl backup create --yes

@@ -90,6 +90,12 @@ void JobLog::printOutput(const run::StepView& step)
     QStringList lines =
         output.mid(continues ? m_output.size() : 0).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
     m_output = output;
+    if (step.state == run::StepState::Failed) { // the cause, which follows, quotes the last lines
+        const QString cause = step.result.english();
+        while (!lines.isEmpty() && cause.contains(lines.last().trimmed())) {
+            lines.removeLast();
+        }
+    }
     if (lines.size() > kLinesAtOnce || !continues) {
         lines = QStringList{QStringLiteral("…")}
                 + lines.mid(std::max<qsizetype>(lines.size() - kLinesAtOnce, 0));

@@ -18,6 +18,8 @@ using procedure::CheckResult;
 namespace {
 
 constexpr QLatin1String kHostCheck("host");
+/// Before a host is inspected again. An inspection starts many processes.
+constexpr Millis kInspectPause = Seconds(5);
 
 /// Updates `stopped`, the units and mounts that scripts have stopped by name and not started again.
 void noteStopsByName(const act::Command& command, QStringList& stopped)
@@ -302,7 +304,7 @@ bool Inspector::passes(const Results& results, const QStringList& excused, Momen
     }
     if (!blocking.empty() && m_flow.now() - m_state.stageSince < patience) {
         m_flow.waitFor(wait);
-        ask(kPoll);
+        ask(kInspectPause);
         return false;
     }
     keep(results, moment);

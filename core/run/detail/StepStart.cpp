@@ -99,6 +99,13 @@ void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
 
 void refuseToLeave(Flow& flow, const Text& why, const std::vector<quorum::Problem>& problems)
 {
+    // Peers take a moment to notice that the previous step has restarted the node.
+    if (const RunState& state = flow.state(); state.watch.inspects
+                                              && state.nodeOut == flow.step().node
+                                              && flow.now() - state.stageSince < kSettleLimit) {
+        flow.waitFor({QStringLiteral("settling"), why});
+        return;
+    }
     pauseOnceSettled(flow, QStringLiteral("gate-refused"), why);
     for (const quorum::Problem& problem : problems) {
         procedure::CheckResult check;
