@@ -111,7 +111,7 @@ public:
             take(m_root, key);
         }
         put(m_root, "id", id.value);
-        if (m_base == word("upgrade") && isSet(action("roll-back"))
+        if (m_base == word("upgrade") && m_definition.actions.contains(word("roll-back"))
             && !isSet(at(m_root, "rollback"))) {
             put(m_root, "rollback", m_definition.id + word("-rollback"));
             if (!isSet(at(m_root, "undo"))) {

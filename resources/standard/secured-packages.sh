@@ -64,6 +64,15 @@ deb_repack() (
   done && dpkg-deb -Zgzip -z1 --build "$tree" . >/dev/null
 )
 
+# FILE… Fills $package_dir with those that are not installed completely, so that the others are left alone.
+deb_link_changed() (
+  rm -rf "$package_dir" && mkdir "$package_dir" || exit
+  for file; do
+    wanted=$(dpkg-deb --showformat '${Package} ${Version} installed' --show "$file") || exit
+    [ "$(secured_state "${wanted%% *}")" = "$wanted" ] || ln "$file" "$package_dir" || exit
+  done
+)
+
 # NAME… Installs the files that apt refuses: after an interrupted installation, or because these packages, which came with the
 # new version, are in the way. Dependencies are still checked when the files are configured.
 deb_force_back() (

@@ -13,9 +13,7 @@ secured_names() (
   case $installed_by in
     deb | rpm)
       # shellcheck disable=SC2086
-      { package_family $packages | cut -d ' ' -f 1; staged_names; } | sort -u | while read -r name; do
-        [ -z "$(secured_state "$name")" ] || echo "$name"
-      done ;;
+      secured_state $(package_family $packages | cut -d ' ' -f 1) $(staged_names) | cut -d ' ' -f 1 | sort -u ;;
     pip) pip_installed names $(staged_names | sort -u) ;;
     *)
       { [ ! -f "${package-}" ] || tarball_members; echo "$program"; } | while read -r member; do
@@ -43,8 +41,9 @@ secured_possible() (
   reserve=200000000 # bytes that stay free for the upgrade
   case $installed_by in deb | rpm | pip | tarball) ;; *) die "Quorate cannot copy a program that was installed in this way." ;; esac
   have tar || [ "$installed_by" = rpm ] || die "tar is not installed."
-  if pid=$(service_pid) && [ "$(process_executable "$pid")" = "$(readlink -f "$program")" ] && [ -r "/proc/$pid/exe" ] &&
-    [ "$(sha256sum <"/proc/$pid/exe")" != "$(sha256sum <"$program")" ]; then
+  # shellcheck disable=SC3013 # every shell has -ef
+  if pid=$(service_pid) && [ -r "/proc/$pid/exe" ] && ! [ "/proc/$pid/exe" -ef "$program" ] &&
+    [ "$(process_executable "$pid")" = "$(readlink -f "$program")" ] && [ "$(sha256sum <"/proc/$pid/exe")" != "$(sha256sum <"$program")" ]; then
     die "$program has already been replaced."
   fi
   if [ -n "$packages" ] && [ -n "$target_version" ]; then
@@ -88,10 +87,11 @@ configuration_places() (
 # Prints the text files in the places that it reads. Certificates and keys are left out, because a renewed one must stay.
 configuration_files() (
   size_max=1024k
-  while read -r place; do find "$place" -xdev -type f -size "-$size_max" ! -path '*[[:cntrl:]]*' 2>/dev/null || true; done | sort -u |
-    while read -r file; do
-      if { [ ! -s "$file" ] || grep -Iq '' "$file"; } && ! grep -q '^-----BEGIN ' "$file"; then printf '%s\n' "$file"; fi
-    done
+  set --
+  while read -r place; do [ ! -e "$place" ] || set -- "$@" "$place"; done
+  [ $# -gt 0 ] || exit 0
+  find "$@" -xdev -type f -size "-$size_max" ! -path '*[[:cntrl:]]*' \( -empty -print -o -exec grep -Il '' {} + \) | sort -u |
+    xargs -rd '\n' grep -L '^-----BEGIN ' || true
 )
 
 # [PATH…] Secures $source_version. The paths are further files and folders of its configuration.
@@ -128,7 +128,7 @@ configuration_restore() (
   { find "$1/configuration" -type f -printf '/%P\n'; configuration_files <"$1/places" | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true; } | sort -u |
     while read -r file; do
       copy=$1/configuration$file name=./${file##*/}
-      [ ! -f "$copy" ] || [ ! -f "$file" ] || [ "$(sha256sum <"$copy")" != "$(sha256sum <"$file")" ] || continue
+      ! cmp -s "$copy" "$file" 2>/dev/null || continue
       # A user who owns a folder on the way must not redirect root with a link.
       { mkdir -p "${file%/*}" && cd -P "${file%/*}" && [ "$PWD" = "${file%/*}" ]; } || die "$file cannot be restored, because its folder has moved."
       if [ -e "$name" ]; then
@@ -167,6 +167,11 @@ package_roll_back() (
   fi
   package_dir=$kept/files
   package=$(find "$package_dir" -type f | sort | head -n 1)
+  if [ "$installed_by" = deb ]; then
+    package_dir=$kept/changed
+    deb_link_changed "$kept"/files/*.deb || exit
+    [ -n "$(ls "$package_dir")" ] || { echo "The packages of $target_version are still installed."; exit 0; }
+  fi
   if [ "$installed_by" = deb ] && ! apt_files --print-uris >/dev/null 2>&1; then
     apt_keep_holds deb_force_back $(cat "$kept/added" 2>/dev/null)
   else

@@ -106,6 +106,7 @@ case_no_return() {
   prepare_upgrade etcd "$(packages etcd)"
   fail_upgrade
   expect_stop point-of-no-return 'point of no return'
+  expect_secured_by "$first" 'Downloaded etcd-server'
   expect_equal "installations" "$(events install)" "$first $second"
   ctl run rollback --yes
   expect_rolled_back "$second $first"

@@ -75,8 +75,9 @@ OperationStatus failedAction(const char* code, const Text& message, const QStrin
 {
     // Package managers end with a summary, long after the line that names the cause.
     static const QRegularExpression causeLine(
-        QStringLiteral("^.*(No.space.left|quota.exceeded|Read-only.file|Cannot.allocate|Input/"
-                       "output.error|is.not.installed).*$"),
+        QStringLiteral(
+            "^(?!debconf:).*(No.space.left|quota.exceeded|Read-only.file|Cannot.allocate|Input/"
+            "output.error|is.not.installed).*$"),
         QRegularExpression::MultilineOption);
     const QString cause = ssh::lastLines(causeLine.match(output).captured());
     QString last = ssh::lastLines(output, 2);
