@@ -91,7 +91,7 @@ TEST_F(CtlHosts, discoverSignsInOnceAndContactsNoMember)
     EXPECT_THAT(printed(R"(discover CORP\adm@a --ssh-config ~/config)"),
                 testing::HasSubstr(R"(config 'CORP\adm@a' 'CORP\adm@b' 'CORP\adm@c')"));
     EXPECT_THAT(printed("discover a --ssh-config ~/config"),
-                testing::HasSubstr("interrupts the other systems"));
+                testing::HasSubstr("follows the rules of all of them"));
     EXPECT_EQ(hosts.logins("b") + hosts.logins("c"), 0);
 
     hosts.write("b/refusal", "Permission denied (publickey).");

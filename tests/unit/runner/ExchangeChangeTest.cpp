@@ -59,6 +59,7 @@ protected:
     {
         ChangeEnvironment environment{
             .platform = cluster, .clock = clock, .renewInterval = Millis(1)};
+        environment.leaseOwner = text("ops");
         environment.note = [this](const Text& line) {
             notes.append(line.english());
             return noted;

@@ -244,7 +244,11 @@ TEST_F(RestoredRuns, WhatWasRestoredByHandIsShownClosedFromThenOn)
     const RunServiceImpl other(*context, *registry, pool,
                                store->journal()); // as another program has it
     ASSERT_NE(runs.view(id), nullptr) << runs.problemOf(id)->message.english().toStdString();
-    ASSERT_EQ(openObligations(runs.runs(), cluster), TextList{text("SSH is running (node-1)")});
+    ASSERT_EQ(
+        openObligations(runs.runs(), cluster),
+        (TextList{
+            text("SSH is running (node-1)"),
+            text("\"Scale\" must still be done after the last node (cspctl cluster scale)")}));
     test::ValueSpy<RunId> changed(&runs, &RunService::runChanged);
     const auto done = runs.confirmRestored(id);
     ASSERT_TRUE(done) << describe(done.error()).english().toStdString();
