@@ -134,13 +134,13 @@ case_pooler() {
 
 case_cannot_come_back() {
   start_connected
-  on_each "$hosts" "echo '# A comment' >>$config; tar -cPf /root/good.tar $config /etc/default/etcd $data/*.conf"
+  on_each "$hosts" "echo '# A comment' >>$config; tar -cPf /var/tmp/good.tar $config /etc/default/etcd $data/*.conf"
   ctl preflight
   on 1 "echo 'tags: [' >>$config; echo ETCD_FORCE_NEW_CLUSTER=true >>/etc/default/etcd"
   on 2 "sed -i 's/^scope:.*/scope: other/' $config; echo 'host all all all guess' >>$data/pg_hba.conf; touch $data/recovery.signal"
   on 3 "echo 'watchdog: {mode: maybe}' >>$config; echo 'ssl = on' >>$data/postgresql.auto.conf"
   preflight_finds 'cannot start with' 'force.new.cluster' 'changes the scope' 'method "guess"' recovery.signal watchdog.mode 'cannot read server.crt'
-  on_each "$hosts" "tar -xPf /root/good.tar; rm -f $data/recovery.signal"
+  on_each "$hosts" "tar -xPf /var/tmp/good.tar; rm -f $data/recovery.signal"
 
   note "PostgreSQL fails to start, although Patroni runs"
   sql "$first" "alter system set shared_preload_libraries = absent"

@@ -14,7 +14,17 @@ patroni_configuration() (
 )
 
 # KEY… Prints the first that has a value. These three need $pid and its $configuration.
-patroni_option() { for key; do printf '%s\n' "$configuration" | value_of "$key" | grep . && break; done; }
+patroni_option() (
+  set -f
+  IFS='
+'
+  for key; do
+    value=
+    for line in $configuration; do case $line in "$key="*) value=${line#*=} ;; esac; done
+    [ -z "$value" ] || { printf '%s\n' "$value"; exit; }
+  done
+  exit 1
+)
 patroni_file() { process_path "$pid" "$(patroni_option "$@")" || true; }
 patroni_listener() { patroni_option "$1" | sed -E 's/,.*:/:/; s/^(0\.0\.0\.0|\*)?(:[0-9]+)?$/127.0.0.1\2/; s/^\[?::\]?:/[::1]:/'; }
 
@@ -34,10 +44,12 @@ patroni_connect() (
   done
 )
 
-# Prints PostgreSQL's package and certificates, and whether this replica is configured to stay behind.
+# Prints PostgreSQL's programs, package and certificates, and whether this replica is configured to stay behind.
 patroni_database() (
   data=$(patroni_file postgresql.data_dir) folder=$(patroni_file postgresql.config_dir postgresql.data_dir)
-  package_owner "$(sed 's/ .*//; q' "$data/postmaster.opts")" | sed 's/.* /postgresql-package=/'
+  server=$(sed 's/ .*//; q' "$data/postmaster.opts")
+  printf '%s\n' "bin-dir=${server%/*}"
+  package_owner "$server" | sed 's/.* /postgresql-package=/'
   { printf '%s\n' "$configuration" | sed -n 's/^postgresql\.[a-z_]*\.//p'; cat "$data/postgresql.auto.conf"; } |
     sed -n "s/^recovery_min_apply_delay *= *'\{0,1\}0*[1-9].*/delayed=yes/p"
   configuration=$configuration$(printf '\nssl_cert_file=server.crt\n'
@@ -173,8 +185,10 @@ patroni_check() { if [ "$kind" = witness ]; then service_check; else patroni_api
 patroni_read() {
   pid=$(service_pid) || pid=$$
   configuration=$(patroni_configuration "$pid" "$config_file")
-  data=$(patroni_file postgresql.data_dir) folder=$(patroni_option postgresql.config_dir || printf %s "$data")
-  bin=$(patroni_option postgresql.bin_dir || sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null) || true
+  data=$(patroni_option postgresql.data_dir) || true
+  case $data in [!/]*) data=$(process_path "$pid" "$data") ;; esac
+  folder=$(patroni_option postgresql.config_dir) || folder=$data
+  bin=$(patroni_option postgresql.bin_dir) || bin=${bin_dir:-$(sed -n '1s|/[^/ ]* .*||p' "$data/postmaster.opts" 2>/dev/null)} || true
   [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
 }
 
@@ -267,10 +281,12 @@ patroni_pooler() (
   fi
 )
 
-# Prints Patroni's list of members on one line, then "SECONDS NAME" for a connection to each one's REST API (0 if it failed).
+# Prints Patroni's list of members on one line, its synchronous_mode, and "SECONDS NAME" for a connection to each other member's
+# REST API (0 if it failed).
 patroni_cluster() (
-  list=$(patroni_api -f --url "$endpoint/cluster") || exit
-  printf '%s\n' "$list"
+  both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") || [ -n "$both" ] || exit
+  list=$(printf '%s\n' "$both" | head -n 1)
+  printf '%s\n' "$both" | sed -En '1p; 2s/.*"(synchronous_mode)": "?([[:alnum:]]+).*/\1=\2/p'
   printf '%s\n' "$list" | patroni_rank | {
     while read -r _ _ url name; do
       [ "$name" = "$member_name" ] || printf '%s\n' "$(patroni_api -o /dev/null -w '%{time_connect}' --url "$url/liveness" 2>/dev/null) $name" &
@@ -279,15 +295,15 @@ patroni_cluster() (
   }
 )
 
-# KEY VALUE. Reads the flattened list of members, and prints "HOST:PORT URL" of the one with this value.
+# KEY VALUE. Reads the flattened list of members, and prints HOST:PORT of the one with this value.
 patroni_address() {
   wanted=$2 awk -F = -v field="$1" '{ key = $1; sub(/^[^=]*=/, ""); sub(/^standby_leader$/, "leader"); v[key] = $0 }
-    END { for (i = 0; (m = "members." i ".") "name" in v; i++) if (v[m field] == ENVIRON["wanted"]) print v[m "host"] ":" v[m "port"], v[m "api_url"] }'
+    END { for (i = 0; (m = "members." i ".") "name" in v; i++) if (v[m field] == ENVIRON["wanted"]) print v[m "host"] ":" v[m "port"] }'
 }
 
-# Finds the primary as a load balancer does, and connects to it.
+# Connects to the member that holds the leader lock. This runs twice a second, so it does not read the configuration.
 patroni_probe() (
-  { [ "$kind" != witness ] && patroni_read && [ -x "$bin/pg_isready" ]; } || not_verified "This host has no pg_isready."
+  [ -x "${bin_dir:-/nonexistent}/pg_isready" ] || not_verified "This host has no pg_isready."
   if ! list=$(patroni_api -f -m 0.8 --url "$endpoint/cluster"); then
     case $(patroni_api -m 0.2 --url "$endpoint/patroni") in
       *'"pause"'* | *failsafe_mode_is_active*) ;;
@@ -295,9 +311,10 @@ patroni_probe() (
     esac
     not_verified "Patroni does not list its members."
   fi
-  primary=$(printf '%s\n' "$list" | json_flatten | patroni_address role leader | grep .) || die "The cluster has no primary."
-  patroni_api -f -m 1 --url "${primary#* }" | grep -qE '"role": "(master|primary|standby_leader)"' || die "The leader is not running as the primary."
-  postgres_accepts "${primary%% *}" 1
+  primary=$(printf '%s\n' "$list" | json_flatten | patroni_address role leader)
+  [ -n "$primary" ] || die "The cluster has no primary."
+  export HOME=/
+  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres -h "${primary%:*}" -p "${primary##*:}" -t 1
 )
 
 # Prints the name of the best replica that streams from this primary, confirms that it is in sync, and accepts connections.
@@ -310,7 +327,7 @@ patroni_successor() (
     printf '%s\n' "$list" | patroni_rank | grep '^[12] ' | while read -r _ _ url name; do
       address=$(printf '%s\n' "$list" | json_flatten | patroni_address name "$name")
       if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url" &&
-        { [ ! -x "$bin/pg_isready" ] || postgres_accepts "${address%% *}" 2 >&2; }; then printf '%s\n' "$name"; break; fi
+        { [ ! -x "$bin/pg_isready" ] || postgres_accepts "$address" 2 >&2; }; then printf '%s\n' "$name"; break; fi
     done | grep .; do
     [ "$(date +%s)" -lt "$deadline" ] || die "No replica is in sync, accepts connections and is allowed to take over. The primary was left alone."
     sleep 1

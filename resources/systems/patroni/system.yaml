@@ -16,6 +16,7 @@ settings:
   - {id: config-file, title: Path of Patroni's configuration on the nodes, default: /etc/patroni/config.yml}
   - {id: member-name, title: The node's name in Patroni, default: ""}
   - {id: max-lag, title: Largest lag of a replica that counts as in sync, default: 1MB}
+  - {id: bin-dir, title: Folder of PostgreSQL's programs on the nodes, default: ""}
   - {id: pooler, title: Address and port of the connection pooler on each node (or none), default: ""}
   - {id: held-packages, title: Other packages that another cluster on these hosts must not update, default: ""}
   - {id: dcs, title: Where Patroni keeps its state (only etcd is monitored), default: etcd}
@@ -50,7 +51,7 @@ discover:
     | {found: (($h.program != null and ($h.dcs != null or $previous == {})) or $witness or ($h.stopped != null and $previous == {})),
        settings: (only(if $witness then "etcd-" else "" end; "unit", "program", "installed-by", "packages")
          + only(""; "endpoint", "ca-file", "cert-file", "key-file", "insecure", "config-file", "member-name", "dcs")
-         + {pooler: ($h.pooler // $previous.pooler),
+         + {pooler: ($h.pooler // $previous.pooler), "bin-dir": ($h["bin-dir"] // $previous["bin-dir"]),
             "held-packages": ([$h["etcd-packages"], $h["postgresql-package"], ($previous["held-packages"] // "" | scan("\\S+")) | values] | unique | join(" "))}
          + (only(""; "etcd-" + ("endpoint", "ca-file", "cert-file", "key-file"))
             | if $etcdStopped or ($h["etcd-silent"] and $previous["etcd-endpoint"]) then with_entries(.value = $previous[.key]) else . end)
@@ -68,7 +69,6 @@ poll:
       run: |
         [ "$kind" = witness ] || patroni_api -w '\n%{http_code}\n' --url "$endpoint/leader" --url "$endpoint/replica?lag=$max_lag"
     cluster: {run: '[ "$kind" = witness ] || patroni_cluster'}
-    mode: {run: '[ "$kind" = witness ] || patroni_api -f --url "$endpoint/config" | json_flatten | sed -n "/^synchronous_mode=/p"', as: pairs}
     sql: {run: '[ "$kind" = witness ] || patroni_service', as: pairs}
     # Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
     host:
@@ -152,7 +152,7 @@ poll:
           elif ($status.tags.failover_priority // 1) <= 0 then "Its failover_priority is 0."
           elif $delayed then "It is a delayed replica."
           elif $status.watchdog_failed then "Its watchdog is required, but cannot be used."
-          elif (.mode.pairs.synchronous_mode // "" | test("^(true|on|yes|1|quorum)$"; "i")) and $leader.role == "leader"
+          elif (.cluster.text | test("\nsynchronous_mode=(true|on|yes|1|quorum)"; "i")) and $leader.role == "leader"
             and any($members[]; .name == $name and .role == "replica") then "It is not a synchronous standby."
           else null end) as $unfit
     | {ready: ($database == null and $store == null),

@@ -75,7 +75,6 @@ poll:
       text: |
         Now=1798444330
         Nodes=host-1
-    mode: {}
     patroni:
       text: |
         {"state": "running", "postmaster_start_time": "2026-12-28 07:51:50.522024+00:00", "role": "master", "server_version": 150020, "xlog": {"location": 67108960}, "timeline": 1, "replication": [{"usename": "repl", "application_name": "host-2", "client_addr": "10.78.0.12", "state": "streaming", "sync_state": "async", "sync_priority": 0}, {"usename": "repl", "application_name": "host-3", "client_addr": "10.78.0.13", "state": "streaming", "sync_state": "async", "sync_priority": 0}], "dcs_last_seen": 1798444328, "database_system_identifier": "7724259490231099624", "patroni": {"version": "3.0.2", "scope": "pg"}}
