@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/WayBack.h"
 
+#include "core/service/cluster/CheckVerdict.h"
+
 namespace quorate::service {
 
 Async<procedure::Plan> withWayBack(Context& context, ClusterService& cluster,
@@ -23,7 +25,7 @@ Async<procedure::Plan> withWayBack(Context& context, ClusterService& cluster,
                         std::ranges::find(checks, kCheck, &procedure::CheckResult::id);
                     obstacle.resolve(result != checks.end()
                                              && result->outcome == procedure::CheckOutcome::Failed
-                                         ? result->text
+                                         ? findingText(*result)
                                          : Text());
                 });
         all = andThen(all, [answer = obstacle.future()](const procedure::Plan& soFar) {
