@@ -72,7 +72,8 @@ void ChangeRun::begin()
 {
     m_awakeSince = m_environment.clock.awakeSince();
     m_progress.step = step().title;
-    if (!m_environment.platform.capabilities().lease || m_environment.leaseOwner.isEmpty()) {
+    if (!m_environment.platform.capabilities().lease
+        || (m_change.isHarmless && m_environment.leaseOwner.isEmpty())) {
         onHeld();
         return;
     }
