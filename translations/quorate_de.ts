@@ -1000,10 +1000,6 @@
         <translation>Intakt (Einzelknoten)</translation>
     </message>
     <message>
-        <source>Rule broken</source>
-        <translation>Regel verletzt</translation>
-    </message>
-    <message>
         <source>Reconnect required</source>
         <translation>Neue Verbindung nötig</translation>
     </message>
@@ -1502,6 +1498,34 @@
     <message>
         <source>Functions that these commands use</source>
         <translation>Funktionen, die diese Befehle verwenden</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <translation>beeinträchtigt</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>Dienst ausgefallen</translation>
+    </message>
+    <message>
+        <source>Point of no return</source>
+        <translation>Point of no Return</translation>
+    </message>
+    <message>
+        <source>%1 (point of no return)</source>
+        <translation>%1 (Point of no Return)</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Overridden</source>
+        <translation>Übergangen</translation>
+    </message>
+    <message>
+        <source>Preflight checks for %1</source>
+        <translation>Vorabprüfungen für %1</translation>
     </message>
 </context>
 <context>
@@ -6743,10 +6767,6 @@
         <translation>Wählen Sie ein älteres Paket oder ein Upgrade-Verfahren</translation>
     </message>
     <message>
-        <source>Choose a newer package. An upgrade procedure cannot downgrade</source>
-        <translation>Wählen Sie ein neueres Paket. Mit einem Upgrade-Verfahren ist kein Downgrade möglich</translation>
-    </message>
-    <message>
         <source>There is no supported path to %1 for %2. Supported paths: %3</source>
         <translation>Für %2 gibt es keinen unterstützten Pfad zu %1. Unterstützte Pfade: %3</translation>
     </message>
@@ -11370,10 +11390,6 @@
         <translation>Stellen Sie die ursprüngliche Datei wieder her oder erstellen Sie einen neuen Plan</translation>
     </message>
     <message>
-        <source>Fix these problems, then start again. No changes were made</source>
-        <translation>Beheben Sie diese Probleme und starten Sie erneut. Es wurden keine Änderungen vorgenommen</translation>
-    </message>
-    <message>
         <source>%1 confirmed that the cleanup was completed manually</source>
         <translation>%1 hat bestätigt, dass manuell aufgeräumt wurde</translation>
     </message>
@@ -15422,10 +15438,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>cmupdate schaltet die REST-API aller Knoten ab; Clients können den Cluster daher während eines Teils des Upgrades nicht nutzen.</translation>
     </message>
     <message>
-        <source>Nothing has to be undone until cmupdate upgrade starts. After that, going back means a factory reset, an upgrade to the old version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.</source>
-        <translation>Bis cmupdate upgrade startet, ist nichts rückgängig zu machen. Danach erfordert ein Rollback ein Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung dieses Laufs. Eine Sicherung der neuen Version kann auf der alten nicht wiederhergestellt werden.</translation>
-    </message>
-    <message>
         <source>This method is for a cluster of two or more nodes.</source>
         <translation>Diese Methode ist für Cluster mit mindestens zwei Knoten.</translation>
     </message>
@@ -15586,10 +15598,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Der Cluster bleibt durchgehend verfügbar, aber Clients müssen 10 Minuten oder länger ohne den jeweiligen Knoten auskommen. Der erste Knoten sperrt die gemeinsame Datenbank für bis zu 30 Sekunden; in dieser Zeit kann jeder Knoten langsam oder mit Fehlern antworten. Knoten verschiedener Versionen verhalten sich unterschiedlich; schließen Sie den Lauf daher ohne lange Pausen ab.</translation>
     </message>
     <message>
-        <source>Nothing has to be undone until ks_upgrade.sh starts. After that, going back means a factory reset, an upgrade to the old version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.</source>
-        <translation>Bis ks_upgrade.sh startet, ist nichts rückgängig zu machen. Danach erfordert ein Rollback ein Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung dieses Laufs. Eine Sicherung der neuen Version kann auf der alten nicht wiederhergestellt werden.</translation>
-    </message>
-    <message>
         <source>The cluster stays available without one node</source>
         <translation>Der Cluster bleibt ohne einen Knoten verfügbar</translation>
     </message>
@@ -15600,10 +15608,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>This is expected when you continue an interrupted upgrade.</source>
         <translation>Das ist zu erwarten, wenn Sie ein unterbrochenes Upgrade fortsetzen.</translation>
-    </message>
-    <message>
-        <source>Check the free disk space</source>
-        <translation>Freien Speicherplatz prüfen</translation>
     </message>
     <message>
         <source>Check that the node can go offline</source>
@@ -15628,10 +15632,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The cluster is taken apart and rebuilt from its first node, and the other nodes lose their own data when they join. Clients must be blocked throughout, because any change that they make in the meantime can be lost.</source>
         <translation>Der Cluster wird aufgelöst und von seinem ersten Knoten aus neu aufgebaut; die anderen Knoten verlieren beim Beitritt ihre eigenen Daten. Die Clients müssen durchgehend gesperrt sein, weil jede ihrer Änderungen in dieser Zeit verloren gehen kann.</translation>
-    </message>
-    <message>
-        <source>Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once it is upgraded, and going back means a factory reset and a restore of the backup that this run took.</source>
-        <translation>Bis ks_upgrade.sh startet, baut ein Abbruch den Cluster auf der alten Version wieder auf. Danach kann ein Knoten erst nach seinem Upgrade beitreten, und ein Rollback erfordert ein Zurücksetzen auf Werkseinstellungen und die Wiederherstellung der Sicherung dieses Laufs.</translation>
     </message>
     <message>
         <source>All nodes use the same HSM partition</source>
@@ -15784,10 +15784,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Restart etcd</source>
         <translation>etcd neu starten</translation>
-    </message>
-    <message>
-        <source>While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.</source>
-        <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, können Sie auf den anderen das alte Paket wieder installieren. Nach dem letzten Mitglied steigt die Clusterversion, und ein Rollback ist nur noch mit dem Snapshot dieses Laufs möglich.</translation>
     </message>
     <message>
         <source>Take and download a snapshot</source>
@@ -16764,10 +16760,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Upgrade Patroni</source>
         <translation>Patroni aktualisieren</translation>
-    </message>
-    <message>
-        <source>PostgreSQL&apos;s version and data do not change. To go back, install the old packages on the replicas, switch over, and install them on the former primary.</source>
-        <translation>Version und Daten von PostgreSQL ändern sich nicht. Für ein Rollback installieren Sie die alten Pakete auf den Replikaten, schalten um und installieren sie auf dem früheren Primärserver.</translation>
     </message>
     <message>
         <source>Install the packages and restart Patroni</source>
@@ -18611,10 +18603,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Auf %1 läuft keines dieser Systeme: %2.</translation>
     </message>
     <message>
-        <source>Quorate checks only the rules of the system that you connect. A reboot or OS patch also interrupts the other systems on this host, without a handover.</source>
-        <translation>Quorate prüft nur die Regeln des Systems, das Sie verbinden. Ein Neustart oder Betriebssystem-Patch unterbricht auch die anderen Systeme auf diesem Host, ohne Übergabe.</translation>
-    </message>
-    <message>
         <source>Quorate could not look for %1</source>
         <translation>Quorate konnte nicht nach %1 suchen</translation>
     </message>
@@ -19199,10 +19187,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Learner</translation>
     </message>
     <message>
-        <source>Upgrade one minor version at a time: to 3.6 from 3.5.26 or later, and to 3.7 from 3.6.11 or later.</source>
-        <translation>Überspringen Sie keine Minor-Version: auf 3.6 ab 3.5.26, auf 3.7 ab 3.6.11.</translation>
-    </message>
-    <message>
         <source>Upgrade etcd from a repository</source>
         <translation>Upgrade von etcd aus einem Repository</translation>
     </message>
@@ -19217,10 +19201,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Arbiter</source>
         <translation>Arbiter</translation>
-    </message>
-    <message>
-        <source>Within a release series, install the former packages on one node at a time. Otherwise, restore the backup.</source>
-        <translation>Installieren Sie innerhalb einer Versionsreihe die früheren Pakete Knoten für Knoten. Stellen Sie andernfalls die Sicherung wieder her.</translation>
     </message>
     <message>
         <source>Port on which the proxy responds (one for all virtual addresses or one for each)</source>
@@ -19241,10 +19221,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Upgrade the proxy on the keepalived hosts</source>
         <translation>Upgrade des Proxys auf den keepalived-Hosts</translation>
-    </message>
-    <message>
-        <source>The proxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.</source>
-        <translation>Der Proxy speichert keine Daten. Installieren Sie für ein Rollback das alte Paket auf dem Standby, verschieben Sie die Adresse und wiederholen Sie das auf dem anderen Knoten.</translation>
     </message>
     <message>
         <source>Restart the proxy and keepalived, one node at a time</source>
@@ -19325,6 +19301,2495 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1 is reachable, but not ready</source>
         <translation>%1 ist erreichbar, aber nicht bereit</translation>
+    </message>
+    <message>
+        <source>The certificate in %1 (%2) is not valid until %3</source>
+        <translation>Das Zertifikat in %1 (%2) ist erst ab %3 gültig</translation>
+    </message>
+    <message>
+        <source>The certificate in %1 (%2) expired at %3</source>
+        <translation>Das Zertifikat in %1 (%2) ist am %3 abgelaufen</translation>
+    </message>
+    <message>
+        <source>No certificate has expired</source>
+        <translation>Kein Zertifikat ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Replace the certificate first. Open connections still work, but a restarted node cannot make new ones</source>
+        <translation>Ersetzen Sie zuerst das Zertifikat. Offene Verbindungen funktionieren noch, ein neu gestarteter Knoten kann aber keine neuen aufbauen</translation>
+    </message>
+    <message>
+        <source>The first one expires at %1</source>
+        <translation>Das erste läuft am %1 ab</translation>
+    </message>
+    <message>
+        <source>The host can be checked</source>
+        <translation>Der Host lässt sich prüfen</translation>
+    </message>
+    <message>
+        <source>The check &quot;%1&quot; did not finish</source>
+        <translation>Die Prüfung „%1“ wurde nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Look for a hung program or file system on the host, then try again</source>
+        <translation>Suchen Sie auf dem Host nach einem hängenden Programm oder Dateisystem, und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>The check &quot;%1&quot; failed with status %2</source>
+        <translation>Die Prüfung „%1“ ist mit Status %2 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The checks did not finish</source>
+        <translation>Die Prüfungen wurden nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Services, packages and disks cannot be checked without a shell</source>
+        <translation>Dienste, Pakete und Datenträger lassen sich ohne Shell nicht prüfen</translation>
+    </message>
+    <message>
+        <source>%1 cannot use this backup: %2</source>
+        <translation>%1 kann diese Sicherung nicht verwenden: %2</translation>
+    </message>
+    <message>
+        <source>Correct this, or choose another backup</source>
+        <translation>Beheben Sie dies, oder wählen Sie eine andere Sicherung</translation>
+    </message>
+    <message>
+        <source>Writes are refused: the etcd database is full</source>
+        <translation>Schreibvorgänge werden abgelehnt: Die etcd-Datenbank ist voll</translation>
+    </message>
+    <message>
+        <source>The service is healthy</source>
+        <translation>Der Dienst läuft fehlerfrei</translation>
+    </message>
+    <message>
+        <source>Fix this first, or choose a procedure that repairs it.</source>
+        <translation>Beheben Sie dies zuerst, oder wählen Sie ein Verfahren zur Reparatur.</translation>
+    </message>
+    <message>
+        <source>The nodes do not report their members, so a missing host would go unnoticed</source>
+        <translation>Die Knoten melden keine Mitglieder; ein fehlender Host bliebe daher unbemerkt</translation>
+    </message>
+    <message>
+        <source>The nodes do not report work that is done outside Quorate</source>
+        <translation>Die Knoten melden keine Arbeiten, die außerhalb von Quorate stattfinden</translation>
+    </message>
+    <message>
+        <source>The nodes do not report their activation files</source>
+        <translation>Die Knoten melden ihre Aktivierungsdateien nicht</translation>
+    </message>
+    <message>
+        <source>The nodes do not report whether an installation was verified</source>
+        <translation>Die Knoten melden nicht, ob eine Installation verifiziert wurde</translation>
+    </message>
+    <message>
+        <source>%1 is out of service in the cluster %2</source>
+        <translation>%1 ist im Cluster %2 außer Betrieb</translation>
+    </message>
+    <message>
+        <source>Cluster %1: hand over if this host leads</source>
+        <translation>Cluster %1: übergeben, falls dieser Host Leader ist</translation>
+    </message>
+    <message>
+        <source>Cluster %1: drain this host</source>
+        <translation>Cluster %1: diesen Host evakuieren</translation>
+    </message>
+    <message>
+        <source>Cluster %1: rejoin</source>
+        <translation>Cluster %1: wieder beitreten</translation>
+    </message>
+    <message>
+        <source>Cluster %1: return this host to service</source>
+        <translation>Cluster %1: diesen Host wieder in Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Correct the problem that the cluster status shows, then plan again</source>
+        <translation>Beheben Sie das im Clusterstatus angezeigte Problem, und planen Sie erneut</translation>
+    </message>
+    <message>
+        <source>The installation on %1 is the point of no return.</source>
+        <translation>Die Installation auf %1 ist der Point of no Return.</translation>
+    </message>
+    <message>
+        <source>The upgrade has passed its point of no return and cannot be rolled back</source>
+        <translation>Das Upgrade hat den Point of no Return überschritten und lässt sich nicht zurücksetzen</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; needs a backup</source>
+        <translation>„%1“ benötigt eine Sicherung</translation>
+    </message>
+    <message>
+        <source>Use the Backups page, or quoratectl backup restore</source>
+        <translation>Verwenden Sie die Seite „Sicherungen“ oder quoratectl backup restore</translation>
+    </message>
+    <message>
+        <source>Choose a newer package. To go back, roll back the run that upgraded the cluster</source>
+        <translation>Wählen Sie ein neueres Paket. Um zur alten Version zurückzukehren, setzen Sie den Upgrade-Lauf zurück</translation>
+    </message>
+    <message>
+        <source>The latest backup failed its test restore: %1</source>
+        <translation>Die Testwiederherstellung der neuesten Sicherung ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Fix this first, or override the check &quot;%1&quot;.</source>
+        <translation>Beheben Sie dies zuerst, oder übergehen Sie die Prüfung „%1“.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, so its data must not be discarded</source>
+        <translation>%1 ist der Leader; seine Daten dürfen daher nicht verworfen werden</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>The leader %1 is ready</source>
+        <translation>Der Leader %1 ist bereit</translation>
+    </message>
+    <message>
+        <source>There is no ready leader to copy the data from</source>
+        <translation>Es ist kein Leader bereit, von dem sich die Daten kopieren ließen</translation>
+    </message>
+    <message>
+        <source>Clients are sent to %1, which is not serving</source>
+        <translation>Clients werden zu %1 geleitet, dort aber nicht bedient</translation>
+    </message>
+    <message>
+        <source>No node is serving clients</source>
+        <translation>Kein Knoten bedient Clients</translation>
+    </message>
+    <message>
+        <source>%1 is not serving clients</source>
+        <translation>%1 bedient keine Clients</translation>
+    </message>
+    <message>
+        <source>%1 each claim %2</source>
+        <translation>%1 beanspruchen jeweils %2</translation>
+    </message>
+    <message>
+        <source>No responding node holds %1</source>
+        <translation>Kein antwortender Knoten hält %1</translation>
+    </message>
+    <message>
+        <source>No node holds %1</source>
+        <translation>Kein Knoten hält %1</translation>
+    </message>
+    <message>
+        <source>the role &quot;%1&quot;</source>
+        <translation>die Rolle „%1“</translation>
+    </message>
+    <message>
+        <source>The cluster is partitioned: %1 cannot reach %2</source>
+        <translation>Der Cluster ist partitioniert: %1 erreicht %2 nicht</translation>
+    </message>
+    <message>
+        <source>The cluster is partitioned: %1 is cut off from %2</source>
+        <translation>Der Cluster ist partitioniert: %1 ist von %2 abgeschnitten</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2</source>
+        <translation>%1 erreicht %2 nicht</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 have diverged</source>
+        <comment>%1 has diverged</comment>
+        <translation>
+            <numerusform>%1 hat einen abweichenden Datenstand</numerusform>
+            <numerusform>%1 haben abweichende Datenstände</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no node can take over from %1</source>
+        <translation>kein Knoten kann von %1 übernehmen</translation>
+    </message>
+    <message>
+        <source>Not serving</source>
+        <translation>Dienst ausgefallen</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Beeinträchtigt</translation>
+    </message>
+    <message>
+        <source>The preflight checks failed on %1</source>
+        <translation>Die Vorabprüfungen auf %1 sind fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 is back, but failed the checks after its maintenance</source>
+        <translation>%1 läuft wieder, hat aber die Prüfungen nach der Wartung nicht bestanden</translation>
+    </message>
+    <message>
+        <source>Fix these problems and resume, or accept each one by name.</source>
+        <translation>Beheben Sie diese Probleme und setzen Sie den Lauf fort, oder akzeptieren Sie jedes namentlich.</translation>
+    </message>
+    <message>
+        <source>The checks on %1 timed out</source>
+        <translation>Die Prüfungen auf %1 haben das Zeitlimit überschritten</translation>
+    </message>
+    <message>
+        <source>All steps have finished, but a problem remains</source>
+        <translation>Alle Schritte sind abgeschlossen, aber ein Problem besteht weiter</translation>
+    </message>
+    <message>
+        <source>The service was interrupted for longer than the procedure allows</source>
+        <translation>Der Dienst war länger unterbrochen, als das Verfahren erlaubt</translation>
+    </message>
+    <message>
+        <source>Find the cause before you resume, because the next node may do the same.</source>
+        <translation>Klären Sie vor dem Fortsetzen die Ursache, denn beim nächsten Knoten kann dasselbe passieren.</translation>
+    </message>
+    <message>
+        <source>The run is paused at the point of no return</source>
+        <translation>Der Lauf ist am Point of no Return angehalten</translation>
+    </message>
+    <message>
+        <source>Test your applications. Then resume, or roll back.</source>
+        <translation>Testen Sie Ihre Anwendungen. Setzen Sie den Lauf dann fort, oder starten Sie ein Rollback.</translation>
+    </message>
+    <message>
+        <source>%1 from the computer running Quorate</source>
+        <translation>%1 vom Quorate-Computer aus</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1 von %2 aus</translation>
+    </message>
+    <message>
+        <source>%1 were not served</source>
+        <translation>%1 wurden nicht bedient</translation>
+    </message>
+    <message>
+        <source>%1 were failing when last tested</source>
+        <translation>%1 schlugen beim letzten Test fehl</translation>
+    </message>
+    <message>
+        <source>%1 were interrupted</source>
+        <translation>%1 waren unterbrochen</translation>
+    </message>
+    <message>
+        <source>%1 were served whenever they were tested</source>
+        <translation>%1 wurden bei jedem Test bedient</translation>
+    </message>
+    <message>
+        <source>%1 were served throughout</source>
+        <translation>%1 wurden durchgehend bedient</translation>
+    </message>
+    <message>
+        <source>%1; the longest interruption was %2</source>
+        <translation>%1; die längste Unterbrechung dauerte %2</translation>
+    </message>
+    <message>
+        <source>%1 have not been tested, so availability is not verified.</source>
+        <translation>%1 wurden nicht getestet; die Verfügbarkeit ist daher nicht verifiziert.</translation>
+    </message>
+    <message>
+        <source>There is no data for %1 of the run</source>
+        <translation>Für %1 des Laufs liegen keine Daten vor</translation>
+    </message>
+    <message>
+        <source>%1 is not healthy, so it was left as it is</source>
+        <translation>%1 ist nicht intakt und blieb daher unverändert</translation>
+    </message>
+    <message>
+        <source>Not restarted because the installation failed</source>
+        <translation>Nicht neu gestartet, weil die Installation fehlgeschlagen ist</translation>
+    </message>
+    <message>
+        <source>The installation on %1 may be incomplete; check it before the node restarts</source>
+        <translation>Die Installation auf %1 ist möglicherweise unvollständig; prüfen Sie sie vor dem Neustart des Knotens</translation>
+    </message>
+    <message>
+        <source>%1 must be repaired and returned to service</source>
+        <translation>%1 muss repariert und wieder in Betrieb genommen werden</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; must still be done after the last node</source>
+        <translation>„%1“ muss nach dem letzten Knoten noch ausgeführt werden</translation>
+    </message>
+    <message>
+        <source>The run is not stopped by a check named &quot;%1&quot;</source>
+        <translation>Der Lauf wird von keiner Prüfung namens „%1“ blockiert</translation>
+    </message>
+    <message>
+        <source>The check &quot;%1&quot; protects quorum and cannot be overridden</source>
+        <translation>Die Prüfung „%1“ schützt das Quorum und lässt sich nicht übergehen</translation>
+    </message>
+    <message>
+        <source>You can override: %1</source>
+        <translation>Übergehen können Sie: %1</translation>
+    </message>
+    <message>
+        <source>The run was ended before the outcome was known</source>
+        <translation>Der Lauf wurde beendet, bevor das Ergebnis feststand</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; may still be in progress on %2; check its outcome</source>
+        <translation>„%1“ läuft möglicherweise noch auf %2; prüfen Sie das Ergebnis</translation>
+    </message>
+    <message>
+        <source>Not retried because the run was cancelled</source>
+        <translation>Nicht wiederholt, weil der Lauf abgebrochen wurde</translation>
+    </message>
+    <message>
+        <source>it lasted %1, and the limit is %2</source>
+        <translation>die Unterbrechung dauerte %1, das Limit beträgt %2</translation>
+    </message>
+    <message>
+        <source>The procedure stopped %1</source>
+        <translation>Das Verfahren hat %1 gestoppt</translation>
+    </message>
+    <message>
+        <source>%1 is closed; it may belong to a service that the procedure stopped</source>
+        <translation>%1 ist geschlossen; der Port gehört möglicherweise zu einem Dienst, den das Verfahren gestoppt hat</translation>
+    </message>
+    <message>
+        <source>The host can be inspected</source>
+        <translation>Der Host lässt sich untersuchen</translation>
+    </message>
+    <message>
+        <source>The check no longer applies</source>
+        <translation>Die Prüfung ist nicht mehr relevant</translation>
+    </message>
+    <message>
+        <source>%1 is not healthy after its rollback</source>
+        <translation>%1 ist nach dem Rollback nicht intakt</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; on %2 cannot be rolled back</source>
+        <translation>„%1“ auf %2 lässt sich nicht zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Not verified: %1</source>
+        <translation>Nicht verifiziert: %1</translation>
+    </message>
+    <message>
+        <source>Continuing despite: %1</source>
+        <translation>Wird fortgesetzt trotz: %1</translation>
+    </message>
+    <message>
+        <source>No check blocks the run</source>
+        <translation>Keine Prüfung blockiert den Lauf</translation>
+    </message>
+    <message>
+        <source>%1 is no longer mounted</source>
+        <translation>%1 ist nicht mehr eingehängt</translation>
+    </message>
+    <message>
+        <source>Nothing listens on %1 any more</source>
+        <translation>Auf %1 lauscht kein Prozess mehr</translation>
+    </message>
+    <message>
+        <source>%1 is no longer running</source>
+        <translation>%1 läuft nicht mehr</translation>
+    </message>
+    <message>
+        <source>Services, ports and mounts are back</source>
+        <translation>Dienste, Ports und Mounts sind wieder verfügbar</translation>
+    </message>
+    <message>
+        <source>Cannot list the host&apos;s services, ports and mounts</source>
+        <translation>Dienste, Ports und Mounts des Hosts lassen sich nicht auflisten</translation>
+    </message>
+    <message>
+        <source>%1, before</source>
+        <extracomment>A host, and whether it was checked before or after its maintenance.</extracomment>
+        <translation>%1, vorher</translation>
+    </message>
+    <message>
+        <source>%1, after</source>
+        <translation>%1, nachher</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Nicht verifiziert</translation>
+    </message>
+    <message>
+        <source>%1, overridden by %2</source>
+        <translation>%1, übergangen von %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n checks passed</source>
+        <comment>%1 of %n check passed</comment>
+        <translation>
+            <numerusform>%1 von %n Prüfung bestanden</numerusform>
+            <numerusform>%1 von %n Prüfungen bestanden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The installation on %1 may be incomplete, so its version is uncertain. The run continues with the next step, which may restart the node</source>
+        <translation>Die Installation auf %1 ist möglicherweise unvollständig, die Version daher ungewiss. Der Lauf fährt mit dem nächsten Schritt fort, der den Knoten eventuell neu startet</translation>
+    </message>
+    <message>
+        <source>Quorate will return %1 to service only if it is healthy. Otherwise that is left to you as a cleanup task</source>
+        <translation>Quorate nimmt %1 nur wieder in Betrieb, wenn der Knoten intakt ist. Andernfalls bleibt dies als Aufräumaufgabe für Sie offen</translation>
+    </message>
+    <message>
+        <source>%1 will not be restarted, because its installation failed</source>
+        <translation>%1 wird nicht neu gestartet, weil die Installation fehlgeschlagen ist</translation>
+    </message>
+    <message>
+        <source>%1 will be restarted, unless its installation fails</source>
+        <translation>%1 wird neu gestartet, sofern die Installation nicht fehlschlägt</translation>
+    </message>
+    <message>
+        <source>The run passes the point of no return and can no longer be rolled back</source>
+        <translation>Der Lauf überschreitet den Point of no Return und lässt sich nicht mehr zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Continue without %1</source>
+        <translation>Ohne %1 fortfahren</translation>
+    </message>
+    <message>
+        <source>Override &quot;%1&quot;</source>
+        <translation>„%1“ übergehen</translation>
+    </message>
+    <message>
+        <source>The run ignores this check on %1. Your name is recorded</source>
+        <translation>Der Lauf ignoriert diese Prüfung auf %1. Ihr Name wird protokolliert</translation>
+    </message>
+    <message>
+        <source>The rest of the run ignores this check. Your name is recorded</source>
+        <translation>Der restliche Lauf ignoriert diese Prüfung. Ihr Name wird protokolliert</translation>
+    </message>
+    <message>
+        <source>Rolled back</source>
+        <translation>Zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>Rollback not finished</source>
+        <translation>Rollback nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Checking that %1 can come back</source>
+        <translation>Es wird geprüft, ob %1 wieder starten kann</translation>
+    </message>
+    <message>
+        <source>Checking that nothing is missing on %1</source>
+        <translation>Es wird geprüft, ob auf %1 etwas fehlt</translation>
+    </message>
+    <message>
+        <source>Verifying the result</source>
+        <translation>Ergebnis wird verifiziert</translation>
+    </message>
+    <message>
+        <source>%1 has stopped responding, although this step does not reboot it. Its state is unknown. Check its power and network.</source>
+        <translation>%1 antwortet nicht mehr, obwohl dieser Schritt keinen Neustart auslöst. Der Zustand ist unbekannt. Prüfen Sie Stromversorgung und Netzwerk.</translation>
+    </message>
+    <message>
+        <source>Rollback to %1</source>
+        <translation>Rollback auf %1</translation>
+    </message>
+    <message>
+        <source>Users are not served</source>
+        <translation>Dienst für Benutzer ausgefallen</translation>
+    </message>
+    <message>
+        <source>Service degraded</source>
+        <translation>Dienst beeinträchtigt</translation>
+    </message>
+    <message>
+        <source>Users have not been served for %1: %2</source>
+        <translation>Der Dienst ist für Benutzer schon %1 lang ausgefallen: %2</translation>
+    </message>
+    <message>
+        <source>Users were not served for %1: %2</source>
+        <translation>Der Dienst war für Benutzer %1 lang ausgefallen: %2</translation>
+    </message>
+    <message>
+        <source>The service has been degraded for %1: %2</source>
+        <translation>Der Dienst ist schon %1 lang beeinträchtigt: %2</translation>
+    </message>
+    <message>
+        <source>The service was degraded for %1: %2</source>
+        <translation>Der Dienst war %1 lang beeinträchtigt: %2</translation>
+    </message>
+    <message>
+        <source>The host has rebooted, but not everything is back. %1</source>
+        <translation>Der Host wurde neu gestartet, aber nicht alles läuft wieder. %1</translation>
+    </message>
+    <message>
+        <source>Repair %1 before you take another node out of service</source>
+        <translation>Reparieren Sie %1, bevor Sie einen weiteren Knoten außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Create the backup on a node that agrees with the majority</source>
+        <translation>Erstellen Sie die Sicherung auf einem Knoten, der mit der Mehrheit übereinstimmt</translation>
+    </message>
+    <message>
+        <source>%1 is not ready, so its data may be out of date</source>
+        <translation>%1 ist nicht bereit; die Daten können daher veraltet sein</translation>
+    </message>
+    <message>
+        <source>%1 is not ready, so its backup may lack recent changes.</source>
+        <translation>%1 ist nicht bereit; in der Sicherung können daher die letzten Änderungen fehlen.</translation>
+    </message>
+    <message>
+        <source>Checking that everything is back on %1</source>
+        <translation>Es wird geprüft, ob auf %1 alles wieder läuft</translation>
+    </message>
+    <message>
+        <source>%1, overriding %2</source>
+        <translation>%1, übergangen: %2</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Correct this and try again</source>
+        <translation>Es wurde nichts geändert. Beheben Sie das Problem, und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>%1 is already a member</source>
+        <translation>%1 ist bereits Mitglied</translation>
+    </message>
+    <message>
+        <source>If it has lost its data or its membership, reinitialise it</source>
+        <translation>Falls der Knoten seine Daten oder seine Mitgliedschaft verloren hat, initialisieren Sie ihn neu</translation>
+    </message>
+    <message>
+        <source>No other member is ready</source>
+        <translation>Kein anderes Mitglied ist bereit</translation>
+    </message>
+    <message>
+        <source>Bring the cluster back first. Its status lists the ways to do so</source>
+        <translation>Bringen Sie zuerst den Cluster wieder in Betrieb. Sein Status nennt die Möglichkeiten</translation>
+    </message>
+    <message>
+        <source>Update the list of hosts</source>
+        <translation>Hostliste aktualisieren</translation>
+    </message>
+    <message>
+        <source>Correct the cause, then repeat the same change</source>
+        <translation>Beheben Sie die Ursache, und wiederholen Sie dann dieselbe Änderung</translation>
+    </message>
+    <message>
+        <source>Install the program, its service and its certificates on a host, then add that host by its SSH name</source>
+        <translation>Installieren Sie das Programm samt Dienst und Zertifikaten auf einem Host, und fügen Sie diesen mit seinem SSH-Namen hinzu</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>Hand over from %1</source>
+        <translation>Rolle von %1 übergeben</translation>
+    </message>
+    <message>
+        <source>Stop the service on %1</source>
+        <translation>Dienst auf %1 stoppen</translation>
+    </message>
+    <message>
+        <source>Start %1 and copy the data</source>
+        <translation>%1 starten und Daten kopieren</translation>
+    </message>
+    <message>
+        <source>Make %1 a voter</source>
+        <translation>%1 Stimmrecht geben</translation>
+    </message>
+    <message>
+        <source>The members have been changed. Stop and disable the service on %1 yourself</source>
+        <translation>Die Mitglieder wurden geändert. Stoppen und deaktivieren Sie den Dienst auf %1 manuell</translation>
+    </message>
+    <message>
+        <source>Reinitialise %1</source>
+        <translation>%1 neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Connect each of these systems as a cluster. A reboot or OS patch then follows the rules of all of them.</source>
+        <translation>Verbinden Sie jedes dieser Systeme als Cluster. Bei Neustarts und Betriebssystem-Patches gelten dann die Regeln aller Systeme.</translation>
+    </message>
+    <message>
+        <source>The backup %1 is not on this computer</source>
+        <translation>Die Sicherung %1 liegt nicht auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>Copy it from Quorate&apos;s folder on %1 into the backup folder</source>
+        <translation>Kopieren Sie sie aus dem Quorate-Ordner auf %1 in den Sicherungsordner</translation>
+    </message>
+    <message>
+        <source>There is no backup of this cluster in %1</source>
+        <translation>In %1 gibt es keine Sicherung dieses Clusters</translation>
+    </message>
+    <message>
+        <source>There is no backup named &quot;%1&quot;</source>
+        <translation>Es gibt keine Sicherung namens „%1“</translation>
+    </message>
+    <message>
+        <source>Check the list of backups, or specify the path of the file</source>
+        <translation>Prüfen Sie die Liste der Sicherungen, oder geben Sie den Dateipfad an</translation>
+    </message>
+    <message>
+        <source>This backup is from another cluster: %1 (%2 on %3)</source>
+        <translation>Diese Sicherung stammt von einem anderen Cluster: %1 (%2 auf %3)</translation>
+    </message>
+    <message>
+        <source>Choose a backup of %1. If the cluster was renamed, give it its former name first</source>
+        <translation>Wählen Sie eine Sicherung von %1. Falls der Cluster umbenannt wurde, geben Sie ihm zuerst seinen früheren Namen</translation>
+    </message>
+    <message>
+        <source>This backup is from another cluster: it has the ID %1, but the nodes report %2</source>
+        <translation>Diese Sicherung stammt von einem anderen Cluster: Sie hat die ID %1, die Knoten melden aber %2</translation>
+    </message>
+    <message>
+        <source>If the cluster was rebuilt and you want its former data back, stop the service on every node, then restore again</source>
+        <translation>Wenn der Cluster neu aufgebaut wurde und Sie seine früheren Daten benötigen, stoppen Sie den Dienst auf allen Knoten, und wiederholen Sie die Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>This backup is from version %1, which is newer than that on %2</source>
+        <translation>Diese Sicherung stammt von Version %1, die neuer ist als die auf %2</translation>
+    </message>
+    <message>
+        <source>Choose an older backup, or upgrade these nodes first</source>
+        <translation>Wählen Sie eine ältere Sicherung, oder aktualisieren Sie zuerst diese Knoten</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: its SHA-256 has changed since it was downloaded</source>
+        <translation>%1 ist beschädigt: Der SHA-256-Wert hat sich seit dem Herunterladen geändert</translation>
+    </message>
+    <message>
+        <source>Use another copy of it, or choose another backup</source>
+        <translation>Verwenden Sie eine andere Kopie, oder wählen Sie eine andere Sicherung</translation>
+    </message>
+    <message>
+        <source>Quorate cannot test the backups of %1</source>
+        <translation>Quorate kann die Sicherungen von %1 nicht testen</translation>
+    </message>
+    <message>
+        <source>Restore the backup on a test system with the product&apos;s own tools</source>
+        <translation>Stellen Sie die Sicherung mit den Werkzeugen des Produkts auf einem Testsystem wieder her</translation>
+    </message>
+    <message>
+        <source>Test %1 on %2</source>
+        <translation>%1 auf %2 testen</translation>
+    </message>
+    <message>
+        <source>Upload the backup to %1 and run the test-restore action</source>
+        <translation>Sicherung auf %1 hochladen und die Aktion test-restore ausführen</translation>
+    </message>
+    <message>
+        <source>Test restore</source>
+        <translation>Testwiederherstellung</translation>
+    </message>
+    <message>
+        <source>The backup is started in a scratch folder on %1, isolated from the cluster. The cluster is not changed.</source>
+        <translation>Die Sicherung wird vom Cluster isoliert in einem temporären Ordner auf %1 gestartet. Der Cluster bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>The test restore passed. %1</source>
+        <translation>Die Testwiederherstellung war erfolgreich. %1</translation>
+    </message>
+    <message>
+        <source>Never tested</source>
+        <translation>Nie getestet</translation>
+    </message>
+    <message>
+        <source>Passed %1 ago</source>
+        <translation>Vor %1 bestanden</translation>
+    </message>
+    <message>
+        <source>Failed %1 ago</source>
+        <translation>Vor %1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Quorate cannot restore the backups of %1 automatically</source>
+        <translation>Quorate kann die Sicherungen von %1 nicht automatisch wiederherstellen</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a recovery procedure of %2</source>
+        <translation>„%1“ ist kein Wiederherstellungsverfahren von %2</translation>
+    </message>
+    <message>
+        <source>See the list of procedures, and this system&apos;s page in the guide</source>
+        <translation>Siehe die Liste der Verfahren und die Handbuchseite zu diesem System</translation>
+    </message>
+    <message>
+        <source>%1 is not off: it responds, and its service runs</source>
+        <translation>%1 ist nicht ausgeschaltet: Der Host antwortet, und sein Dienst läuft</translation>
+    </message>
+    <message>
+        <source>Switch it off, or let it take part</source>
+        <translation>Schalten Sie ihn aus, oder beziehen Sie ihn ein</translation>
+    </message>
+    <message>
+        <source>The cluster has a member that is not in this connection, and it may still be running</source>
+        <translation>Der Cluster hat ein Mitglied, das nicht zu dieser Verbindung gehört und möglicherweise noch läuft</translation>
+    </message>
+    <message>
+        <source>Add its host to the connection, or stop the service on every member first</source>
+        <translation>Fügen Sie dessen Host zur Verbindung hinzu, oder stoppen Sie zuerst den Dienst auf allen Mitgliedern</translation>
+    </message>
+    <message>
+        <source>No responding host is left to form the cluster</source>
+        <translation>Es bleibt kein antwortender Host übrig, der den Cluster bilden könnte</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 do not respond, and may still be running with newer data</source>
+        <comment>%1 does not respond, and may still be running with newer data</comment>
+        <translation>
+            <numerusform>%1 antwortet nicht und läuft möglicherweise noch mit neueren Daten</numerusform>
+            <numerusform>%1 antworten nicht und laufen möglicherweise noch mit neueren Daten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Bring every host back, or confirm by name that it is switched off</source>
+        <translation>Machen Sie jeden Host wieder erreichbar, oder bestätigen Sie mit seinem Namen, dass er ausgeschaltet ist</translation>
+    </message>
+    <message>
+        <source>Choose a backup or a procedure</source>
+        <translation>Wählen Sie eine Sicherung oder ein Verfahren</translation>
+    </message>
+    <message>
+        <source>No responding node is stopped and still has its data</source>
+        <translation>Es gibt keinen antwortenden Knoten, der gestoppt ist und seine Daten noch hat</translation>
+    </message>
+    <message>
+        <source>See the cluster&apos;s status for what else you can do</source>
+        <translation>Weitere Möglichkeiten finden Sie im Clusterstatus</translation>
+    </message>
+    <message>
+        <source>This backup is %1 old. Every change since %2 will be lost.</source>
+        <translation>Diese Sicherung ist %1 alt. Alle Änderungen seit %2 gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Its cluster and version were not recorded, and its age is that of the file. The data may be older.</source>
+        <translation>Cluster und Version wurden nicht erfasst, und als Alter gilt das der Datei. Die Daten können älter sein.</translation>
+    </message>
+    <message>
+        <source>The cluster is still serving. If only one member has lost its data, replace that member instead.</source>
+        <translation>Der Cluster ist noch verfügbar. Wenn nur ein Mitglied seine Daten verloren hat, ersetzen Sie stattdessen dieses Mitglied.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; forms no new cluster, so no host has to be confirmed as off</source>
+        <translation>„%1“ bildet keinen neuen Cluster; daher muss kein Host als ausgeschaltet bestätigt werden</translation>
+    </message>
+    <message>
+        <source>%1 is left out of the new cluster and removed from this connection. Changes that only it has will be lost. Do not start it with its old data.</source>
+        <translation>%1 wird nicht in den neuen Cluster aufgenommen und wird aus dieser Verbindung entfernt. Nur dort vorhandene Änderungen gehen verloren. Starten Sie den Knoten nicht mit seinen alten Daten.</translation>
+    </message>
+    <message>
+        <source>The stopped run %1 will end as failed.</source>
+        <translation>Der gestoppte Lauf %1 wird als fehlgeschlagen beendet.</translation>
+    </message>
+    <message>
+        <source>A restore must be confirmed with the cluster&apos;s name</source>
+        <translation>Eine Wiederherstellung muss mit dem Clusternamen bestätigt werden</translation>
+    </message>
+    <message>
+        <source>Start the stopped nodes</source>
+        <translation>Gestoppte Knoten starten</translation>
+    </message>
+    <message>
+        <source>Starts the service on every host that responds.</source>
+        <translation>Startet den Dienst auf jedem Host, der antwortet.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is part of the quorum rule, which cannot be overridden</source>
+        <translation>„%1“ gehört zur Quorumregel, die sich nicht übergehen lässt</translation>
+    </message>
+    <message>
+        <source>Restore the unavailable nodes first</source>
+        <translation>Stellen Sie zuerst die nicht verfügbaren Knoten wieder her</translation>
+    </message>
+    <message numerus="yes">
+        <source>To continue anyway, override the checks %1</source>
+        <comment>To continue anyway, override the check %1</comment>
+        <translation>
+            <numerusform>Um trotzdem fortzufahren, übergehen Sie die Prüfung %1</numerusform>
+            <numerusform>Um trotzdem fortzufahren, übergehen Sie die Prüfungen %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not verified (%2): %1</source>
+        <translation>Nicht verifiziert (%2): %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n checks could not be verified</source>
+        <comment>%n check could not be verified</comment>
+        <translation>
+            <numerusform>%n Prüfung ließ sich nicht verifizieren</numerusform>
+            <numerusform>%n Prüfungen ließen sich nicht verifizieren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts are ready for &quot;%1&quot;</source>
+        <translation>Die Hosts sind bereit für „%1“</translation>
+    </message>
+    <message>
+        <source>Run %1 has not changed any node</source>
+        <translation>Lauf %1 hat keinen Knoten geändert</translation>
+    </message>
+    <message>
+        <source>Nothing needs to be done</source>
+        <translation>Es ist nichts zu tun</translation>
+    </message>
+    <message>
+        <source>Resume or cancel the run</source>
+        <translation>Setzen Sie den Lauf fort, oder brechen Sie ihn ab</translation>
+    </message>
+    <message>
+        <source>Run %1 has upgraded the cluster since then</source>
+        <translation>Lauf %1 hat den Cluster inzwischen aktualisiert</translation>
+    </message>
+    <message>
+        <source>Roll back that run instead</source>
+        <translation>Setzen Sie stattdessen jenen Lauf zurück</translation>
+    </message>
+    <message>
+        <source>Run %1 has already been rolled back</source>
+        <translation>Lauf %1 wurde bereits zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>Plan the system&apos;s rollback procedure, or restore a backup</source>
+        <translation>Planen Sie das Rollback-Verfahren des Systems, oder stellen Sie eine Sicherung wieder her</translation>
+    </message>
+    <message>
+        <source>Pause the run, then roll it back</source>
+        <translation>Halten Sie den Lauf an, und setzen Sie ihn dann zurück</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; has no rollback procedure</source>
+        <translation>„%1“ hat kein Rollback-Verfahren</translation>
+    </message>
+    <message>
+        <source>Run %1 is not an upgrade</source>
+        <translation>Lauf %1 ist kein Upgrade</translation>
+    </message>
+    <message>
+        <source>To roll back an earlier upgrade, choose its run</source>
+        <translation>Um ein früheres Upgrade zurückzusetzen, wählen Sie dessen Lauf</translation>
+    </message>
+    <message>
+        <source>step %1, on %2</source>
+        <translation>Schritt %1 auf %2</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>The point of no return (%1) has been passed.</source>
+        <translation>Der Point of no Return (%1) ist überschritten.</translation>
+    </message>
+    <message>
+        <source>The run has reached the point of no return (%1).</source>
+        <translation>Der Lauf hat den Point of no Return (%1) erreicht.</translation>
+    </message>
+    <message>
+        <source>The point of no return (%1) has not been reached.</source>
+        <translation>Der Point of no Return (%1) wurde nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>The upgrade was rolled back by run %1</source>
+        <translation>Das Upgrade wurde durch Lauf %1 zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>The upgrade was abandoned, and its rollback (run %1) has not finished</source>
+        <translation>Das Upgrade wurde aufgegeben, und sein Rollback (Lauf %1) ist nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>ended without cleanup</source>
+        <translation>ohne Aufräumen beendet</translation>
+    </message>
+    <message>
+        <source>check overridden</source>
+        <translation>Prüfung übergangen</translation>
+    </message>
+    <message>
+        <source>The cluster that this step is for is no longer connected</source>
+        <translation>Der Cluster, für den dieser Schritt gilt, ist nicht mehr verbunden</translation>
+    </message>
+    <message>
+        <source>Cancel the run, and plan again</source>
+        <translation>Brechen Sie den Lauf ab, und planen Sie erneut</translation>
+    </message>
+    <message>
+        <source>In the cluster %1, %2</source>
+        <translation>Im Cluster %1: %2</translation>
+    </message>
+    <message>
+        <source>Repair that node before you continue</source>
+        <translation>Reparieren Sie diesen Knoten, bevor Sie fortfahren</translation>
+    </message>
+    <message>
+        <source>No handover is needed</source>
+        <translation>Keine Übergabe erforderlich</translation>
+    </message>
+    <message>
+        <source>The cluster %1 stays available without this host</source>
+        <translation>Der Cluster %1 bleibt ohne diesen Host verfügbar</translation>
+    </message>
+    <message>
+        <source>%1 may also be a node of the cluster %2, which cannot be asked</source>
+        <translation>%1 ist möglicherweise auch ein Knoten des Clusters %2, der sich nicht abfragen lässt</translation>
+    </message>
+    <message>
+        <source>Repair the connection to that cluster, or remove it if it no longer exists</source>
+        <translation>Reparieren Sie die Verbindung zu diesem Cluster, oder entfernen Sie ihn, falls er nicht mehr existiert</translation>
+    </message>
+    <message>
+        <source>That cluster is read-only. Allow changes to it first</source>
+        <translation>Dieser Cluster ist schreibgeschützt. Lassen Sie dort zuerst Änderungen zu</translation>
+    </message>
+    <message>
+        <source>A run on that cluster has not finished. Wait for it, or cancel it</source>
+        <translation>Ein Lauf auf diesem Cluster ist nicht abgeschlossen. Warten Sie sein Ende ab, oder brechen Sie ihn ab</translation>
+    </message>
+    <message>
+        <source>%1 is also a node of the cluster %2</source>
+        <translation>%1 ist auch ein Knoten des Clusters %2</translation>
+    </message>
+    <message>
+        <source>The host is back in the cluster %1</source>
+        <translation>Der Host ist wieder im Cluster %1</translation>
+    </message>
+    <message>
+        <source>Every known system on the host is connected</source>
+        <translation>Alle bekannten Systeme auf dem Host sind verbunden</translation>
+    </message>
+    <message>
+        <source>%1 also runs %2, which will be interrupted without a handover</source>
+        <translation>%1 führt auch %2 aus; der Betrieb wird ohne Übergabe unterbrochen</translation>
+    </message>
+    <message>
+        <source>Connect each of these systems as a cluster, so that Quorate follows its rules too</source>
+        <translation>Verbinden Sie jedes dieser Systeme als Cluster, damit Quorate auch dessen Regeln einhält</translation>
+    </message>
+    <message>
+        <source>Quorate could not look for every system on %1</source>
+        <translation>Quorate konnte auf %1 nicht nach allen Systemen suchen</translation>
+    </message>
+    <message>
+        <source>The run would continue although a node does not serve clients</source>
+        <translation>Der Lauf würde fortfahren, obwohl ein Knoten keine Clients bedient</translation>
+    </message>
+    <message>
+        <source>The run would stop a node that cannot start again</source>
+        <translation>Der Lauf würde einen Knoten stoppen, der nicht wieder starten kann</translation>
+    </message>
+    <message>
+        <source>The run would continue although a service is missing on a host</source>
+        <translation>Der Lauf würde fortfahren, obwohl auf einem Host ein Dienst fehlt</translation>
+    </message>
+    <message>
+        <source>%1 comes back ready but does not serve</source>
+        <translation>%1 ist wieder bereit, bedient aber keine Clients</translation>
+    </message>
+    <message>
+        <source>the configuration of %1 is broken</source>
+        <translation>die Konfiguration von %1 ist fehlerhaft</translation>
+    </message>
+    <message>
+        <source>another service on %1 does not come back</source>
+        <translation>ein anderer Dienst auf %1 startet nicht wieder</translation>
+    </message>
+    <message>
+        <source>Every running service starts at boot</source>
+        <translation>Jeder laufende Dienst startet beim Booten</translation>
+    </message>
+    <message>
+        <source>Enable each service with systemctl enable, or stop it if it is not needed</source>
+        <translation>Aktivieren Sie jeden Dienst mit systemctl enable, oder stoppen Sie ihn, wenn er nicht benötigt wird</translation>
+    </message>
+    <message>
+        <source>Every file system is mounted at boot</source>
+        <translation>Jedes Dateisystem wird beim Booten eingehängt</translation>
+    </message>
+    <message>
+        <source>Correct /etc/fstab, or unmount what is not needed</source>
+        <translation>Korrigieren Sie /etc/fstab, oder hängen Sie nicht benötigte Dateisysteme aus</translation>
+    </message>
+    <message>
+        <source>No package is partly installed</source>
+        <translation>Kein Paket ist unvollständig installiert</translation>
+    </message>
+    <message>
+        <source>Finish the installation, for example with dpkg --configure -a, or remove the package</source>
+        <translation>Schließen Sie die Installation ab, etwa mit dpkg --configure -a, oder entfernen Sie das Paket</translation>
+    </message>
+    <message>
+        <source>There is free space where the service writes</source>
+        <translation>An den Speicherorten des Dienstes ist Platz frei</translation>
+    </message>
+    <message>
+        <source>Programs can run in their folders</source>
+        <translation>Programme sind in ihren Ordnern ausführbar</translation>
+    </message>
+    <message>
+        <source>Remount the file system with the exec option</source>
+        <translation>Hängen Sie das Dateisystem mit der Option exec neu ein</translation>
+    </message>
+    <message>
+        <source>The tools that the steps call are installed</source>
+        <translation>Die von den Schritten aufgerufenen Werkzeuge sind installiert</translation>
+    </message>
+    <message>
+        <source>Install the missing tools on the node</source>
+        <translation>Installieren Sie die fehlenden Werkzeuge auf dem Knoten</translation>
+    </message>
+    <message>
+        <source>The certificate files exist</source>
+        <translation>Die Zertifikatsdateien sind vorhanden</translation>
+    </message>
+    <message>
+        <source>Restore the file, or correct the service&apos;s configuration</source>
+        <translation>Stellen Sie die Datei wieder her, oder korrigieren Sie die Konfiguration des Dienstes</translation>
+    </message>
+    <message>
+        <source>The configuration on disk is valid</source>
+        <translation>Die gespeicherte Konfiguration ist gültig</translation>
+    </message>
+    <message>
+        <source>systemd can start the service</source>
+        <translation>systemd kann den Dienst starten</translation>
+    </message>
+    <message>
+        <source>Repair or unmask the unit, then run systemctl daemon-reload</source>
+        <translation>Reparieren oder demaskieren Sie die Unit, und führen Sie dann systemctl daemon-reload aus</translation>
+    </message>
+    <message>
+        <source>Services, ports and mounts can be compared</source>
+        <translation>Dienste, Ports und Mounts lassen sich vergleichen</translation>
+    </message>
+    <message>
+        <source>true, false or null for each peer</source>
+        <translation>true, false oder null für jeden Peer</translation>
+    </message>
+    <message>
+        <source>at most %1 objects with &quot;value&quot; and, optionally, &quot;at&quot;</source>
+        <translation>höchstens %1 Objekte mit „value“ und optional „at“</translation>
+    </message>
+    <message>
+        <source>&quot;outage&quot; or &quot;degraded&quot;</source>
+        <translation>„outage“ oder „degraded“</translation>
+    </message>
+    <message>
+        <source>a text that is not empty</source>
+        <translation>ein nicht leerer Text</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is neither an action nor one of these: %2</source>
+        <translation>„%1“ ist weder eine Aktion noch einer dieser Werte: %2</translation>
+    </message>
+    <message>
+        <source>The service was down at least once.</source>
+        <translation>Der Dienst ist mindestens einmal ausgefallen.</translation>
+    </message>
+    <message>
+        <source>The service was down for %1.</source>
+        <translation>Der Dienst war %1 lang ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Checking the nodes before the run starts</source>
+        <translation>Die Knoten werden vor dem Start des Laufs geprüft</translation>
+    </message>
+    <message>
+        <source>Uploading the backup to %1</source>
+        <translation>Sicherung wird auf %1 hochgeladen</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm that it is off.</source>
+        <translation>Geben Sie %1 ein, um zu bestätigen, dass der Host ausgeschaltet ist.</translation>
+    </message>
+    <message>
+        <source>Is %1 switched off?</source>
+        <translation>Ist %1 ausgeschaltet?</translation>
+    </message>
+    <message>
+        <source>Continue without it</source>
+        <translation>Ohne diesen Host fortfahren</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clusters are not serving users</source>
+        <comment>%n cluster is not serving users</comment>
+        <translation>
+            <numerusform>%n Cluster ist für Benutzer ausgefallen</numerusform>
+            <numerusform>%n Cluster sind für Benutzer ausgefallen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n checks passed</source>
+        <comment>%n check passed</comment>
+        <translation>
+            <numerusform>%n Prüfung bestanden</numerusform>
+            <numerusform>%n Prüfungen bestanden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n checks are overridden</source>
+        <comment>%n check is overridden</comment>
+        <translation>
+            <numerusform>%n Prüfung wird übergangen</numerusform>
+            <numerusform>%n Prüfungen werden übergangen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TEST RESTORE</source>
+        <translation>TESTWIEDERHERSTELLUNG</translation>
+    </message>
+    <message>
+        <source>Start a backup (latest, a name or a file) apart from the cluster</source>
+        <translation>Eine Sicherung (latest, Name oder Datei) getrennt vom Cluster starten</translation>
+    </message>
+    <message>
+        <source>Replace the cluster&apos;s data with a backup (latest, a name or a file)</source>
+        <translation>Die Clusterdaten durch eine Sicherung (latest, Name oder Datei) ersetzen</translation>
+    </message>
+    <message>
+        <source>continue although this check fails (may be repeated)</source>
+        <translation>fortfahren, obwohl diese Prüfung fehlschlägt (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>To roll back: quoratectl run rollback %1</source>
+        <translation>Zum Zurücksetzen: quoratectl run rollback %1</translation>
+    </message>
+    <message>
+        <source>To continue anyway: quoratectl run override %1 %2</source>
+        <translation>Um trotzdem fortzufahren: quoratectl run override %1 %2</translation>
+    </message>
+    <message>
+        <source>Non-voter</source>
+        <translation>Ohne Stimmrecht</translation>
+    </message>
+    <message>
+        <source>Replace a member&apos;s data with a new copy from the cluster</source>
+        <translation>Die Daten eines Mitglieds durch eine neue Kopie aus dem Cluster ersetzen</translation>
+    </message>
+    <message>
+        <source>pause before the first step that cannot be rolled back</source>
+        <translation>vor dem ersten Schritt anhalten, der sich nicht zurücksetzen lässt</translation>
+    </message>
+    <message>
+        <source>--package, --param and --nodes need --procedure ID</source>
+        <translation>--package, --param und --nodes erfordern --procedure ID</translation>
+    </message>
+    <message>
+        <source>Check that every node could restart and come back, without changing anything</source>
+        <translation>Ohne Änderungen prüfen, ob jeder Knoten nach einem Neustart wieder laufen würde</translation>
+    </message>
+    <message>
+        <source>check for this procedure (default: a restart, OS patching and a reboot)</source>
+        <translation>für dieses Verfahren prüfen (Standard: Dienstneustart, Betriebssystem-Patches und Hostneustart)</translation>
+    </message>
+    <message>
+        <source>Confirm with --yes --confirm %1</source>
+        <translation>Bestätigen Sie mit --yes --confirm %1</translation>
+    </message>
+    <message>
+        <source>confirm that this host is switched off, and go on without it (may be repeated)</source>
+        <translation>bestätigen, dass dieser Host ausgeschaltet ist, und ohne ihn fortfahren (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>the name of the cluster, to confirm a restore</source>
+        <translation>der Clustername zur Bestätigung einer Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>What to do, least destructive first:</source>
+        <translation>Maßnahmen, die schonendste zuerst:</translation>
+    </message>
+    <message>
+        <source>Run a recovery procedure that status suggests</source>
+        <translation>Ein von status vorgeschlagenes Wiederherstellungsverfahren ausführen</translation>
+    </message>
+    <message>
+        <source>Specify the check to override</source>
+        <translation>Geben Sie die zu übergehende Prüfung an</translation>
+    </message>
+    <message>
+        <source>To end the run without waiting: quoratectl run cancel %1 --now</source>
+        <translation>Um den Lauf sofort zu beenden: quoratectl run cancel %1 --now</translation>
+    </message>
+    <message>
+        <source>end it at once, without cleanup, and list what is left</source>
+        <translation>sofort ohne Aufräumen beenden und auflisten, was offen bleibt</translation>
+    </message>
+    <message>
+        <source>Continue a stopped run despite one failed check</source>
+        <translation>Einen gestoppten Lauf trotz einer fehlgeschlagenen Prüfung fortsetzen</translation>
+    </message>
+    <message>
+        <source>Order: %1. Estimated duration: %2.</source>
+        <translation>Reihenfolge: %1. Geschätzte Dauer: %2.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed</source>
+        <translation>Es wurde nichts geändert</translation>
+    </message>
+    <message>
+        <source>To start this rollback, add --yes</source>
+        <translation>Um dieses Rollback zu starten, fügen Sie --yes hinzu</translation>
+    </message>
+    <message>
+        <source>Roll back an upgrade that has stopped or finished</source>
+        <translation>Ein gestopptes oder abgeschlossenes Upgrade zurücksetzen</translation>
+    </message>
+    <message>
+        <source>the staged former package, if the vendor&apos;s procedure needs it</source>
+        <translation>das bereitgestellte frühere Paket, falls das Verfahren des Herstellers es benötigt</translation>
+    </message>
+    <message>
+        <source>The installed version can be secured for a rollback</source>
+        <translation>Die installierte Version lässt sich für ein Rollback sichern</translation>
+    </message>
+    <message>
+        <source>You can still upgrade. To be able to roll back, correct this first.</source>
+        <translation>Das Upgrade ist trotzdem möglich. Um es zurücksetzen zu können, beheben Sie dies zuerst.</translation>
+    </message>
+    <message>
+        <source>The former version is on the node</source>
+        <translation>Die frühere Version liegt auf dem Knoten</translation>
+    </message>
+    <message>
+        <source>Copy the former package to that folder on the node and roll back again, or restore a backup.</source>
+        <translation>Kopieren Sie das frühere Paket in diesen Ordner auf dem Knoten und wiederholen Sie das Rollback, oder stellen Sie eine Sicherung wieder her.</translation>
+    </message>
+    <message>
+        <source>Roll back {system}</source>
+        <translation>Rollback von {system}</translation>
+    </message>
+    <message>
+        <source>Version to go back to, as the nodes reported it before the upgrade</source>
+        <translation>Zielversion des Rollbacks, wie von den Knoten vor dem Upgrade gemeldet</translation>
+    </message>
+    <message>
+        <source>To return to the newer version, upgrade again.</source>
+        <translation>Um zur neueren Version zurückzukehren, wiederholen Sie das Upgrade.</translation>
+    </message>
+    <message>
+        <source>Start the stopped nodes of {system}</source>
+        <translation>Gestoppte Knoten von {system} starten</translation>
+    </message>
+    <message>
+        <source>Nodes that are running are left alone.</source>
+        <translation>Laufende Knoten bleiben unberührt.</translation>
+    </message>
+    <message>
+        <source>Starting a service changes nothing that has to be undone.</source>
+        <translation>Nach dem Start eines Dienstes ist nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>A rollback reinstalls the former version and its configuration. It does not revert changes to the data.</source>
+        <translation>Ein Rollback installiert wieder die frühere Version samt Konfiguration. Änderungen an den Daten macht es nicht rückgängig.</translation>
+    </message>
+    <message>
+        <source>Secure the installed version</source>
+        <translation>Installierte Version sichern</translation>
+    </message>
+    <message>
+        <source>Start the service</source>
+        <translation>Dienst starten</translation>
+    </message>
+    <message>
+        <source>Install the former version</source>
+        <translation>Frühere Version installieren</translation>
+    </message>
+    <message>
+        <source>Status requests</source>
+        <translation>Statusabfragen</translation>
+    </message>
+    <message>
+        <source>There is enough space for this version</source>
+        <translation>Der Speicherplatz reicht für diese Version</translation>
+    </message>
+    <message>
+        <source>The SSH account may run the vendor&apos;s commands</source>
+        <translation>Das SSH-Konto darf die Befehle des Herstellers ausführen</translation>
+    </message>
+    <message>
+        <source>Connect as ksadmin.</source>
+        <translation>Verbinden Sie sich als ksadmin.</translation>
+    </message>
+    <message>
+        <source>The node boots without a passphrase</source>
+        <translation>Der Knoten bootet ohne Passphrase</translation>
+    </message>
+    <message>
+        <source>Open the node&apos;s console before the reboot, so that you can enter the passphrase.</source>
+        <translation>Öffnen Sie vor dem Neustart die Konsole des Knotens, damit Sie die Passphrase eingeben können.</translation>
+    </message>
+    <message>
+        <source>Check the network between the members</source>
+        <translation>Netzwerk zwischen den Mitgliedern prüfen</translation>
+    </message>
+    <message>
+        <source>Rejoin a member</source>
+        <translation>Mitglied wieder aufnehmen</translation>
+    </message>
+    <message>
+        <source>Remove an obsolete member</source>
+        <translation>Veraltetes Mitglied entfernen</translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation>Sicherung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Nothing has to be undone until cmupdate upgrade starts. After that, going back means a factory reset, an upgrade to the old version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one. The procedure ciphertrust-restore guides you.</source>
+        <translation>Bis cmupdate upgrade startet, ist nichts rückgängig zu machen. Danach erfordert die Rückkehr das Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung aus diesem Lauf. Eine Sicherung der neuen Version lässt sich auf der alten nicht wiederherstellen. Das Verfahren ciphertrust-restore leitet Sie an.</translation>
+    </message>
+    <message>
+        <source>This path is inferred. Check in the release notes that Thales supports it.</source>
+        <translation>Dieser Pfad ist abgeleitet. Prüfen Sie in den Versionshinweisen, ob Thales ihn unterstützt.</translation>
+    </message>
+    <message>
+        <source>This path is inferred. Check in the release notes that the target is a long-term support release, and that Thales supports the path.</source>
+        <translation>Dieser Pfad ist abgeleitet. Prüfen Sie in den Versionshinweisen, ob das Ziel eine Version mit Langzeitsupport ist und ob Thales den Pfad unterstützt.</translation>
+    </message>
+    <message>
+        <source>Nothing has to be undone until ks_upgrade.sh starts. After that, going back means a factory reset, an upgrade to the old version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one. The procedure ciphertrust-restore guides you.</source>
+        <translation>Bis ks_upgrade.sh startet, ist nichts rückgängig zu machen. Danach erfordert die Rückkehr das Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung aus diesem Lauf. Eine Sicherung der neuen Version lässt sich auf der alten nicht wiederherstellen. Das Verfahren ciphertrust-restore leitet Sie an.</translation>
+    </message>
+    <message>
+        <source>Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once it is upgraded, and going back means a factory reset and a restore of the backup that this run took. The procedure ciphertrust-restore guides you.</source>
+        <translation>Bis ks_upgrade.sh startet, wird der Cluster bei einem Abbruch des Laufs mit der alten Version neu aufgebaut. Danach kann ein Knoten erst nach seinem Upgrade beitreten, und die Rückkehr erfordert das Zurücksetzen auf Werkseinstellungen und die Wiederherstellung der Sicherung aus diesem Lauf. Das Verfahren ciphertrust-restore leitet Sie an.</translation>
+    </message>
+    <message>
+        <source>Thales publishes this path only for 2.11.2-tct. Upgrade any other edition to 2.14 first.</source>
+        <translation>Thales dokumentiert diesen Pfad nur für 2.11.2-tct. Aktualisieren Sie andere Editionen zuerst auf 2.14.</translation>
+    </message>
+    <message>
+        <source>This path needs the parameter force. The patch of 2.14 is inferred, so check it in the vendor&apos;s upgrade instructions for 2.16.</source>
+        <translation>Dieser Pfad erfordert den Parameter force. Der Patchstand von 2.14 ist abgeleitet; prüfen Sie ihn in der Upgrade-Anleitung des Herstellers für 2.16.</translation>
+    </message>
+    <message>
+        <source>Run ks_upgrade.sh with -o (only where the vendor tells you to)</source>
+        <translation>ks_upgrade.sh mit -o ausführen (nur auf Anweisung des Herstellers)</translation>
+    </message>
+    <message>
+        <source>Check that the path needs no override</source>
+        <translation>Prüfen, ob der Pfad ohne Erzwingen möglich ist</translation>
+    </message>
+    <message>
+        <source>Rejoin a CipherTrust Manager to its cluster</source>
+        <translation>CipherTrust Manager wieder in seinen Cluster aufnehmen</translation>
+    </message>
+    <message>
+        <source>The other members keep serving. The node loses its own data, and gets that of the healthy member.</source>
+        <translation>Die anderen Mitglieder bleiben verfügbar. Der Knoten verliert seine eigenen Daten und erhält die des intakten Mitglieds.</translation>
+    </message>
+    <message>
+        <source>Once the node has joined, its former data exists only in the backup that this run took.</source>
+        <translation>Nach dem Beitritt liegen die früheren Daten des Knotens nur noch in der Sicherung aus diesem Lauf vor.</translation>
+    </message>
+    <message>
+        <source>The node that rejoins and loses its data</source>
+        <translation>Der Knoten, der wieder beitritt und seine Daten verliert</translation>
+    </message>
+    <message>
+        <source>The healthy member whose data it gets</source>
+        <translation>Das intakte Mitglied, dessen Daten er erhält</translation>
+    </message>
+    <message>
+        <source>Cluster address or ID of an obsolete member to remove</source>
+        <translation>Clusteradresse oder ID eines zu entfernenden veralteten Mitglieds</translation>
+    </message>
+    <message>
+        <source>Check that the node can rejoin</source>
+        <translation>Prüfen, ob der Knoten wieder beitreten kann</translation>
+    </message>
+    <message>
+        <source>Confirm that {obsolete} is switched off</source>
+        <translation>Bestätigen, dass {obsolete} ausgeschaltet ist</translation>
+    </message>
+    <message>
+        <source>Make sure that {obsolete} is switched off, and that no client uses it. Keys that exist only there are lost.</source>
+        <translation>Stellen Sie sicher, dass {obsolete} ausgeschaltet ist und von keinem Client verwendet wird. Nur dort vorhandene Schlüssel gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Is {obsolete} switched off for good?</source>
+        <translation>Ist {obsolete} endgültig ausgeschaltet?</translation>
+    </message>
+    <message>
+        <source>Remove the obsolete member</source>
+        <translation>Veraltetes Mitglied entfernen</translation>
+    </message>
+    <message>
+        <source>Confirm that {node} may lose its data</source>
+        <translation>Bestätigen, dass {node} seine Daten verlieren darf</translation>
+    </message>
+    <message>
+        <source>Keep the clients away from {node} until this run has ended. Make sure that it reaches the other members on TCP port 5432. Keys that were created on {node} while it was cut off are erased when it joins.</source>
+        <translation>Halten Sie die Clients bis zum Ende dieses Laufs von {node} fern. Stellen Sie sicher, dass der Knoten die anderen Mitglieder über TCP-Port 5432 erreicht. Schlüssel, die während der Trennung auf {node} erstellt wurden, werden beim Beitritt gelöscht.</translation>
+    </message>
+    <message>
+        <source>May the data of {node} be replaced with that of {first-node}?</source>
+        <translation>Dürfen die Daten von {node} durch die von {first-node} ersetzt werden?</translation>
+    </message>
+    <message>
+        <source>Join the cluster</source>
+        <translation>Dem Cluster beitreten</translation>
+    </message>
+    <message>
+        <source>Remove an obsolete CipherTrust Manager from its cluster</source>
+        <translation>Veralteten CipherTrust Manager aus seinem Cluster entfernen</translation>
+    </message>
+    <message>
+        <source>The other members keep serving.</source>
+        <translation>Die anderen Mitglieder bleiben verfügbar.</translation>
+    </message>
+    <message>
+        <source>A removed node can join again, but loses its data when it does.</source>
+        <translation>Ein entfernter Knoten kann wieder beitreten, verliert dabei aber seine Daten.</translation>
+    </message>
+    <message>
+        <source>Remove {obsolete} from Quorate</source>
+        <translation>{obsolete} aus Quorate entfernen</translation>
+    </message>
+    <message>
+        <source>If {obsolete} is listed in Quorate, connect the cluster again without it after this run. Until then, Quorate reports it as unavailable.</source>
+        <translation>Wenn {obsolete} in Quorate aufgeführt ist, verbinden Sie den Cluster nach diesem Lauf ohne diesen Knoten neu. Bis dahin meldet Quorate den Knoten als nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Restore CipherTrust Manager from a backup (guided)</source>
+        <translation>CipherTrust Manager aus einer Sicherung wiederherstellen (angeleitet)</translation>
+    </message>
+    <message>
+        <source>Every node is erased. Keys created since the backup are lost, and data that was encrypted with them can no longer be read.</source>
+        <translation>Die Daten aller Knoten werden gelöscht. Seit der Sicherung erstellte Schlüssel gehen verloren, und damit verschlüsselte Daten sind nicht mehr lesbar.</translation>
+    </message>
+    <message>
+        <source>A reset cannot be undone. The other nodes keep their data until the backup has been restored on the first one.</source>
+        <translation>Das Zurücksetzen lässt sich nicht rückgängig machen. Die anderen Knoten behalten ihre Daten, bis die Sicherung auf dem ersten wiederhergestellt ist.</translation>
+    </message>
+    <message>
+        <source>The version to run afterwards, usually that of the backup</source>
+        <translation>Die Version, die danach laufen soll, meist die der Sicherung</translation>
+    </message>
+    <message>
+        <source>The node has no data</source>
+        <translation>Der Knoten hat keine Daten</translation>
+    </message>
+    <message>
+        <source>The cluster has more than one node</source>
+        <translation>Der Cluster hat mehr als einen Knoten</translation>
+    </message>
+    <message>
+        <source>Check the backup</source>
+        <translation>Sicherung prüfen</translation>
+    </message>
+    <message>
+        <source>Find backup.bak and backup.key of this cluster in your backup folder, and check the password with &quot;ksctl backupkeys inspect --file FILE&quot;. The backup must be of version {version}, or at most three minor versions older. If any node still works, download a backup of its present state too.</source>
+        <translation>Suchen Sie backup.bak und backup.key dieses Clusters in Ihrem Sicherungsordner, und prüfen Sie das Passwort mit „ksctl backupkeys inspect --file FILE“. Die Sicherung muss von Version {version} stammen oder darf höchstens drei Nebenversionen älter sein. Falls noch ein Knoten funktioniert, laden Sie auch eine Sicherung seines aktuellen Stands herunter.</translation>
+    </message>
+    <message>
+        <source>Do you have a suitable backup, its key and its password?</source>
+        <translation>Haben Sie eine geeignete Sicherung samt Schlüssel und Passwort?</translation>
+    </message>
+    <message>
+        <source>Reset {node}</source>
+        <translation>{node} zurücksetzen</translation>
+    </message>
+    <message>
+        <source>If {node} runs {version}, log in as ksadmin and run &quot;kscfg system reset&quot;. Otherwise, perform the vendor&apos;s factory reset, set up the network and the SSH key again, and upgrade the node to {version}. Either way erases all of its keys, including backup keys, and its HSM configuration. Then set up the HSM, if any, and create the account that Quorate uses, with its former password. If the node has a new certificate or host key, connect the cluster again and accept it.</source>
+        <translation>Wenn auf {node} {version} läuft, melden Sie sich als ksadmin an, und führen Sie „kscfg system reset“ aus. Setzen Sie den Knoten andernfalls nach Herstelleranleitung auf Werkseinstellungen zurück, richten Sie Netzwerk und SSH-Schlüssel neu ein, und aktualisieren Sie ihn auf {version}. Beides löscht alle seine Schlüssel einschließlich der Sicherungsschlüssel sowie seine HSM-Konfiguration. Richten Sie dann gegebenenfalls das HSM ein, und legen Sie das von Quorate verwendete Konto mit dem bisherigen Passwort an. Hat der Knoten ein neues Zertifikat oder einen neuen Hostschlüssel, verbinden Sie den Cluster erneut, und akzeptieren Sie die Änderung.</translation>
+    </message>
+    <message>
+        <source>Does {node} run {version} without data?</source>
+        <translation>Läuft {node} mit {version} und ohne Daten?</translation>
+    </message>
+    <message>
+        <source>Restore the backup on {node}</source>
+        <translation>Sicherung auf {node} wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Point ksctl at {address}. Run &quot;ksctl backupkeys upload --file FILE&quot; with backup.key, &quot;ksctl backup upload --file FILE&quot; with backup.bak, and &quot;ksctl backup restore --id ID&quot; with the ID that the upload printed. Wait until &quot;ksctl backup status&quot; reports the end. Accounts and passwords return to those in the backup.</source>
+        <translation>Stellen Sie ksctl auf {address} ein. Führen Sie „ksctl backupkeys upload --file FILE“ mit backup.key aus, „ksctl backup upload --file FILE“ mit backup.bak und „ksctl backup restore --id ID“ mit der beim Hochladen ausgegebenen ID. Warten Sie, bis „ksctl backup status“ den Abschluss meldet. Konten und Passwörter werden auf den Stand der Sicherung zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>Are your keys listed on {node}?</source>
+        <translation>Werden Ihre Schlüssel auf {node} aufgelistet?</translation>
+    </message>
+    <message>
+        <source>Check whether a cluster is needed</source>
+        <translation>Prüfen, ob ein Cluster benötigt wird</translation>
+    </message>
+    <message>
+        <source>Enter the addresses of {node}</source>
+        <translation>Adressen von {node} eingeben</translation>
+    </message>
+    <message>
+        <source>Enter the address at which the other members reach {node}, the cluster port and its public address, separated by spaces. For example: {address} 5432 https://{address}</source>
+        <translation>Geben Sie durch Leerzeichen getrennt ein: die Adresse, unter der die anderen Mitglieder {node} erreichen, den Clusterport und die öffentliche Adresse. Beispiel: {address} 5432 https://{address}</translation>
+    </message>
+    <message>
+        <source>What are the addresses of {node}?</source>
+        <translation>Wie lauten die Adressen von {node}?</translation>
+    </message>
+    <message>
+        <source>Check the licences, because a reset or a new cluster can invalidate them. Then let the clients reach these nodes again: {nodes}</source>
+        <translation>Prüfen Sie die Lizenzen, da sie durch das Zurücksetzen oder einen neuen Cluster ungültig werden können. Geben Sie dann diese Knoten wieder für die Clients frei: {nodes}</translation>
+    </message>
+    <message>
+        <source>Clear the alarm if the database was full</source>
+        <translation>Alarm aufheben, falls die Datenbank voll war</translation>
+    </message>
+    <message>
+        <source>No recovery option is left in the configuration</source>
+        <translation>Die Konfiguration enthält keine Wiederherstellungsoption mehr</translation>
+    </message>
+    <message>
+        <source>Remove the option.</source>
+        <translation>Entfernen Sie die Option.</translation>
+    </message>
+    <message>
+        <source>The member would restart with its data</source>
+        <translation>Das Mitglied würde mit seinen Daten neu starten</translation>
+    </message>
+    <message>
+        <source>Correct the configuration or the folder. If the data is lost, reinitialise the member on Nodes &gt; Members.</source>
+        <translation>Korrigieren Sie die Konfiguration oder den Ordner. Sind die Daten verloren, initialisieren Sie das Mitglied unter Knoten &gt; Mitglieder neu.</translation>
+    </message>
+    <message>
+        <source>The certificates on disk are valid</source>
+        <translation>Die gespeicherten Zertifikate sind gültig</translation>
+    </message>
+    <message>
+        <source>Correct the files on every member before you restart any of them.</source>
+        <translation>Korrigieren Sie die Dateien auf allen Mitgliedern, bevor Sie eines neu starten.</translation>
+    </message>
+    <message>
+        <source>The other members accept a new connection</source>
+        <translation>Die anderen Mitglieder nehmen eine neue Verbindung an</translation>
+    </message>
+    <message>
+        <source>Check the peer certificates and the firewall on both hosts. The open connections would not survive a restart.</source>
+        <translation>Prüfen Sie die Peer-Zertifikate und die Firewall auf beiden Hosts. Die offenen Verbindungen gingen bei einem Neustart verloren.</translation>
+    </message>
+    <message>
+        <source>The program accepts the configuration on disk</source>
+        <translation>Das Programm akzeptiert die gespeicherte Konfiguration</translation>
+    </message>
+    <message>
+        <source>Correct the unit, its environment files or etcd&apos;s configuration file.</source>
+        <translation>Korrigieren Sie die Unit, ihre Umgebungsdateien oder die Konfigurationsdatei von etcd.</translation>
+    </message>
+    <message>
+        <source>The member has the same data as the others</source>
+        <translation>Das Mitglied hat dieselben Daten wie die anderen</translation>
+    </message>
+    <message>
+        <source>Reinitialise the member on Nodes &gt; Members.</source>
+        <translation>Initialisieren Sie das Mitglied unter Knoten &gt; Mitglieder neu.</translation>
+    </message>
+    <message>
+        <source>The quota on disk leaves room for the database</source>
+        <translation>Das konfigurierte Kontingent reicht für die Datenbank</translation>
+    </message>
+    <message>
+        <source>Raise quota-backend-bytes on every member first, or run etcd-reclaim-space.</source>
+        <translation>Erhöhen Sie zuerst quota-backend-bytes auf allen Mitgliedern, oder führen Sie etcd-reclaim-space aus.</translation>
+    </message>
+    <message>
+        <source>etcd supports this upgrade with the features in use</source>
+        <translation>etcd unterstützt dieses Upgrade mit den genutzten Funktionen</translation>
+    </message>
+    <message>
+        <source>Follow etcd&apos;s upgrade guide for the new version.</source>
+        <translation>Folgen Sie der Upgrade-Anleitung von etcd für die neue Version.</translation>
+    </message>
+    <message>
+        <source>There is space for a snapshot</source>
+        <translation>Der Speicherplatz reicht für einen Snapshot</translation>
+    </message>
+    <message>
+        <source>There is space for a copy of the database</source>
+        <translation>Der Speicherplatz reicht für eine Kopie der Datenbank</translation>
+    </message>
+    <message>
+        <source>The cluster version still allows the old program</source>
+        <translation>Die Clusterversion lässt das alte Programm noch zu</translation>
+    </message>
+    <message>
+        <source>Two ways remain: etcd&apos;s own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot from before the upgrade.</source>
+        <translation>Es bleiben zwei Wege: das Downgrade von etcd selbst (3.6 auf 3.5 oder 3.5 auf 3.4.32 oder neuer) oder die Wiederherstellung des vor dem Upgrade erstellten Snapshots.</translation>
+    </message>
+    <message>
+        <source>The member&apos;s data can be replaced</source>
+        <translation>Die Daten des Mitglieds lassen sich ersetzen</translation>
+    </message>
+    <message>
+        <source>Correct this, then restore again.</source>
+        <translation>Beheben Sie dies, und wiederholen Sie die Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>Revisions keep rising after the restore</source>
+        <translation>Die Revisionen steigen nach der Wiederherstellung weiter</translation>
+    </message>
+    <message>
+        <source>Restart all clients after the restore, or their watches will miss changes.</source>
+        <translation>Starten Sie nach der Wiederherstellung alle Clients neu, sonst entgehen ihren Watches Änderungen.</translation>
+    </message>
+    <message>
+        <source>No restore was left unfinished</source>
+        <translation>Es gibt keine unvollständige Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>Resume the restore, or restore again.</source>
+        <translation>Setzen Sie die Wiederherstellung fort, oder wiederholen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>Lesezugriffe</translation>
+    </message>
+    <message>
+        <source>Compact, defragment and disarm</source>
+        <translation>Kompaktieren, defragmentieren und Alarm aufheben</translation>
+    </message>
+    <message>
+        <source>Restart with a higher quota</source>
+        <translation>Mit höherem Kontingent neu starten</translation>
+    </message>
+    <message>
+        <source>Reinitialise the damaged member</source>
+        <translation>Beschädigtes Mitglied neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Restore a snapshot</source>
+        <translation>Snapshot wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Upgrade one minor version at a time: to 3.6 from 3.5.32 or later, and to 3.7 from 3.6.11 or later.</source>
+        <translation>Aktualisieren Sie jeweils nur um eine Nebenversion: auf 3.6 ab 3.5.32 und auf 3.7 ab 3.6.11.</translation>
+    </message>
+    <message>
+        <source>While at least one member runs the old minor version, Roll back… reinstalls it on the others.</source>
+        <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, installiert „Zurücksetzen…“ sie wieder auf den anderen.</translation>
+    </message>
+    <message>
+        <source>Members that are running are left alone.</source>
+        <translation>Laufende Mitglieder bleiben unberührt.</translation>
+    </message>
+    <message>
+        <source>Compact, defragment and disarm etcd</source>
+        <translation>etcd kompaktieren, defragmentieren und Alarm aufheben</translation>
+    </message>
+    <message>
+        <source>Each member pauses while it is defragmented. Clients that read or watch an older revision have to start again from the current one.</source>
+        <translation>Jedes Mitglied pausiert während seiner Defragmentierung. Clients, die eine ältere Revision lesen oder beobachten, müssen bei der aktuellen neu beginnen.</translation>
+    </message>
+    <message>
+        <source>Old revisions cannot be brought back. The current value of every key is kept.</source>
+        <translation>Alte Revisionen lassen sich nicht wiederherstellen. Der aktuelle Wert jedes Schlüssels bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Discard the old revisions</source>
+        <translation>Alte Revisionen verwerfen</translation>
+    </message>
+    <message>
+        <source>Defragment the database</source>
+        <translation>Datenbank defragmentieren</translation>
+    </message>
+    <message>
+        <source>Restore etcd from a snapshot</source>
+        <translation>etcd aus einem Snapshot wiederherstellen</translation>
+    </message>
+    <message>
+        <source>All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data. Revisions keep rising with etcd 3.4.27, 3.5.10 or later. With an older release they fall, and all clients must be restarted.</source>
+        <translation>Alle Mitglieder werden gestoppt. Schlüssel, Benutzer, Leases und Alarme werden auf den Stand des Snapshots zurückgesetzt, der keine v2-Daten enthält. Ab etcd 3.4.27 bzw. 3.5.10 steigen die Revisionen weiter. Bei älteren Versionen sinken sie, und alle Clients müssen neu gestartet werden.</translation>
+    </message>
+    <message>
+        <source>The present data is moved aside on each host, not deleted.</source>
+        <translation>Die aktuellen Daten werden auf jedem Host verschoben, nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>When the snapshot was taken</source>
+        <translation>Zeitpunkt des Snapshots</translation>
+    </message>
+    <message>
+        <source>Hosts that are confirmed to be off</source>
+        <translation>Als ausgeschaltet bestätigte Hosts</translation>
+    </message>
+    <message>
+        <source>etcd is stopped, and the unit&apos;s drop-in quorate-restore.conf keeps it from starting</source>
+        <translation>etcd ist gestoppt, und das Drop-in quorate-restore.conf der Unit verhindert den Start</translation>
+    </message>
+    <message>
+        <source>Name and peer URLs of the member</source>
+        <translation>Name und Peer-URLs des Mitglieds</translation>
+    </message>
+    <message>
+        <source>Start of the restore</source>
+        <translation>Beginn der Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>Read the member&apos;s configuration</source>
+        <translation>Konfiguration des Mitglieds lesen</translation>
+    </message>
+    <message>
+        <source>Choose a new cluster token</source>
+        <translation>Neues Cluster-Token wählen</translation>
+    </message>
+    <message>
+        <source>Verify and unpack the snapshot of {backup-time}</source>
+        <translation>Snapshot vom {backup-time} verifizieren und entpacken</translation>
+    </message>
+    <message>
+        <source>Stop etcd</source>
+        <translation>etcd stoppen</translation>
+    </message>
+    <message>
+        <source>Move the data aside and put the snapshot in place</source>
+        <translation>Daten verschieben und Snapshot einspielen</translation>
+    </message>
+    <message>
+        <source>Start etcd</source>
+        <translation>etcd starten</translation>
+    </message>
+    <message>
+        <source>Wait until all members are healthy</source>
+        <translation>Warten, bis alle Mitglieder fehlerfrei laufen</translation>
+    </message>
+    <message>
+        <source>Check that the cluster accepts a write</source>
+        <translation>Prüfen, ob der Cluster einen Schreibvorgang annimmt</translation>
+    </message>
+    <message>
+        <source>The server would rejoin the cluster</source>
+        <translation>Der Server würde dem Cluster wieder beitreten</translation>
+    </message>
+    <message>
+        <source>Correct the option files, the unit, or what &quot;systemctl show-environment&quot; lists.</source>
+        <translation>Korrigieren Sie die Optionsdateien, die Unit oder die von „systemctl show-environment“ aufgelisteten Werte.</translation>
+    </message>
+    <message>
+        <source>Correct MariaDB&apos;s option files.</source>
+        <translation>Korrigieren Sie die Optionsdateien von MariaDB.</translation>
+    </message>
+    <message>
+        <source>The tools for a state transfer are installed</source>
+        <translation>Die Werkzeuge für einen State Transfer sind installiert</translation>
+    </message>
+    <message>
+        <source>Install them on every server.</source>
+        <translation>Installieren Sie sie auf jedem Server.</translation>
+    </message>
+    <message>
+        <source>There is space for a dump</source>
+        <translation>Der Speicherplatz reicht für einen Dump</translation>
+    </message>
+    <message>
+        <source>The former version is of the same release series</source>
+        <translation>Die frühere Version gehört zur selben Versionsreihe</translation>
+    </message>
+    <message>
+        <source>Install the former series on empty data folders, and restore the backup from before the upgrade.</source>
+        <translation>Installieren Sie die frühere Reihe mit leeren Datenordnern, und stellen Sie die vor dem Upgrade erstellte Sicherung wieder her.</translation>
+    </message>
+    <message>
+        <source>The cluster has no primary component</source>
+        <translation>Der Cluster hat keine Primärkomponente</translation>
+    </message>
+    <message>
+        <source>Start the stopped nodes instead. They join that component.</source>
+        <translation>Starten Sie stattdessen die gestoppten Knoten. Sie treten dieser Komponente bei.</translation>
+    </message>
+    <message>
+        <source>Start Galera from its most advanced node</source>
+        <translation>Galera vom Knoten mit dem neuesten Stand starten</translation>
+    </message>
+    <message>
+        <source>Restore a dump</source>
+        <translation>Dump wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Within a release series, Roll back… reinstalls the former packages, one node at a time.</source>
+        <translation>Innerhalb einer Versionsreihe installiert „Zurücksetzen…“ Knoten für Knoten wieder die früheren Pakete.</translation>
+    </message>
+    <message>
+        <source>All nodes are stopped. The one with the most transactions forms a new cluster, and the others join it.</source>
+        <translation>Alle Knoten werden gestoppt. Der Knoten mit den meisten Transaktionen bildet einen neuen Cluster, dem die anderen beitreten.</translation>
+    </message>
+    <message>
+        <source>Galera may overwrite the data of the joining nodes with a full copy. That cannot be undone.</source>
+        <translation>Galera kann die Daten der beitretenden Knoten mit einer vollständigen Kopie überschreiben. Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>The service is stopped</source>
+        <translation>Der Dienst ist gestoppt</translation>
+    </message>
+    <message>
+        <source>Position in the cluster&apos;s history</source>
+        <translation>Position in der Clusterhistorie</translation>
+    </message>
+    <message>
+        <source>Stop the service</source>
+        <translation>Dienst stoppen</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s position</source>
+        <translation>Position des Knotens lesen</translation>
+    </message>
+    <message>
+        <source>Form the cluster if this node is the most advanced</source>
+        <translation>Cluster bilden, falls dieser Knoten den neuesten Stand hat</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes are in sync</source>
+        <translation>Warten, bis alle Knoten synchron sind</translation>
+    </message>
+    <message>
+        <source>Host name in the requests that test the proxy (optional)</source>
+        <translation>Hostname in den Testanfragen an den Proxy (optional)</translation>
+    </message>
+    <message>
+        <source>Path in the requests that test the proxy</source>
+        <translation>Pfad in den Testanfragen an den Proxy</translation>
+    </message>
+    <message>
+        <source>Other packages that another cluster on these hosts must not update</source>
+        <translation>Weitere Pakete, die ein anderer Cluster auf diesen Hosts nicht aktualisieren darf</translation>
+    </message>
+    <message>
+        <source>The proxy accepts its configuration on disk</source>
+        <translation>Der Proxy akzeptiert seine gespeicherte Konfiguration</translation>
+    </message>
+    <message>
+        <source>Correct the configuration. The running proxy still uses the one that it loaded earlier.</source>
+        <translation>Korrigieren Sie die Konfiguration. Der laufende Proxy verwendet noch die zuvor geladene.</translation>
+    </message>
+    <message>
+        <source>The proxy can open its ports</source>
+        <translation>Der Proxy kann seine Ports öffnen</translation>
+    </message>
+    <message>
+        <source>Free the port, set the kernel parameter, or correct the proxy&apos;s configuration.</source>
+        <translation>Geben Sie den Port frei, setzen Sie den Kernelparameter, oder korrigieren Sie die Konfiguration des Proxys.</translation>
+    </message>
+    <message>
+        <source>keepalived accepts its configuration on disk</source>
+        <translation>keepalived akzeptiert seine gespeicherte Konfiguration</translation>
+    </message>
+    <message>
+        <source>Correct the configuration, and test it with keepalived -t.</source>
+        <translation>Korrigieren Sie die Konfiguration, und testen Sie sie mit keepalived -t.</translation>
+    </message>
+    <message>
+        <source>The tools for the handover are installed</source>
+        <translation>Die Werkzeuge für die Übergabe sind installiert</translation>
+    </message>
+    <message>
+        <source>Install curl, iproute2 and coreutils.</source>
+        <translation>Installieren Sie curl, iproute2 und coreutils.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s own proxy serves</source>
+        <translation>Der Proxy des Knotens bedient Anfragen</translation>
+    </message>
+    <message>
+        <source>Requests to the virtual address</source>
+        <translation>Anfragen an die virtuelle Adresse</translation>
+    </message>
+    <message>
+        <source>Start the proxy, then keepalived</source>
+        <translation>Proxy starten, dann keepalived</translation>
+    </message>
+    <message>
+        <source>Clear keepalived&apos;s fault</source>
+        <translation>Fehlerzustand von keepalived beheben</translation>
+    </message>
+    <message>
+        <source>Check the backends</source>
+        <translation>Back-Ends prüfen</translation>
+    </message>
+    <message>
+        <source>Move the address to a node that serves</source>
+        <translation>Adresse auf einen funktionierenden Knoten verschieben</translation>
+    </message>
+    <message>
+        <source>Leave the address on one node</source>
+        <translation>Adresse auf nur einem Knoten belassen</translation>
+    </message>
+    <message>
+        <source>The proxy keeps no data. The upgrade can be rolled back at any time.</source>
+        <translation>Der Proxy speichert keine Daten. Das Upgrade lässt sich jederzeit zurücksetzen.</translation>
+    </message>
+    <message>
+        <source>There is enough space where the product is installed</source>
+        <translation>Am Installationsort des Produkts ist genug Platz frei</translation>
+    </message>
+    <message>
+        <source>The tools that the upgrade needs are installed</source>
+        <translation>Die Werkzeuge für das Upgrade sind installiert</translation>
+    </message>
+    <message>
+        <source>Install the missing tools.</source>
+        <translation>Installieren Sie die fehlenden Werkzeuge.</translation>
+    </message>
+    <message>
+        <source>The files to back up exist</source>
+        <translation>Die zu sichernden Dateien sind vorhanden</translation>
+    </message>
+    <message>
+        <source>Restore the missing file, or correct the setting backup-paths.</source>
+        <translation>Stellen Sie die fehlende Datei wieder her, oder korrigieren Sie die Einstellung backup-paths.</translation>
+    </message>
+    <message>
+        <source>The configuration of nginx is valid</source>
+        <translation>Die Konfiguration von nginx ist gültig</translation>
+    </message>
+    <message>
+        <source>Correct the configuration, or nginx will not start again.</source>
+        <translation>Korrigieren Sie die Konfiguration, sonst startet nginx nicht wieder.</translation>
+    </message>
+    <message>
+        <source>Start the stopped services</source>
+        <translation>Gestoppte Dienste starten</translation>
+    </message>
+    <message>
+        <source>Roll back the last upgrade</source>
+        <translation>Letztes Upgrade zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Restore Key Manager to its state before the upgrade (guided)</source>
+        <translation>Key Manager auf den Stand vor dem Upgrade zurücksetzen (angeleitet)</translation>
+    </message>
+    <message>
+        <source>All servers are stopped together. Everything that Key Manager has recorded since the database backup is lost.</source>
+        <translation>Alle Server werden gleichzeitig gestoppt. Alles, was Key Manager seit der Datenbanksicherung erfasst hat, geht verloren.</translation>
+    </message>
+    <message>
+        <source>Until the first server is uninstalled, cancelling starts everything again. After that, finish the rollback and upgrade again.</source>
+        <translation>Bis zur Deinstallation des ersten Servers wird bei einem Abbruch alles wieder gestartet. Danach müssen Sie das Rollback abschließen und das Upgrade wiederholen.</translation>
+    </message>
+    <message>
+        <source>The version before the upgrade</source>
+        <translation>Die Version vor dem Upgrade</translation>
+    </message>
+    <message>
+        <source>Collect the backups and packages</source>
+        <translation>Sicherungen und Pakete bereitlegen</translation>
+    </message>
+    <message>
+        <source>You need the database backup and each server&apos;s key-manager-settings.tar.gz from before the upgrade, and the installation packages of both versions. If Quorate cannot reach a back end, run &quot;service ssh-server-g3 start&quot; on its console. Stop any server that is not among these: {nodes}</source>
+        <translation>Sie benötigen die Datenbanksicherung und die Datei key-manager-settings.tar.gz jedes Servers aus der Zeit vor dem Upgrade sowie die Installationspakete beider Versionen. Wenn Quorate ein Back-End nicht erreicht, führen Sie an dessen Konsole „service ssh-server-g3 start“ aus. Stoppen Sie alle Server außer diesen: {nodes}</translation>
+    </message>
+    <message>
+        <source>Do you have the backups and both packages?</source>
+        <translation>Haben Sie die Sicherungen und beide Pakete?</translation>
+    </message>
+    <message>
+        <source>Uninstall the new version on {node}</source>
+        <translation>Neue Version auf {node} deinstallieren</translation>
+    </message>
+    <message>
+        <source>Remove the package sshmgr and its support packages, as &quot;Uninstalling the Key Manager Server&quot; in the Installation Manual describes. Keep an SSH server running for Quorate. If the upgrade did not reach {node}, skip this step.</source>
+        <translation>Entfernen Sie das Paket sshmgr und seine Hilfspakete, wie im Installation Manual unter „Uninstalling the Key Manager Server“ beschrieben. Lassen Sie einen SSH-Server für Quorate laufen. Wenn das Upgrade {node} nicht erreicht hat, überspringen Sie diesen Schritt.</translation>
+    </message>
+    <message>
+        <source>Is Key Manager uninstalled on {node}?</source>
+        <translation>Ist Key Manager auf {node} deinstalliert?</translation>
+    </message>
+    <message>
+        <source>Restore the database</source>
+        <translation>Datenbank wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Back up the database as it is now. Then restore the backup from before the upgrade with the database&apos;s own tools, because the old version cannot use a migrated database.</source>
+        <translation>Sichern Sie den aktuellen Stand der Datenbank. Stellen Sie dann mit den Werkzeugen der Datenbank die vor dem Upgrade erstellte Sicherung wieder her, denn die alte Version kann keine migrierte Datenbank verwenden.</translation>
+    </message>
+    <message>
+        <source>Is the database as it was before the upgrade?</source>
+        <translation>Ist die Datenbank auf dem Stand vor dem Upgrade?</translation>
+    </message>
+    <message>
+        <source>Install {target-version} on {node}</source>
+        <translation>{target-version} auf {node} installieren</translation>
+    </message>
+    <message>
+        <source>Install the support packages and Key Manager from the package of {target-version}, as its Installation Manual describes, but do not initialise the database or start the services. Copy this server&apos;s key-manager-settings.tar.gz to it, and unpack it as root with &quot;tar -xzf FILE -C /&quot;.</source>
+        <translation>Installieren Sie die Hilfspakete und Key Manager aus dem Paket von {target-version} gemäß dem zugehörigen Installation Manual, ohne jedoch die Datenbank zu initialisieren oder die Dienste zu starten. Kopieren Sie die Datei key-manager-settings.tar.gz dieses Servers dorthin, und entpacken Sie sie als root mit „tar -xzf FILE -C /“.</translation>
+    </message>
+    <message>
+        <source>Does {node} have {target-version} and its former settings?</source>
+        <translation>Hat {node} die Version {target-version} und seine früheren Einstellungen?</translation>
+    </message>
+    <message>
+        <source>The services start next. All servers, all User Portals and the database must be on the same version. If you upgraded User Portals or agents, return them to their former versions too.</source>
+        <translation>Als Nächstes starten die Dienste. Alle Server, alle User Portals und die Datenbank müssen dieselbe Version haben. Falls Sie User Portals oder Agenten aktualisiert haben, setzen Sie auch diese auf ihre früheren Versionen zurück.</translation>
+    </message>
+    <message>
+        <source>Start Key Manager</source>
+        <translation>Key Manager starten</translation>
+    </message>
+    <message>
+        <source>Allow jobs again</source>
+        <translation>Jobs wieder zulassen</translation>
+    </message>
+    <message>
+        <source>Maximum processes was 0 when the database was backed up, so no jobs run. On Settings &gt; General &gt; Backend, set it to its former value, which is in the report of the upgrade, and click Apply.</source>
+        <translation>Maximum processes stand bei der Datenbanksicherung auf 0, daher laufen keine Jobs. Stellen Sie unter Settings &gt; General &gt; Backend den früheren Wert aus dem Bericht des Upgrades ein, und klicken Sie auf Apply.</translation>
+    </message>
+    <message>
+        <source>Does Maximum processes have its former value?</source>
+        <translation>Hat Maximum processes wieder den früheren Wert?</translation>
+    </message>
+    <message>
+        <source>Number of servers</source>
+        <translation>Anzahl der Server</translation>
+    </message>
+    <message>
+        <source>Compare the list of servers</source>
+        <translation>Serverliste vergleichen</translation>
+    </message>
+    <message>
+        <source>Quorate cannot read which servers belong to Key Manager, and one that it does not know would keep running during the database migration. Look up the front ends and back ends in the web interface, or ask the database administrator which hosts connect. Count each host once, and compare them with these: {nodes}</source>
+        <translation>Quorate kann nicht auslesen, welche Server zu Key Manager gehören, und ein unbekannter Server liefe während der Datenbankmigration weiter. Sehen Sie die Front-Ends und Back-Ends in der Weboberfläche nach, oder fragen Sie den Datenbankadministrator, welche Hosts sich verbinden. Zählen Sie jeden Host einmal, und vergleichen Sie mit dieser Liste: {nodes}</translation>
+    </message>
+    <message>
+        <source>How many servers does Key Manager have?</source>
+        <translation>Wie viele Server hat Key Manager?</translation>
+    </message>
+    <message>
+        <source>Check that every server is connected</source>
+        <translation>Prüfen, ob jeder Server verbunden ist</translation>
+    </message>
+    <message>
+        <source>Requests for the start page</source>
+        <translation>Aufrufe der Startseite</translation>
+    </message>
+    <message>
+        <source>Bring the master back</source>
+        <translation>Master wieder in Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Make a slave the master</source>
+        <translation>Einen Slave zum Master machen</translation>
+    </message>
+    <message>
+        <source>Replace a lost master with a slave (guided)</source>
+        <translation>Ausgefallenen Master durch einen Slave ersetzen (angeleitet)</translation>
+    </message>
+    <message>
+        <source>The slaves keep running. The new master&apos;s settings overwrite those of all other servers, so changes that had not reached it are lost.</source>
+        <translation>Die Slaves laufen weiter. Die Einstellungen des neuen Masters überschreiben die aller anderen Server; Änderungen, die ihn nicht erreicht haben, gehen daher verloren.</translation>
+    </message>
+    <message>
+        <source>Until another server points to the new master, you can make it a slave again and start the old master.</source>
+        <translation>Solange kein anderer Server auf den neuen Master verweist, können Sie ihn wieder zum Slave machen und den alten Master starten.</translation>
+    </message>
+    <message>
+        <source>The slave that becomes the master</source>
+        <translation>Der Slave, der zum Master wird</translation>
+    </message>
+    <message>
+        <source>Switch off {master}</source>
+        <translation>{master} ausschalten</translation>
+    </message>
+    <message>
+        <source>Make sure that the old master, {master}, is switched off and does not start again by itself. Take it out of the load balancer.</source>
+        <translation>Stellen Sie sicher, dass der alte Master {master} ausgeschaltet ist und nicht von selbst wieder startet. Nehmen Sie ihn aus dem Load Balancer.</translation>
+    </message>
+    <message>
+        <source>Is {master} switched off?</source>
+        <translation>Ist {master} ausgeschaltet?</translation>
+    </message>
+    <message>
+        <source>Check the settings of {node}</source>
+        <translation>Einstellungen von {node} prüfen</translation>
+    </message>
+    <message>
+        <source>Copy the MSSData folder of every slave to a safe place. Then check the sessions, the access control and the security settings of {node}, because all servers will get them. With HTTPS, {node} and each other slave must trust each other&apos;s certificates.</source>
+        <translation>Kopieren Sie den Ordner MSSData jedes Slaves an einen sicheren Ort. Prüfen Sie dann Sitzungen, Zugriffssteuerung und Sicherheitseinstellungen von {node}, denn alle Server übernehmen sie. Bei HTTPS müssen {node} und jeder andere Slave gegenseitig ihren Zertifikaten vertrauen.</translation>
+    </message>
+    <message>
+        <source>Is {node} configured as all servers should be?</source>
+        <translation>Ist {node} so konfiguriert, wie es alle Server sein sollen?</translation>
+    </message>
+    <message>
+        <source>Promote {node}</source>
+        <translation>{node} hochstufen</translation>
+    </message>
+    <message>
+        <source>Open Settings &gt; Replication, select the role Master, and click Save Settings. Choose the transport and the passphrase that the slaves use, and save again. From version 12.5, wait until Database Status is Up.</source>
+        <translation>Öffnen Sie Settings &gt; Replication, wählen Sie die Rolle Master, und klicken Sie auf Save Settings. Wählen Sie den Transport und die Passphrase der Slaves, und speichern Sie erneut. Warten Sie ab Version 12.5, bis Database Status auf Up steht.</translation>
+    </message>
+    <message>
+        <source>Point the other slaves to {node}</source>
+        <translation>Die anderen Slaves auf {node} umstellen</translation>
+    </message>
+    <message>
+        <source>On every other slave, open Settings &gt; Replication. Replace {master} with the host name, port and servlet context of {node}, and click Test.</source>
+        <translation>Öffnen Sie auf allen anderen Slaves Settings &gt; Replication. Ersetzen Sie {master} durch Hostname, Port und Servlet-Kontext von {node}, und klicken Sie auf Test.</translation>
+    </message>
+    <message>
+        <source>Did the test pass on every other slave?</source>
+        <translation>War der Test auf allen anderen Slaves erfolgreich?</translation>
+    </message>
+    <message>
+        <source>Tell Quorate about the new master</source>
+        <translation>Neuen Master in Quorate eintragen</translation>
+    </message>
+    <message>
+        <source>After this run, connect the servers again without {master}, and with {node} as the setting master. If the old master returns, make it standalone before it can reach the others, and then add it as a slave.</source>
+        <translation>Verbinden Sie die Server nach diesem Lauf erneut, ohne {master} und mit {node} in der Einstellung master. Falls der alte Master zurückkehrt, stellen Sie ihn auf Standalone um, bevor er die anderen erreichen kann, und fügen Sie ihn dann als Slave hinzu.</translation>
+    </message>
+    <message>
+        <source>Quorate cannot read which servers replicate. In the Administrative WebStation, open Settings &gt; Replication, and compare the master and its table of slaves with these servers: {nodes}</source>
+        <translation>Quorate kann nicht auslesen, welche Server replizieren. Öffnen Sie in der Administrative WebStation Settings &gt; Replication, und vergleichen Sie den Master und seine Slave-Tabelle mit diesen Servern: {nodes}</translation>
+    </message>
+    <message>
+        <source>How many servers are there, including the master?</source>
+        <translation>Wie viele Server gibt es einschließlich des Masters?</translation>
+    </message>
+    <message>
+        <source>Requests for /ping</source>
+        <translation>Anfragen an /ping</translation>
+    </message>
+    <message>
+        <source>Programs can run in the product&apos;s folders</source>
+        <translation>Programme sind in den Ordnern des Produkts ausführbar</translation>
+    </message>
+    <message>
+        <source>Mount the folder without noexec.</source>
+        <translation>Hängen Sie den Ordner ohne noexec ein.</translation>
+    </message>
+    <message>
+        <source>Remove a lost node</source>
+        <translation>Ausgefallenen Knoten entfernen</translation>
+    </message>
+    <message>
+        <source>Revert to the snapshots</source>
+        <translation>Auf die Snapshots zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Remove a node from the cluster (guided)</source>
+        <translation>Knoten aus dem Cluster entfernen (angeleitet)</translation>
+    </message>
+    <message>
+        <source>The other nodes keep serving. The removed node loses its data, and its sessions end.</source>
+        <translation>Die anderen Knoten bleiben verfügbar. Der entfernte Knoten verliert seine Daten, und seine Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>A removed node can return only as a new installation that joins the cluster.</source>
+        <translation>Ein entfernter Knoten kann dem Cluster nur als Neuinstallation wieder beitreten.</translation>
+    </message>
+    <message>
+        <source>The node to remove, named as under Cluster Management &gt; Nodes</source>
+        <translation>Der zu entfernende Knoten, benannt wie unter Cluster Management &gt; Nodes</translation>
+    </message>
+    <message>
+        <source>A node that stays in the cluster</source>
+        <translation>Ein Knoten, der im Cluster bleibt</translation>
+    </message>
+    <message>
+        <source>Check that the node can be removed</source>
+        <translation>Prüfen, ob der Knoten entfernt werden kann</translation>
+    </message>
+    <message>
+        <source>Delete {old-node}</source>
+        <translation>{old-node} löschen</translation>
+    </message>
+    <message>
+        <source>Take {old-node} out of the load balancer or the cluster&apos;s DNS name. Open Cluster Management &gt; Nodes, check that no other node has failed in the meantime, and click Delete next to {old-node}.</source>
+        <translation>Nehmen Sie {old-node} aus dem Load Balancer oder dem DNS-Eintrag des Clusters. Öffnen Sie Cluster Management &gt; Nodes, vergewissern Sie sich, dass inzwischen kein anderer Knoten ausgefallen ist, und klicken Sie neben {old-node} auf Delete.</translation>
+    </message>
+    <message>
+        <source>Have you deleted {old-node}?</source>
+        <translation>Haben Sie {old-node} gelöscht?</translation>
+    </message>
+    <message>
+        <source>Retire {old-node}</source>
+        <translation>{old-node} stilllegen</translation>
+    </message>
+    <message>
+        <source>If {old-node} still runs, run &quot;sudo /opt/opentext/csp/uninstall-mss.sh&quot; on it. Otherwise, make sure that it stays switched off.</source>
+        <translation>Wenn {old-node} noch läuft, führen Sie dort „sudo /opt/opentext/csp/uninstall-mss.sh“ aus. Stellen Sie andernfalls sicher, dass der Knoten ausgeschaltet bleibt.</translation>
+    </message>
+    <message>
+        <source>Is {old-node} uninstalled or switched off?</source>
+        <translation>Ist {old-node} deinstalliert oder ausgeschaltet?</translation>
+    </message>
+    <message>
+        <source>Remove {old-node} from Quorate</source>
+        <translation>{old-node} aus Quorate entfernen</translation>
+    </message>
+    <message>
+        <source>If {old-node} is listed in Quorate, connect the cluster again without it after this run. Until then, Quorate reports it as unavailable. If the number of nodes is now even, join another one.</source>
+        <translation>Wenn {old-node} in Quorate aufgeführt ist, verbinden Sie den Cluster nach diesem Lauf ohne diesen Knoten neu. Bis dahin meldet Quorate den Knoten als nicht verfügbar. Ist die Knotenzahl jetzt gerade, nehmen Sie einen weiteren auf.</translation>
+    </message>
+    <message>
+        <source>Revert MSS to its snapshots (guided)</source>
+        <translation>MSS auf seine Snapshots zurücksetzen (angeleitet)</translation>
+    </message>
+    <message>
+        <source>All nodes are powered off together. Everything that has changed since the snapshots is lost.</source>
+        <translation>Alle Knoten werden gleichzeitig ausgeschaltet. Alle Änderungen seit den Snapshots gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Once the nodes are reverted, only a snapshot of the newer state can bring it back.</source>
+        <translation>Nach dem Zurücksetzen der Knoten lässt sich der neuere Stand nur aus einem eigenen Snapshot wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Find the snapshots</source>
+        <translation>Snapshots suchen</translation>
+    </message>
+    <message>
+        <source>In your hypervisor, find a snapshot of each of these nodes: {nodes}. All must have been taken together, before the first node was upgraded. The nodes share a database, so those that were not upgraded must be reverted too.</source>
+        <translation>Suchen Sie in Ihrem Hypervisor je einen Snapshot dieser Knoten: {nodes}. Alle müssen gleichzeitig und vor dem Upgrade des ersten Knotens erstellt worden sein. Da die Knoten eine gemeinsame Datenbank nutzen, müssen auch die nicht aktualisierten zurückgesetzt werden.</translation>
+    </message>
+    <message>
+        <source>Does every node have such a snapshot?</source>
+        <translation>Gibt es von jedem Knoten einen solchen Snapshot?</translation>
+    </message>
+    <message>
+        <source>Shut down, revert and start all nodes</source>
+        <translation>Alle Knoten herunterfahren, zurücksetzen und starten</translation>
+    </message>
+    <message>
+        <source>First shut down all of these nodes: {nodes}. A node that kept running would pass its newer data on to the reverted ones. Take a snapshot of the present state if you may need it. Then revert every node to its snapshot from before the upgrade, power it on, and check its clock. If this run has paused in the meantime, resume it.</source>
+        <translation>Fahren Sie zuerst alle diese Knoten herunter: {nodes}. Ein weiterlaufender Knoten würde seine neueren Daten an die zurückgesetzten weitergeben. Erstellen Sie bei Bedarf einen Snapshot des aktuellen Stands. Setzen Sie dann jeden Knoten auf seinen vor dem Upgrade erstellten Snapshot zurück, schalten Sie ihn ein, und prüfen Sie seine Uhrzeit. Falls dieser Lauf inzwischen angehalten wurde, setzen Sie ihn fort.</translation>
+    </message>
+    <message>
+        <source>Is every node reverted and running?</source>
+        <translation>Sind alle Knoten zurückgesetzt und gestartet?</translation>
+    </message>
+    <message>
+        <source>Scale the cluster after an upgrade</source>
+        <translation>Cluster nach einem Upgrade skalieren</translation>
+    </message>
+    <message>
+        <source>Users can work again once the cluster is scaled.</source>
+        <translation>Sobald der Cluster skaliert ist, können die Benutzer wieder arbeiten.</translation>
+    </message>
+    <message>
+        <source>Nothing has to be undone.</source>
+        <translation>Es ist nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>Check that the node is Ready on the same version</source>
+        <translation>Prüfen, ob der Knoten mit derselben Version Ready ist</translation>
+    </message>
+    <message>
+        <source>If {old-node} still runs, open Products in its console on port 9443, and uninstall each product. Otherwise, make sure that it stays switched off.</source>
+        <translation>Wenn {old-node} noch läuft, öffnen Sie Products in seiner Konsole auf Port 9443, und deinstallieren Sie jedes Produkt. Stellen Sie andernfalls sicher, dass der Knoten ausgeschaltet bleibt.</translation>
+    </message>
+    <message>
+        <source>Until the nodes are reverted, cancelling has you power them on again. After that, only a snapshot of the newer state can bring it back.</source>
+        <translation>Bis zum Zurücksetzen der Knoten werden Sie bei einem Abbruch aufgefordert, sie wieder einzuschalten. Danach lässt sich der neuere Stand nur aus einem eigenen Snapshot wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>The nodes are powered off</source>
+        <translation>Die Knoten sind ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Power off all nodes</source>
+        <translation>Alle Knoten ausschalten</translation>
+    </message>
+    <message>
+        <source>Shut down these nodes: {nodes}. A node that kept running would pass its newer data on to the reverted ones.</source>
+        <translation>Fahren Sie diese Knoten herunter: {nodes}. Ein weiterlaufender Knoten würde seine neueren Daten an die zurückgesetzten weitergeben.</translation>
+    </message>
+    <message>
+        <source>Are all nodes powered off?</source>
+        <translation>Sind alle Knoten ausgeschaltet?</translation>
+    </message>
+    <message>
+        <source>Revert all nodes</source>
+        <translation>Alle Knoten zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Take a snapshot of the present state if you may need it. Then revert every node to its snapshot from before the upgrade.</source>
+        <translation>Erstellen Sie bei Bedarf einen Snapshot des aktuellen Stands. Setzen Sie dann jeden Knoten auf seinen vor dem Upgrade erstellten Snapshot zurück.</translation>
+    </message>
+    <message>
+        <source>Is every node reverted?</source>
+        <translation>Sind alle Knoten zurückgesetzt?</translation>
+    </message>
+    <message>
+        <source>Power on all nodes</source>
+        <translation>Alle Knoten einschalten</translation>
+    </message>
+    <message>
+        <source>Power on every node, and check that its clock is correct.</source>
+        <translation>Schalten Sie jeden Knoten ein, und prüfen Sie, ob seine Uhrzeit stimmt.</translation>
+    </message>
+    <message>
+        <source>Are all nodes running?</source>
+        <translation>Laufen alle Knoten?</translation>
+    </message>
+    <message>
+        <source>Address and port of the connection pooler on each node (or none)</source>
+        <translation>Adresse und Port des Connection-Poolers auf jedem Knoten (oder none)</translation>
+    </message>
+    <message>
+        <source>Check that PostgreSQL starts</source>
+        <translation>Prüfen, ob PostgreSQL startet</translation>
+    </message>
+    <message>
+        <source>Reinitialise the replica</source>
+        <translation>Replikat neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Patroni accepts its configuration on disk</source>
+        <translation>Patroni akzeptiert seine gespeicherte Konfiguration</translation>
+    </message>
+    <message>
+        <source>Correct the configuration, and test it with patroni --validate-config.</source>
+        <translation>Korrigieren Sie die Konfiguration, und testen Sie sie mit patroni --validate-config.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL accepts its configuration, libraries and certificates</source>
+        <translation>PostgreSQL akzeptiert seine Konfiguration, Bibliotheken und Zertifikate</translation>
+    </message>
+    <message>
+        <source>Correct the file, or the setting in Patroni from which it is written.</source>
+        <translation>Korrigieren Sie die Datei oder die Patroni-Einstellung, aus der sie erzeugt wird.</translation>
+    </message>
+    <message>
+        <source>No recovery setting is left over</source>
+        <translation>Es ist keine Wiederherstellungseinstellung zurückgeblieben</translation>
+    </message>
+    <message>
+        <source>Remove the file or setting, unless a backup or recovery is in progress.</source>
+        <translation>Entfernen Sie die Datei oder Einstellung, sofern keine Sicherung oder Wiederherstellung läuft.</translation>
+    </message>
+    <message>
+        <source>The programs that Patroni and the switchover need are installed</source>
+        <translation>Die für Patroni und den Switchover nötigen Programme sind installiert</translation>
+    </message>
+    <message>
+        <source>Install the missing program, or correct bin_dir in Patroni&apos;s configuration.</source>
+        <translation>Installieren Sie das fehlende Programm, oder korrigieren Sie bin_dir in der Patroni-Konfiguration.</translation>
+    </message>
+    <message>
+        <source>The etcd member on this host can start again</source>
+        <translation>Das etcd-Mitglied auf diesem Host kann wieder starten</translation>
+    </message>
+    <message>
+        <source>Correct etcd&apos;s configuration or certificates on this host.</source>
+        <translation>Korrigieren Sie die Konfiguration oder die Zertifikate von etcd auf diesem Host.</translation>
+    </message>
+    <message>
+        <source>A node without data has a primary to copy</source>
+        <translation>Ein Knoten ohne Daten kann sie von einem Primary kopieren</translation>
+    </message>
+    <message>
+        <source>Start etcd, and Patroni on the last primary, first.</source>
+        <translation>Starten Sie zuerst etcd und auf dem letzten Primary auch Patroni.</translation>
+    </message>
+    <message>
+        <source>A replica can take over and accepts connections</source>
+        <translation>Ein Replikat kann übernehmen und nimmt Verbindungen an</translation>
+    </message>
+    <message>
+        <source>Let a replica catch up, open its port, or remove its tag nofailover or noloadbalance.</source>
+        <translation>Lassen Sie ein Replikat aufholen, öffnen Sie seinen Port, oder entfernen Sie sein Tag nofailover oder noloadbalance.</translation>
+    </message>
+    <message>
+        <source>Writes continue while this node is offline</source>
+        <translation>Schreibvorgänge bleiben möglich, während dieser Knoten offline ist</translation>
+    </message>
+    <message>
+        <source>Add a replica, remove a nosync tag, or turn off synchronous_mode_strict for the maintenance.</source>
+        <translation>Fügen Sie ein Replikat hinzu, entfernen Sie ein nosync-Tag, oder schalten Sie synchronous_mode_strict für die Wartung aus.</translation>
+    </message>
+    <message>
+        <source>A rolling restart can apply the pending settings</source>
+        <translation>Ein rollierender Neustart kann die ausstehenden Einstellungen anwenden</translation>
+    </message>
+    <message>
+        <source>Run patroni-apply-settings.</source>
+        <translation>Führen Sie patroni-apply-settings aus.</translation>
+    </message>
+    <message>
+        <source>The pending settings took effect</source>
+        <translation>Die ausstehenden Einstellungen sind wirksam geworden</translation>
+    </message>
+    <message>
+        <source>Cancel the run, and run patroni-apply-settings.</source>
+        <translation>Brechen Sie den Lauf ab, und führen Sie patroni-apply-settings aus.</translation>
+    </message>
+    <message>
+        <source>No setting is waiting for another restart</source>
+        <translation>Keine Einstellung erfordert einen weiteren Neustart</translation>
+    </message>
+    <message>
+        <source>Run patroni-apply-settings afterwards.</source>
+        <translation>Führen Sie danach patroni-apply-settings aus.</translation>
+    </message>
+    <message>
+        <source>Connections to the primary</source>
+        <translation>Verbindungen zum Primary</translation>
+    </message>
+    <message>
+        <source>Restore the quorum of Patroni&apos;s store</source>
+        <translation>Quorum des Konfigurationsspeichers von Patroni wiederherstellen</translation>
+    </message>
+    <message>
+        <source>End the maintenance mode</source>
+        <translation>Wartungsmodus beenden</translation>
+    </message>
+    <message>
+        <source>Remove what blocks the clients</source>
+        <translation>Blockade der Clients beheben</translation>
+    </message>
+    <message>
+        <source>Promote a replica</source>
+        <translation>Replikat hochstufen</translation>
+    </message>
+    <message>
+        <source>Reinitialise a replica that cannot follow the primary</source>
+        <translation>Replikat neu initialisieren, das dem Primary nicht folgen kann</translation>
+    </message>
+    <message>
+        <source>PostgreSQL&apos;s version and data do not change, so the upgrade can be rolled back at any time.</source>
+        <translation>Version und Daten von PostgreSQL ändern sich nicht; das Upgrade lässt sich daher jederzeit zurücksetzen.</translation>
+    </message>
+    <message>
+        <source>Apply pending PostgreSQL settings</source>
+        <translation>Ausstehende PostgreSQL-Einstellungen anwenden</translation>
+    </message>
+    <message>
+        <source>The primary restarts without a switchover, so writes fail until it is back. Clients of a replica are disconnected while it restarts, which it may do twice.</source>
+        <translation>Der Primary startet ohne Switchover neu; Schreibvorgänge schlagen daher fehl, bis er wieder läuft. Clients eines Replikats werden während seines Neustarts getrennt, der zweimal erfolgen kann.</translation>
+    </message>
+    <message>
+        <source>Change the settings back, and run this procedure again.</source>
+        <translation>Stellen Sie die früheren Werte ein, und führen Sie dieses Verfahren erneut aus.</translation>
+    </message>
+    <message>
+        <source>Restart PostgreSQL if a setting is pending</source>
+        <translation>PostgreSQL neu starten, falls eine Einstellung aussteht</translation>
+    </message>
+    <message>
+        <source>Check that the settings took effect</source>
+        <translation>Prüfen, ob die Einstellungen wirksam sind</translation>
+    </message>
+    <message>
+        <source>Health checks</source>
+        <translation>Zustandsabfragen</translation>
+    </message>
+    <message>
+        <source>The member has kept the version to return to</source>
+        <translation>Die Zielversion des Rollbacks ist auf dem Mitglied noch vorhanden</translation>
+    </message>
+    <message>
+        <source>Install the old service package with &quot;Delete all system and user data&quot;, then import the exported configuration.</source>
+        <translation>Installieren Sie das alte Servicepaket mit „Delete all system and user data“, und importieren Sie dann die exportierte Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Check the network and the cluster status</source>
+        <translation>Netzwerk und Clusterstatus prüfen</translation>
+    </message>
+    <message>
+        <source>Roll back Pulse Secure to its previous version (guided)</source>
+        <translation>Pulse Secure auf die vorherige Version zurücksetzen (angeleitet)</translation>
+    </message>
+    <message>
+        <source>The upgraded members reboot together, which disconnects their users. Configuration changes made since the upgrade are lost.</source>
+        <translation>Die aktualisierten Mitglieder starten gleichzeitig neu; ihre Benutzer werden dabei getrennt. Konfigurationsänderungen seit dem Upgrade gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Roll back the members to {target-version}</source>
+        <translation>Mitglieder auf {target-version} zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Check the version of every member, including disabled and removed ones. On each that is newer than {target-version}, start the rollback in the admin console under Maintenance &gt; System, or on the serial console if the admin console does not open. Do not wait between members, and leave alone any that is already rebooting or runs {target-version}. Do not choose a factory reset.</source>
+        <translation>Prüfen Sie die Version aller Mitglieder, auch der deaktivierten und entfernten. Starten Sie auf jedem mit einer neueren Version als {target-version} das Rollback in der Administrationskonsole unter Maintenance &gt; System oder, falls sie sich nicht öffnet, an der seriellen Konsole. Warten Sie nicht zwischen den Mitgliedern, und lassen Sie alle aus, die bereits neu starten oder mit {target-version} laufen. Wählen Sie nicht das Zurücksetzen auf Werkseinstellungen.</translation>
+    </message>
+    <message>
+        <source>Wait until every member is ready on the previous version</source>
+        <translation>Warten, bis jedes Mitglied mit der vorherigen Version bereit ist</translation>
     </message>
 </context>
 <context>
@@ -19701,6 +22166,13 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
+    <name>quorate::ui::AvailabilityStrip</name>
+    <message>
+        <source>Availability since the run began. Green: served. Red: not served. Thin line: no data.</source>
+        <translation>Verfügbarkeit seit Beginn des Laufs. Grün: verfügbar. Rot: ausgefallen. Dünne Linie: keine Daten.</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::BackupsPage</name>
     <message>
         <source>Created</source>
@@ -19769,6 +22241,34 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Last tested</source>
+        <translation>Zuletzt getestet</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>Nie</translation>
+    </message>
+    <message>
+        <source>Failed, %1</source>
+        <translation>Fehlgeschlagen, %1</translation>
+    </message>
+    <message>
+        <source>Test restore…</source>
+        <translation>Wiederherstellung testen…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Test restore</source>
+        <translation>Wiederherstellung testen</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -20061,6 +22561,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Checking every node…</source>
         <translation>Alle Knoten werden geprüft…</translation>
+    </message>
+    <message>
+        <source>Override this check on all nodes (recorded in the report)</source>
+        <translation>Diese Prüfung auf allen Knoten übergehen (wird im Bericht vermerkt)</translation>
     </message>
 </context>
 <context>
@@ -21529,6 +24033,34 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>It has not finished joining. Check its power and network, or replace it</source>
         <translation>Der Beitritt ist nicht abgeschlossen. Prüfen Sie Strom und Netzwerk, oder ersetzen Sie den Knoten</translation>
     </message>
+    <message>
+        <source>Non-voter</source>
+        <translation>Ohne Stimmrecht</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Beeinträchtigt</translation>
+    </message>
+    <message>
+        <source>Reinitialise…</source>
+        <translation>Neu initialisieren…</translation>
+    </message>
+    <message>
+        <source>Select a node to see whether it can be reinitialised.</source>
+        <translation>Wählen Sie einen Knoten, um zu sehen, ob er sich neu initialisieren lässt.</translation>
+    </message>
+    <message>
+        <source>New host, as you would give it to ssh</source>
+        <translation>Neuer Host, wie Sie ihn bei ssh angeben würden</translation>
+    </message>
+    <message>
+        <source>Reinitialise</source>
+        <translation>Neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Checking %1…</source>
+        <translation>%1 wird geprüft…</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::MenuBar</name>
@@ -22031,6 +24563,18 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>%1: done</source>
         <translation>%1: erledigt</translation>
     </message>
+    <message>
+        <source>Override the check &quot;%1&quot;</source>
+        <translation>Prüfung „%1“ übergehen</translation>
+    </message>
+    <message>
+        <source>Checking %1…</source>
+        <translation>%1 wird geprüft…</translation>
+    </message>
+    <message>
+        <source>%1: cancelled, because the selection has changed</source>
+        <translation>%1: abgebrochen, weil sich die Auswahl geändert hat</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::NodeDoorActions</name>
@@ -22239,6 +24783,18 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Kind</source>
         <translation>Art</translation>
+    </message>
+    <message>
+        <source>not verified</source>
+        <translation>nicht verifiziert</translation>
+    </message>
+    <message>
+        <source>reaches this node</source>
+        <translation>erreicht diesen Knoten</translation>
+    </message>
+    <message>
+        <source>cannot reach this node</source>
+        <translation>erreicht diesen Knoten nicht</translation>
     </message>
 </context>
 <context>
@@ -22685,6 +25241,18 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Type %1 to confirm</source>
         <translation>Geben Sie zur Bestätigung %1 ein</translation>
     </message>
+    <message>
+        <source>This plan rolls back to %1.</source>
+        <translation>Dieser Plan setzt auf %1 zurück.</translation>
+    </message>
+    <message>
+        <source>Pause before the point of no return</source>
+        <translation>Vor dem Point of no Return anhalten</translation>
+    </message>
+    <message>
+        <source>The run waits there until you resume it, so that you can test first</source>
+        <translation>Der Lauf wartet dort, bis Sie ihn fortsetzen, damit Sie zuerst testen können</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PoolDialog</name>
@@ -23079,6 +25647,33 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
+    <name>quorate::ui::RecoveryCard</name>
+    <message>
+        <source>What to do</source>
+        <translation>Maßnahmen</translation>
+    </message>
+    <message>
+        <source>Choose a backup</source>
+        <translation>Sicherung auswählen</translation>
+    </message>
+    <message>
+        <source>Plan…</source>
+        <translation>Planen…</translation>
+    </message>
+    <message>
+        <source>Start…</source>
+        <translation>Starten…</translation>
+    </message>
+    <message>
+        <source>least destructive first</source>
+        <translation>die schonendste zuerst</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::ReplicationPage</name>
     <message>
         <source>%1: not tested</source>
@@ -23440,6 +26035,18 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>A newer run is in progress. To open it, click All runs.</source>
         <translation>Ein neuerer Lauf ist aktiv. Sie finden ihn unter „Alle Läufe“.</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Zurücksetzen…</translation>
+    </message>
+    <message>
+        <source>Shows the plan for going back to the former version. Nothing changes until you start it</source>
+        <translation>Zeigt den Plan für die Rückkehr zur früheren Version. Bis Sie ihn starten, wird nichts geändert</translation>
+    </message>
+    <message>
+        <source>Host checks</source>
+        <translation>Hostprüfungen</translation>
     </message>
 </context>
 <context>
@@ -23888,6 +26495,18 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Needs no package (%1)</source>
         <translation>Braucht kein Paket (%1)</translation>
     </message>
+    <message>
+        <source>Run preflight checks</source>
+        <translation>Vorabprüfungen ausführen</translation>
+    </message>
+    <message>
+        <source>Check that every node could restart and come back, without changing anything</source>
+        <translation>Ohne Änderungen prüfen, ob jeder Knoten nach einem Neustart wieder laufen würde</translation>
+    </message>
+    <message>
+        <source>Checking every node…</source>
+        <translation>Alle Knoten werden geprüft…</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::StatusStrip</name>
@@ -24190,6 +26809,10 @@ SHA-256 %4</translation>
         <source>Its nodes are maintained without a package. Select a method instead.</source>
         <translation>Die Wartung seiner Knoten erfordert kein Paket. Wählen Sie stattdessen ein Verfahren aus.</translation>
     </message>
+    <message>
+        <source>This run cannot be rolled back</source>
+        <translation>Dieser Lauf lässt sich nicht zurücksetzen</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::UpgradeWizard</name>
@@ -24257,6 +26880,10 @@ SHA-256 %4</translation>
     <message>
         <source>Reconnect…</source>
         <translation>Neu verbinden…</translation>
+    </message>
+    <message>
+        <source>Start rollback</source>
+        <translation>Rollback starten</translation>
     </message>
 </context>
 <context>
