@@ -265,6 +265,7 @@ TEST(Caption, TellsMarginOrWhy)
     EXPECT_TRUE(captionOf(fixtures::labStale(), sceneTime()).endsWith(QStringLiteral("old")));
     service::ClusterStatus partly = fixtures::gatewayProdLost();
     partly.assessment.state = quorum::ClusterState::Unknown;
+    partly.assessment.service.state = quorum::ServiceLevel::Unknown;
     EXPECT_EQ(captionOf(partly, sceneTime()), QStringLiteral("unknown"));
 }
 
