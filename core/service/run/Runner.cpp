@@ -20,6 +20,16 @@ constexpr Millis kLeaseLifeMin = Seconds(1);
 /// How long a run that is ended at once waits for the release of its lease.
 constexpr Millis kHurriedRelease = Seconds(2);
 
+/// Polls must not keep a small or busy host busy. A step that needs fresh answers does not wait.
+Millis pauseAfterPoll(const procedure::Plan& plan, Millis took)
+{
+    constexpr int kRestFactor = 5;
+    constexpr Millis kRestMax = Seconds(3);
+    const Millis rest =
+        plan.cluster.rules.empty() ? Millis(0) : std::min(kRestFactor * took, kRestMax);
+    return std::max(run::observeInterval(plan), rest);
+}
+
 Error notOffered(run::RunCommand command)
 {
     return makeError(
@@ -407,7 +417,7 @@ void Runner::answered(std::size_t index, TimePoint askedAt, Result<Observation> 
     if (poll.askAgain) {
         ask(index);
     } else {
-        later(run::observeInterval(m_plan), [this, index, round = poll.round] {
+        later(pauseAfterPoll(m_plan, m_clock.now() - askedAt), [this, index, round = poll.round] {
             if (m_polls[index].round == round && !run::isEnded(m_state.phase)) {
                 ask(index);
             }
