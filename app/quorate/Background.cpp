@@ -28,6 +28,7 @@ Background::Background(ui::MainWindow& window, const ui::UiContext& context)
     connect(&m_tray, &QSystemTrayIcon::messageClicked, this, &Background::showWindow);
     connect(&window, &ui::MainWindow::hiddenWhileRunning, this, &Background::goOn);
     connect(&context.runs, &service::RunService::runChanged, this, &Background::sayWhat);
+    connect(&context.attention, &service::Attention::changed, this, &Background::sayWhat);
     connect(&window.work(), &ui::WorkWatch::quitWanted, this, &Background::finished);
     connect(&window.work(), &ui::WorkWatch::workEnded, this, [this] {
         if (m_isClosed) {
@@ -136,6 +137,18 @@ void Background::notify(const QString& title, const QString& text)
 /// Updates the tooltip on every run change: a run may end while an act or another run remains.
 void Background::sayWhat()
 {
+    const std::vector<service::Need>& needs = m_context.attention.needs(); // worst first
+    const auto trouble =
+        std::ranges::find(needs, service::Need::Kind::Quorum, &service::Need::kind);
+    if (trouble != needs.end()) {
+        m_tray.setIcon(trouble->severity == Severity::Error
+                           ? m_context.theme.icon(ui::Glyph::Cross, ui::Tone::Bad)
+                           : m_context.theme.icon(ui::Glyph::Triangle, ui::Tone::Warn));
+        const QString text = Text::join({trouble->clusterName, trouble->text}, ": ").translated();
+        m_tray.setToolTip(visibleText(text).replace(QLatin1Char('<'), QChar(0x2039)));
+        return;
+    }
+    m_tray.setIcon(m_context.theme.icon(ui::Glyph::Turning, ui::Tone::Accent));
     m_tray.setToolTip(m_window.work().isRunUnderWay()   ? tr("Quorate: a run is in progress")
                       : m_window.work().isActUnderWay() ? tr("Quorate: an action is in progress")
                                                         : tr("Quorate: a run needs attention"));
