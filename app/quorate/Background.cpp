@@ -140,18 +140,23 @@ void Background::sayWhat()
     const std::vector<service::Need>& needs = m_context.attention.needs(); // worst first
     const auto trouble =
         std::ranges::find(needs, service::Need::Kind::Quorum, &service::Need::kind);
+    const auto show = [this](ui::Glyph glyph, ui::Tone tone, const QString& text) {
+        if (text != m_tray.toolTip()) {
+            m_tray.setIcon(m_context.theme.icon(glyph, tone));
+            m_tray.setToolTip(text);
+        }
+    };
     if (trouble != needs.end()) {
-        m_tray.setIcon(trouble->severity == Severity::Error
-                           ? m_context.theme.icon(ui::Glyph::Cross, ui::Tone::Bad)
-                           : m_context.theme.icon(ui::Glyph::Triangle, ui::Tone::Warn));
+        const bool isBad = trouble->severity == Severity::Error;
         const QString text = Text::join({trouble->clusterName, trouble->text}, ": ").translated();
-        m_tray.setToolTip(visibleText(text).replace(QLatin1Char('<'), QChar(0x2039)));
+        show(isBad ? ui::Glyph::Cross : ui::Glyph::Triangle, isBad ? ui::Tone::Bad : ui::Tone::Warn,
+             visibleText(text).replace(QLatin1Char('<'), QChar(0x2039)));
         return;
     }
-    m_tray.setIcon(m_context.theme.icon(ui::Glyph::Turning, ui::Tone::Accent));
-    m_tray.setToolTip(m_window.work().isRunUnderWay()   ? tr("Quorate: a run is in progress")
-                      : m_window.work().isActUnderWay() ? tr("Quorate: an action is in progress")
-                                                        : tr("Quorate: a run needs attention"));
+    show(ui::Glyph::Turning, ui::Tone::Accent,
+         m_window.work().isRunUnderWay()   ? tr("Quorate: a run is in progress")
+         : m_window.work().isActUnderWay() ? tr("Quorate: an action is in progress")
+                                           : tr("Quorate: a run needs attention"));
 }
 
 } // namespace quorate::app
