@@ -120,7 +120,7 @@ QWidget* unknownVoters(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     }
     const auto at = [&view](int seconds) { return *view.startedAt + Seconds(seconds); };
     const NodeId source{QStringLiteral("node-1")};
-    view.probe = {QStringLiteral("Reads"),
+    view.probe = {Text::tr("Reads"),
                   {{at(0), at(500), true, source},
                    {at(800), at(1500), true, source},
                    {at(1500), at(1504), false, source},
