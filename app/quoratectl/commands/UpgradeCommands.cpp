@@ -51,6 +51,9 @@ void startPlan(Session& session, const procedure::Plan& plan)
                               Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
         return;
     }
+    if (auto* cluster = session.services().clusters().service(plan.cluster.id)) {
+        cluster->setForeground(false); // the run has polls of its own
+    }
     session.whenReady<RunId>(session.services().runs().start(startRequestOf(session, plan)),
                              [&session](const RunId& id) { followRun(session, id, From::Start); });
 }
