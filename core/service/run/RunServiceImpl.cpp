@@ -41,9 +41,9 @@ bool stagesPackage(const procedure::Plan& plan)
 }
 
 /// Only a system definition has checks that run on its hosts.
-Runner::Inspect inspectorOf(Context& context, ClusterService& cluster)
+Runner::Inspect inspectorOf(Context& context, ClusterService& cluster, const procedure::Plan& plan)
 {
-    if (cluster.status()->snapshot->identity.rules.empty()) {
+    if (plan.cluster.rules.empty()) { // the status has none until the keychain has answered
         return {};
     }
     return std::bind_front(inspect, std::ref(context), std::ref(cluster));
@@ -316,7 +316,7 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
                                                  .nodes = std::move(nodes),
                                                  .package = std::move(package),
                                                  .home = m_context.store.copyMark(),
-                                                 .inspect = inspectorOf(m_context, *service)},
+                                                 .inspect = inspectorOf(m_context, *service, plan)},
                                  std::move(plan), row.id);
     const RunId id = row.id;
     connect(runner.get(), &Runner::changed, this, [this, id] { onRunnerChanged(id); });
