@@ -60,7 +60,7 @@ void JobLog::printSteps(const run::RunView& view)
         };
         if (!step.endedAt) {
             const bool hasBegun = step.attempts > 0 || step.state == StepState::Waiting
-                                  || step.state == StepState::Failed;
+                                  || step.state == StepState::Failed || !step.heldUpBy.isEmpty();
             const QString status =
                 run::toString(step.state) + withoutNumbers(step.heldUpBy.english());
             if (hasBegun && status != std::exchange(m_status, status)) {
@@ -73,6 +73,11 @@ void JobLog::printSteps(const run::RunView& view)
         printLine(step.result);
         m_status.clear();
         m_output.clear();
+    }
+    // Between steps, only the sentence says what the run is waiting for.
+    if (const QString status = withoutNumbers(view.sentence.english());
+        view.phase == run::RunPhase::Running && status != std::exchange(m_status, status)) {
+        ctl::print(view.sentence);
     }
 }
 
