@@ -21791,6 +21791,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Wait until every member is ready on the previous version</source>
         <translation>Warten, bis jedes Mitglied mit der vorherigen Version bereit ist</translation>
     </message>
+    <message>
+        <source>Folder of PostgreSQL&apos;s programs on the nodes</source>
+        <translation>Ordner der PostgreSQL-Programme auf den Knoten</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
