@@ -91,9 +91,13 @@ void ClientWatch::collect(const NodeId& source, bool isLast)
 NodeId ClientWatch::bestSource() const
 {
     const run::RunState& state = m_run.state;
-    if (run::isEnded(state.phase) || state.live.overlay || state.live.snapshot == nullptr
+    if (run::isEnded(state.phase) || state.live.overlay
         || m_run.clock.now() < m_run.plan.window.earliestStart) {
         return {};
+    }
+    if (state.live.snapshot == nullptr) { // waiting for the first polls would leave a gap
+        const std::vector<NodeId>& order = m_run.plan.order;
+        return order.empty() || state.nodeOut == order.back() ? NodeId() : order.back();
     }
     std::optional<NodeId> next;
     if (state.current >= 0 && state.current < std::ssize(m_run.plan.steps)) {
