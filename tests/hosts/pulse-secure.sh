@@ -153,7 +153,8 @@ case_panes() {
   expect_sessions '.sessions | map(.user) == ["user0"]'
   stand_in 1 '{"users": 450}' >/dev/null
   fault 1 cap
-  expect_sessions 'tostring | test("only 200 of 450")'
+  expect_sessions '.sessions == null' 2>refusal
+  output=refusal expect_output 'only 200 of 450'
 
   note "the operator replaces the certificate"
   issue_new_certificate
