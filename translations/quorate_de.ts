@@ -21795,6 +21795,138 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Folder of PostgreSQL&apos;s programs on the nodes</source>
         <translation>Ordner der PostgreSQL-Programme auf den Knoten</translation>
     </message>
+    <message>
+        <source>The members must reach each other on TCP port 5432. A member that was cut off catches up by itself.</source>
+        <translation>Die Mitglieder müssen einander über TCP-Port 5432 erreichen. Ein zeitweise getrenntes Mitglied holt von selbst auf.</translation>
+    </message>
+    <message>
+        <source>Use this if a member does not catch up. It loses its own data, and gets that of a healthy member.</source>
+        <translation>Für ein Mitglied, das nicht aufholt. Es verliert seine eigenen Daten und erhält die eines intakten Mitglieds.</translation>
+    </message>
+    <message>
+        <source>Use this if a member will not return. Until then, the changes kept for it fill the disks of the others.</source>
+        <translation>Für ein Mitglied, das nicht zurückkehrt. Bis dahin füllen die dafür vorgehaltenen Änderungen die Datenträger der anderen.</translation>
+    </message>
+    <message>
+        <source>Use this if no member has usable data. Keys created since the backup are lost.</source>
+        <translation>Für den Fall, dass kein Mitglied brauchbare Daten hat. Seit der Sicherung erstellte Schlüssel gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Frees the space that old revisions use. Current values are kept.</source>
+        <translation>Gibt den Speicherplatz alter Revisionen frei. Aktuelle Werte bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>First raise quota-backend-bytes in the configuration of every member.</source>
+        <translation>Erhöhen Sie zuerst quota-backend-bytes in der Konfiguration jedes Mitglieds.</translation>
+    </message>
+    <message>
+        <source>While the others have quorum, use Nodes &gt; Members or &quot;quoratectl member reinitialise NODE&quot;. Its data is moved aside and copied anew. Never restore a snapshot on one member alone.</source>
+        <translation>Solange die anderen das Quorum haben, verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise NODE“. Die Daten werden beiseitegelegt und neu kopiert. Stellen Sie einen Snapshot nie auf nur einem Mitglied wieder her.</translation>
+    </message>
+    <message>
+        <source>Only if the cluster cannot be repaired. Every change since the snapshot is lost.</source>
+        <translation>Nur wenn sich der Cluster nicht reparieren lässt. Alle Änderungen seit dem Snapshot gehen verloren.</translation>
+    </message>
+    <message>
+        <source>This is enough while the cluster still serves, or if all nodes crashed at the same moment.</source>
+        <translation>Das genügt, solange der Cluster noch verfügbar ist oder wenn alle Knoten gleichzeitig abgestürzt sind.</translation>
+    </message>
+    <message>
+        <source>Use this if no node is in a primary component. It compares the nodes&apos; positions, so that no committed write is lost.</source>
+        <translation>Für den Fall, dass kein Knoten zu einer Primärkomponente gehört. Die Positionen der Knoten werden verglichen, damit kein bestätigter Schreibvorgang verloren geht.</translation>
+    </message>
+    <message>
+        <source>Only if no node has usable data. Bootstrap one empty server, load the latest backup with the mariadb client, and start the others.</source>
+        <translation>Nur wenn kein Knoten brauchbare Daten hat. Starten Sie einen leeren Server per Bootstrap, laden Sie die neueste Sicherung mit dem mariadb-Client und starten Sie die anderen.</translation>
+    </message>
+    <message>
+        <source>keepalived is started only where the proxy serves. If one of them fails, &quot;quoratectl preflight&quot; tests its configuration.</source>
+        <translation>keepalived wird nur dort gestartet, wo der Proxy Anfragen bedient. Schlägt ein Start fehl, prüft „quoratectl preflight“ die Konfiguration.</translation>
+    </message>
+    <message>
+        <source>A node in the state FAULT takes no address. Its log names the tracked script, file or interface that failed.</source>
+        <translation>Ein Knoten im Zustand FAULT übernimmt keine Adresse. Sein Protokoll nennt das überwachte Skript, die Datei oder die Schnittstelle mit dem Fehler.</translation>
+    </message>
+    <message>
+        <source>A running proxy that returns an error or closes connections usually reaches none of its servers. Its log names them.</source>
+        <translation>Ein laufender Proxy, der Fehler zurückgibt oder Verbindungen schließt, erreicht meist keinen seiner Server. Sein Protokoll nennt sie.</translation>
+    </message>
+    <message>
+        <source>If a standby&apos;s proxy serves and the owner&apos;s does not, run &quot;systemctl stop keepalived&quot; on the owner.</source>
+        <translation>Wenn nur der Proxy eines Standby-Knotens Anfragen bedient, führen Sie auf dem Inhaber der Adresse „systemctl stop keepalived“ aus.</translation>
+    </message>
+    <message>
+        <source>Check that VRRP packets pass between the nodes, and that virtual_router_id and the password match. If keepalived was killed and left the address behind, start it again.</source>
+        <translation>Prüfen Sie, ob VRRP-Pakete zwischen den Knoten ankommen und ob virtual_router_id und Passwort übereinstimmen. Wurde keepalived hart beendet und hat die Adresse zurückgelassen, starten Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Check that the database is reachable and the licence is valid. Then run &quot;supervisorctl status&quot; on each server, and start what is stopped. Do not do this while the servers and the database differ in version.</source>
+        <translation>Prüfen Sie, ob die Datenbank erreichbar und die Lizenz gültig ist. Führen Sie dann auf jedem Server „supervisorctl status“ aus und starten Sie die gestoppten Dienste. Tun Sie das nicht, solange Server und Datenbank verschiedene Versionen haben.</translation>
+    </message>
+    <message>
+        <source>This needs the backups from before the upgrade. Everything that Key Manager has recorded since then is lost.</source>
+        <translation>Dafür werden die Sicherungen aus der Zeit vor dem Upgrade benötigt. Alles, was Key Manager seitdem gespeichert hat, geht verloren.</translation>
+    </message>
+    <message>
+        <source>Start the master, or restore it from a backup of its MSSData folder. Its settings then overwrite those of the slaves.</source>
+        <translation>Starten Sie den Master oder stellen Sie ihn aus einer Sicherung seines Ordners MSSData wieder her. Seine Einstellungen überschreiben dann die der Slaves.</translation>
+    </message>
+    <message>
+        <source>Use this if the master will not return soon.</source>
+        <translation>Für den Fall, dass der Master länger ausfällt.</translation>
+    </message>
+    <message>
+        <source>After an upgrade, users are cut off until &quot;cspctl cluster scale&quot; has run.</source>
+        <translation>Nach einem Upgrade haben Benutzer keinen Zugriff, bis „cspctl cluster scale“ ausgeführt wurde.</translation>
+    </message>
+    <message>
+        <source>Power on every node. If its services do not start, run &quot;cspctl verify&quot; and &quot;cspctl start&quot; on it. A node can take 15 minutes to become Ready.</source>
+        <translation>Schalten Sie jeden Knoten ein. Starten seine Dienste nicht, führen Sie dort „cspctl verify“ und „cspctl start“ aus. Es kann 15 Minuten dauern, bis ein Knoten Ready ist.</translation>
+    </message>
+    <message>
+        <source>Use this if a node will not return, and most of the others are Ready.</source>
+        <translation>Für den Fall, dass ein Knoten nicht zurückkehrt und die meisten anderen Ready sind.</translation>
+    </message>
+    <message>
+        <source>Everything that has changed since the snapshots is lost.</source>
+        <translation>Alle Änderungen seit den Snapshots gehen verloren.</translation>
+    </message>
+    <message>
+        <source>After an upgrade, users are cut off until &quot;cspctl cluster scale&quot; has run. Once every appliance is Ready and has the same updates, start SSH on one of them, and run that command as root.</source>
+        <translation>Nach einem Upgrade haben Benutzer keinen Zugriff, bis „cspctl cluster scale“ ausgeführt wurde. Sobald alle Appliances Ready sind und dieselben Updates haben, starten Sie auf einer davon SSH und führen Sie den Befehl als root aus.</translation>
+    </message>
+    <message>
+        <source>Power on every node. A node can take 15 minutes to become Ready.</source>
+        <translation>Schalten Sie jeden Knoten ein. Es kann 15 Minuten dauern, bis ein Knoten Ready ist.</translation>
+    </message>
+    <message>
+        <source>Without its store, Patroni demotes the primary. Start the stopped members. If the store lost its data, start Patroni on the last primary first: a node with an empty data folder would create a new database.</source>
+        <translation>Ohne seinen Konfigurationsspeicher stuft Patroni den Primärknoten herab. Starten Sie die gestoppten Mitglieder. Hat der Speicher seine Daten verloren, starten Sie Patroni zuerst auf dem letzten Primärknoten: Ein Knoten mit leerem Datenordner würde eine neue Datenbank anlegen.</translation>
+    </message>
+    <message>
+        <source>While it is paused, Patroni elects no leader and does not start PostgreSQL. Run &quot;patronictl resume&quot;.</source>
+        <translation>Solange Patroni pausiert ist, wählt es keinen Leader und startet PostgreSQL nicht. Führen Sie „patronictl resume“ aus.</translation>
+    </message>
+    <message>
+        <source>Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with &quot;patronictl edit-config&quot;; new writes then exist on only one host.</source>
+        <translation>Starten Sie den Pooler oder einen synchronen Standby oder beenden Sie inaktive Sitzungen. Kann kein Standby zurückkehren, schalten Sie synchronous_mode_strict mit „patronictl edit-config“ aus; neue Daten liegen dann nur auf einem Host.</translation>
+    </message>
+    <message>
+        <source>If the primary cannot return, make sure that it is off, and run &quot;patronictl failover&quot; with the most advanced replica. Writes that have not reached it are lost.</source>
+        <translation>Kann der Primärknoten nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist, und führen Sie „patronictl failover“ mit dem aktuellsten Replikat aus. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Use the Members page or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and deletes the replica&apos;s data.</source>
+        <translation>Verwenden Sie die Seite Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primärknoten und löscht die Daten des Replikats.</translation>
+    </message>
+    <message>
+        <source>Restore the connection between the members, and to their gateways. Then check under System &gt; Clustering that every member is enabled and, in an active/passive pair, that one owns the VIP.</source>
+        <translation>Stellen Sie die Verbindung zwischen den Mitgliedern und zu ihren Gateways wieder her. Prüfen Sie dann unter System &gt; Clustering, ob jedes Mitglied aktiviert ist und ob in einem Aktiv/Passiv-Paar eines die VIP hält.</translation>
+    </message>
+    <message>
+        <source>Use this if the problem began with an upgrade. Changes made since then are lost.</source>
+        <translation>Für den Fall, dass das Problem mit einem Upgrade begann. Spätere Änderungen gehen verloren.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

@@ -109,6 +109,9 @@ QByteArray dataTexts()
         for (const procedure::yaml::Entry& section : definition->source.entries) {
             addProse(section.value, texts);
         }
+        for (const systems::Remedy& remedy : definition->recovery) {
+            texts << remedy.text;
+        }
         for (const systems::Setting& setting : definition->settings) {
             texts << setting.title;
         }
