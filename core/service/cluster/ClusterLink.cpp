@@ -330,10 +330,14 @@ void ClusterLink::makePolls()
     if (factsOf(m_profile.file.platform).usesSsh) {
         limits.answer = kAnswerOverSsh;
         limits.first = kFirstAnswerOverSsh;
+        limits.rests = true;
     }
     m_polls =
         std::make_unique<NodePolls>(m_platform, *m_context.clock, m_profile.file.nodes, limits);
     m_polls->setForeground(m_foreground);
+    if (limits.rests) {
+        connect(&m_platform, &PlatformHandle::observed, m_polls.get(), &NodePolls::adopt);
+    }
     connect(m_polls.get(), &NodePolls::changed, this, &ClusterLink::changed);
     connect(m_polls.get(), &NodePolls::waiting, this, [&context = m_context](const Text& what) {
         if (context.sayWaiting) {

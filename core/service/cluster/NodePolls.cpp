@@ -31,6 +31,13 @@ Error noAnswerError(const NodeRecord& record, Millis limit)
 
 } // namespace
 
+Millis restAfterPoll(Millis took)
+{
+    constexpr int kRestFactor = 5;
+    constexpr Millis kRestMax = Seconds(3);
+    return std::min(kRestFactor * took, kRestMax);
+}
+
 NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
                      const std::vector<ClusterFileNode>& nodes, Limits limits, QObject* parent)
     : QObject(parent)
@@ -158,6 +165,21 @@ Async<bool> NodePolls::pollAll()
     return future;
 }
 
+void NodePolls::adopt(const Observation& seen, Millis took)
+{
+    const auto index =
+        std::size_t(std::ranges::find(m_records, seen.node, &NodeRecord::id) - m_records.begin());
+    const TimePoint askedAt = m_clock.now() - took;
+    if (!m_started || index == m_polls.size() || noticeGap()) {
+        return;
+    }
+    if (Poll& poll = m_polls[index]; !poll.isUnderWay() && askedAt >= poll.startedAt) {
+        poll.startedAt = askedAt;
+        poll.isAdopted = true;
+        apply(index, seen);
+    }
+}
+
 Millis NodePolls::interval() const
 {
     return m_foreground ? m_limits.foreground : m_limits.background;
@@ -172,6 +194,7 @@ void NodePolls::ask(std::size_t index)
     poll.startedAt = m_clock.now();
     poll.next->stop();
     poll.signedInLate = false;
+    poll.isAdopted = false;
     startLimit(poll);
     deliver(m_platform.observe(m_records[index].id, poll.stop.get_token()), this,
             [this, index, generation](Result<Observation> answer) {
@@ -284,7 +307,14 @@ void NodePolls::scheduleNext(std::size_t index)
     const Millis since = now - poll.startedAt;
     poll.dueAt = now + std::clamp(interval() - since, Millis(0), interval());
     if (m_records[index].isReachable()) {
-        poll.dueAt = dueTogether(index, now, poll.dueAt);
+        if (m_limits.rests) {
+            poll.dueAt = std::max(poll.dueAt, now + restAfterPoll(since));
+        }
+        if (poll.isAdopted) { // time for the other poller's next response
+            poll.dueAt += m_limits.foreground + restAfterPoll(since);
+        }
+        poll.dueAt = dueTogether(
+            index, now, std::min(poll.dueAt, now + std::max(interval(), m_limits.background)));
     }
     // Very coarse timers all fire on the same whole seconds, which saves CPU wake-ups. Short
     // intervals use precise timers, because coarse ones drift apart.

@@ -16,6 +16,9 @@
 
 namespace quorate::service {
 
+/// The least pause after a poll that runs programs on a host, so that a busy host can recover.
+[[nodiscard]] Millis restAfterPoll(Millis took);
+
 /// Polls each node of a cluster independently: a slow node never delays another, and each response
 /// is applied as it arrives. Responses to superseded requests are dropped; a gap
 /// (Clock::awakeSince) supersedes all requests. Responsive nodes are polled together, so that their
@@ -32,6 +35,7 @@ public:
         /// If longer, the timeout until a node's first result, which includes logging in.
         Millis first{0};
         Millis namedAfter = Seconds(2); ///< delay before `waiting`
+        bool rests = false;             ///< see restAfterPoll
     };
 
     NodePolls(platform::Platform& platform, const Clock& clock,
@@ -48,6 +52,8 @@ public:
     [[nodiscard]] bool isAnswerNear() const;
     /// Polls every node now; resolves when a fresh poll of each has succeeded or failed.
     [[nodiscard]] Async<bool> pollAll();
+    /// Takes the response to somebody else's poll, such as a run's, in place of the next one.
+    void adopt(const Observation& seen, Millis took);
 
 Q_SIGNALS:
     void changed(); ///< a record has changed
@@ -65,6 +71,7 @@ private:
         QTimer* limit = nullptr; ///< times one part of the response timeout
         int partsLeft = 0;
         TimePoint partSince{};
+        bool isAdopted = false;
         bool signedInLate = false; ///< sign-in was still in progress at the last timeout
         [[nodiscard]] bool isUnderWay() const { return answered != generation; }
     };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/PlatformHandle.h"
 
+#include <QElapsedTimer>
 #include <QPointer>
 
 #include <utility>
@@ -113,15 +114,20 @@ Async<std::vector<ClusterFileNode>> PlatformHandle::findNodes(std::stop_token st
 
 Async<Observation> PlatformHandle::observe(NodeId node, std::stop_token stop)
 {
-    auto seen = forward<Observation>(
-        [&](auto& to) { return to.observe(std::move(node), std::move(stop)); });
-    return andThen(std::move(seen),
-                   [self = QPointer(this)](Observation observation) -> Result<Observation> {
-                       if (self && self->m_amend) {
-                           self->m_amend(observation);
-                       }
-                       return observation;
-                   });
+    QElapsedTimer since;
+    since.start();
+    auto seen = forward<Observation>([&](auto& to) { return to.observe(std::move(node), stop); });
+    return andThen(
+        std::move(seen),
+        [self = QPointer(this), since, stop](Observation observation) -> Result<Observation> {
+            if (self && self->m_amend) {
+                self->m_amend(observation);
+            }
+            if (self && !stop.stop_requested()) {
+                Q_EMIT self->observed(observation, Millis(since.elapsed()));
+            }
+            return observation;
+        });
 }
 
 Async<OperationId> PlatformHandle::perform(ActTarget target, Act act, platform::IdempotencyKey key,

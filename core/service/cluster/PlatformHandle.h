@@ -59,6 +59,7 @@ public:
 
 Q_SIGNALS:
     void leaseMoved(); ///< the lease was acquired or released through this handle
+    void observed(const quorate::Observation& seen, quorate::Millis took);
 
 private:
     template <typename T, typename Call>

@@ -5,6 +5,7 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
+#include "core/service/cluster/NodePolls.h"
 #include "core/service/run/ClientWatch.h"
 #include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"
@@ -20,14 +21,11 @@ constexpr Millis kLeaseLifeMin = Seconds(1);
 /// How long a run that is ended at once waits for the release of its lease.
 constexpr Millis kHurriedRelease = Seconds(2);
 
-/// Polls must not keep a small or busy host busy. A step that needs fresh answers does not wait.
+/// A step that needs fresh answers does not wait for this.
 Millis pauseAfterPoll(const procedure::Plan& plan, Millis took)
 {
-    constexpr int kRestFactor = 5;
-    constexpr Millis kRestMax = Seconds(3);
-    const Millis rest =
-        plan.cluster.rules.empty() ? Millis(0) : std::min(kRestFactor * took, kRestMax);
-    return std::max(run::observeInterval(plan), rest);
+    return std::max(run::observeInterval(plan),
+                    plan.cluster.rules.empty() ? Millis(0) : restAfterPoll(took));
 }
 
 Error notOffered(run::RunCommand command)

@@ -98,6 +98,21 @@ TEST_F(Polls, OfANodeThatDoesNotAnswerWaitForNobody)
     EXPECT_GE(platform.asked[text("node-1")].size(), 4U);
 }
 
+TEST_F(Polls, AdoptOnlyResponsesThatAreNewerThanTheirOwn)
+{
+    polls.start();
+    ASSERT_TRUE(test::waitUntil([&] { return !polls.isAnyUnderWay(); }));
+    Observation seen;
+    seen.node = NodeId{text("node-2")};
+    seen.self.leader = true;
+    polls.adopt(seen, std::chrono::hours(1));
+    EXPECT_FALSE(polls.records()[1].last->self.leader);
+    polls.adopt(seen, Millis(0));
+    EXPECT_TRUE(polls.records()[1].last->self.leader);
+    EXPECT_TRUE(test::waitUntil([&] { return !polls.records()[1].last->self.leader; }))
+        << "its own polls go on";
+}
+
 TEST_F(Polls, WaitForASlowFirstResultAndSaySo)
 {
     NodePolls patient(
