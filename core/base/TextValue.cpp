@@ -179,7 +179,14 @@ QString Text::render(bool translate) const
         return values.isEmpty()
                    ? m_parts->pattern(translate)
                    : fillPlaceholders(m_parts->pattern(translate), values, m_parts->names);
-    case TextKind::Join: return values.join(QString::fromUtf8(m_parts->source));
+    case TextKind::Join:
+        // A part may be a whole sentence, such as a script's message.
+        for (qsizetype at = 0; at + 1 < values.size(); ++at) {
+            if ((m_parts->source == "; " || m_parts->source == ". ") && values[at].endsWith(u'.')) {
+                values[at].chop(1);
+            }
+        }
+        return values.join(QString::fromUtf8(m_parts->source));
     case TextKind::Sentences:
         std::ranges::transform(values, values.begin(), asSentence);
         return values.join(u' ');

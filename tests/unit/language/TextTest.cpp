@@ -36,6 +36,7 @@ TEST(Text, CombinesParts)
     EXPECT_EQ(Text::list({text("a"), text("b"), nodes(2)}).english(),
               text("a, b and 2 nodes are down"));
     EXPECT_EQ(Text::sentences({text("One"), {}, text("Two?")}).english(), text("One. Two?"));
+    EXPECT_EQ(Text::join({text("One."), text("Two.")}, "; ").english(), text("One; Two."));
     EXPECT_EQ(Text::tr("a text").capitalized().english(), text("A text"));
     EXPECT_TRUE(Text::join({{}, QString()}, ", ").isEmpty());
 }
