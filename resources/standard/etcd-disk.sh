@@ -5,8 +5,11 @@
 etcd_is_on() { etcd_lookup "$1"; case $value in [tTyY1]* | [oO][nN]) ;; *) false ;; esac; }
 
 etcd_locate_data() {
-  data_dir=$(etcd_file data-dir "$(etcd_option name default).etcd")
-  wal_dir=$(etcd_file wal-dir)
+  etcd_lookup name default
+  etcd_lookup_file data-dir "$value.etcd"
+  data_dir=$value
+  etcd_lookup_file wal-dir
+  wal_dir=$value
   data_dir=${data_dir%/} wal_dir=${wal_dir%/}
   wal_dir=${wal_dir:-$data_dir/member/wal}
 }
@@ -27,7 +30,8 @@ etcd_read_disk() {
     etcd_read_process || not_verified "$unsure"
     return
   fi
-  case $(service_property LoadState) in
+  unit_identify
+  case $unit_load in
     not-found) die "This host has no service $unit." ;;
     masked) die "The service $unit is masked." ;;
   esac
@@ -51,7 +55,8 @@ etcd_read_disk() {
     fi
   fi
   options=$(etcd_given "$environment" "$arguments")
-  config_file=$(etcd_file config-file)
+  etcd_lookup_file config-file
+  config_file=$value
   if [ -n "$config_file" ]; then
     as_unit test -r "$config_file" || die "The service $unit cannot read its configuration file $config_file."
     options=$(etcd_file_options "$config_file")
@@ -63,8 +68,10 @@ etcd_disk_options() ( etcd_read_disk && printf '%s\n' "$options" )
 
 # CHECK. Until systemd is reloaded, a restart uses the unit as it was, and a reboot uses it as it is.
 etcd_for_each_start() (
-  ( etcd_read_disk; "$@" && { [ -z "$unsure" ] || not_verified "$unsure"; } ) || exit
-  [ "$(service_property NeedDaemonReload)" = yes ] || exit 0
+  etcd_read_disk || exit
+  ("$@") || exit
+  [ -z "$unsure" ] || not_verified "$unsure"
+  [ "$unit_changed" = yes ] || exit 0
   said=$(exec 2>&1; unit_loaded=yes; etcd_read_disk; "$@") || [ $? != 1 ] ||
     die "systemd still has an earlier version of the unit; run systemctl daemon-reload. $said"
 )

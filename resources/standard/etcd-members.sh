@@ -42,6 +42,15 @@ etcd_serves_another_cluster() (
   [ "$(printf '%s\n' "$lines" | wc -l) $(etcd_hash "$(etcd_own_url)" | cut -d ' ' -f 1)" != '1 1' ]
 )
 
+# etcd creates its log under another name and then renames it, which a member that already has one never needs to do.
+etcd_check_folders() {
+  for folder in "$data_dir/member" "$wal_dir"; do
+    ! mountpoint -q "$folder" || die "$folder is a mount point, so it cannot be moved aside. Configure a folder inside it."
+    [ "$folder" = "$data_dir/member/wal" ] || [ ! -e "${folder%/*}/" ] || as_unit test -w "${folder%/*}/" ||
+      die "The service $unit cannot create $folder. Give it write access to the folder above."
+  done
+}
+
 etcd_check_newcomer() (
   need_tools curl setpriv
   etcd_read_newcomer
@@ -53,7 +62,7 @@ etcd_check_newcomer() (
   learner=$(printf '%s\n' "$cluster_facts" | awk -v url="$url" -v leaves="$leaving_member" '$3 == "learner" && $4 != url && $2 != leaves "" { print $2; exit }')
   [ -z "$learner" ] || die "etcd already has a learner. Promote it, or run: etcdctl member remove $(printf %x "$learner")"
   [ "$leaving" = "$node" ] || ! etcd_serves_another_cluster || die "Its etcd serves another cluster. If that is no longer needed, stop the service $unit."
-  for check in etcd_check_flags etcd_check_certificates etcd_trial_start; do
+  for check in etcd_check_folders etcd_check_flags etcd_check_certificates etcd_trial_start; do
     said=$(program=$(command -v -- "$binary"); $check 2>&1) || [ $? != 1 ] || die "$said"
   done
   etcd_staying | while read -r _ _ peer _; do
@@ -172,6 +181,8 @@ etcd_join() (
       [ -e "$folder" ] || install -d -m 700 -o "$(as_unit id -u)" -g "$(as_unit id -g)" "$folder"
     done
     etcd_first_start
+    lock=$(etcd_restore_lock) # a restore may have gone on without this host
+    [ ! -e "$lock" ] || { rm "$lock"; systemctl daemon-reload; }
     service_restart
   fi
   service_check

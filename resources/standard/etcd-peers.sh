@@ -31,8 +31,8 @@ etcd_other_urls() (
 
 # URL [REVISION]. Prints the current revision, the compacted one, and the hash of the history from there to REVISION.
 etcd_hash() {
-  etcd_peer "$1/members/hashkv" -X GET -d "{\"revision\": ${2:-0}}" 2>/dev/null | json_flatten |
-    awk -F = '{ is[$1] = $2 } END { if (!("hash" in is)) exit 1; print is["header.revision"], (is["compact_revision"] > 0 ? is["compact_revision"] : 0), is["hash"] }'
+  etcd_peer "$1/members/hashkv" -X GET -d "{\"revision\": ${2:-0}}" 2>/dev/null | awk -F '[{}":, ]+' '{ for (n = 1; n < NF; n++) is[$n] = $(n + 1) }
+    END { if (!("hash" in is)) exit 1; print is["revision"], (is["compact_revision"] > 0 ? is["compact_revision"] : 0), is["hash"] }'
 }
 
 # URL. Prints "same" or "different", or nothing if the two cannot be compared now. Both hash the newest revision that both have,
@@ -57,9 +57,15 @@ etcd_compare() (
   deadline=$(($(date +%s) + $1)) peer_seconds=$(($1 / 2))
   urls=$(etcd_other_urls) || exit 0
   [ -n "$urls" ] || { echo agrees; exit; }
-  printf '%s\n' "$urls" | while read -r url && [ "$(date +%s)" -le "$deadline" ]; do
-    etcd_compare_with "$url"
-  done | awk '{ n[$0]++ } END { if (NR) print (n["different"] > n["same"] ? "diverged" : "agrees") }'
+  set -f
+  # shellcheck disable=SC2086
+  set -- $urls
+  same=0 different=0
+  for url; do
+    case $(etcd_compare_with "$url") in same) same=$((same + 1)) ;; different) different=$((different + 1)) ;; esac
+    if [ $((2 * same)) -ge $# ] || [ "$(date +%s)" -gt "$deadline" ]; then break; fi
+  done
+  if [ "$different" -gt "$same" ]; then echo diverged; elif [ "$same" != 0 ]; then echo agrees; fi
 )
 
 etcd_data_agrees() (

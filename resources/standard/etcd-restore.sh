@@ -32,7 +32,7 @@ etcd_snapshot() {
 
 etcd_can_bump() { etcd_snapshot restore --help | grep -q -e --bump-revision; }
 
-# FOLDER. Makes it anew, private to $runner, with a copy of the snapshot.
+# FOLDER. Recreates it, private to $runner, with a copy of the snapshot.
 etcd_snapshot_copy() {
   rm -rf "$1" && mkdir -m 700 "$1" && chown -h "$runner" "$1" && run_as "$runner" dd of="$1/snapshot" bs=1M status=none <"$package"
 }
@@ -145,12 +145,17 @@ etcd_restore_unpack() {
 
 etcd_restore_lock() { echo "/etc/systemd/system/$(service_property Id).d/quorate-restore.conf"; }
 
-# Without its log, a member would form a new cluster, so not even a reboot may start it.
+# Without its log, a member would form a new cluster, so not even a reboot may start it. The lock records what a cancel returns to.
 etcd_restore_stop() {
   lock=$(etcd_restore_lock)
-  mkdir -p "${lock%/*}"
-  printf '%s\n' '# Quorate is restoring a snapshot. etcd cannot start while this file exists.' '[Unit]' "AssertPathExists=!$lock" >"$lock"
-  sync "$lock" "${lock%/*}" /etc/systemd/system
+  if [ ! -e "$lock" ]; then
+    mkdir -p "${lock%/*}"
+    printf '%s\n' '# Quorate is restoring a snapshot. etcd cannot start while this file exists.' \
+      "# State before $started: $(service_property ActiveState)" '[Unit]' "AssertPathExists=!$lock" >"$lock.new"
+    sync "$lock.new"
+    mv "$lock.new" "$lock"
+  fi
+  sync "${lock%/*}" /etc/systemd/system
   systemctl daemon-reload
   systemctl stop -- "$unit"
 }
@@ -160,41 +165,67 @@ etcd_restore_move() {
   find "$1" -mindepth 1 -maxdepth 1 ! -name 'quorate.*' ! -name lost+found -exec mv -t "$2" {} + && sync "$1" "$2" "$2/.."
 }
 
-etcd_restore_swap() {
-  etcd_restore_stop
-  : >"$QUORATE_DIR/restore-$unit.partial"
-  sync "$QUORATE_DIR"
-  while read -r folder; do
-    work=$(etcd_restore_beside "$folder" restoring) aside=$(etcd_restore_beside "$folder" "before-$(echo "$started" | tr -d :-)")
-    [ -d "$work/new" ] || die "The unpacked snapshot is missing from $work. Start the restore again."
-    if [ ! -d "$work/cleared" ]; then
-      mkdir -p "$folder" "$aside"
-      chmod 700 "$folder" "$aside"
-      chown -h --reference="$work/new" "$folder" "$aside"
-      etcd_restore_move "$folder" "$aside"
-      mkdir "$work/cleared"
-      sync "$work"
-    fi
-    etcd_restore_move "$work/new" "$folder"
-    ! have restorecon || restorecon -R "$folder"
-    [ ! -d "$aside" ] || rmdir "$aside" 2>/dev/null || echo "The former contents of $folder are in $aside."
-  done <"$QUORATE_DIR/restore-$unit"
-  rm "$QUORATE_DIR/restore-$unit.partial"
-  sync "$QUORATE_DIR"
+# FUNCTION. Calls it for each $folder, with $work and $aside. A step that the operator gave up on may still be running.
+etcd_restore_each() {
+  { flock 0
+    while read -r folder; do
+      work=$(etcd_restore_beside "$folder" restoring) aside=$(etcd_restore_beside "$folder" "before-$(echo "$started" | tr -d :-)")
+      "$1"
+    done; } <"$QUORATE_DIR/restore-$unit"
 }
 
-# This also runs when the restore is cancelled.
+etcd_restore_swap() {
+  [ -d "$work/new" ] || die "The unpacked snapshot is missing from $work. Start the restore again."
+  if [ ! -d "$work/cleared" ]; then
+    mkdir -p "$folder" "$aside"
+    chmod 700 "$folder" "$aside"
+    chown -h --reference="$work/new" "$folder" "$aside"
+    etcd_restore_move "$folder" "$aside"
+    mkdir "$work/cleared"
+    sync "$work"
+  fi
+  etcd_restore_move "$work/new" "$folder"
+  ! have restorecon || restorecon -R "$folder"
+  [ ! -d "$aside" ] || rmdir "$aside" 2>/dev/null || echo "The former contents of $folder are in $aside."
+}
+
+etcd_restore_swap_back() {
+  if [ -d "$work/cleared" ]; then
+    etcd_restore_move "$folder" "$work/new"
+    rmdir "$work/cleared"
+    sync "$work"
+  fi
+  [ -d "$aside" ] || return 0
+  etcd_restore_move "$aside" "$folder"
+  rmdir "$aside"
+}
+
+etcd_restore_tidy() { rm -rf "$work"; }
+
+# The run's journal decides this, so every member comes to the same answer.
+etcd_restore_is_complete() { [ "$(printf %s "${all_swapped:-}" | wc -l)" = "$(printf %s "$all_peer" | wc -l)" ]; }
+
+# This also runs after a cancel or a skipped step. Either all members start with the snapshot, or all return to their former state.
 etcd_restore_start() {
-  [ ! -e "$QUORATE_DIR/restore-$unit.partial" ] || die "The data is only partly replaced, so etcd was not started. Restore again."
-  while read -r folder; do
-    [ -d "$folder" ] || die "$folder does not exist, so etcd was not started. Restore again."
-    rm -rf "$(etcd_restore_beside "$folder" restoring)"
-  done <"$QUORATE_DIR/restore-$unit"
-  grep -ls ' [^ ]*\.backup$' "$QUORATE_DIR"/packages/*/.staged | while read -r record; do rm -rf "${record%/*}"; done
-  lock=$(etcd_restore_lock)
-  rm -f "$lock"
-  sync "${lock%/*}"
+  lock=$(etcd_restore_lock) wanted=inactive
+  if etcd_restore_is_complete; then
+    [ ! -e "$lock" ] || etcd_restore_each etcd_restore_swap >/dev/null
+    echo "This member has the data of the snapshot."
+    wanted=active
+  elif [ -e "$lock" ]; then
+    etcd_restore_each etcd_restore_swap_back
+    wanted=$(sed -n "s/^# State before $started: //p" "$lock")
+    [ -n "$wanted" ] || die "etcd was not started: an earlier restore was left unfinished, so the members' data may differ. Restore again."
+    echo "The snapshot was not restored. This member has its former data."
+    (etcd_read_disk && etcd_has_data) || wanted=inactive
+  fi
+  [ ! -e "$lock" ] || { rm "$lock"; sync "${lock%/*}"; }
   systemctl daemon-reload
   systemctl reset-failed -- "$unit" 2>/dev/null || true
-  systemctl start --no-block -- "$unit"
+  case $wanted in
+    activ*) systemctl start --no-block -- "$unit" ;;
+    *) systemctl -q is-active -- "$unit" || echo "etcd stays stopped: it was not running, or has no data." ;;
+  esac
+  etcd_restore_each etcd_restore_tidy
+  grep -ls ' [^ ]*\.backup$' "$QUORATE_DIR"/packages/*/.staged | while read -r record; do rm -rf "${record%/*}"; done
 }

@@ -40,7 +40,7 @@ etcd_status() { etcd_ask maintenance/status endpoint status; }
 etcd_members() { etcd_ask cluster/member/list member list; }
 
 # NAME. Prints a field of the status.
-etcd_field() { etcd_status | json_flatten | sed 's/^0\.Status\.//' | value_of "$1" | grep .; }
+etcd_field() { etcd_status | json_flatten | awk -F = -v name="$1" '$1 == name || $1 == "0.Status." name { print found = $2 } END { exit found == "" }'; }
 
 # Otherwise the JSON gateway does the work.
 has_etcdctl() { etcd_ctl endpoint status >/dev/null 2>&1; }
@@ -83,18 +83,23 @@ etcd_pid() (
 
 # ENVIRONMENT ARGUMENTS. Prints FLAG=VALUE lines, of which the last one counts.
 etcd_given() {
-  printf '%s\n' "$1" | awk -F = 'sub(/^ETCD_/, "") { name = tolower($1); gsub(/_/, "-", name); print name substr($0, length(name) + 1) }'
-  printf '%s\n' "$2" | awk 'name != "" { print name "=" (/^-/ ? "true" : $0); name = "" }
-    sub(/^--?/, "") { if (index($0, "=")) print; else name = $0 } END { if (name != "") print name "=true" }'
+  awk -F = '!flags && $0 == "--" { flags = 1; next }
+    !flags { if (sub(/^ETCD_/, "")) { key = tolower($1); gsub(/_/, "-", key); print key substr($0, length(key) + 1) }; next }
+    name != "" { print name "=" (/^-/ ? "true" : $0); name = "" }
+    sub(/^--?/, "") { if (index($0, "=")) print; else name = $0 } END { if (name != "") print name "=true" }' <<LINES
+$1
+--
+$2
+LINES
 }
 
 etcd_file_options() { yaml_flatten <"$1" | sed 's/^client-transport-security\.//; s/^peer-transport-security\./peer-/'; }
 
 # PID. Prints FLAG=VALUE lines. With a configuration file, etcd ignores its flags and variables.
 etcd_options() (
-  given=$(etcd_given "$(process_environment "$1")" "$(process_arguments "$1")")
-  file=$(process_path "$1" "$(options=$given etcd_option config-file)")
-  if [ -n "$file" ]; then etcd_file_options "$file"; else printf '%s\n' "$given"; fi
+  options=$(etcd_given "$(process_environment "$1")" "$(process_arguments "$1")")
+  etcd_lookup config-file
+  if [ -n "$value" ]; then etcd_file_options "$(process_path "$1" "$value")"; else printf '%s\n' "$options"; fi
 )
 
 # FLAG [DEFAULT]. These need $pid, its $options and its $container.
@@ -110,19 +115,24 @@ LINES
 
 etcd_option() { etcd_lookup "$@"; printf '%s\n' "$value"; }
 
-etcd_file() {
+etcd_lookup_file() {
   etcd_lookup "$@"
   case $pid:$container$value in
-    : | "$pid":/*) printf '%s\n' "$value" ;;
-    :*) realpath -ms "${work_dir:-}/$value" ;;
-    *) process_path "$pid" "$value" ;;
+    "$pid": | "$pid":/*) ;;
+    :*) value=$(realpath -ms "${work_dir:-}/$value") ;;
+    *) value=$(process_path "$pid" "$value") ;;
   esac
 }
 
+etcd_file() { etcd_lookup_file "$@"; printf '%s\n' "$value"; }
+
 # Prints the URLs by which this host may reach the listeners, loopback first. A container may have a network of its own.
 etcd_urls() (
+  etcd_lookup "$@"
+  [ -n "$value" ] || exit 0
   own=127.0.0.1
-  [ "$(readlink "/proc/$pid/ns/net")" = "$(readlink /proc/self/ns/net)" ] ||
+  # shellcheck disable=SC3013 # dash, bash and BusyBox have it
+  [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] ||
     own=$(awk '/32 host/ && last !~ /^127/ { print last; exit } { last = $2 }' "/proc/$pid/net/fib_trie")
   etcd_option "$@" | tr ', ' '[\n*]' | awk -v own="//$own:" '!/^https?:/ { next }
     { sub(/\/$/, ""); sub(/\/\/(0\.0\.0\.0|\[::\])?:/, own) }

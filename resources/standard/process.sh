@@ -42,10 +42,10 @@ process_program() (
 
 # Prints "pod", "container" or nothing.
 process_container() {
+  # shellcheck disable=SC3013 # dash, bash and BusyBox have it
   if grep -q kubepods "/proc/$1/cgroup" && ! grep -q kubepods /proc/self/cgroup; then
     echo pod
-  elif [ "$(stat -Lc %d:%i "/proc/$1/root" / 2>/dev/null | uniq | wc -l)" = 2 ] &&
-    [ "$(readlink "/proc/$1/ns/mnt")" != "$(readlink /proc/self/ns/mnt)" ]; then
+  elif [ -e "/proc/$1/root" ] && ! [ "/proc/$1/root" -ef / ] && ! [ "/proc/$1/ns/mnt" -ef /proc/self/ns/mnt ]; then
     echo container
   fi
 }

@@ -2,14 +2,31 @@
 # How the service $unit would start, according to its files. With $unit_loaded set, according to what systemd last read of them.
 # shellcheck shell=sh disable=SC2154 # settings are variables
 
+# Sets $unit_id, $unit_names, $unit_file, $unit_load and $unit_changed with one request.
+# shellcheck disable=SC2034
+unit_identify() {
+  unit_id='' unit_names='' unit_file='' unit_load='' unit_changed=''
+  while IFS='=' read -r q_key q_value; do
+    case $q_key in
+      Id) unit_id=$q_value ;;
+      Names) unit_names=$q_value ;;
+      FragmentPath) unit_file=$q_value ;;
+      LoadState) unit_load=$q_value ;;
+      NeedDaemonReload) unit_changed=$q_value ;;
+    esac
+  done <<LINES
+$(systemctl show -p Id,Names,FragmentPath,LoadState,NeedDaemonReload -- "$unit")
+LINES
+}
+
 # Prints the unit's file, then its drop-ins in the order in which they apply. systemd lists only those that it has loaded.
 unit_files() (
-  id=${unit_id:-$(service_property Id)} names=$(service_property Names)
+  [ -n "${unit_id:-}" ] || unit_identify
   set +f
-  if [ -f "/etc/systemd/system/$id" ]; then echo "/etc/systemd/system/$id"; else service_property FragmentPath | grep . || true; fi
+  if [ -f "/etc/systemd/system/$unit_id" ]; then echo "/etc/systemd/system/$unit_id"; elif [ -n "$unit_file" ]; then echo "$unit_file"; fi
   set --
   for root in /etc /run /usr/local/lib /usr/lib /lib; do
-    for name in $names "${id%@*}@.service" service; do
+    for name in $unit_names "${unit_id%@*}@.service" service; do
       for file in "$root/systemd/system/$name.d"/*.conf; do [ ! -e "$file" ] || set -- "$@" "${file##*/}$file"; done
     done
   done
@@ -24,7 +41,7 @@ unit_lines() (
         s/^\(EnvironmentFile\)s=\(.*\) (ignore_errors=no)$/\1=\2/'
     exit
   fi
-  unit_id=$(service_property Id)
+  [ -n "${unit_id:-}" ] || unit_identify
   # shellcheck disable=SC2016
   unit_files | xargs -rd '\n' awk -v id="$unit_id" -v host="$(uname -n)" '
     BEGIN {

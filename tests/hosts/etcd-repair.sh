@@ -62,9 +62,7 @@ expire() { # certificate CA
   openssl x509 -in "$1" -CA "pki/$2.crt" -CAkey "pki/$2.key" -days -1 2>/dev/null
 }
 
-case_certificates_on_disk() {
-  style=file release=3.5 unit=kv
-  deploy_etcd
+expect_certificates_are_checked() {
   local check file=/srv/kv/member.yml
   for check in flags data certificates peers start; do with_change $check :; done
   with_change flags "echo 'force-new-cluster: true' >>$file" "$file"
@@ -74,11 +72,11 @@ case_certificates_on_disk() {
   with_change certificates "cp $tls/private-part $tls/m1.key" 'does not match'
   with_change peers "cp $tls/ca.crt $tls/peer-ca.crt" 'new connection'
   with_change peers "cat $tls/m1.key $tls/m1.crt >$tls/peer1.pem" 'new connection'
-  connect etcd
   ctl preflight
   { cat pki/peer2.key; expire pki/peer2.crt peer-ca; } | lab run 2 sh -c "cat >$tls/peer2.pem"
   with_change peers : 'peer https://10.78.0.12:2380 .*expired'
   expect_refused_run "$tls/peer2.pem expired" etcd-restart
+  cat pki/peer2.{key,crt} | lab run 2 sh -c "cat >$tls/peer2.pem"
 }
 
 expect_refused_run() { # pattern procedure options…
@@ -131,9 +129,7 @@ case_diverged() {
   lab verdict
 }
 
-case_partition() {
-  start_lab 3 etcd
-  connect etcd
+expect_partition_is_found() {
   local one other
   { read -r one && read -r other; } < <(followers)
   on "$one" "nft 'add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c ip saddr 10.78.0.1$other drop'"
@@ -147,10 +143,11 @@ case_partition() {
 
 fill_database() { on 1 'while yes | head -c 200000 | etcdctl put filler; do sleep 0.1; done' &>/dev/null; }
 
-case_full_database() {
+case_partition_and_full_database() {
   start_lab 3 etcd
   on_each "$hosts" 'echo ETCD_QUOTA_BACKEND_BYTES=3000000 >>/etc/default/etcd; systemctl restart etcd'
   connect etcd
+  expect_partition_is_found
   fill_database
   record_host etcd database-full 1
   exits 2 ctl status
@@ -197,8 +194,6 @@ case_replace_dead_member() {
 
 # The members' names differ from those of their hosts, and host-4's configuration names a cluster that never existed.
 change_members() {
-  deploy_etcd 3 1
-  connect etcd
   hosts=$(seq 4) deploy_member 4
   ctl member join admin@host-4 --yes
   expect_members host-1 host-2 host-3 host-4
@@ -216,11 +211,16 @@ change_members() {
 
 case_members_with_file() {
   style=file release=3.5 unit=kv
+  deploy_etcd 3 1
+  connect etcd
+  expect_certificates_are_checked
   change_members
 }
 
 case_members_with_flags() {
   style=flags bin=/opt/kv/bin
+  deploy_etcd 3 1
+  connect etcd
   change_members
 }
 

@@ -56,6 +56,7 @@ case_total_loss() {
   on_each "$hosts" 'rm -rf /var/lib/etcd /var/lib/quorate'
   exits 2 ctl status
   expect_output 'quoratectl backup restore latest'
+  exits 1 grep Reinitialise "$output"
   refused nothing-to-start recover etcd-start --yes
   exits 2 ctl backup restore latest --yes --confirm other
   expect_output 'old. Every change since .* will be lost'
@@ -74,15 +75,15 @@ case_interrupted() {
   deploy_etcd 3
   client_options="--cacert $tls/ca.crt --cert $tls/operator.cer --key $tls/private-part"
   stop_all
-  on_each "$hosts" "ln -s $bin/etcdctl /usr/bin; mv /var/lib/etcd/data/member/wal /srv/log; echo 'wal-dir: /srv/log' >>/srv/kv/member.yml
+  on_each "$hosts" "ln -s $bin/etcdctl /usr/bin; mv /var/lib/etcd/data/member/wal /var/lib/etcd/log; echo 'wal-dir: /var/lib/etcd/log' >>/srv/kv/member.yml
     systemctl -q add-wants multi-user.target kv"
-  on 1 'mount --bind /srv/log /srv/log'
+  on 1 'mount --bind /var/lib/etcd/log /var/lib/etcd/log'
   on_each "$hosts" 'systemctl start --no-block kv'
   back_up
   before=$(revision)
 
   # The power fails on host-2 when its database has been replaced, but its log has not.
-  trace swap mv '*/srv/log.before-*'
+  trace swap mv '*/var/lib/etcd/log.before-*'
   on 2 'touch /run/hold-swap'
   ctl_start "${restore[@]}"
   await_event swap
@@ -94,9 +95,12 @@ case_interrupted() {
   expect_restored
   (($(revision) > before)) || fail "the revision fell"
   for host in $hosts; do
-    on "$host" 'grep -q later /var/lib/etcd/data/member.before-*/snap/db; find /srv/log* -path "*before-*.wal" | grep -q .' ||
+    on "$host" 'grep -q later /var/lib/etcd/data/member.before-*/snap/db; find /var/lib/etcd/log* -path "*before-*.wal" | grep -q .' ||
       fail "the former data of host-$host was not kept"
   done
+
+  refused members-refused member reinitialise host-1 --yes
+  expect_output 'log is a mount point'
 
   kv 1 'put later 5'
   before=$(revision)
@@ -105,6 +109,24 @@ case_interrupted() {
   (($(revision) > before)) || fail "the revision fell in the second restore"
   ctl member reinitialise host-3 --yes
   expect_keys 'a b' 3
+}
+
+expect_cancel_puts_data_back() {
+  local id
+  id=$(cluster_id)
+  # Two members, a majority, have the snapshot when the run is cancelled.
+  trace swap mv '*/member.before-*'
+  on 2 'touch /run/hold-swap'
+  ctl_start "${restore[@]}"
+  await_event swap 2
+  ctl_kill
+  release swap 2
+  ctl run cancel || true
+  expect_phase cancelled
+  expect_keys 'a b later'
+  expect_equal "the cluster" "$(cluster_id)" "$id"
+  expect_equal "the data folders" "$(on_each "$hosts" 'ls /var/lib/etcd/default' | xargs)" 'member member member'
+  expect_nothing_owed
 }
 
 case_refusals() {
@@ -131,6 +153,7 @@ case_refusals() {
   refused backup-refused backup restore foreign.db --yes --confirm kv
   expect_output 'another cluster'
   refused host-running "${restore[@]}" --off host-3
+  expect_cancel_puts_data_back
 
   # One member's loss is no reason for a restore, and it supplies no backup.
   on 1 'systemctl stop etcd; rm -r /var/lib/etcd/default'
@@ -147,13 +170,9 @@ case_refusals() {
   ctl recover etcd-start --yes
   expect_keys 'a b later' '2 3'
   on 1 '[ ! -e /var/lib/etcd/default ]' || fail "the member without data was started"
-}
 
-# The backup is one of an earlier release, which kept no record.
-case_host_off() {
-  start_lab 3 etcd
-  back_up
-  rm "$(latest path).json"
+  # Earlier releases kept no record.
+  rm "$(latest path)" "$file.json"
   lab off 1
   refused host-missing "${restore[@]}"
   expect_output '--off host-1'

@@ -225,9 +225,9 @@ Change removeBackups(const Backups& backups)
     for (const product::Backup& backup : backups) {
         ChangeStep step;
         step.title = Text::tr("Remove %1 from %2").arg(backup.id, backup.nodeName);
-        // A backup on an SSH host is just a file, and has no version.
+        // A backup on an SSH host is just a file. Only its record has a version.
         step.request =
-            backup.version.isNull()
+            backup.version.isNull() || !backup.origin.name.isEmpty()
                 ? step.title
                 : QStringLiteral("DELETE /backups/%1 → %2").arg(backup.id, backup.nodeName);
         step.target.node = backup.node;

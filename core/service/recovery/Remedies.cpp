@@ -19,6 +19,10 @@ QStringList presentTroubles(const ClusterStatus& status)
     for (const quorum::Problem& problem : verdict.problems) {
         ids.append(problem.id);
     }
+    // A member gets its data back from a majority that still has it.
+    if (2 * ids.count(kDataLostProblem) > std::ssize(status.snapshot->nodes)) {
+        ids.removeAll(kDataLostProblem);
+    }
     if (verdict.state == quorum::ServiceLevel::NotServing) {
         ids.append(kWhenDown);
     }

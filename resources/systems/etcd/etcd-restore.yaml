@@ -10,7 +10,7 @@ users:
   impact: >-
     All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data. Revisions
     keep rising with etcd 3.4.27, 3.5.10 or later. With an older release they fall, and all clients must be restarted.
-undo: The present data is moved aside on each host, not deleted.
+undo: The present data is moved aside on each host, not deleted. Cancelling puts it back, unless every member already has the snapshot.
 repairs: [not-ready, not-serving, partition, diverged, no-successor, node-error, database-full, corrupt, data-lost, data, data-agrees, peers, quota]
 stabilisation: 10 s
 checks: [all-nodes-ready]
@@ -20,8 +20,9 @@ parameters:
 values:
   - {id: peer, title: Name and peer URLs of the member, format: '\S+ \S+ revisions-(rise|fall)'}
   - {id: started, title: Start of the restore, format: '[-0-9]+T[0-9:]+Z'}
+  - {id: swapped, title: State of the snapshot, format: In place}
 obligations:
-  - {id: stopped, title: "etcd is stopped, and the unit's drop-in quorate-restore.conf keeps it from starting"}
+  - {id: stopped, title: "etcd is stopped, and the unit's drop-in quorate-restore.conf keeps it from starting while the members' data may differ"}
 steps:
   - on-nodes:
       steps:
@@ -40,10 +41,10 @@ steps:
               - {do: run, action: stop-for-restore, opens: stopped, title: Stop etcd, expected: 3 s, limit: 5 min}
         - on-nodes:
             steps:
-              - {do: run, action: swap-data, point-of-no-return: true, title: Move the data aside and put the snapshot in place, expected: 2 s, limit: 5 min}
+              - {do: run, action: swap-data, capture: swapped, title: Move the data aside and put the snapshot in place, expected: 2 s, limit: 5 min}
         - on-nodes:
             steps:
-              - {do: run, action: start-restored, closes: stopped, title: Start etcd, expected: 2 s, limit: 5 min}
+              - {do: run, action: start-restored, closes: stopped, point-of-no-return: true, title: Start etcd, expected: 2 s, limit: 5 min}
         - {do: wait-all-ready, title: Wait until all members are healthy, expected: 15 s, limit: 10 min}
   - on-nodes:
       nodes: first

@@ -71,7 +71,8 @@ read_kept() { [ -e "$kept" ] && read -r of at state <"$kept" && [ "$of" = "$runn
 # host, the poll goes on and a later one gets the result.
 data_state() {
   keep_seconds=60 recheck_seconds=10 wait_seconds=3 kept=/run/quorate-etcd-${unit:-member}
-  running=$(if [ -n "$unit" ]; then service_property MainPID; else etcd_pid; fi) && [ "$running" != 0 ] || running=stopped
+  { read -r running _ <"$kept" && read -r name <"/proc/$running/comm" && [ "$name" = etcd ]; } 2>/dev/null ||
+    running=$(if [ -n "$unit" ]; then service_property MainPID; else etcd_pid; fi) && [ "$running" != 0 ] || running=stopped
   IFS=. read -r uptime _ </proc/uptime
   read_kept
   case $running:$state in stopped:* | *:diverged) keep_seconds=$recheck_seconds ;; esac

@@ -169,7 +169,7 @@ preflight:
   restore-finished:
     title: No restore was left unfinished
     run: lock=$(etcd_restore_lock); [ ! -e "$lock" ] || die "An unfinished restore keeps etcd from starting ($lock)."
-    cure: Resume the restore, or restore again.
+    cure: Resume the restore, or restore again. If the other members are serving, reinitialise this one.
     before: [start-service, start-stopped]
 
 recovery:
@@ -183,8 +183,8 @@ recovery:
     procedure: etcd-restart
   - title: Reinitialise the damaged member
     text: >-
-      While the others have quorum, use Nodes > Members or "quoratectl member reinitialise NODE". Its data is moved aside and copied
-      anew. Never restore a snapshot on one member alone.
+      While the others have quorum, use Nodes > Members or "quoratectl member reinitialise NODE". Its data is moved aside, and it
+      gets a copy from the leader. Never restore a snapshot on one member alone.
     when: [diverged, data-lost, corrupt]
   - title: Restore a snapshot
     text: Only if the cluster cannot be repaired. Every change since the snapshot is lost.
@@ -279,8 +279,8 @@ actions:
   read-clock: {run: date -u +%FT%TZ, takes-node-away: false, repeatable: true}
   unpack-snapshot: {run: etcd_restore_unpack, takes-node-away: false, repeatable: true}
   stop-for-restore: {run: etcd_restore_stop, repeatable: true}
-  swap-data: {run: etcd_restore_swap, takes-node-away: false, repeatable: true}
-  start-restored: {run: etcd_restore_start, check: service_check, takes-node-away: false, repeatable: true}
+  swap-data: {run: etcd_restore_stop; etcd_restore_each etcd_restore_swap; echo "In place", takes-node-away: false, repeatable: true}
+  start-restored: {run: etcd_restore_start, check: "! etcd_restore_is_complete || service_check", takes-node-away: false, repeatable: true}
   prove-write:
     run: |
       ! etcd_alarms | grep -q NOSPACE || die "The snapshot is restored, but its NOSPACE alarm returned with it: the database is full. Run etcd-reclaim-space."
