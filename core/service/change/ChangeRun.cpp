@@ -15,6 +15,8 @@ constexpr int kSendsMax = 3;                 ///< docs/limits.md, attempts at on
 constexpr int kLeaseTriesMax = 6;            ///< three seconds in total; our own choice
 constexpr Millis kLookInterval{500};         ///< between polls of a step; our own choice
 constexpr Millis kReleaseLimit = Seconds(5); ///< our own choice; a few short requests
+/// The request waits behind a poll on the same connection, and a member that hangs makes that slow.
+constexpr Millis kReleaseLimitOverSsh = Seconds(15);
 constexpr Millis kPostcheckInterval = Seconds(2);
 
 template <typename Kind>
@@ -506,7 +508,8 @@ void ChangeRun::releaseLease()
                                   : ready<bool>(fail(cancelledError()));
                   }),
             this, [this](const Result<bool>&) { tellEnd(); });
-    QTimer::singleShot(kReleaseLimit, this, [this] { tellEnd(); });
+    const bool usesSsh = m_environment.platform.capabilities().definition != nullptr;
+    QTimer::singleShot(usesSsh ? kReleaseLimitOverSsh : kReleaseLimit, this, [this] { tellEnd(); });
 }
 
 void ChangeRun::tellOutcome()
