@@ -191,7 +191,7 @@ void addUnreached(const Evidence& evidence, Problems& list)
             }
         }
         if (!missed.isEmpty()) {
-            list.push_back({kPartition, answer->node,
+            list.push_back({kPeerUnreachable, answer->node,
                             Text::tr("%1 cannot reach %2")
                                 .arg(evidence.nameOf(answer->node), Text::list(missed))});
         }
@@ -279,6 +279,15 @@ bool dependsOnSilentNode(const Evidence& evidence, const Problems& list)
                    && std::ranges::none_of(evidence.fresh, proves)));
 }
 
+/// A standby's test says nothing about the node that clients reach.
+bool isServiceTested(const Evidence& evidence)
+{
+    return std::ranges::any_of(evidence.fresh, testsService)
+           && std::ranges::all_of(evidence.fresh, [&](const Observation* answer) {
+                  return testsService(answer) || !isOwner(evidence, *answer);
+              });
+}
+
 ServiceLevel levelOf(const Evidence& evidence, const Assessment& a, const Problems& list)
 {
     if (std::ranges::any_of(list, &Problem::isOutage)
@@ -340,7 +349,7 @@ Text whyNoSuccessor(const Evidence& evidence, const Observation& owner)
 
 ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)
 {
-    ServiceVerdict verdict{.isVerified = std::ranges::any_of(evidence.fresh, testsService)};
+    ServiceVerdict verdict{.isVerified = isServiceTested(evidence)};
     Problems& list = verdict.problems;
     if (evidence.policy.judgesService && !evidence.fresh.empty()
         && evidence.inventoryConflicts.isEmpty()) {

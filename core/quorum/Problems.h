@@ -6,6 +6,9 @@
 
 namespace quorate::quorum::detail {
 
+/// Unlike a partition, this is not part of the quorum rule.
+inline constexpr QLatin1String kPeerUnreachable("peer-unreachable");
+
 /// `a` needs its counts, verdicts and disagreements.
 [[nodiscard]] ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a);
 

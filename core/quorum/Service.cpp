@@ -77,6 +77,7 @@ std::vector<Problem> openProblems(const Assessment& assessment, const Policy& po
                                          || (voter != nullptr && voter->state != VoterState::Ready);
         return problem.id == kNotReady || problem.id == kNodeError
                || policy.repairs.contains(problem.id) || (isStarting && followsFromDownNode)
+               || (problem.id == detail::kPeerUnreachable && policy.repairs.contains(kPartition))
                || (problem.id == kNoSuccessor && isUnderRepair(assessment, policy));
     });
     return open;

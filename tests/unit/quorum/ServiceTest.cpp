@@ -167,8 +167,17 @@ TEST_F(ServiceVerdicts, APartitionIsBetweenReadyNodes)
     EXPECT_EQ(poll("at-least 1", {"'peers': {'b': false}", ""}),
               "degraded: The cluster is partitioned: a cannot reach b");
     EXPECT_EQ(mayLeave(), "");
+}
+
+TEST_F(ServiceVerdicts, AnUnreachableBackendCanBeOverridden)
+{
     EXPECT_EQ(poll("at-least 1", {"'peers': {'api': true}", "'peers': {'api': false}"}),
               "degraded: b cannot reach api");
+    EXPECT_EQ(mayLeave(), "b");
+    policy = withOverrides({}, {u"peer-unreachable"_qs});
+    EXPECT_EQ(mayLeave(), "ab");
+    policy.repairs = QStringList{kPartition};
+    EXPECT_EQ(blockers(), "");
 }
 
 TEST_F(ServiceVerdicts, ValuesAreComparedOnlyAtTheSamePosition)
@@ -215,6 +224,10 @@ TEST_F(ServiceVerdicts, WhatIsRepairedDoesNotBlock)
 
 TEST_F(ServiceVerdicts, ACheckWithoutDataIsNotVerified)
 {
+    poll(kOwned, {"'leader': true, 'serving': true", ""});
+    EXPECT_TRUE(verdict.service.isVerified);
+    poll(kOwned, {"'leader': true", "'serving': true"});
+    EXPECT_FALSE(verdict.service.isVerified);
     poll("at-least 1", {"", ""});
     EXPECT_FALSE(verdict.service.isVerified);
     for (const char* id :
