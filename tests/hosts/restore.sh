@@ -60,6 +60,7 @@ case_total_loss() {
   refused nothing-to-start recover etcd-start --yes
   exits 2 ctl backup restore latest --yes --confirm other
   expect_output 'old. Every change since .* will be lost'
+  expect_output 'Restart all clients afterwards'
   ctl "${restore[@]}"
   expect_output 'cannot keep revisions from falling'
   expect_restored
@@ -88,6 +89,7 @@ case_interrupted() {
   ctl_start "${restore[@]}"
   await_event swap
   ctl_kill
+  expect_output 'Revisions keep rising, unless'
   lab off 2
   lab on 2
   expect_equal "etcd after the power cut" "$(on 2 'systemctl is-active kv || true')" inactive

@@ -4,6 +4,8 @@
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/recovery/BackupFiles.h"
 
+#include <QDateTime>
+
 #include <algorithm>
 
 namespace quorate::service {
@@ -40,6 +42,19 @@ bool hasBeenRestored(const RunService& runs, const ClusterId& cluster)
         const auto plan = run->cluster.id == cluster ? runs.planOf(run->id) : std::nullopt;
         return plan && plan->purpose == procedure::Purpose::Restore;
     });
+}
+
+QString backupTimeText(const product::Backup& backup)
+{
+    return QDateTime::fromMSecsSinceEpoch(backup.createdAt.time_since_epoch().count())
+        .toString(QStringLiteral("yyyy-MM-dd HH:mm t"));
+}
+
+Text restoreNotice(const procedure::Procedure& procedure, const product::Backup& backup)
+{
+    const auto path = std::ranges::find_if(
+        procedure.paths, [&backup](const auto& each) { return each.to.contains(backup.version); });
+    return path != procedure.paths.end() ? path->notice : Text();
 }
 
 /// The hosts that neither respond nor are confirmed to be off.
@@ -100,7 +115,7 @@ PlanRequest recoveryPlanRequest(const ClusterStatus& status, const procedure::Pr
         made.parameters[kHostsOff] = request.hostsOff.join(u' ');
     }
     if (request.backup && takesParameter(procedure, kBackupTime)) {
-        made.parameters[kBackupTime] = toIso(request.backup->createdAt);
+        made.parameters[kBackupTime] = backupTimeText(*request.backup);
     }
     if (procedure.id == startProcedureOf(procedure.system)) {
         made.nodes = nodesToStart(status);
@@ -207,7 +222,9 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
         }
         shown.risks.append(
             Text::tr("This backup is %1 old. Every change since %2 will be lost.")
-                .arg(toDurationText(now - backup->createdAt), toIso(backup->createdAt)));
+                .arg(toDurationText(now - backup->createdAt), backupTimeText(*backup)));
+        shown.consequence = Text::sentences(
+            {procedure->userImpact, restoreNotice(*procedure, *backup), procedure->undo});
         if (backup->origin.name.isEmpty()) {
             shown.risks.append(Text::tr("Its cluster and version were not recorded, and its age is "
                                         "that of the file. The data may be older."));

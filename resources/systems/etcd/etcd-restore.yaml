@@ -7,9 +7,12 @@ purpose: restore
 source: {document: etcd documentation, section: Disaster recovery}
 users:
   cut-off: true
-  impact: >-
-    All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data. Revisions
-    keep rising with etcd 3.4.27, 3.5.10 or later. With an older release they fall, and all clients must be restarted.
+  impact: All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data.
+# `to` is the version of the snapshot. The installed one is never older.
+versions:
+  - {from: ">=0.0.0 <4.0.0", to: ">=3.4.27 <3.5.0", notice: "Revisions keep rising, unless the restore tool is older than etcd."}
+  - {from: ">=0.0.0 <4.0.0", to: ">=3.5.10 <4.0.0", notice: "Revisions keep rising, unless the restore tool is older than etcd."}
+  - {from: ">=0.0.0 <4.0.0", to: ">=0.0.0 <4.0.0", notice: "Restart all clients afterwards: revisions can fall, and watches would then miss changes."}
 undo: The present data is moved aside on each host, not deleted. Cancelling puts it back, unless every member already has the snapshot.
 repairs: [not-ready, not-serving, partition, diverged, no-successor, node-error, database-full, corrupt, data-lost, data, data-agrees, peers, quota]
 stabilisation: 10 s
