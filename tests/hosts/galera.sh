@@ -91,7 +91,6 @@ case_states() {
 }
 
 case_preflight() {
-  local fault
   start_lab 3 galera arbiter
   connect galera
   sql 2 "install soname 'server_audit'"
@@ -99,17 +98,22 @@ case_preflight() {
   configure server_audit_events=connect
   ctl preflight
   expect_output 'Passed: .*configuration; host-1 and host-2'
-  for fault in 'bogus=1|unknown variable' 'wsrep_cluster_address=gcomm://|lists no members' 'ssl_cert=/etc/mysql/gone.pem|gone.pem'; do
-    configure "${fault%|*}"
-    exits 1 ctl preflight
-    expect_output "${fault#*|}"
-  done
+  configure $'bogus=1\nwsrep_cluster_address=gcomm://\nssl_cert=/etc/mysql/gone.pem'
+  preflight_finds 'unknown variable' 'lists no members' gone.pem
   configure ''
   on 2 'systemctl set-environment _WSREP_NEW_CLUSTER=--wsrep-new-cluster'
   plan galera-restart
   refused checks-failed upgrade --plan plan.yaml --yes
   expect_output 'wsrep-new-cluster is left'
   on 2 'systemctl unset-environment _WSREP_NEW_CLUSTER'
+
+  note "a table lock on one server blocks the writes on all"
+  sql 2 'lock table lab.writes write; do sleep(600)' &
+  await "the lock" on 2 "mariadb -e 'show processlist' | grep 'User sleep'"
+  sql 1 "$(seq -f "insert into lab.writes values ('lock', %g);" 100)" &
+  await_status 2 'Writes are blocked: host-2'
+  sql 2 "kill query $(sql 2 "select id from information_schema.processlist where state = 'User sleep'")"
+  wait $!
 
   sql 1 'set global wsrep_reject_queries = ALL'
   exits 1 ctl status

@@ -4,6 +4,13 @@
 sql() { timeout "${sql_seconds:-3}" mariadb -NBe "$1"; }
 is_primary() { sql "show global status like 'wsrep_cluster_status'" 2>/dev/null | cut -f 2 | grep -qx Primary; }
 
+# STATUS. A busy node also requests flow control, but keeps committing.
+is_stalled() {
+  stalled_seconds=2
+  sleep "$stalled_seconds"
+  committed=$(sql "show global status like 'wsrep_last_committed'") && printf '%s\n' "$1" | grep -qxF "$committed"
+}
+
 # Sets $arguments, the $defaults among them, and $options: NAME=VALUE for everything that the next start would get.
 # shellcheck disable=SC2086 # one option a word
 read_options() {

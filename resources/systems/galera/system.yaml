@@ -28,9 +28,12 @@ poll:
     db:
       run: |
         printf '%s\n' "hosts=$(echo "$nodes" | wc -w)" "listed=$nodes"
-        sql "show global status like 'wsrep%'; select 'version', @@version; select 'peers', @@wsrep_cluster_address;
+        state=$(sql "show global status like 'wsrep%'; select 'version', @@version; select 'peers', @@wsrep_cluster_address;
           show global status like 'Threads_connected'; select 'max_connections', @@max_connections;
-          select 'rejects', @@wsrep_reject_queries; select 'replicates', @@global.wsrep_on + 0"
+          select 'rejects', @@wsrep_reject_queries; select 'replicates', @@global.wsrep_on + 0") && code=0 || code=$?
+        printf '%s\n' "$state"
+        case $state in *flow_control_requested?true*) ! is_stalled "$state" || echo stalled=yes ;; esac
+        exit "$code"
       as: pairs
     arbiter: {run: '[ "$kind" = arbiter ] && ss -Htnp state established | grep -c garbd'}
   jq: |
@@ -48,6 +51,7 @@ poll:
        peers: ([.listed // "" | scan("[^ ]+") | select(. != $node and $reaches != null) | {(.): $reaches}] | add),
        agree: (if $serves then {history: {value: .wsrep_local_state_uuid}} else null end),
        problems: [
+         (select($primary and .stalled) | {id: "flow-control", effect: "outage", text: "Writes are blocked: \($node) has stopped applying them (flow control)"}),
          (select(.wsrep_local_state_comment == "Inconsistent")
           | {id: "diverged", effect: "degraded", text: "The other members voted \($node) out, because its data has diverged"}),
          (select($primary and .replicates == "0") | {id: "not-replicating", effect: "degraded", text: "Writes on \($node) are not replicated: wsrep_on is off"})],
@@ -100,6 +104,9 @@ recovery:
     text: This is enough while the cluster still serves, or if all nodes crashed at the same moment.
     when: [stopped]
     procedure: galera-start
+  - title: Release the node that blocks writes
+    text: Look for a table lock, a schema change or a full disk on that node. Setting wsrep_desync to ON there lets the others continue.
+    when: [flow-control]
   - title: Start Galera from its most advanced node
     text: Use this if no node is in a primary component. It compares the nodes' positions, so that no committed write is lost.
     procedure: galera-bootstrap
