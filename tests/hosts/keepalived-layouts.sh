@@ -119,7 +119,6 @@ start_preempting_pair() {
   configure_proxy 'listen web' 'bind :80' 'server app 127.0.0.1:8080 check'
   await "the address" owns 1 100
   connect keepalived
-  await_status 0
 }
 
 expect_backends_watched() { # name of the layout, what the standby and the owner report
@@ -199,10 +198,11 @@ case_bad_configuration() {
   expect_output 'keepalived is stopped'
   expect_equal "keepalived" "$(on 1 'systemctl show -p ActiveState --value keepalived')" inactive
   lab off 1
-  lab on 1
+  lab on 1 & # the boot waits for keepalived
   await "HAProxy to fail" on 1 'systemctl is-failed haproxy'
   expect_equal "keepalived" "$(on 1 'systemctl show -p SubState --value keepalived')" start-pre
   on 1 "$mend; systemctl reset-failed; systemctl start haproxy"
+  wait $!
   await "the address to return" owns 1 100
   expect_equal "files left behind" "$(on 1 'find /etc/systemd -name "quorate*"')" ""
   expect_unharmed

@@ -85,12 +85,11 @@ start_connected() {
   primary=$(lab leader) first=$(followers | sed -n 1p) second=$(followers | sed -n 2p)
 }
 sql() { on "$1" "cd /; runuser -u postgres -- psql -qAtc \"$2\""; }
-configure() { on 1 "curl -fsS -o /dev/null -X PATCH -d '$1' 127.0.0.1:8008/config"; }
+configure() { on "$primary" "curl -fsS -o /dev/null -X PATCH -d '$1' 127.0.0.1:8008/config"; }
 tag() { on_each "$1" "sed -i /^tags:/d $config; echo 'tags: {$2}' >>$config; systemctl reload patroni"; }
 
 case_serving() {
   start_connected
-  await_status 0
   record_host patroni serving "$primary"
   configure '{"pause": true}'
   await_status 1 'maintenance mode'
@@ -100,36 +99,36 @@ case_serving() {
   await_status 1 nofailover
   refused gate-refused node reboot "host-$primary" --yes
   tag "$first" ''
-  tag "$second" "nosync: true, replicatefrom: host-$first"
+  tag "$second" "replicatefrom: host-$first"
 
   note "the replicas do not reach each other's Patroni"
   on "$first" "nft 'add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c ip saddr 10.78.0.1$second tcp dport 8008 drop'"
   await_status 1 "host-$second cannot reach Patroni on host-$first"
   on "$first" 'nft flush ruleset'
 
-  note "strict synchronous mode with one possible standby"
+  note "the primary hangs for new connections only"
+  on "$primary" "kill -STOP \$(head -n 1 $data/postmaster.pid)"
+  await_status 2 'accepts no new connections'
+  on "$primary" "kill -CONT \$(head -n 1 $data/postmaster.pid)"
+
+  note "strict synchronous mode with one direct replica, and a pooler that does not start at boot"
+  for host in "$first" "$primary"; do lab install "$host" pgbouncer; done
+  on_each "$first $primary" 'systemctl start pgbouncer; systemctl -q disable pgbouncer'
   configure '{"synchronous_mode": true, "synchronous_mode_strict": true}'
   await "a synchronous standby" on "$first" 'curl -fs 127.0.0.1:8008/sync'
   await_status 0
   refused checks-failed node reboot "host-$first" --yes
   expect_output 'writes would wait'
-  on_each "$second $first" 'systemctl stop patroni'
-  await_status 2 'Writes are blocked'
-  configure '{"synchronous_mode": false, "postgresql": {"parameters": {"default_transaction_read_only": "on"}}}'
-  await_status 2 'Writes are refused'
-}
-
-case_pooler() {
-  start_connected
-  for host in $hosts; do lab install "$host" pgbouncer; done
-  on_each "$hosts" 'systemctl start pgbouncer; systemctl -q disable pgbouncer'
-  await_status 0
-  refused checks-failed node reboot "host-$first" --yes
-  expect_output pgbouncer
+  expect_output 'start at boot: pgbouncer'
   on "$first" 'systemctl stop pgbouncer'
   await_status 1 "pooler on host-$first"
   on "$primary" 'systemctl stop pgbouncer'
   await_status 2 "pooler on host-$primary"
+  on "$primary" 'systemctl start pgbouncer'
+  on_each "$second $first" 'systemctl stop patroni'
+  await_status 2 'Writes are blocked'
+  configure '{"synchronous_mode": false, "postgresql": {"parameters": {"default_transaction_read_only": "on"}}}'
+  await_status 2 'Writes are refused'
 }
 
 case_cannot_come_back() {
@@ -163,12 +162,15 @@ case_cannot_come_back() {
 # One limit falls and another rises, so neither order alone applies both.
 case_pending_settings() {
   start_connected
-  configure '{"postgresql": {"parameters": {"max_connections": 60, "max_worker_processes": 12}}}'
+  sql "$second" 'alter system set max_files_per_process = 1000'
+  configure '{"postgresql": {"parameters": {"max_connections": 60, "max_worker_processes": 12, "max_files_per_process": 900}}}'
   await "the pending restart" on "$primary" 'curl -s 127.0.0.1:8008/patroni | grep pending_restart'
   plan patroni-restart
   refused checks-failed upgrade --plan plan.yaml --yes
   expect_output 'lower value of max_connections'
-  exits 1 ctl upgrade --plan plan.yaml --yes --override restart-order
+  expect_output 'ALTER SYSTEM overrides .* max_files_per_process'
+  sql "$second" 'alter system reset all'
+  exits 1 ctl upgrade --plan plan.yaml --yes --override pending-settings
   expect_output 'still has a pending restart'
   cancel_failed_run
   lab load

@@ -4,7 +4,7 @@
 # Prints the State of each instance, and every Address, Peer and Failing script. keepalived writes them to a file on SIGUSR1, and logs
 # that. It also logs every change of state, so the file is current if nothing was logged since. The file's passwords stay on the host.
 vrrp_state() (
-  pid=$(service_pid "$keepalived_unit") && [ "$(cat "/proc/$pid/comm")" = keepalived ] || exit
+  pid=$(service_pid "$keepalived_unit") && read -r name <"/proc/$pid/comm" && [ "$name" = keepalived ] || exit
   folder=$(process_variable "$pid" TMPDIR) tries=0
   file=/proc/$pid/root${folder:-/tmp}/keepalived.data
   if [ -z "$(find "$file" -user root -mmin -1 2>/dev/null)" ] || ! grep -q '< Interfaces >' "$file" ||
@@ -41,37 +41,38 @@ vrrp_addresses() {
     sed -n 's/^Address=\([0-9a-fA-F]*[.:][0-9a-fA-F.:]*\).*/\1/p' | grep -iv ^fe80: | sort -uV | paste -sd ' '
 }
 
-# COMMAND… Runs it for all virtual addresses at once, with $vip, its $port, $here if this node has it, and the port's $routes.
+# COMMAND… Runs it for all virtual addresses at once, with $vip and its $port.
 vrrp_each() (
-  ports=${port:--} all=$(haproxy_routes 2>/dev/null) || true
-  for vip in $(vrrp_addresses); do
-    here=$(ip -o address show to "$vip") || exit
+  ports=${port:--}
+  for vip in ${virtual_address:-$(vrrp_addresses)}; do
     port=${ports%% *} ports=${ports#* }
-    routes=$(printf '%s\n' "$all" | awk -v vip="$vip" '$1 == "*" || $1 == vip { print $2, $3 }')
     "$@" &
   done
   wait
 )
 
-# Prints ADDRESS=here, unprobed or what proxy_ask prints. The request crosses the network, as a client's does.
+# Prints ADDRESS=here, unknown or what proxy_ask prints. The request crosses the network, as a client's does.
 vrrp_ask_owner() {
+  here=$(ip -o address show to "$vip") || { echo "$vip=unknown"; return; }
   if [ -n "$here" ]; then echo "$vip=here"; else echo "$vip=$(proxy_ask_twice "$vip")"; fi
 }
 
 vrrp_handed_over() {
   vrrp_each vrrp_ask_owner | awk -F = '$2 == "here" { print "This node still has the address " $1 "."; bad = 1 }
-    $2 ~ /^(silent|fails)/ { print "No other node serves at " $1 "."; bad = 1 } $2 ~ /^(responds|declines)/ { good = 1 } END { exit bad || !good }'
+    $2 ~ /^(silent|fails|unknown)/ { print "No other node serves at " $1 "."; bad = 1 } $2 ~ /^(responds|declines)/ { good = 1 } END { exit bad || !good }'
 }
 
 vrrp_guard_file() { echo "/etc/systemd/system/${keepalived_unit%.service}.service.d/quorate-wait-for-proxy.conf"; }
 
-# Makes keepalived's next start, also at boot, wait for the proxy.
+# Makes keepalived's next start, also at boot, wait for the proxy, unless the proxy cannot start without it.
 vrrp_guard() (
   file=$(vrrp_guard_file) wait_seconds=60
+  case $(service_property Requires,BindsTo) in *"${keepalived_unit%.service}.service"*) exit 0 ;; esac
   mkdir -p "${file%/*}"
   printf '%s\n' '# Written by Quorate during maintenance. It is removed when keepalived starts.' '[Service]' \
     "ExecStartPre=+/usr/bin/timeout $wait_seconds /bin/sh -c 'until systemctl -q is-active -- $unit; do sleep 1; done'" \
     "ExecStartPost=-+/bin/rm -f $file" >"$file"
+  sync "$file" "${file%/*}"
 )
 
 # A node with the higher priority takes the address back even if its proxy is dead.
@@ -103,7 +104,7 @@ vrrp_validate() (
     said=$(printf '%s\n' "${said:-The test failed without a message.}" |
       grep -viE 'script_security not enabled|truncating auth_pass|default user .keepalived_script|is not used|deprecated' | uniq | while read -r line; do
       printf '%s\n' "$known" | grep -qxFe "${line#(*Line *) }" || printf '%s\n' "$line"
-    done)
+    done | sed 3,\$d)
     [ -z "$said" ] || die "keepalived rejects $config_file: $said"
   fi
   words=$(vrrp_configuration "$config_file" | cut -d / -f 1)
@@ -145,11 +146,14 @@ proxy_ask() (
       case $status:$greeting in 0: | 56:) why="closes every connection" ;; 1:) echo "declines:$port"; exit ;; *) echo responds; exit ;; esac ;;
     *) echo "silent:$port"; exit ;;
   esac
-  if [ -z "$http_host${http_path#/}" ] && echo "$routes" | grep -qx "$port selective"; then echo "declines:$port"; else echo "fails:$port $why"; fi
+  if [ -z "$http_host${http_path#/}" ] && haproxy_port_facts | grep -qx selective; then echo "declines:$port"; else echo "fails:$port $why"; fi
 )
 
 # A busy service may fail one request.
-proxy_ask_twice() { proxy_ask "$1" | grep -v '^silent\|^fails' || proxy_ask "$1"; }
+proxy_ask_twice() {
+  first=$(proxy_ask "$1")
+  case $first in silent* | fails*) proxy_ask "$1" ;; *) echo "$first" ;; esac
+}
 
 proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }
 
@@ -157,13 +161,12 @@ proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }
 # address, so there, and if the proxy declines, HAProxy's own health checks ($backends) decide.
 proxy_ask_own() (
   case $vip in *:*) loopback=::1 any='[::]' own="[$vip]" ;; *) loopback=127.0.0.1 any=0.0.0.0 own=$vip ;; esac
-  listeners=$(ss -Hltn | awk '{ sub(/%[^:]*/, "%", $4); print $4 }')
-  if [ -n "$here" ] || [ "$port" = - ]; then result=$(proxy_ask_twice "$vip")
-  elif echo "$listeners" | grep -qxF -e "$own:$port" -e "$own%:$port" -e "$any%:$port" -e "*%:$port"; then result=declines:$port
+  if [ "$port" = - ] || [ -n "$(ip -o address show to "$vip")" ]; then result=$(proxy_ask_twice "$vip")
+  elif ss -Hltn "sport = :$port" | grep -qF -e " $own:" -e " $own%" -e " $any%" -e " *%"; then result=declines:$port
   else result=$(proxy_ask_twice "$loopback"); fi
   case $result in declines:*)
     port=${result#*:}
-    states=$(echo "$routes" | sed -n "s/^$port to:/backend:/p" | while read -r name; do printf '%s\n' "$backends" | value_of "$name"; done)
+    states=$(haproxy_port_facts | sed -n 's/^to:/backend:/p' | while read -r name; do printf '%s\n' "$backends" | value_of "$name"; done)
     case $states in *up*) result=responds ;; *unchecked*) ;; *down*) result="fails:$port has no backend" ;; esac ;;
   esac
   echo "$vip=$result"
@@ -175,14 +178,16 @@ proxy_state() (
   vrrp_each proxy_ask_own
 )
 
-# Reads ADDRESS=RESULT lines, and fails with a sentence for each failure.
+# RESULTS, as ADDRESS=RESULT lines. Fails with a sentence for each failure.
 proxy_failures() {
-  ! sed -n 's/^\(.*\)=silent:\(.*\)/\1=fails:\2 does not respond/; s/^\(.*\)=fails:\([0-9]*\) \(.*\)/The proxy for \1 \3 on port \2./p' | grep .
+  case $1 in *=silent:* | *=fails:*) ;; *) return 0 ;; esac
+  echo "$1" | sed -n 's/^\(.*\)=silent:\(.*\)/\1=fails:\2 does not respond/; s/^\(.*\)=fails:\([0-9]*\) \(.*\)/The proxy for \1 \3 on port \2./p'
+  return 1
 }
 
 proxy_serves() {
   systemctl -q is-active -- "$unit" || die "$unit is not running."
-  proxy_state | proxy_failures
+  proxy_failures "$(proxy_state)"
 }
 
 # nginx may be a backend of a stopped HAProxy.
@@ -206,13 +211,15 @@ proxy_version() (
 # Prints the files and folders that HAProxy reads.
 haproxy_files() (
   pid=${pid:-$(service_pid)} || { echo /etc/haproxy/haproxy.cfg; exit; }
-  process_arguments "$pid" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
+  tr '\0' '\n' <"/proc/$pid/cmdline" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
 )
 
 haproxy_configuration() {
   haproxy_files | while read -r path; do
-    if [ -d "$path" ]; then awk 1 "$path"/*.cfg; else awk 1 <"$path"; fi
-  done | sed 's/#.*//' | tr -d "\"'"
+    if [ -d "$path" ]; then set -- "$path"/*.cfg; else set -- "$path"; fi
+    sed "s/#.*//; s/[\"']//g" -- "$@"
+    echo
+  done
 }
 
 # Prints "ADDRESS PORT FACT" for each listener. The facts are bind or transparent; to:BACKEND; stats, if it only shows statistics;
@@ -238,8 +245,12 @@ haproxy_routes() {
       for (f = split(facts, fact, " "); f; f--) print address, port, fact[f] } }'
 }
 
+# Prints those facts for $vip and $port.
+haproxy_port_facts() { haproxy_routes 2>/dev/null | awk -v vip="$vip" -v port="$port" '($1 == "*" || $1 == vip) && $2 == port { print $3 }'; }
+
 # Prints backend:NAME=up, unchecked, down, or down-in-use if clients have asked for it. It needs the master or a statistics socket.
 haproxy_backends() (
+  case ${program##*/} in nginx*) exit 1 ;; esac
   pid=$(service_pid) || exit
   socket=$(haproxy_configuration | awk '$1 $2 == "statssocket" && sub(/^(unix@)?\//, "/", $3) { print $3; exit }') worker=
   [ -S "$socket" ] || socket=$(process_option "$pid" -S | cut -d , -f 1) worker='@1 '

@@ -94,7 +94,7 @@ poll:
        elif .proxy.ok | not then {reason: "The proxy is not running."}
        elif $states == [] then {unknown: "keepalived did not report the state of a VRRP instance. Check the setting keepalived-unit. \(.vrrp.error)"}
        elif $states - ["MASTER", "BACKUP"] != [] then {reason: "keepalived is in the state \(($states - ["MASTER", "BACKUP"])[0]) and cannot take the virtual address."}
-       elif $all == [] or (.addresses.ok | not) then {unknown: "The virtual addresses cannot be checked. \(.addresses.error) Check the setting virtual-address."}
+       elif $all == [] or (.addresses.ok | not) or any($all[]; .state == "unknown") then {unknown: "The virtual addresses cannot be checked. \(.addresses.error) Check the setting virtual-address."}
        elif $owned != [] and all($states[]; . == "BACKUP") then {reason: "keepalived is on standby, but the node has the virtual address."}
        else {ready: true} end) as $verdict
     | [$own[] | select($owned == [] or (.address | IN($owned[])))] as $asked
@@ -110,7 +110,9 @@ poll:
        peers: ([$backends[] | select(.state != "unchecked")] | sort_by(.state)[:100] | map({"the backend \(.name)": (.state == "up")}) | add),
        problems: [select($fault == null) | [$backends[] | select($owned != [] and .state == "down-in-use").name] | select(. != [])
                   | {id: "backend-down", effect: "degraded", text: "HAProxy on \($node) has no server for \(.[:5] | join(", "))."}],
-       warnings: [select($owned != [] or $unfit) | $scripts[]],
+       warnings: [(select($owned != [] or $unfit) | $scripts[]),
+                  ($asked[] | select($owned != [] and .state == "declines")
+                   | "Whether \(.address) serves is not verified: the proxy accepts only certain requests. Give the setting http-host or http-path.")],
        version: (.proxy.text | scan("\\S+") // null),
        leader: $owner,
        owns: ($owned | sort),
@@ -129,8 +131,8 @@ probe:
   title: Requests to the virtual address
   run: |
     results=$(vrrp_each proxy_ask_as_client)
-    echo "$results" | proxy_failures || exit
-    echo "$results" | grep -q =responds || not_verified "The proxy serves only certain requests. Give the setting http-host or http-path."
+    proxy_failures "$results" || exit
+    case $results in *=responds*) ;; *) not_verified "The proxy serves only certain requests. Give the setting http-host or http-path." ;; esac
 
 preflight:
   configuration:
@@ -153,7 +155,7 @@ preflight:
     title: The node's own proxy serves
     run: |
       results=$(proxy_state)
-      echo "$results" | proxy_failures || exit
+      proxy_failures "$results" || exit
       ! echo "$results" | grep -q =declines ||
         not_verified "The proxy listens only at the virtual address or serves only certain requests, and reports no health checks."
     severity: info # the verdict blocks a handover to a proxy that fails
@@ -168,7 +170,7 @@ recovery:
     when: [no-owner]
   - title: Check the backends
     text: A running proxy that returns an error or closes connections usually reaches none of its servers. Its log names them.
-    when: [not-serving, backend-down, partition]
+    when: [not-serving, backend-down, peer-unreachable]
   - title: Move the address to a node that serves
     text: If a standby's proxy serves and the owner's does not, run "systemctl stop keepalived" on the owner.
     when: [not-serving]

@@ -147,16 +147,15 @@ patroni_ctl() (
   run_trusted "$(program_beside "$program" patronictl)" "$@"
 )
 
-# Prints "RANK PRIORITY URL NAME" for each member: the leader (0), synchronous standbys (1), other candidates (2) and the rest (3).
-patroni_members() { patroni_api -f --url "$endpoint/cluster" | patroni_rank; }
-patroni_rank() {
-  json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
+# Prints "RANK PRIORITY URL HOST:PORT NAME" for the leader (rank 0), synchronous standbys (1), other candidates (2) and the rest (3).
+patroni_members() {
+  patroni_api -f --url "$endpoint/cluster" | json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
     END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
       priority = v[m "tags.failover_priority"] == "" ? 1 : v[m "tags.failover_priority"] + 0
       barred = priority <= 0 || (v[m "tags.nofailover"] v[m "tags.noloadbalance"]) !~ /^(false)*$/
       sub(/\/patroni$/, "", v[m "api_url"])
-      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] == "replica" ? 2 : 1), priority, v[m "api_url"], v[m "name"] } }' |
-    sort -k 1,1n -k 2,2nr
+      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] == "replica" ? 2 : 1), priority, v[m "api_url"],
+        v[m "host"] ":" v[m "port"], v[m "name"] } }' | sort -k 1,1n -k 2,2nr
 }
 
 # URL. Prints the names of those that stream from this member.
@@ -173,7 +172,7 @@ patroni_settled() (
   all=$(patroni_members)
   patroni_api -f -o /dev/null --url "$(echo "$all" | awk '$1 == 0 { print $3 }')/leader" || die "The cluster has no primary."
   streaming=$(echo "$all" | while read -r _ _ url _; do patroni_followers "$url"; done)
-  printf '%s\n' "$all" | while read -r rank _ url name; do
+  printf '%s\n' "$all" | while read -r rank _ url _ name; do
     [ "$rank" = 0 ] || [ "$rank" -gt "$1" ] ||
       { printf '%s\n' "$streaming" | grep -qxFe "$name" && { [ "$rank" = 3 ] || patroni_in_sync "$url"; }; } || die "$name does not follow the new primary."
   done
@@ -207,13 +206,14 @@ postgres_run() (
 
 # STATEMENT. Signs in as Patroni does.
 postgres_query() (
+  connect_seconds=4 query_seconds=2
   { read -r _; read -r _; read -r _; read -r number; read -r socket; read -r host; } <"$data/postmaster.pid" || exit
   case $host in '*' | 0.0.0.0 | ::) host=localhost ;; esac
   case $(patroni_option postgresql.listen) in *,127.0.0.1* | *,localhost*) host=localhost ;; esac
   case $(patroni_option postgresql.use_unix_socket) in [tTyY]* | on) host=${socket:-$host} ;; esac
   eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/superuser\.username=/superuser.user=/
     s/^(postgresql\.authentication\.)?superuser\.(user|password|sslmode|sslcert|sslkey|sslrootcert)=(.*)/export PG\U\2\E='\3'/p")"
-  export PGCONNECT_TIMEOUT=2 PGAPPNAME=quorate PGOPTIONS='-c statement_timeout=2s -c search_path=pg_catalog' LC_ALL=C
+  export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate PGOPTIONS="-c statement_timeout=${query_seconds}s -c search_path=pg_catalog" LC_ALL=C
   postgres_run psql -XwAtq -h "$host" -p "$number" -d "$(patroni_option postgresql.database || echo postgres)" -c "$1"
 )
 
@@ -238,7 +238,7 @@ patroni_service() (
       - (select count(*) from pg_stat_activity where backend_type = 'client backend' and application_name <> 'quorate'),
     'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'), 'Waiting=' || (select min(pid) $waiting)])") ||
     { [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"; exit 1; }
-  printf '%s\n' "$facts" | grep .
+  printf '%s\n' "$facts"
   case $facts in *Waiting=[0-9]*) sleep "$stuck_seconds"; postgres_query "select 'Stuck=yes' $waiting and pid = ${facts##*Waiting=}" ;; esac
 )
 
@@ -281,25 +281,30 @@ patroni_pooler() (
   fi
 )
 
-# Prints Patroni's list of members on one line, its synchronous_mode, and "SECONDS NAME" for a connection to each other member's
-# REST API (0 if it failed).
-patroni_cluster() (
-  both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") || [ -n "$both" ] || exit
-  list=$(printf '%s\n' "$both" | head -n 1)
-  printf '%s\n' "$both" | sed -En '1p; 2s/.*"(synchronous_mode)": "?([[:alnum:]]+).*/\1=\2/p'
-  printf '%s\n' "$list" | patroni_rank | {
-    while read -r _ _ url name; do
-      [ "$name" = "$member_name" ] || printf '%s\n' "$(patroni_api -o /dev/null -w '%{time_connect}' --url "$url/liveness" 2>/dev/null) $name" &
-    done
-    wait
-  }
+# FORMAT URL… Requests them with one curl, and prints the format for each. Before version 7.68, curl takes them in turn.
+patroni_ask_each() (
+  format=$1 in_turn_seconds=1
+  shift
+  [ $# -gt 0 ] || exit 0
+  for url; do shift; set -- "$@" -o /dev/null --url "$url"; done
+  patroni_api --parallel --parallel-immediate -w "$format\n" "$@" 2>/dev/null ||
+    [ $? != 2 ] || patroni_api -m "$in_turn_seconds" -w "$format\n" "$@" 2>/dev/null || true
 )
 
-# KEY VALUE. Reads the flattened list of members, and prints HOST:PORT of the one with this value.
-patroni_address() {
-  wanted=$2 awk -F = -v field="$1" '{ key = $1; sub(/^[^=]*=/, ""); sub(/^standby_leader$/, "leader"); v[key] = $0 }
-    END { for (i = 0; (m = "members." i ".") "name" in v; i++) if (v[m field] == ENVIRON["wanted"]) print v[m "host"] ":" v[m "port"] }'
-}
+# Prints Patroni's list of members on one line, its synchronous_mode, and "SECONDS URL" for a connection to each other member's
+# REST API (0 if it failed). The rest of the configuration may contain passwords.
+patroni_cluster() (
+  both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") || [ -n "$both" ] || exit
+  printf '%s\n' "$both" | sed -En '1p; 2s/.*"(synchronous_mode)": "?([[:alnum:]]+).*/\1=\2/p'
+  set -f --
+  IFS='"' key=''
+  for word in $both; do
+    case $key:$word in *:': ') continue ;; name:*) name=$word ;; api_url:*) [ "$name" = "$member_name" ] || set -- "$@" "${word%/patroni}/liveness" ;; esac
+    key=$word
+  done
+  unset IFS
+  patroni_ask_each '%{time_connect} %{url_effective}' "$@"
+)
 
 # Connects to the member that holds the leader lock. This runs twice a second, so it does not read the configuration.
 patroni_probe() (
@@ -311,10 +316,13 @@ patroni_probe() (
     esac
     not_verified "Patroni does not list its members."
   fi
-  primary=$(printf '%s\n' "$list" | json_flatten | patroni_address role leader)
-  [ -n "$primary" ] || die "The cluster has no primary."
+  primary=${list#*'leader", "state"'}
+  [ "$primary" != "$list" ] || die "The cluster has no primary."
+  primary=${primary%%\}*}
+  host=${primary#*'"host": "'} number=${primary#*'"port": '}
+  [ "$number" != "$primary" ] || not_verified "Patroni does not give the primary's address."
   export HOME=/
-  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres -h "${primary%:*}" -p "${primary##*:}" -t 1
+  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres -h "${host%%\"*}" -p "${number%%,*}" -t 1
 )
 
 # Prints the name of the best replica that streams from this primary, confirms that it is in sync, and accepts connections.
@@ -323,9 +331,8 @@ patroni_successor() (
   wait_seconds=10
   deadline=$(($(date +%s) + wait_seconds))
   patroni_read || bin=/nonexistent
-  until list=$(patroni_api -f --url "$endpoint/cluster") && streaming=$(patroni_followers "$endpoint") &&
-    printf '%s\n' "$list" | patroni_rank | grep '^[12] ' | while read -r _ _ url name; do
-      address=$(printf '%s\n' "$list" | json_flatten | patroni_address name "$name")
+  until streaming=$(patroni_followers "$endpoint") &&
+    patroni_members | grep '^[12] ' | while read -r _ _ url address name; do
       if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url" &&
         { [ ! -x "$bin/pg_isready" ] || postgres_accepts "$address" 2 >&2; }; then printf '%s\n' "$name"; break; fi
     done | grep .; do
@@ -338,7 +345,7 @@ patroni_leads() { [ "$kind" != witness ] && patroni_api -f -o /dev/null --url "$
 patroni_status() { patroni_api --url "$endpoint/patroni" | json_flatten | value_of "$1"; }
 
 # Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So its
-# findings count only if the configuration has changed since the start.
+# findings count only if the configuration has changed since the start. Older versions also overlook what the variables define.
 patroni_validate() (
   [ "$pid" = $$ ] || patroni_export
   user=$(service_property User)
@@ -346,8 +353,12 @@ patroni_validate() (
   if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
   said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
   case $said in *Traceback* | *FATAL*) die "Patroni cannot start with $config_file: $(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')" ;; esac
-  [ "$pid" = $$ ] || [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3)")" ] || exit 0
+  [ "$pid" = $$ ] || [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3).999")" ] || exit 0
   ! printf '%s\n' "$said" | grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
+    while read -r key finding; do
+      case $finding in 'is not defined'*) ! process_environment "$pid" | grep -qi "^PATRONI_${key#postgresql.authentication.}[_=]" || continue ;; esac
+      printf '%s\n' "$key $finding"
+    done |
     sed -E 's/^([^ ]*(password|authentication|token)[^ ]*) .* (is not|didn)/\1 \3/' | grep .
 )
 
@@ -382,6 +393,13 @@ postgres_lowered() {
   postgres_query "select string_agg(name, ', ') from pg_settings s join (select distinct on (name) * from pg_file_settings order by name, seqno desc) f
     using (name) where case when f.setting ~ '^[0-9]+$' and name in ('max_connections', 'max_prepared_transactions', 'max_locks_per_transaction',
     'max_worker_processes', 'max_wal_senders') then f.setting::int < s.setting::int end"
+}
+
+# Prints the settings that need a restart and whose value from Patroni is hidden by ALTER SYSTEM.
+postgres_hidden() {
+  postgres_query "select string_agg(distinct name, ', ') from pg_settings s join pg_file_settings ours using (name) join pg_file_settings altered
+    using (name) where context = 'postmaster' and source <> 'command line' and ours.sourcefile = current_setting('config_file')
+    and altered.sourcefile like '%/postgresql.auto.conf' and ours.setting <> altered.setting"
 }
 
 patroni_applied() (

@@ -85,14 +85,12 @@ poll:
       run: |
         [ "$dcs" = etcd ] && list=$(patroni_voters "$etcd_endpoint") || exit
         printf '%s\n' "$list"
-        printf '%s\n' "$list" | awk -F = -v kind="$kind" '{ split($1, key, ".") } $1 == "header.member_id" && kind !~ /database/ { own = $2 "" }
+        set -f
+        set -- $(printf '%s\n' "$list" | awk -F = -v kind="$kind" '{ split($1, key, ".") } $1 == "header.member_id" && kind !~ /database/ { own = $2 "" }
           key[3] == "ID" && $2 == own { asked[key[2]] = 1 }
-          key[3] == "clientURLs" && $2 ~ /^https?:/ && $2 !~ /\/\/(127\.|0\.|localhost|\[::1?\])/ && !asked[key[2]]++ { print key[2], $2 }' | {
-          while read -r number url; do
-            printf '%s\n' "members.$number.health=$(patroni_etcd "$url" etcd_health --connect-timeout 1 | tr -d '\n')" &
-          done
-          wait
-        }
+          key[3] == "clientURLs" && $2 ~ /^https?:/ && $2 !~ /\/\/(127\.|0\.|localhost|\[::1?\])/ && !asked[key[2]]++ { print $2 "/health" }')
+        insecure=false
+        patroni_etcd '' patroni_ask_each 'health=%{http_code} %{url_effective}' "$@"
       as: pairs
   jq: |
     def bytes: capture("^(?<n>[0-9.]+) *((?<unit>[kMGT]?)B)?$") | (.n | tonumber) * pow(1024; {k: 1, M: 2, G: 3, T: 4}[.unit // ""] // 0);
@@ -111,9 +109,11 @@ poll:
     | ($status.role == "replica" and ($delayed or $streams | not) and ($status.timeline // $leader.timeline) != ($leader.timeline // $status.timeline)) as $strayed
     | (($settings.max_lag | bytes) // null) as $lagMax
     | ((.etcd.json | objects | .health) // null) as $health
+    | [.voters.text | scan("health=([0-9]+) (\\S+)/health") as [$code, $url] | $list | to_entries[] | select(.value == $url) | {key, $code}] as $replies
     | [$list | keys[] | scan("^(members\\.[0-9]+\\.)peerURLs\\.0$")[0] | select($list[. + "isLearner"] != "true")
-       | {url: $list[. + "peerURLs.0"], own: ($hasEtcd and $list[. + "ID"] == ($list["header.member_id"] // "")), reply: $list[. + "health"]}
-       | .healthy = ((if .own then $health else (.reply | fromjson? | objects | .health) // null end) == "true")] as $voters
+       | {url: $list[. + "peerURLs.0"], own: ($hasEtcd and $list[. + "ID"] == ($list["header.member_id"] // "")),
+          reply: (. as $member | first($replies[] | select(.key | startswith($member)).code) // null)}
+       | .healthy = (if .own then $health == "true" else .reply == "200" end)] as $voters
     | (if $settings.kind == "witness" then null
        elif $status.state == null and .patroni.status == 28 then {reason: "Patroni does not respond: \(.patroni | why)"}
        elif $status.state == null then {unknown: "Patroni cannot be asked at \($settings.endpoint). Check the settings endpoint, ca-file, cert-file and key-file: \(.patroni | why)."}
@@ -141,6 +141,7 @@ poll:
        elif $leads and $database.reason then $database.reason
        elif $sql.Pooler then "The connection pooler on \($node) does not accept connections at \($settings.pooler)."
        elif ($sql.Free // 1 | tonumber) <= 0 or (.sql.error | test("too many clients")) then "New connections are refused: \($node) has reached max_connections."
+       elif .sql.error | test("timeout expired|is shutting down|could not fork") then "PostgreSQL on \($node) accepts no new connections: \(.sql | why | sub(".*failed: "; ""))."
        elif $writes | not then null
        elif $sql.Stuck or $standbysNeeded > ($sql.Synchronous // 0 | tonumber) then "Writes are blocked: \($node) waits for a synchronous standby."
        elif $sql.ReadOnly == "on" then "Writes are refused: default_transaction_read_only is on."
@@ -160,7 +161,8 @@ poll:
        servingReason: $fault,
        canTakeOver: ($unfit == null),
        takeOverReason: $unfit,
-       peers: ([(.cluster.text | split("\n")[1:][] | capture("^(?<time>[0-9.,]+) (?<name>.+)") | {"Patroni on \(.name)": (.time | test("[1-9]"))}),
+       peers: ([(.cluster.text | split("\n")[1:][] | scan("^([0-9.,]+) (.+)/liveness") as [$time, $url]
+                 | $members[] | select(.api_url == $url + "/patroni") | {"Patroni on \(.name)": ($time | test("[1-9]"))}),
                 (select($status.state) | {"Patroni on \($name)": true})] | add),
        agree: {"system identifier": {value: $status.database_system_identifier}},
        problems: [(select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over. End it with patronictl resume."})],
@@ -202,10 +204,10 @@ preflight:
       [ -e "$config_file" ] || [ -z "$data" ] || not_verified "Patroni is configured by its environment."
       [ -e "$config_file" ] || die "$config_file does not exist."
       with_next_program patroni_validate || exit
-      [ "$(patroni_status state)" = running ] || exit 0
+      status=$(patroni_api -f --url "$endpoint/health" 2>/dev/null | json_flatten) || exit 0
       [ -f "$data/postmaster.pid" ] || die "$config_file names the data folder \"$data\", which PostgreSQL is not using."
       for field in scope name; do
-        running=$(patroni_status "patroni.$field")
+        running=$(printf '%s\n' "$status" | value_of "patroni.$field")
         [ -z "$running" ] || [ "$running" = "$(patroni_option "$field" || echo "$running")" ] || die "$config_file changes the $field, which is now $running."
       done
       for field in certfile keyfile cafile; do
@@ -259,24 +261,28 @@ preflight:
   synchronous-standby:
     title: Writes continue while this node is offline
     run: |
-      [ "$kind" != witness ] && [ "$(patroni_status state)" = running ] || not_applicable
+      [ "$kind" != witness ] || not_applicable
       config=$(patroni_api -f --url "$endpoint/config" | json_flatten) || not_verified "Patroni does not report its configuration."
       [ "$(printf '%s\n' "$config" | grep -ciE '^synchronous_mode(_strict)?=(true|on|yes|1|quorum)$')" = 2 ] || not_applicable
+      [ "$(patroni_status state)" = running ] || not_applicable
       patroni_api -f --url "$endpoint/cluster" | json_flatten | own=$member_name awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
         END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
           if (v[m "role"] == "standby_leader") exit
-          left += v[m "name"] != ENVIRON["own"] && v[m "state"] ~ /running|streaming/ && (v[m "role"] == "leader" || v[m "tags.nosync"] != "true") }
+          left += v[m "name"] != ENVIRON["own"] && v[m "state"] ~ /running|streaming/ &&
+            (v[m "role"] == "leader" || (v[m "tags.nosync"] != "true" && v[m "tags.replicatefrom"] != ENVIRON["own"])) }
           exit left < 2 }' || die "In strict synchronous mode, writes would wait until this node is back: no synchronous standby would remain."
-    cure: Add a replica, remove a nosync tag, or turn off synchronous_mode_strict for the maintenance.
-  restart-order:
-    title: A rolling restart can apply the pending settings
+    cure: Add a replica, remove a nosync or replicatefrom tag, or turn off synchronous_mode_strict for the maintenance.
+  pending-settings:
+    title: A restart can apply the pending settings
     run: |
-      case " $actions " in *' restart '*) patroni_leads || not_applicable ;; *) not_applicable ;; esac
+      case "$kind $actions " in witness*) not_applicable ;; *' restart '* | *' restart-pending '*) ;; *) not_applicable ;; esac
       [ "$(patroni_status pending_restart)" = true ] || not_applicable
       patroni_needs_database
-      lowered=$(postgres_lowered) || not_verified "PostgreSQL cannot be asked."
+      hidden=$(postgres_hidden) && lowered=$(postgres_lowered) || not_verified "PostgreSQL cannot be asked."
+      [ -z "$hidden" ] || die "ALTER SYSTEM overrides Patroni's value of $hidden."
+      case " $actions " in *' restart '*) patroni_leads || exit 0 ;; *) exit 0 ;; esac
       [ -z "$lowered" ] || die "The lower value of $lowered takes effect only if the primary restarts before its replicas."
-    cure: Run patroni-apply-settings.
+    cure: Run patroni-apply-settings. If ALTER SYSTEM overrides a setting, reset it first.
   pending-restart:
     title: The pending settings took effect
     run: |
@@ -338,7 +344,7 @@ actions:
       [ "$status" = 200 ] || { echo "This node is no longer the primary."; exit 0; }
       all=$(patroni_members)
       candidate=$(patroni_successor)
-      result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 4-)" --candidate "$candidate" --force 2>&1) || true
+      result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 5-)" --candidate "$candidate" --force 2>&1) || true
       printf '%s\n' "$result"
       echo "$result" | grep -q 'Successfully switched over'
       deadline=$(($(date +%s) + 30))

@@ -100,8 +100,8 @@ poll:
         members.2.name=e2
         members.2.peerURLs.0=http://10.78.0.12:2380
         members.2.clientURLs.0=http://10.78.0.12:2379
-        members.1.health=
-        members.2.health={"health":"true"}
+        health=000 http://10.78.0.13:2379/health
+        health=200 http://10.78.0.12:2379/health
   expect:
     cluster: "7724199474612793653"
     errors: ["Patroni has 2 members, and not all of them are connected. Add the others."]

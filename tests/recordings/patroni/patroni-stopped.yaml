@@ -77,8 +77,8 @@ poll:
         members.2.name=e2
         members.2.peerURLs.0=http://10.78.0.12:2380
         members.2.clientURLs.0=http://10.78.0.12:2379
-        members.0.health={"health":"true"}
-        members.1.health={"health":"true"}
+        health=200 http://10.78.0.11:2379/health
+        health=200 http://10.78.0.13:2379/health
   expect:
     errors: []
     instance: bbda6a3d58414d3d84d6bd46178d3648

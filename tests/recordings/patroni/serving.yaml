@@ -66,8 +66,8 @@ poll:
     cluster:
       text: |
         {"members": [{"name": "host-1", "role": "leader", "state": "running", "api_url": "http://10.78.0.11:8008/patroni", "host": "10.78.0.11", "port": 5432, "timeline": 1}, {"name": "host-2", "role": "replica", "state": "running", "api_url": "http://10.78.0.12:8008/patroni", "host": "10.78.0.12", "port": 5432, "timeline": 1, "lag": 0}, {"name": "host-3", "role": "replica", "state": "running", "api_url": "http://10.78.0.13:8008/patroni", "host": "10.78.0.13", "port": 5432, "timeline": 1, "lag": 0}]}
-        0.003071 host-2
-        0.011226 host-3
+        0.003071 http://10.78.0.12:8008/liveness
+        0.011226 http://10.78.0.13:8008/liveness
     etcd:
       text: |-
         {"health":"true"}
@@ -111,8 +111,8 @@ poll:
         members.2.name=host-2
         members.2.peerURLs.0=http://10.78.0.12:2380
         members.2.clientURLs.0=http://10.78.0.12:2379
-        members.2.health={"health":"true"}
-        members.1.health={"health":"true"}
+        health=200 http://10.78.0.12:2379/health
+        health=200 http://10.78.0.13:2379/health
   expect:
     agree:
       system identifier:

@@ -112,8 +112,8 @@ poll:
         members.2.name=e2
         members.2.peerURLs.0=http://10.78.0.12:2380
         members.2.clientURLs.0=http://10.78.0.12:2379
-        members.2.health={"health":"true"}
-        members.1.health={"health":"true"}
+        health=200 http://10.78.0.12:2379/health
+        health=200 http://10.78.0.13:2379/health
   expect:
     errors: []
     instance: "0fd682f8b407418ca57385e34f2c0302"
