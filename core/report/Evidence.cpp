@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
+#include "core/report/LinkedRuns.h"
 #include "core/report/released/ArchivePage.h"
 
 #include <QCryptographicHash>
@@ -52,7 +53,7 @@ Manifest manifestOf(const EvidenceInput& input, const run::RunView& view,
     Manifest manifest{.run = input.run,
                       .cluster = view.cluster.name,
                       .title = view.title.english(),
-                      .result = run::toString(view.phase),
+                      .result = resultCode(view),
                       .planHash = view.planHash,
                       .records = std::ssize(input.journal),
                       .lastHash = input.journal.empty() ? QByteArray() : input.journal.back().hash,
@@ -61,7 +62,9 @@ Manifest manifestOf(const EvidenceInput& input, const run::RunView& view,
                       .program = input.program,
                       .files = {},
                       .signerSha256 = {},
-                      .unsignedBecause = input.unsignedBecause};
+                      .unsignedBecause = input.unsignedBecause,
+                      .rolledBackBy = input.rolledBackBy,
+                      .isRolledBack = input.isRolledBack};
     for (const ZipEntry& file : files) {
         manifest.files.push_back(
             {file.name, file.content.size(),
@@ -100,10 +103,11 @@ Result<std::vector<ZipEntry>> seal(Manifest manifest, const EvidenceSigner* sign
 
 Result<void> writeEvidence(const QString& path, const EvidenceInput& input)
 {
-    const Result<Replayed> run = replayRun(input.plan, input.run, input.journal, input.madeAt);
+    Result<Replayed> run = replayRun(input.plan, input.run, input.journal, input.madeAt);
     if (!run) {
         return fail(run.error());
     }
+    markRollback(run->view, input.rolledBackBy, input.isRolledBack);
     const std::vector<ZipEntry> files = contentOf(input, *run);
     Result<std::vector<ZipEntry>> entries =
         seal(manifestOf(input, run->view, files), input.signer.get());

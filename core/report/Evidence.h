@@ -27,14 +27,17 @@ struct EvidenceInput {
     QString program;          ///< "quorate 0.1.0"
     EvidenceSignerPtr signer; ///< null: unsigned
     QString unsignedBecause;  ///< "there is no keychain"; for the manifest
+    RunId rolledBackBy{};     ///< as in run::RunSummary
+    bool isRolledBack = false;
 };
 
 inline constexpr auto kEvidenceFormat = "quorate-evidence/1";
 
 /// Writes the archive: manifest.json with manifest.sig and signer.pem, plan.yaml, journal.jsonl,
-/// report.html, report.json, activity.jsonl. Everything but the activity is derived from the plan
-/// and the journal, so a reader can reproduce it. Same input, same bytes. Replaces the file
-/// atomically. Errors: "journal-broken" for an invalid journal, Storage "evidence-not-written".
+/// report.html, report.json, activity.jsonl. Everything but the activity and a later rollback is
+/// derived from the plan and the journal, so a reader can reproduce it. Same input, same bytes.
+/// Replaces the file atomically. Errors: "journal-broken" for an invalid journal, Storage
+/// "evidence-not-written".
 [[nodiscard]] Result<void> writeEvidence(const QString& path, const EvidenceInput& input);
 
 } // namespace quorate::report

@@ -152,21 +152,25 @@ QByteArray toText(const Manifest& manifest)
     }
     const QJsonObject journal{{QStringLiteral("records"), manifest.records},
                               {QStringLiteral("lastHash"), hex(manifest.lastHash)}};
-    return QJsonDocument(QJsonObject{
-                             {QStringLiteral("format"), QString::fromLatin1(kEvidenceFormat)},
-                             {QStringLiteral("run"), manifest.run.value},
-                             {QStringLiteral("cluster"), manifest.cluster},
-                             {QStringLiteral("title"), manifest.title},
-                             {QStringLiteral("result"), manifest.result},
-                             {QStringLiteral("planHash"), manifest.planHash},
-                             {QStringLiteral("journal"), journal},
-                             {QStringLiteral("madeAt"), toIso(manifest.madeAt)},
-                             {QStringLiteral("madeBy"), manifest.madeBy},
-                             {QStringLiteral("program"), manifest.program},
-                             {QStringLiteral("files"), files},
-                             {QStringLiteral("signature"), signatureJson(manifest)},
-                         })
-        .toJson(QJsonDocument::Indented);
+    QJsonObject out{
+        {QStringLiteral("format"), QString::fromLatin1(kEvidenceFormat)},
+        {QStringLiteral("run"), manifest.run.value},
+        {QStringLiteral("cluster"), manifest.cluster},
+        {QStringLiteral("title"), manifest.title},
+        {QStringLiteral("result"), manifest.result},
+        {QStringLiteral("planHash"), manifest.planHash},
+        {QStringLiteral("journal"), journal},
+        {QStringLiteral("madeAt"), toIso(manifest.madeAt)},
+        {QStringLiteral("madeBy"), manifest.madeBy},
+        {QStringLiteral("program"), manifest.program},
+        {QStringLiteral("files"), files},
+        {QStringLiteral("signature"), signatureJson(manifest)},
+    };
+    if (!manifest.rolledBackBy.isEmpty()) {
+        out[u"rolledBackBy"] = manifest.rolledBackBy.value;
+        out[u"rollbackSucceeded"] = manifest.isRolledBack;
+    }
+    return QJsonDocument(out).toJson(QJsonDocument::Indented);
 }
 
 Result<Manifest> manifestFrom(const QByteArray& text)
@@ -188,6 +192,8 @@ Result<Manifest> manifestFrom(const QByteArray& text)
     manifest.cluster = in.string("cluster");
     manifest.title = in.string("title");
     manifest.result = in.string("result");
+    manifest.rolledBackBy = RunId{in.stringOr("rolledBackBy", {})};
+    manifest.isRolledBack = object->value(u"rollbackSucceeded").toBool();
     manifest.planHash = in.string("planHash");
     JsonReader journal = in.object("journal");
     manifest.records = journal.integer("records");

@@ -42,6 +42,8 @@ struct Manifest {
     std::vector<ManifestFile> files;
     QByteArray signerSha256; ///< empty: unsigned
     QString unsignedBecause;
+    RunId rolledBackBy{}; ///< as in run::RunSummary
+    bool isRolledBack = false;
 };
 QByteArray toText(const Manifest& manifest);
 /// Validation error "evidence-manifest".

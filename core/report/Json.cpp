@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/report/LinkedRuns.h"
 #include "core/report/ReportText.h"
 
 #include "core/run/Availability.h"
@@ -163,7 +164,7 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         {QStringLiteral("format"), QString::fromLatin1(kRunReportFormat)},
         {QStringLiteral("run"), view.id.value},
         {QStringLiteral("title"), view.title.english()},
-        {QStringLiteral("result"), run::toString(view.phase)},
+        {QStringLiteral("result"), resultCode(view)},
         {QStringLiteral("ended"), run::isEnded(view.phase)},
         {QStringLiteral("unverified"), view.isUnverified},
         {QStringLiteral("sentence"), view.sentence.english()},
@@ -185,6 +186,12 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         {QStringLiteral("moments"), arrayOf(history.moments, momentJson)}};
     if (!view.probe.title.isEmpty()) {
         out[QLatin1String("availability")] = run::availabilityJson(view, now);
+    }
+    if (!view.rollsBack.isEmpty()) {
+        out[u"rollsBack"] = view.rollsBack.value;
+    }
+    if (!view.rolledBackBy.isEmpty()) {
+        out[u"rolledBackBy"] = view.rolledBackBy.value;
     }
     run::addInspections(view, out);
     if (!plan.cluster.rules.empty()) {

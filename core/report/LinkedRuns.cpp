@@ -7,6 +7,25 @@
 
 namespace quorate::report {
 
+void markRollback(run::RunSummary& upgrade, const RunId& rollback, bool hasSucceeded)
+{
+    if (rollback.isEmpty()) {
+        return;
+    }
+    upgrade.rolledBackBy = rollback;
+    upgrade.isRolledBack = hasSucceeded;
+    upgrade.sentence =
+        (upgrade.isRolledBack
+             ? Text::tr("The upgrade was rolled back by run %1")
+             : Text::tr("The upgrade was abandoned, and its rollback (run %1) has not finished"))
+            .arg(rollback.value);
+}
+
+QString resultCode(const run::RunSummary& summary)
+{
+    return run::toString(summary.rolledBackBy.isEmpty() ? summary.phase : run::RunPhase::Failed);
+}
+
 QString linkedHtml(std::vector<ReportedRun> runs, TimePoint now)
 {
     std::ranges::sort(runs, {}, [](const ReportedRun& each) {
@@ -26,15 +45,7 @@ QJsonObject linkedJson(const std::vector<ReportedRun>& runs, TimePoint now)
 {
     QJsonArray all;
     for (const ReportedRun& each : runs) {
-        QJsonObject json = runJson(each.view, each.plan, now, each.history);
-        if (!each.view.rollsBack.value.isEmpty()) {
-            json[u"rollsBack"] = each.view.rollsBack.value;
-        }
-        if (!each.view.rolledBackBy.value.isEmpty()) {
-            json[u"rolledBackBy"] = each.view.rolledBackBy.value;
-            json[u"result"] = run::toString(run::RunPhase::Failed);
-        }
-        all.append(json);
+        all.append(runJson(each.view, each.plan, now, each.history));
     }
     QJsonObject first = all.takeAt(0).toObject();
     if (!all.isEmpty()) {

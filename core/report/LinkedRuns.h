@@ -11,6 +11,11 @@ struct ReportedRun {
     History history{};
 };
 
+/// Gives an upgrade the result that a later rollback implies. Does nothing if `rollback` is empty.
+void markRollback(run::RunSummary& upgrade, const RunId& rollback, bool hasSucceeded);
+/// The run's phase, but "failed" once a rollback of it has begun.
+[[nodiscard]] QString resultCode(const run::RunSummary& summary);
+
 /// One page for an upgrade and its rollbacks, the upgrade first. For a single run, that run's page.
 [[nodiscard]] QString linkedHtml(std::vector<ReportedRun> runs, TimePoint now);
 /// The first run's JSON, with that of any others under "linkedRuns".

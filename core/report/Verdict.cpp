@@ -5,6 +5,7 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
+#include "core/report/LinkedRuns.h"
 #include "core/report/released/ArchivePage.h"
 
 #include <QCryptographicHash>
@@ -30,7 +31,8 @@ const QStringList& factFields()
                                      QStringLiteral("planHash"),    QStringLiteral("nodes"),
                                      QStringLiteral("voters"),      QStringLiteral("package"),
                                      QStringLiteral("obligations"), QStringLiteral("targetVersion"),
-                                     QStringLiteral("definition"),  QStringLiteral("unverified")};
+                                     QStringLiteral("definition"),  QStringLiteral("unverified"),
+                                     QStringLiteral("rolledBackBy")};
     return list;
 }
 const QStringList& stepFacts()
@@ -265,15 +267,19 @@ void Verifier::judgeRun()
             Text::tr("The run cannot be replayed without the plan and journal"));
         return;
     }
-    const auto run = replayRun(*m_plan, m_manifest.run, *m_journal, m_manifest.madeAt);
+    auto run = replayRun(*m_plan, m_manifest.run, *m_journal, m_manifest.madeAt);
     if (!run) {
         reject(id, run.error().message);
         return;
     }
     const QString result = run::toString(run->view.phase);
-    if (result != m_manifest.result) {
+    markRollback(run->view, m_manifest.rolledBackBy, m_manifest.isRolledBack);
+    if (resultCode(run->view) != m_manifest.result) {
         reject(id, Text::tr("The journal ends with \"%1\"; the manifest says \"%2\"")
                        .arg(result, m_manifest.result));
+    } else if (!m_manifest.rolledBackBy.isEmpty()) {
+        pass(id, Text::tr("The journal can be replayed. The rollback (run %1) has its own archive")
+                     .arg(m_manifest.rolledBackBy.value));
     } else {
         pass(id, Text::tr("Replaying the journal gives the result \"%1\"").arg(result));
     }

@@ -215,12 +215,17 @@ private:
         const QString phase = run::toString(m_view.phase);
         const bool isSuccess = m_view.phase == run::RunPhase::Succeeded;
         const bool isUnverified = isSuccess && m_view.isUnverified;
-        const QString name = isUnverified && m_report.contains(u"unverified")
+        const bool isAbandoned = !m_view.rolledBackBy.isEmpty();
+        const QString name = m_view.isRolledBack ? u"Rolled back"_qs
+                             : isAbandoned       ? u"Rollback not finished"_qs
+                             : isUnverified && m_report.contains(u"unverified")
                                  ? u"Finished, not verified"_qs
                              : m_view.phase == run::RunPhase::Ready ? u"Not started"_qs
                                                                     : capitalized(phase);
         return u"<div class=\"result %1\"><p><b>%2</b></p>"_qs.arg(
-                   isUnverified || (isSuccess && !warning.isEmpty()) ? u"doubtful"_qs : phase, name)
+                   isAbandoned || isUnverified || (isSuccess && !warning.isEmpty()) ? u"doubtful"_qs
+                                                                                    : phase,
+                   name)
                + paragraph(m_report[u"sentence"].toString()) + causes()
                + remark(u"Warning"_qs, warning) + u"</div>\n"_qs;
     }

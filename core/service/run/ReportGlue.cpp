@@ -122,16 +122,13 @@ public:
             !done) {
             return fail(std::move(done).error());
         }
-        if (auto done = report::writeEvidence(paths[2], evidenceOf(input, now)); !done) {
+        if (auto done = report::writeEvidence(paths[2], evidenceOf(input, input, now)); !done) {
             return fail(std::move(done).error());
         }
         for (const ReportInput& linked : input.linked) {
-            report::EvidenceInput evidence = evidenceOf(input, now);
-            evidence.run = linked.row.id;
-            evidence.plan = linked.plan;
-            evidence.journal = linked.journal;
             paths.append(into.filePath(QStringLiteral("evidence-%1.zip").arg(linked.row.id.value)));
-            if (auto done = report::writeEvidence(paths.last(), evidence); !done) {
+            if (auto done = report::writeEvidence(paths.last(), evidenceOf(linked, input, now));
+                !done) {
                 return fail(std::move(done).error());
             }
         }
@@ -147,17 +144,21 @@ public:
     }
 
 private:
-    [[nodiscard]] report::EvidenceInput evidenceOf(const ReportInput& input, TimePoint now) const
+    /// `one` is `input` itself or one of its linked runs.
+    [[nodiscard]] report::EvidenceInput evidenceOf(const ReportInput& one, const ReportInput& input,
+                                                   TimePoint now) const
     {
-        return {.run = input.row.id,
-                .plan = input.plan,
-                .journal = input.journal,
+        return {.run = one.row.id,
+                .plan = one.plan,
+                .journal = one.journal,
                 .activity = activityOf(input),
                 .madeAt = now,
                 .madeBy = m_madeBy,
                 .program = m_program,
                 .signer = input.signer,
-                .unsignedBecause = input.unsignedBecause.english()};
+                .unsignedBecause = input.unsignedBecause.english(),
+                .rolledBackBy = one.view.rolledBackBy,
+                .isRolledBack = one.view.isRolledBack};
     }
 
     std::shared_ptr<const Clock> m_clock;

@@ -2,6 +2,7 @@
 #include "core/service/run/Rollback.h"
 
 #include "core/procedure/plan/NoReturn.h"
+#include "core/report/LinkedRuns.h"
 
 #include <algorithm>
 
@@ -114,7 +115,9 @@ bool hasPassed(const procedure::NoReturn& point, const run::RunView& view)
 {
     const auto step = std::ranges::find_if(view.steps, &run::StepView::isPointOfNoReturn);
     return !point.text.isEmpty() && step != view.steps.end()
-           && (point.isAtLast ? view.phase == run::RunPhase::Succeeded : mayHaveActed(*step));
+           && (point.isAtLast ? view.phase == run::RunPhase::Succeeded
+                                    || (step->node && hasFinishedWith(view, *step->node))
+                              : mayHaveActed(*step));
 }
 
 std::map<QString, QString> rollbackParameters(const procedure::Procedure& rollback,
@@ -139,6 +142,17 @@ std::map<QString, QString> rollbackParameters(const procedure::Procedure& rollba
                == 0;
     });
     return values;
+}
+
+Text aboutLatestUpgrade(const RunService& runs, const ClusterId& cluster)
+{
+    for (const RunSummaryPtr& each : runs.runs()) {
+        if (const RunViewPtr view = each->cluster.id == cluster ? runs.view(each->id) : nullptr;
+            view && view->isUpgrade) {
+            return Text::tr("To roll back the latest upgrade, choose run %1").arg(each->id.value);
+        }
+    }
+    return {};
 }
 
 } // namespace
@@ -183,9 +197,7 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
                        plan->undo)
                    : refuseRollback(
                        "not-an-upgrade", Text::tr("Run %1 is not an upgrade").arg(id.value),
-                       Text::sentences(
-                           {plan->undo,
-                            Text::tr("To roll back an earlier upgrade, choose its run")}));
+                       Text::sentences({plan->undo, aboutLatestUpgrade(runs, plan->cluster.id)}));
     }
     if (hasPassed(used->noReturn, *view)) {
         return fail(procedure::noReturnError(used->noReturn));
@@ -220,13 +232,7 @@ Text noReturnText(const run::RunView& view)
 
 void applyRollback(run::RunSummary& upgrade, const run::RunSummary& rollback)
 {
-    upgrade.rolledBackBy = rollback.id;
-    upgrade.isRolledBack = rollback.phase == run::RunPhase::Succeeded;
-    upgrade.sentence =
-        (upgrade.isRolledBack
-             ? Text::tr("The upgrade was rolled back by run %1")
-             : Text::tr("The upgrade was abandoned, and its rollback (run %1) has not finished"))
-            .arg(rollback.id.value);
+    report::markRollback(upgrade, rollback.id, rollback.phase == run::RunPhase::Succeeded);
     if (upgrade.isRolledBack) {
         upgrade.nodeOut.reset();
     }

@@ -52,6 +52,23 @@ TEST_F(EvidenceTest, WhatIsWrittenVerifies)
               QStringLiteral("intact"));
 }
 
+TEST_F(EvidenceTest, AnUpgradeWithARollbackIsNoSuccess)
+{
+    EvidenceInput input = test::sampleEvidence();
+    input.rolledBackBy = RunId{QStringLiteral("1d0863ba")};
+    for (const bool hasSucceeded : {true, false}) {
+        input.isRolledBack = hasSucceeded;
+        const QByteArray zip = written(input);
+        EXPECT_TRUE(
+            fileOf(zip, detail::kPageName)
+                .contains(hasSucceeded ? "<b>Rolled back</b>" : "<b>Rollback not finished</b>"));
+        EXPECT_TRUE(fileOf(zip, detail::kReportName).contains(R"("result": "failed")"));
+        const EvidenceVerdict verdict = verifyEvidence(m_dir.path(kName), {}).value();
+        EXPECT_EQ(verdict.standing(), Standing::Intact);
+        EXPECT_EQ(verdict.result, QStringLiteral("failed"));
+    }
+}
+
 TEST_F(EvidenceTest, SameInputSameBytes)
 {
     const QByteArray first = written(test::sampleEvidence());
