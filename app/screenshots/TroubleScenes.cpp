@@ -165,7 +165,17 @@ QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     fixtures::FixtureUpgradeService upgrades;
     fixtures::FixtureRunService runs;
     fixtures::FailedUpgrade night(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
-    const run::RunView view = night.stopAt(runs, u"kv-2"_qs);
+    run::RunView view = night.stopAt(runs, u"kv-2"_qs);
+    view.startedAt = fixtures::sceneTime() - Seconds(150);
+    view.probe = {Text::tr("Reads"),
+                  {{*view.startedAt, fixtures::sceneTime(), true, NodeId{u"kv-3"_qs}}}};
+    run::StepView& failed = view.steps.at(std::size_t(view.stepNumber) - 1);
+    failed.result = Text::tr("The command exited with status %1").arg(1);
+    failed.output = u"Setting up etcd-server (3.5.16-4) ...\n"
+                    "It reported: listen tcp :2381: address already in use\n"
+                    "The package is installed, but etcd did not start.\n"_qs;
+    view.offers = {{run::RunCommand::RetryStep, Text::tr("Retry on %1").arg(failed.node->value),
+                    Text::tr("The action runs again from the start")}};
     stage = std::make_unique<Stage>(theme, fleet(night.status()));
     stage->upgrades.shipped = upgrades.shipped;
     stage->upgrades.nextPlan =

@@ -53,7 +53,8 @@ void addBlock(const procedure::Block& block, TextList& texts)
 
 TextList textsOf(const procedure::Procedure& each)
 {
-    TextList texts{each.title, each.userImpact, each.undo, each.requirements.reason};
+    TextList texts{each.title, each.userImpact, each.undo, each.requirements.reason,
+                   each.noReturn.text};
     for (const auto& path : each.paths) {
         texts << path.notice;
     }
@@ -78,7 +79,7 @@ TextList textsOf(const procedure::Procedure& each)
 /// Also finds the texts that no shipped procedure uses.
 void addProse(const procedure::yaml::Node& node, TextList& texts)
 {
-    static const QStringList keys = test::text("title cure impact undo").split(u' ');
+    static const QStringList keys = test::text("title cure impact undo text").split(u' ');
     for (const procedure::yaml::Entry& entry : node.entries) {
         if (keys.contains(entry.key)) {
             texts << Text::fromData(entry.value.text.trimmed());
@@ -108,9 +109,6 @@ QByteArray dataTexts()
         texts += definition->certificateSteps;
         for (const procedure::yaml::Entry& section : definition->source.entries) {
             addProse(section.value, texts);
-        }
-        for (const systems::Remedy& remedy : definition->recovery) {
-            texts << remedy.text;
         }
         for (const systems::Setting& setting : definition->settings) {
             texts << setting.title;

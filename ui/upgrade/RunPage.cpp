@@ -374,7 +374,14 @@ void RunPage::refreshSide(const run::RunView& view)
         m_values->setItems(items);
     }
     m_values->setVisible(!items.empty());
-    m_undo->setText(choicesText(view, isAnotherRunActive(m_context, view)));
+    QString choices = choicesText(view, isAnotherRunActive(m_context, view));
+    if (!choices.isEmpty() && view.phase != run::RunPhase::Succeeded && !m_rollBack->isHidden()
+        && service::rollbackRequest(m_context.runs, m_context.upgrades, view.id)) {
+        choices +=
+            u'\n'
+            + tr("Roll back: Shows a plan that returns the changed nodes to the former version.");
+    }
+    m_undo->setText(choices);
     m_undo->setVisible(!m_undo->text().isEmpty());
     m_choicesTitle->setVisible(!m_undo->text().isEmpty());
 }
