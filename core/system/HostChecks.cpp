@@ -46,6 +46,7 @@ QStringList occasionsOf(const act::Command& command)
                                         {"reboot", reboots},
                                         {"install", command.installs},
                                         {"hand-over", command.handsOver},
+                                        {"roll-back", command.action == u"roll-back-offline"},
                                         {"patch-os", command.affectsHost() && !reboots}}) {
         if (applies) {
             names.append(word(name));

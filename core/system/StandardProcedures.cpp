@@ -100,6 +100,9 @@ public:
         if (!isSet(at(m_root, "steps"))) {
             addCleanupTask();
             addSteps();
+        } else if (m_base == word("rollback-offline")) {
+            m_lacksAction = !m_definition.actions.contains(word("roll-back-offline"))
+                            || !m_definition.actions.contains(word("start-stopped"));
         }
         if (m_lacksAction && !isSet(m_own)) {
             return std::nullopt;
@@ -207,13 +210,16 @@ private:
         });
         put(m_root, "checks", checks);
         overlay(word("all"));
-        if (m_base == word("rollback")) {
+        if (m_base.startsWith(word("rollback"))) {
             followUpgrade();
         }
         // A repair must not be held up by the versions and checks of routine work.
         if (const Node& base = at(standard("procedures"), m_base); isSet(at(base, "purpose"))) {
             take(m_root, "versions");
             take(m_root, "checks");
+            if (isSet(at(base, "steps"))) {
+                take(m_root, "obligations");
+            }
             const Node repairs = take(m_root, "repairs");
             m_root = yaml::overlaid(m_root, placed(base, m_own));
             Node both = at(m_root, "repairs");

@@ -19,6 +19,14 @@ preflight:
     run: secured_present
     cure: Copy the former package to that folder on the node and roll back again, or restore a backup.
     before: [roll-back]
+  reverted-files:
+    title: The configuration has not changed since the upgrade began
+    run: |
+      files=$(configuration_changes "$(secured_folder "$target_version")" | paste -sd ' ')
+      [ -z "$files" ] || die "The rollback reverts these files: $files"
+    cure: Copies are kept on the node. Apply any change that you still need afterwards.
+    before: [roll-back]
+    severity: info
 
 actions:
   secure-version:
@@ -31,6 +39,11 @@ actions:
     check: service_check
     installs: true
     restarts: service
+    repeatable: true
+
+  roll-back-offline:
+    run: package_roll_back
+    installs: true
     repeatable: true
 
   install:

@@ -35,9 +35,32 @@ procedures:
     needs-package: false
     target: $version
     parameters: [{id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}]
-    repairs: [not-ready, not-serving, no-successor, node-error, configuration, packages, unit, same-version]
+    repairs: [not-ready, not-serving, no-successor, node-error, configuration, packages, unit, same-version, peer-unreachable, backend-down]
     checks: [{id: all-nodes-ready}, {id: no-disagreements}, {id: no-foreign-work}, {id: node-conditions}]
     undo: To return to the newer version, upgrade again.
+  # Where no node serves, the first one to go back could not become healthy by itself.
+  rollback-offline:
+    title: Roll back {system} with all nodes stopped
+    purpose: rollback
+    needs-package: false
+    target: $version
+    users: {cut-off: true, impact: "All nodes are stopped, go back to the former version, and are then started together."}
+    parameters: [{id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}]
+    repairs: [not-ready, not-serving, partition, no-owner, no-successor, node-error, configuration, packages, unit, same-version,
+              peer-unreachable, backend-down, peers]
+    checks: [{id: all-nodes-ready}, {id: no-foreign-work}]
+    undo: To return to the newer version, upgrade again.
+    obligations: [{id: stopped, title: The service is stopped}]
+    steps:
+      - outage:
+          steps:
+            - on-nodes:
+                steps:
+                  - {do: run, action: roll-back-offline, opens: stopped, title: Install the former version, expected: 10 s, limit: 15 min}
+            - on-nodes:
+                steps:
+                  - {do: run, action: start-stopped, closes: stopped, title: Start the service, expected: 2 s, limit: 5 min}
+            - {do: wait-all-ready, title: Wait until all nodes are healthy, expected: 1 min, limit: 10 min}
   start:
     title: Start the stopped nodes of {system}
     purpose: recovery

@@ -121,24 +121,28 @@ package_secure() (
   echo "Secured $source_version with its configuration in $kept."
 )
 
+# FOLDER. Prints the configuration files that were changed, removed or added since this copy was made.
+configuration_changes() {
+  [ -f "$1/places" ] || return 0
+  { find "$1/configuration" -type f -printf '/%P\n'; configuration_files <"$1/places" | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true; } | sort -u |
+    while read -r file; do cmp -s "$1/configuration$file" "$file" 2>/dev/null || printf '%s\n' "$file"; done
+}
+
 # FOLDER. Brings the secured configuration back. Whatever that replaces or removes is kept beside the folder.
 configuration_restore() (
-  [ -f "$1/places" ] || return 0
   aside=$1.replaced-$(date -u +%Y%m%dT%H%M%SZ)
-  { find "$1/configuration" -type f -printf '/%P\n'; configuration_files <"$1/places" | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true; } | sort -u |
-    while read -r file; do
-      copy=$1/configuration$file name=./${file##*/}
-      ! cmp -s "$copy" "$file" 2>/dev/null || continue
-      # A user who owns a folder on the way must not redirect root with a link.
-      { mkdir -p "${file%/*}" && cd -P "${file%/*}" && [ "$PWD" = "${file%/*}" ]; } || die "$file cannot be restored, because its folder has moved."
-      if [ -e "$name" ]; then
-        (umask 077 && mkdir -p "$aside$PWD") && cp -a "$name" "$aside$file" && sync "$aside$file" || exit
-        echo "$file has changed since the upgrade began. The changed file is now $aside$file."
-      fi
-      if [ -f "$copy" ]; then
-        cp -aT --remove-destination "$copy" "$name.quorate-new" && sync "$name.quorate-new" && mv -fT "$name.quorate-new" "$name"
-      else rm "$name"; fi || exit
-    done && systemctl daemon-reload
+  configuration_changes "$1" | while read -r file; do
+    copy=$1/configuration$file name=./${file##*/}
+    # A user who owns a folder on the way must not redirect root with a link.
+    { mkdir -p "${file%/*}" && cd -P "${file%/*}" && [ "$PWD" = "${file%/*}" ]; } || die "$file cannot be restored, because its folder has moved."
+    if [ -e "$name" ]; then
+      (umask 077 && mkdir -p "$aside$PWD") && cp -a "$name" "$aside$file" && sync "$aside$file" || exit
+      echo "$file has changed since the upgrade began. The changed file is now $aside$file."
+    fi
+    if [ -f "$copy" ]; then
+      cp -aT --remove-destination "$copy" "$name.quorate-new" && sync "$name.quorate-new" && mv -fT "$name.quorate-new" "$name"
+    else rm "$name"; fi || exit
+  done
 )
 
 # The preflight check of a rollback.
@@ -150,14 +154,9 @@ secured_present() (
   done
 )
 
-# Installs the secured $target_version. The configuration comes first, because a package may start its service.
-package_roll_back() (
-  kept=$(secured_folder "$target_version")
-  secured_present || exit
-  # systemd must not start the new version again meanwhile. An installation that still waits for the service ends with it.
-  systemctl stop -- "$unit" || true
-  package_wait && configuration_restore "$kept" || exit
-  systemctl reset-failed -- "$unit" 2>/dev/null || true
+# FOLDER. Installs its files.
+secured_install() (
+  kept=$1
   if [ -f "$kept/files/environment.tar" ]; then
     python=$(cat "$kept/python")
     # This fails on a distribution that is half installed, which the archive then completes.
@@ -176,5 +175,20 @@ package_roll_back() (
     apt_keep_holds deb_force_back $(cat "$kept/added" 2>/dev/null)
   else
     package_install
-  fi && configuration_restore "$kept"
+  fi
+)
+
+# Goes back to the secured $target_version, and leaves the service stopped. A package's scripts may read or change the configuration.
+package_roll_back() (
+  kept=$(secured_folder "$target_version")
+  secured_present || exit
+  # A package must not start the service, which may wait for nodes that are still down. The hold ends with this process at the latest.
+  hold=/run/systemd/system/$(service_property Id).d/quorate-rollback.conf
+  trap 'rm -f "$hold"; systemctl daemon-reload' EXIT
+  mkdir -p "${hold%/*}" && printf '[Unit]\nConditionPathExists=!/proc/%s\n' $$ >"$hold" && systemctl daemon-reload || exit
+  # An installation that still waits for the service ends with it.
+  systemctl stop -- "$unit" || true
+  systemctl reset-failed -- "$unit" 2>/dev/null || true
+  package_wait && configuration_restore "$kept" && secured_install "$kept" && configuration_restore "$kept" || exit
+  rm -f "$kept/state" # the next upgrade makes a new copy
 )

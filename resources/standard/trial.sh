@@ -10,8 +10,12 @@ trial_folder() (
   not_verified "No temporary folder has room for the new program and allows it to run."
 )
 
-# Prints the files that will be installed: the staged ones, or those that the package manager has downloaded.
+# Prints the files that will be installed: the staged or secured ones, or those that the package manager has downloaded.
 trial_files() (
+  if is_occasion roll-back && [ -z "${package-}" ]; then
+    find "$(secured_folder "$target_version")/files" -type f ! -name environment.tar 2>/dev/null | grep .
+    exit
+  fi
   case ${package:+staged}:$installed_by in
     staged:deb | staged:rpm) ls -d "$package_dir"/*."$installed_by" ;;
     staged:pip) ls -d "$package_dir"/*.whl ;;

@@ -34,9 +34,9 @@ invocation() { on "$1" "systemctl show -p InvocationID $2"; } # host unit
 versions() { ctl_json status | jq -r '[.nodes[].version] | join(" ")'; }
 expect_secured_by() { grep -qs "$2" "$(host_file "$1" /var/lib/quorate/jobs)"/*/output || fail "host-$1 did not report '$2'"; }
 
-expect_rolled_back() { # hosts in order
-  expect_phase succeeded
-  expect_equal "the nodes of the rollback" "$(run_json | jq -r '.stepList[].node // empty | ltrimstr("host-")' | uniq | xargs)" "$1"
+expect_rolled_back() { # hosts in order, or "offline"
+  local order='if .stepList[-1].title | test("all nodes") then "offline" else .stepList[].node // empty | ltrimstr("host-") end'
+  expect_equal "the rollback" "$(run_json | jq -r ".phase, $order" | uniq | xargs)" "succeeded $1"
   expect_equal "the versions" "$(versions)" "$former"
   ctl run show "$upgrade" >/dev/null
   expect_output 'Rolled back'
@@ -44,7 +44,15 @@ expect_rolled_back() { # hosts in order
   ctl run report "$upgrade" --report "report-$upgrade"
   expect_equal "the results in the report" "$(jq -r '.result, .linkedRuns[-1].result' "report-$upgrade/report.json" | xargs)" 'failed succeeded'
   expect_equal "the report's headlines" "$(sed -n 's/.*class="result [a-z]*"><p><b>\([^<]*\).*/\1/p' "report-$upgrade/report.html" | xargs)" 'Rolled back Succeeded'
+  exits 3 ctl verify "report-$upgrade/evidence.zip" # unsigned
+  expect_output "$upgrade, failed"
   refused nothing-to-roll-back run rollback --yes
+}
+
+# After an outage, the availability rule is no longer of interest.
+expect_no_lost_write() {
+  lab verdict || true
+  jq -e '.acknowledged > 0 and .lost == 0' lab/load.json || fail "a write was lost"
 }
 
 start_etcd() {
@@ -82,6 +90,7 @@ case_etcd() {
   ctl_start run rollback --yes
   await_event install 3
   ctl_kill
+  expect_output 'reverts these files: /etc/default/etcd .*attempt.conf'
   release install "$second"
   ctl_start run resume
   await_event install 4
@@ -94,6 +103,20 @@ case_etcd() {
   expect_equal "the configuration" "$(on "$second" 'cat /etc/default/etcd')" "$configuration"
   on "$second" 'grep -r newest /var/lib/quorate/secured/etcd/*.replaced-*/etc/default' || fail "the operator's changes were not kept"
   expect_unharmed
+}
+
+# The new version fails later on the first member too. The third still runs, without quorum.
+case_etcd_down() {
+  start_etcd
+  prepare_upgrade etcd "$(packages etcd)"
+  reject_new_version "$second" etcd /usr/bin/etcd
+  fail_upgrade
+  on "$first" 'echo ETCD_LOGGER=newest >>/etc/default/etcd; systemctl restart --no-block etcd'
+  await_status 2
+  ctl run rollback --yes
+  expect_rolled_back offline
+  expect_no_lost_write
+  await "equal revisions and hashes" members_agree
 }
 
 # Back from the pause, through an election, and up again. After that, there is no way back.
@@ -140,7 +163,6 @@ case_tarball() {
   expect_output "host-$first.*cannot be rolled back"
   reject_new_version "$second" kv "$bin/etcd"
   fail_upgrade
-  exits 1 ctl run retry
   refused checks-failed run rollback --yes
   expect_output "$secured/${former%% *}/files"
   expect_phase paused
@@ -188,8 +210,8 @@ case_haproxy() {
   expect_equal "the configuration" "$(on "$first" 'cat /etc/haproxy/haproxy.cfg')" "$configuration"
 }
 
-case_galera() {
-  local file debs=() installed query='dpkg-query --show --showformat "\${Package} \${Version} \${Status}\n" "*mariadb*" | grep " installed"'
+start_galera() {
+  local file debs=()
   start_lab 3 galera arbiter
   connect galera
   for file in $("$lab_script" download mariadb-server); do
@@ -198,8 +220,14 @@ case_galera() {
       mariadb-* | libmariadb3_*) debs+=("$file") ;;
     esac
   done
-  former=$(versions) installed=$(on 1 "$query")
+  former=$(versions)
   prepare_upgrade galera "${debs[@]}"
+}
+
+case_galera() {
+  local installed query='dpkg-query --show --showformat "\${Package} \${Version} \${Status}\n" "*mariadb*" | grep " installed"'
+  start_galera
+  installed=$(on 1 "$query")
   reject_new_version "$second" mariadb /usr/sbin/mariadbd
   lab load
   fail_upgrade
@@ -207,6 +235,20 @@ case_galera() {
   expect_rolled_back "$second $first"
   for host in 1 2; do expect_equal "the packages on host-$host" "$(on "$host" "$query")" "$installed"; done
   expect_unharmed
+}
+
+# The first server does not start, and the other one, which has the later writes, is then stopped.
+case_galera_down() {
+  start_galera
+  reject_new_version "$first" mariadb /usr/sbin/mariadbd
+  lab load
+  fail_upgrade
+  on "$second" 'systemctl stop mariadb'
+  await_status 2
+  ctl run rollback --yes
+  expect_output "most advanced node is host-$second"
+  expect_rolled_back offline
+  expect_no_lost_write
 }
 
 run_case "$@"

@@ -234,9 +234,8 @@ procedure::Plan repairPlan(const QString& system, const QString& id)
         required(systems::readDefinition(QLatin1String(":/quorate/systems/") + system));
     for (const Result<procedure::Procedure>& each : systems::readProcedures(*definition)) {
         if (required(each).id.value == system + u'-' + id) {
-            return forModel(required(planOfSystem(
-                *definition, *each, {},
-                each->purpose == procedure::Purpose::Rollback ? Down::One : Down::All)));
+            return forModel(required(
+                planOfSystem(*definition, *each, {}, id == u"rollback" ? Down::One : Down::All)));
         }
     }
     qFatal("%s has no procedure %s", qUtf8Printable(system), qUtf8Printable(id));

@@ -186,12 +186,15 @@ TEST(Repairs, AreAdmittedWhileNodesAreDown)
                                      {"patroni", "rollback"},
                                      {"keepalived", "rollback"},
                                      {"galera", "rollback"},
+                                     {"etcd", "rollback-offline"},
+                                     {"patroni", "rollback-offline"},
+                                     {"keepalived", "rollback-offline"},
+                                     {"galera", "rollback-offline"},
                                      {"etcd", "start"},
                                      {"etcd", "restore"}}) {
         const procedure::Plan plan = test::repairPlan(QLatin1String(system), QLatin1String(id));
         EXPECT_EQ(ModelCluster(plan, plan.plannedAt, 1).ready(),
-                  plan.purpose == procedure::Purpose::Rollback ? std::ssize(plan.sourceVersions) - 1
-                                                               : 0);
+                  QByteArray(id) == "rollback" ? std::ssize(plan.sourceVersions) - 1 : 0);
         const Summary summary = simulateForAdmission(plan);
         EXPECT_TRUE(summary.stop.isEmpty())
             << summary.stop.english().toStdString() << traceOf(plan, {});
@@ -201,7 +204,7 @@ TEST(Repairs, AreAdmittedWhileNodesAreDown)
 
 TEST(Repairs, ARollbackAndARestoreSurviveEverySingleFault)
 {
-    for (const char* id : {"rollback", "restore"}) {
+    for (const char* id : {"rollback", "rollback-offline", "restore"}) {
         test::SimTally tally =
             test::runEverySingleFault(test::repairPlan(QStringLiteral("etcd"), QLatin1String(id)));
         EXPECT_TRUE(tally.failure.isEmpty()) << id << ": " << tally.failure.toStdString();

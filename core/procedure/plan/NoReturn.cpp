@@ -60,4 +60,14 @@ Error noReturnError(const NoReturn& point)
         point.text);
 }
 
+bool needsOfflineRollback(const ClusterSnapshot& snapshot)
+{
+    return std::ranges::all_of(snapshot.nodes, [kinds = snapshot.kinds()](const NodeRecord& node) {
+        return !kindOf(kinds, node.id).isUpgraded
+               || (node.isReachable()
+                   && !node.last->self.service.serving.value_or(node.last->self.state
+                                                                != NodeState::NotReady));
+    });
+}
+
 } // namespace quorate::procedure

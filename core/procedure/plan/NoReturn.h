@@ -17,5 +17,7 @@ void markNoReturn(Plan& plan, const NoReturn& point);
                                   const Version& former);
 /// Precondition "past-no-return".
 [[nodiscard]] Error noReturnError(const NoReturn& point);
+/// Whether every node that an upgrade covers responds, and says that it does not serve.
+[[nodiscard]] bool needsOfflineRollback(const ClusterSnapshot& snapshot);
 
 } // namespace quorate::procedure

@@ -442,6 +442,11 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     std::ranges::move(detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
                                           !options.lacksLease),
                       std::back_inserter(plan.warnings));
+    if (plan.purpose == Purpose::Rollback && needsOfflineRollback(snapshot)) {
+        std::erase_if(plan.warnings, [](const PlanWarning& warning) { // users are cut off already
+            return warning.id == u"outage" || warning.id == u"users-cut-off";
+        });
+    }
     markNoReturn(plan, procedure.noReturn);
     detail::addNotices(plan, procedure, assessment.leader);
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/PlanNow.h"
 
+#include "core/procedure/plan/NoReturn.h"
 #include "core/service/change/BackupChanges.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/Estimates.h"
@@ -72,17 +73,40 @@ Result<std::vector<NodeId>> idsOf(std::vector<NodeId> nodes, const ClusterSnapsh
 
 } // namespace
 
+PlanRequest fittedRequest(PlanRequest request, const ProcedureLibrary& library,
+                          const ClusterSnapshot& snapshot)
+{
+    const procedure::Procedure* offline =
+        library.find(ProcedureId{request.procedure.value + QLatin1String("-offline")});
+    if (offline == nullptr || request.rollsBack.isEmpty()
+        || !procedure::needsOfflineRollback(snapshot)) {
+        return request;
+    }
+    request.procedure = offline->id;
+    std::erase_if(request.parameters, [offline](const auto& value) {
+        return std::ranges::count(offline->parameters, value.first, &procedure::ParameterSpec::id)
+               == 0;
+    });
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (std::ranges::count(request.nodes, node.id) == 0) {
+            request.nodes.push_back(node.id);
+        }
+    }
+    return request;
+}
+
 Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& library,
                                 ClusterService& service, const PlanRequest& request)
 {
-    const auto usable = library.usable(request.procedure);
+    const StatusPtr status = service.status();
+    const PlanRequest asked = fittedRequest(request, library, *status->snapshot);
+    const auto usable = library.usable(asked.procedure);
     if (!usable) {
         return fail(usable.error());
     }
     const procedure::Procedure* found = *usable;
-    const StatusPtr status = service.status();
-    procedure::PlanOptions options = optionsFor(context, service, request, *found);
-    auto nodes = idsOf(request.nodes, *status->snapshot);
+    procedure::PlanOptions options = optionsFor(context, service, asked, *found);
+    auto nodes = idsOf(asked.nodes, *status->snapshot);
     if (!nodes) {
         return fail(std::move(nodes).error());
     }

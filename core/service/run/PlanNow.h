@@ -5,6 +5,10 @@
 
 namespace quorate::service {
 
+/// If no node serves, turns the rollback of a run into its offline form, which covers all nodes.
+[[nodiscard]] PlanRequest fittedRequest(PlanRequest request, const ProcedureLibrary& library,
+                                        const ClusterSnapshot& snapshot);
+
 /// Builds the plan from the procedures and the cluster's latest status. Errors: NotFound
 /// "procedure-unknown", and those of procedure::makePlan.
 [[nodiscard]] Result<procedure::Plan> planNow(const Context& context,

@@ -109,7 +109,8 @@ Async<CheckResults> preflight(Context& context, const ProcedureLibrary& library,
     if (request.procedure.isEmpty()) {
         return routinePreflight(context, library, cluster, request);
     }
-    const auto usable = library.usable(request.procedure);
+    const auto usable =
+        library.usable(fittedRequest(request, library, *cluster.status()->snapshot).procedure);
     if (!usable) {
         return ready<CheckResults>(fail(usable.error()));
     }

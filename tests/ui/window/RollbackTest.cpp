@@ -86,6 +86,28 @@ TEST_F(RunRollback, OfEtcdIsPossibleUntilTheLastMemberRunsTheNewVersion)
     EXPECT_EQ(rollbackOf(id), "past-no-return");
 }
 
+TEST_F(RunRollback, OfEtcdIsRefusedOnceTheLastMemberHasRunTheNewVersion)
+{
+    const RunId id = night->stopAt(runs, u"kv-3"_qs).id;
+    run::RunView view = *runs.view(id);
+    for (run::StepView& step : view.steps) {
+        step.state = step.node ? run::StepState::Done : run::StepState::Failed;
+    }
+    view.id = RunId{u"later"_qs};
+    runs.plans[view.id] = night->plan;
+    runs.add(view);
+    EXPECT_EQ(rollbackOf(view.id), "past-no-return"); // although it is down and reports no version
+}
+
+TEST_F(RunRollback, IsOfflineOnlyIfNoNodeServes)
+{
+    for (fixtures::NodeFixture& node : night->nodes) {
+        EXPECT_FALSE(procedure::needsOfflineRollback(*night->status().snapshot));
+        node.state = NodeState::NotReady;
+    }
+    EXPECT_TRUE(procedure::needsOfflineRollback(*night->status().snapshot));
+}
+
 TEST_F(RunRollback, OfGaleraEndsWithTheFirstNodeOfANewSeries)
 {
     upgrade(u"galera"_qs, u"10.11.18"_qs, u"10.11.19"_qs);
