@@ -151,7 +151,8 @@ preflight:
   cluster-version:
     title: The cluster version still allows the old program
     run: |
-      now=$(etcd_http /version -f 2>/dev/null | json_flatten | value_of etcdcluster | grep -o '^[0-9]*\.[0-9]*') && [ -n "$target_version" ] || not_applicable
+      [ -n "$target_version" ] || not_applicable
+      now=$(etcd_http /version -f 2>/dev/null | json_flatten | value_of etcdcluster | grep -o '^[0-9]*\.[0-9]*') || not_verified "etcd did not report the cluster version."
       printf '%s\n' "$now" "$target_version" | sort -CV || die "The cluster version has risen to $now, so etcd $target_version would not start."
     cure: "Two ways remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot from before the upgrade."
     before: [roll-back]
