@@ -22,6 +22,7 @@
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QBoxLayout>
+#include <QCloseEvent>
 #include <QScreen>
 #include <QScrollArea>
 #include <QScrollBar>
