@@ -6,6 +6,7 @@
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Commands.h"
+#include "core/run/detail/Goal.h"
 #include "core/run/detail/Inspector.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/StepStart.h"
@@ -114,7 +115,7 @@ bool Engine::handle(const event::Observed& observed)
     case Stage::WaitBack: Waits(m_flow).judgeWaitBack(); break;
     case Stage::WaitReady: Waits(m_flow).judgeWaitReady(); break;
     case Stage::Verify: Waits(m_flow).judgeVerify(); break;
-    case Stage::Target: m_flow.judgeTarget(); break;
+    case Stage::Target: judgeTarget(m_flow); break;
     case Stage::Idle:
     case Stage::Between:
     case Stage::Lease:

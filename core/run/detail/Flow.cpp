@@ -5,6 +5,7 @@
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
+#include "core/run/detail/Goal.h"
 #include "core/run/detail/Inspector.h"
 #include "core/run/detail/Silence.h"
 #include "core/run/detail/Spans.h"
@@ -16,8 +17,6 @@
 namespace quorate::run::detail {
 
 using procedure::StepKind;
-
-constexpr QLatin1String kUnrepaired("unrepaired:");
 
 Flow::Flow(const Guards& guards, const procedure::Plan& made, RunState& state, TimePoint at)
     : m_guards(guards)
@@ -234,63 +233,15 @@ void Flow::nextStep()
     leftOut(m_plan, m_state).isEmpty() ? succeed() : finish(RunPhase::Failed);
 }
 
-/// The problems with which the run cannot succeed. A procedure need not end with a check.
-QStringList Flow::mustBeGone() const
-{
-    QStringList problems = m_plan.policy.repairs;
-    if (m_state.watch.inspects && m_guards.service
-        && m_plan.purpose != procedure::Purpose::Recovery) {
-        problems.append(quorum::kNotServing);
-    }
-    return problems;
-}
-
 void Flow::succeed()
 {
     const bool isOnTarget = m_state.engine < EngineVersion::Verifies || !m_guards.versionCheck
                             || targetNodes(m_plan).empty()
                             || (m_isObserved && offTarget(m_plan, m_state).code.isEmpty());
-    if (isOnTarget && mustBeGone().isEmpty()) {
+    if (isOnTarget && mustBeGone(*this).isEmpty()) {
         finish(RunPhase::Succeeded);
     } else {
         lookIn(Stage::Target);
-    }
-}
-
-Wait Flow::unrepaired()
-{
-    Wait left;
-    if (mustBeGone().isEmpty()) {
-        return left;
-    }
-    if (!isRoundComplete()) {
-        return {QStringLiteral("polling"), Text::tr("Not all nodes have been polled yet")};
-    }
-    const quorum::Assessment now = quorum::assess(*m_state.live.snapshot, m_at, policy());
-    const auto isOfOtherNode = [this](const quorum::Problem& problem) {
-        return !problem.node.isEmpty()
-               && std::ranges::count(m_plan.steps, problem.node, &procedure::PlanStep::node) == 0;
-    };
-    const bool isPartial = std::ranges::any_of(now.service.problems, isOfOtherNode);
-    for (const quorum::Problem& problem : now.service.problems) {
-        const bool isOurs =
-            problem.isOutage || (problem.node.isEmpty() ? !isPartial : !isOfOtherNode(problem));
-        if (isOurs && mustBeGone().contains(problem.id)
-            && !overridesFor(m_state).contains(problem.id)) {
-            left.add({kUnrepaired + problem.id, problem.text});
-        }
-    }
-    return left;
-}
-
-void Flow::judgeTarget()
-{
-    Wait off = m_guards.versionCheck ? offTarget(m_plan, m_state) : Wait();
-    off = off.code.isEmpty() ? unrepaired() : off;
-    if (off.code.isEmpty()) {
-        finish(RunPhase::Succeeded);
-    } else {
-        waitFor(off);
     }
 }
 
@@ -403,13 +354,7 @@ void Flow::limitPassed()
         }
         return;
     case Stage::Verify: stop("obligation-unverified"); return;
-    case Stage::Target:
-        stop(m_state.live.memory.reason.startsWith(kUnrepaired) ? "not-repaired"
-                                                                : "target-not-reached");
-        for (const QString& id : mustBeGone()) {
-            offerIfAwaited(kUnrepaired + id, id);
-        }
-        return;
+    case Stage::Target: stopOffTarget(*this); return;
     case Stage::Preflight:
     case Stage::Compare: stop("inspection-silent"); return;
     case Stage::Sent:

@@ -27,13 +27,13 @@ public:
     void pause(const QString& code, const Text& what, std::optional<Error> error = {});
     /// Lets the operator override those of the checks that may be, if the run has just paused.
     void offerOverrides(const std::vector<procedure::CheckResult>& failed);
+    void offerIfAwaited(const QString& reason, const QString& check);
     /// Pauses if the service was interrupted for too long, unless that would keep a node out.
     bool stopsForInterruption();
     void checkDeadline();
     void waitFor(const Wait& wait);
     /// The event is a new snapshot. Only then does a replay see the same snapshot as the live run.
     void noteObserved();
-    void judgeTarget();
 
     void takeLease(Stage after, bool lookAll);
     void leaseTaken();
@@ -74,9 +74,6 @@ private:
     void limitPassed();
     void succeed();
     bool stopsBetweenSteps();
-    void offerIfAwaited(const QString& reason, const QString& check);
-    QStringList mustBeGone() const;
-    Wait unrepaired();
 
     const Guards& m_guards;
     const procedure::Plan& m_made;
