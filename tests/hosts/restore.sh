@@ -32,11 +32,11 @@ expect_keys() { # keys [hosts]
   done
 }
 
-expect_restored() { # [hosts]
+expect_restored() { # [hosts [exit status]]
   expect_phase succeeded
-  expect_keys 'a b' "$@"
+  expect_keys 'a b' "${1:-}"
   expect_nothing_owed
-  ctl status
+  exits "${2:-0}" ctl status
 }
 
 case_total_loss() {
@@ -131,7 +131,7 @@ expect_cancel_puts_data_back() {
   expect_nothing_owed
 }
 
-case_refusals() {
+case_refused_cancelled_and_host_off() {
   local file
   start_lab 3 etcd
   back_up
@@ -180,7 +180,8 @@ case_refusals() {
   expect_output '--off host-1'
   ctl "${restore[@]}" --off host-1
   expect_output 'were not recorded'
-  expect_restored '2 3'
+  expect_restored '2 3' 1
+  expect_output '2 of 2 voters ready'
 }
 
 case_full_database() {
