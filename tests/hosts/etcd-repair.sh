@@ -59,7 +59,8 @@ case_configuration_on_disk() {
 }
 
 expire() { # certificate CA
-  openssl x509 -in "$1" -CA "pki/$2.crt" -CAkey "pki/$2.key" -days -1 2>/dev/null
+  openssl x509 -x509toreq -in "$1" -key "${1%.crt}.key" -copy_extensions copy |
+    openssl x509 -req -copy_extensions copy -CA "pki/$2.crt" -CAkey "pki/$2.key" -days 0 2>/dev/null
 }
 
 expect_certificates_are_checked() {
