@@ -7,7 +7,7 @@ source:
   document: Junos Pulse Secure Access Cluster Upgrade
   section: Upgrading or Downgrading the Appliance
 purpose: rollback
-repairs: [not-ready, not-serving, partition, no-owner, two-owners, no-successor, gateway, keystore, licences]
+repairs: [not-ready, not-serving, partition, no-owner, two-owners, no-successor, gateway, keystore, licences, unknown-mode]
 users:
   cut-off: true
   impact: >-

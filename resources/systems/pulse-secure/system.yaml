@@ -11,7 +11,7 @@ ssh:
 settings:
   - {id: port, title: HTTPS port, default: "443"}
   - {id: realm, title: Realm of the administrator, default: Admin Users}
-  - {id: mode, title: "active-passive or active-active (detected where the REST API exists)", default: ""}
+  - {id: mode, title: "active-passive or active-active (required for an active/active pair, and without the REST API)", default: ""}
   - {id: member-names, title: "Member names that differ from the host names, as HOST=MEMBER separated by spaces", default: ""}
   - {id: utc-offset, title: "Time zone of the appliances, such as +02:00", default: "+00:00"}
   - {id: protect-export, title: Protect the exported configuration with a password (true or false), default: "true"}
@@ -71,10 +71,13 @@ poll:
            elif bit("4") and bit("10000") then null
            else "The member is not communicating with the cluster (\(.code))." end
        end) as $reason
+    | ($settled and all($members[]; .mask != null and ((bit("8") or bit("2000")) | not))) as $ownerless
     | (if $settings.mode != "" then $settings.mode == "active-passive"
        elif $settled and any($members[]; bit("2000")) then true
-       elif $settled and all($members[]; .mask != null and (bit("8") | not)) then false
+       elif $ownerless and ($members | length) != 2 then false
        else null end) as $pair
+    # Two members without a VIP are either active/active or a pair that serves nobody.
+    | ($pair == null and ($members | length) == 2) as $unsure
     | ($pair != false and $settled and ($self | bit("2000"))) as $owner
     | ($self | if bit("20000") then "\($node) cannot reach its internal gateway (\(.code))." else null end) as $unrouted
     | ($unrouted // (.health | select(.status >= 500) | "The health check page gave \(problem).") // null) as $fault
@@ -83,9 +86,10 @@ poll:
        leader: $owner,
        owns: [select($owner) | "the VIP"],
        needsOwner: [select($pair and $settled) | "the VIP"],
-       serving: (if $reason or ($pair and ($owner | not)) then null elif $fault then false else .health.ok // null end),
+       serving: (if $reason or ($pair and ($owner | not)) then null elif $fault then false
+         else (.health.ok and ($unsure | not)) // null end),
        servingReason: $fault,
-       canTakeOver: (if $pair and $unrouted then false else null end), takeOverReason: $unrouted,
+       canTakeOver: (if $pair and $unrouted then false else null end), takeOverReason: "no route to its internal gateway",
        peers: ([$members[] | select($self and .name != $self.name and .mask) | {(.name): (bit("8") | not)}] | add),
        cluster: (if ($members | length) > 1 then $members | map(.name) | sort | join(" ") else null end),
        member: ((select($members[1]) | $self.name) // $info["system-information"]["machine-id"] // $node),
@@ -101,11 +105,11 @@ poll:
           | {id: "gateway", text: "\($node) cannot reach its external gateway, or its management port is disconnected (\(.code))."}),
          ($self | select(bit("80000000")) | {id: "keystore", text: "\($node) has a problem with the cluster's keystore (\(.code))."}),
          (select(.health.text | test("MAX-LICENSED-USERS-REACHED=YES"))
-          | {id: "licences", text: "New users are refused: all licences are in use."})
+          | {id: "licences", text: "New users are refused: all licences are in use."}),
+         (select($unsure and $ownerless)
+          | {id: "unknown-mode", text: "No member owns a VIP, so users are not served unless this pair is active/active. Check the setting mode."})
          | .effect = "degraded"],
-       warnings: [($self | select(bit("80000")) | "A leader is being elected, or the management gateway is unreachable (\(.code))."),
-         (select($settings.mode == "" and $pair == false and ($members | length) == 2)
-          | "No member owns a VIP. If this pair is active/passive, users are not served. State its mode in the setting mode.")]}
+       warnings: [$self | select(bit("80000")) | "A leader is being elected, or the management gateway is unreachable (\(.code))."]}
 
 rules:
   - at-least: 1
@@ -166,6 +170,10 @@ preflight:
     cure: Install the old service package with "Delete all system and user data", then import the exported configuration.
 
 recovery:
+  - title: Set the mode of the pair
+    text: >-
+      Look it up under System > Clustering > Properties, and enter active-active or active-passive in the cluster's setting mode.
+    when: [unknown-mode]
   - title: Check the network and the cluster status
     text: >-
       Restore the connection between the members, and to their gateways. Then check under System > Clustering that every

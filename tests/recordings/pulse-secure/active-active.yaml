@@ -3,4 +3,4 @@ settings: {mode: active-active}
 poll:
   answers:
     overview: {text: '{"cluster-member-status":[{"name":"vpn-1","status-code":"0x19004"},{"name":"vpn-2","status-code":"0x11004"}]}'}
-  expect: {serving: true, needsOwner: [], warnings: []}
+  expect: {serving: true, needsOwner: [], problems: [], warnings: []}
