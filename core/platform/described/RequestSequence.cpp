@@ -250,10 +250,12 @@ private:
     {
         const QString what =
             request().isPoll ? QStringLiteral("poll") : request().method + u' ' + request().url;
+        const Text explained =
+            request().isPoll ? reason : Text::layout("%1 (%2)").arg(reason, what);
         m_answer.failure = reason.isEmpty()
                                ? Text::tr("The request %1 failed with HTTP status %2")
                                      .arg(what, QString::number(m_answer.status.value_or(0)))
-                               : Text::layout("%1 (%2)").arg(reason, what);
+                               : explained;
         m_answer.error = m_answer.error.isEmpty() ? reason : m_answer.error;
         // A 2xx body may hold keys, so it stays out of the evidence.
         m_answer.printed = m_answer.ok ? m_printed.join(u'\n') : QString::fromUtf8(m_answer.text);

@@ -142,8 +142,9 @@ Text routeAdvice(const Procedure& procedure, const Version& from, const Version&
     }
     const std::vector<Version> route = routeBetween(procedure.paths, from, to);
     if (route.size() < 2) {
-        return procedure.isDowngrade ? Text::tr("Choose a version on one of these paths")
-                                     : Text::tr("Upgrade to an intermediate version first");
+        return procedure.isDowngrade || startsFrom(procedure.paths, from)
+                   ? Text::tr("Choose a version on one of these paths")
+                   : Text::tr("Upgrade to an intermediate version first");
     }
     QStringList names{from.toString()};
     std::ranges::transform(route, std::back_inserter(names), &Version::toString);

@@ -134,6 +134,14 @@ TEST(Planner, AProcedureForOlderVersionsAdvisesNoIntermediateVersion)
               key("This procedure is for older versions. Choose another one"));
 }
 
+TEST(Planner, ATargetThatNoPathReachesAdvisesNoIntermediateVersion)
+{
+    Planning world;
+    world.procedure.paths.resize(1);
+    world.procedure.paths.front().to = shippedProcedure(key("mss-replicated")).paths.front().to;
+    EXPECT_EQ(world.plan().error().cure.english(), key("Choose a version on one of these paths"));
+}
+
 TEST(Planner, PackageMustAcceptTheVersionToo)
 {
     Planning world;
