@@ -116,6 +116,14 @@ bool Attention::isFailure() const
     return problems.contains(code);
 }
 
+bool RunSummary::hasRepaired(const ObligationView& task) const
+{
+    const QString withoutNode = task.id.section(u'/', 0, 0);
+    return phase == RunPhase::Succeeded
+           && repairs.contains(
+               task.id.startsWith(kStepTask) ? task.id : QStringLiteral("task:") + withoutNode);
+}
+
 bool RunSummary::isDoubtful() const
 {
     return !rolledBackBy.value.isEmpty()

@@ -168,6 +168,9 @@ struct RunSummary {
     RunId rollsBack{};         ///< as in the plan
     RunId rolledBackBy{};      ///< the newest run that set out to revert this one; not stored
     bool isRolledBack = false; ///< and that run has succeeded
+    QStringList repairs{};     ///< as in the plan
+    /// Succeeded, and `repairs` names this cleanup task of an earlier run.
+    [[nodiscard]] bool hasRepaired(const ObligationView& task) const;
     /// Succeeded, but its version was not verified, or quorum may have been lost on the way.
     [[nodiscard]] bool isDoubtful() const;
     [[nodiscard]] Text result() const; ///< the phase in words, with what qualifies it

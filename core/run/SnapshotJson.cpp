@@ -471,6 +471,10 @@ QJsonObject summaryToJson(const RunSummary& summary)
     if (!summary.rollsBack.value.isEmpty()) {
         out.put("rollsBack", summary.rollsBack.value);
     }
+    if (!summary.repairs.isEmpty()) {
+        out.list("repairs", std::vector(summary.repairs.begin(), summary.repairs.end()),
+                 [](const QString& id) { return id; });
+    }
     out.put("phase", toString(summary.phase));
     out.put("stepNumber", qint64(summary.stepNumber));
     out.put("stepCount", qint64(summary.stepCount));
@@ -502,6 +506,7 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     // Required, so that a summary without it is computed again from its journal.
     summary.isUnverified = in.boolean("unverified");
     summary.rollsBack = RunId{in.stringOr("rollsBack", {})};
+    summary.repairs = in.strings("repairs");
     summary.startedAt = in.optionalTime("startedAt");
     summary.endedAt = in.optionalTime("endedAt");
     summary.nodeOut = optionalId<NodeId>(in, "nodeOut");

@@ -323,6 +323,9 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
         if (!isUpgraded(plan, state)) {
             return Text::tr("Finished");
         }
+        if (plan.purpose == procedure::Purpose::Rollback) {
+            return Text::tr("Finished: rolled back to %1").arg(plan.targetVersion.toString());
+        }
         return (plan.isDowngrade()
                     ? Text::tr("Finished: %n nodes downgraded to %1",
                                "Finished: %n node downgraded to %1", plan.order.size())
@@ -431,6 +434,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.stepCount = static_cast<int>(plan.steps.size());
     view.order = plan.order;
     view.rollsBack = plan.rollsBack;
+    view.repairs = plan.policy.repairs;
     view.isUpgrade =
         plan.purpose == procedure::Purpose::Maintenance && plan.installs() && !plan.isDowngrade();
     view.undo = plan.undo;

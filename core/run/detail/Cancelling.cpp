@@ -196,7 +196,7 @@ std::vector<ObligationView> tasksLeft(const Plan& plan, const RunState& state, T
         const Text title =
             Text::tr("\"%1\" must still be done after the last node").arg(step.title);
         tasks.push_back(
-            {.id = kStepTask + step.id.value,
+            {.id = kStepTask + (command != nullptr ? command->action : step.id.value),
              .title = script.contains(u'\n') ? title : Text::layout("%1 (%2)").arg(title, script),
              .openedAt = now});
     }

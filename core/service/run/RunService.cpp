@@ -71,7 +71,8 @@ TextList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const Cl
             if (obligation.isOpen() && std::ranges::none_of(closedSince, settles)
                 && std::ranges::none_of(newer,
                                         [&](const RunSummaryPtr& later) {
-                                            return completes(*later, *view, obligation);
+                                            return later->hasRepaired(obligation)
+                                                   || completes(*later, *view, obligation);
                                         })
                 && !titles.contains(obligation.text())) {
                 titles.append(obligation.text());

@@ -114,7 +114,7 @@ Q_SIGNALS:
 [[nodiscard]] TextList openTitles(const run::RunSummary& view);
 /// Titles of the open obligations of all the cluster's runs, including ended ones, without
 /// duplicates. An older run's obligation is settled only if a newer run opened and closed one with
-/// the same id, title and node.
+/// the same id, title and node, or has done its work.
 [[nodiscard]] TextList openObligations(const std::vector<RunSummaryPtr>& newestFirst,
                                        const ClusterId& cluster);
 

@@ -7,7 +7,7 @@ source:
   document: Management and Security Server Deployment Guide
   section: 6.3 Upgrading using the Linux installer
 purpose: recovery
-repairs: [not-serving]
+repairs: [not-serving, "step:scale"]
 users:
   cut-off: false
   impact: Users can work again once the cluster is scaled.

@@ -7,7 +7,7 @@ source:
   document: Management and Security Server Deployment Guide
   section: 6 Upgrading
 purpose: rollback
-repairs: [not-ready, not-serving, node-error, pressure]
+repairs: [not-ready, not-serving, node-error, pressure, "step:scale", "task:ssh"]
 users:
   cut-off: true
   impact: All nodes are powered off together. Everything that has changed since the snapshots is lost.

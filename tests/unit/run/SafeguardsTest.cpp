@@ -273,7 +273,7 @@ TEST_F(Safeguards, AFinalStepThatUsersWaitForBecomesACleanupTask)
     bench.succeed();
     give(RunCommand::Cancel);
     go();
-    EXPECT_EQ(tasks(), QStringList{u"step:Scale"_s});
+    EXPECT_EQ(tasks(), QStringList{u"step:scale"_s});
     EXPECT_TRUE(view().sentence.english().contains(u"cspctl cluster scale"_s));
 }
 

@@ -408,6 +408,22 @@ TEST(OpenObligations, AnOlderRunThatClosedItSettlesNothing)
               TextList{rule.title});
 }
 
+TEST(OpenObligations, AreSettledByASuccessfulRunThatRepairsThem)
+{
+    const auto kept = opened("space", "A volume is detached");
+    const auto stopped = runOf(
+        "c1", run::RunPhase::Failed,
+        {opened("ssh/node-x", "SSH is stopped", "node-x"), opened("step:scale", "Scale"), kept});
+    const auto repair = std::make_shared<run::RunView>(*runOf("c1", run::RunPhase::Failed, {}));
+    repair->title = text("Repair");
+    repair->rollsBack = RunId{text("another")};
+    repair->repairs = QStringList{text("task:ssh"), text("step:scale"), text("space")};
+    EXPECT_EQ(openObligations({repair, stopped}, kCluster).size(), 3);
+    repair->phase = run::RunPhase::Succeeded;
+    EXPECT_EQ(openObligations({repair, stopped}, kCluster), TextList{kept.title});
+    EXPECT_EQ(openObligations({stopped, repair}, kCluster).size(), 3);
+}
+
 TEST(OpenObligations, OfOneNodeAreNotSettledOnAnother)
 {
     const auto left = opened("ssh", "SSH is running on a node", "node-x");
