@@ -239,7 +239,8 @@ void applyRollback(run::RunSummary& upgrade, const run::RunSummary& rollback)
     for (run::ObligationView& task : upgrade.obligations) {
         // The failed node is repaired, and the steps that remained have lost their purpose.
         if (task.isOpen() && upgrade.isRolledBack
-            && (task.id.startsWith(run::kRepairTask) || task.id.startsWith(run::kStepTask))) {
+            && (rollback.hasRepaired(task) || task.id.startsWith(run::kRepairTask)
+                || task.id.startsWith(run::kStepTask))) {
             task.closedAt = rollback.endedAt;
         }
         for (const run::ObligationView& later : rollback.obligations) {
