@@ -156,7 +156,9 @@ void printStatus(Session& session, const service::ClusterStatus& status)
     }
     for (const quorum::Disagreement& one :
          quorum::shownDisagreements(*status.snapshot, status.assessment)) {
-        printNote(one.text);
+        if (!status.assessment.reasons.contains(one.text)) {
+            printNote(one.text);
+        }
     }
     for (const auto& error : {status.connectionError, status.etcdError}) {
         if (error && error->code != kCannotAsk) { // that is among the reasons
