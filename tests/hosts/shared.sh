@@ -53,6 +53,7 @@ case_reboot() {
   note "the primary is switched over before another cluster reboots it"
   lab load
   ctl node reboot "etcd-$primary" --cluster etcd --yes
+  expect_output 'leads the cluster patroni, so Quorate first hands over'
   expect_equal "switchovers" "$(events switchover)" "$primary"
   expect_equal "reboots" "$(events reboot)" "$primary"
   expect_unharmed 2

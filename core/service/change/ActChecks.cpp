@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/ActChecks.h"
 
+#include "core/procedure/plan/Duties.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
 #include "core/service/shared/Sharers.h"
+
+#include <QPointer>
 
 namespace quorate::service {
 namespace {
@@ -102,8 +105,28 @@ Async<CheckResults> checksBeforeAct(Context& context, ClusterService& cluster, c
     if (!takesVoterAway(act)) {
         return ready<CheckResults>(CheckResults());
     }
-    return inspectAll(context, cluster, {requestForAct(cluster, node, act)},
-                      overridableProblems(*cluster.status(), context.clock->now(), node, act));
+    return andThen(
+        inspectAll(context, cluster, {requestForAct(cluster, node, act)},
+                   overridableProblems(*cluster.status(), context.clock->now(), node, act)),
+        [&context, service = QPointer(&cluster), node,
+         act](CheckResults results) -> Result<CheckResults> {
+            if (!service) {
+                return fail(cancelledError());
+            }
+            for (const HostDuty& duty : handoversBefore(context, *service, node, act)) {
+                results.push_back(
+                    {QStringLiteral("hand-over"),
+                     procedure::titleOf(duty),
+                     Severity::Info,
+                     procedure::CheckOutcome::Failed,
+                     node,
+                     Text::tr(
+                         "%1 leads the cluster %2, so Quorate first hands over to another node")
+                         .arg(node.value, duty.clusterName),
+                     {}});
+            }
+            return results;
+        });
 }
 
 void addHostChecks(Context& context, ClusterService& cluster, const QStringList& overrides,

@@ -48,7 +48,7 @@ ActProgress progressOf(const ChangeRun& run)
     return {.node = step.target.node.value_or(NodeId{}),
             .act = *step.act,
             .progress = now.progress,
-            .message = now.message,
+            .message = DutyRouter::isRouted(*step.act) ? step.title : now.message,
             .ended = now.ended,
             .error = now.error,
             .startedAt = run.startedAt(),

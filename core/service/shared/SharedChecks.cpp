@@ -174,30 +174,39 @@ bool affectsHost(const Act& act)
                                     || std::holds_alternative<act::Shutdown>(act);
 }
 
+std::vector<HostDuty> handoversBefore(const Context& context, ClusterService& cluster,
+                                      const NodeId& node, const Act& act)
+{
+    if (!affectsHost(act)) {
+        return {};
+    }
+    Sharers users = sharersOf(context, cluster);
+    users.insert(users.begin(), {node, &cluster, node});
+    std::vector<HostDuty> handovers;
+    for (const Sharer& user : users) {
+        if (user.ours == node && user.cluster->status()->assessment.leader == user.theirs) {
+            std::ranges::copy_if(
+                dutiesOf(*user.cluster, user.theirs), std::back_inserter(handovers),
+                [](const HostDuty& duty) { return duty.slot == HostDuty::Slot::HandOver; });
+        }
+    }
+    return handovers;
+}
+
 std::vector<ChangeStep> afterHandovers(const Context& context, ClusterService& cluster,
                                        const ChangeStep& step)
 {
-    if (!step.act || !step.target.node || !affectsHost(*step.act)) {
+    if (!step.act || !step.target.node) {
         return {step};
     }
-    const NodeId node = *step.target.node;
-    Sharers users = sharersOf(context, cluster);
-    users.insert(users.begin(), {node, &cluster, node});
     std::vector<ChangeStep> steps;
-    for (const Sharer& user : users) {
-        if (user.ours != node || user.cluster->status()->assessment.leader != user.theirs) {
-            continue;
-        }
-        for (const HostDuty& duty : dutiesOf(*user.cluster, user.theirs)) {
-            if (duty.slot == HostDuty::Slot::HandOver) {
-                steps.push_back({.title = procedure::titleOf(duty),
-                                 .target = step.target,
-                                 .leaving = step.leaving,
-                                 .precheck = step.precheck,
-                                 .act = duty.command,
-                                 .whom = step.whom});
-            }
-        }
+    for (const HostDuty& duty : handoversBefore(context, cluster, *step.target.node, *step.act)) {
+        steps.push_back({.title = procedure::titleOf(duty),
+                         .target = step.target,
+                         .leaving = step.leaving,
+                         .precheck = step.precheck,
+                         .act = duty.command,
+                         .whom = step.whom});
     }
     steps.push_back(step);
     return steps;

@@ -10,6 +10,10 @@ namespace quorate::service {
 /// Whether the act can interrupt everything on its host.
 [[nodiscard]] bool affectsHost(const Act& act);
 
+/// One for each cluster that the host leads, if the act affects the whole host.
+[[nodiscard]] std::vector<HostDuty> handoversBefore(const Context& context, ClusterService& cluster,
+                                                    const NodeId& node, const Act& act);
+
 /// `step`, after the handovers that its own cluster and the others on its host need. Each of them
 /// passes the checks of `step` first. Call refreshSharers beforehand.
 [[nodiscard]] std::vector<ChangeStep>
