@@ -201,7 +201,8 @@ case_haproxy() {
   configuration=$(on "$first" 'cat /etc/haproxy/haproxy.cfg')
   lab load
   fail_upgrade
-  expect_output 'keepalived is stopped'
+  ctl run show >/dev/null
+  expect_output 'Pending cleanup.*keepalived is stopped'
   ctl run rollback --yes
   expect_rolled_back "$second $first"
   on_each "$hosts" 'systemctl is-active keepalived'

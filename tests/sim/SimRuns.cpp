@@ -194,6 +194,7 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
             seen.self.state = NodeState::NotReady;
             seen.self.version = {};
             seen.self.leader = false;
+            seen.self.roles.clear();
             seen.self.service.serving = false;
         }
         snapshot.nodes.push_back({.id = node.id,

@@ -195,6 +195,10 @@ TEST(Repairs, AreAdmittedWhileNodesAreDown)
         const procedure::Plan plan = test::repairPlan(QLatin1String(system), QLatin1String(id));
         EXPECT_EQ(ModelCluster(plan, plan.plannedAt, 1).ready(),
                   QByteArray(id) == "rollback" ? std::ssize(plan.sourceVersions) - 1 : 0);
+        EXPECT_EQ(std::ranges::count(plan.warnings, QLatin1String("gate-will-refuse"),
+                                     &procedure::PlanWarning::id),
+                  0)
+            << system << ' ' << id;
         const Summary summary = simulateForAdmission(plan);
         EXPECT_TRUE(summary.stop.isEmpty())
             << summary.stop.english().toStdString() << traceOf(plan, {});

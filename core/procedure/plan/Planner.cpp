@@ -346,13 +346,20 @@ Result<void> setStabilisation(Plan& plan, const Procedure& procedure, const Para
     return {};
 }
 
+/// A node that is down reports no roles, but is expected to hold them after its repair.
 void copyRoles(Plan& plan, const ClusterSnapshot& snapshot)
 {
     const AvailabilityRules& rules = plan.cluster.rules;
     for (const NodeRecord& node : snapshot.nodes) {
+        if (ownerRule(rules) != nullptr || !node.last) {
+            continue;
+        }
+        const bool returns = acceptsDownNodes(plan) && node.last->self.state != NodeState::Ready;
         for (const AvailabilityRule& rule : rules) {
-            if (ownerRule(rules) == nullptr && node.last
-                && node.last->self.roles.contains(rule.role)) {
+            const bool fits = !rule.role.isEmpty()
+                              && (kindOf(plan.kinds, node.id).isUpgraded
+                                  || rule.kind == AvailabilityRule::Kind::Majority);
+            if (node.last->self.roles.contains(rule.role) || (returns && fits)) {
                 plan.roles[node.id].append(rule.role);
             }
         }
