@@ -408,3 +408,25 @@ patroni_applied() (
   names=$(printf '%s\n' "$status" | sed -n 's/^pending_restart_reason\.\(.*\)\.old_value=/\1 is still /p' | paste -sd ,)
   [ "$(printf '%s\n' "$status" | value_of pending_restart)" != true ] || die "PostgreSQL still has a pending restart${names:+: $names}."
 )
+
+# COMMAND. Applies it to this member. patronictl exits with 0 when it is refused.
+patroni_ctl_member() (
+  name=$(patroni_status patroni.name)
+  result=$(patroni_ctl "$1" --force -- "$(patroni_status patroni.scope)" "${name:-$member_name}" 2>&1) || true
+  printf '%s\n' "$result"
+  echo "$result" | grep -q '^Success'
+)
+
+patroni_reinitialise() (
+  [ "$kind" != witness ] || die "This host has no database."
+  service_pid >/dev/null || die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
+  before=$(patroni_status postmaster_start_time) idle=0 idle_seconds=120
+  patroni_ctl_member reinit || exit
+  while sleep 1; do
+    case $(patroni_status state) in
+      running) [ "$(patroni_status postmaster_start_time)" = "$before" ] || break ;;
+      'creating replica' | starting) continue ;;
+    esac
+    [ $((idle += 1)) -lt "$idle_seconds" ] || service_failure || exit
+  done
+)

@@ -208,7 +208,7 @@ preflight:
       [ -f "$data/postmaster.pid" ] || die "$config_file names the data folder \"$data\", which PostgreSQL is not using."
       for field in scope name; do
         running=$(printf '%s\n' "$status" | value_of "patroni.$field")
-        [ -z "$running" ] || [ "$running" = "$(patroni_option "$field" || echo "$running")" ] || die "$config_file changes the $field, which is now $running."
+        [ -z "$running" ] || [ "$running" = "$(patroni_option "$field" || echo "$running")" ] || die "$config_file changes the $field; Patroni is running with \"$running\"."
       done
       for field in certfile keyfile cafile; do
         file=$(patroni_file "restapi.$field")
@@ -374,10 +374,7 @@ actions:
   restart-pending:
     run: |
       ! patroni_applied 2>/dev/null || { echo "No setting is pending."; exit 0; }
-      result=$(patroni_ctl restart --force -- "$(patroni_status patroni.scope)" "$member_name" 2>&1) || true
-      printf '%s\n' "$result"
-      patroni_await_start
-      echo "$result" | grep -q '^Success'
+      patroni_ctl_member restart || { patroni_await_start; exit 1; }
     check: patroni_check
     check-timeout: 3 min
   settings-applied: {check: patroni_applied, check-timeout: 10 s}
@@ -385,20 +382,7 @@ actions:
   reinitialise:
     title: Reinitialise the replica
     destroys: Patroni deletes the database on {node}, then copies the primary's. Changes that exist only on {node} are lost.
-    run: |
-      [ "$kind" != witness ] || die "This host has no database."
-      service_pid >/dev/null || die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
-      before=$(patroni_status postmaster_start_time) idle=0 idle_seconds=120
-      result=$(patroni_ctl reinit --force -- "$(patroni_status patroni.scope)" "$member_name" 2>&1) || true
-      printf '%s\n' "$result"
-      echo "$result" | grep -q '^Success'
-      while sleep 1; do
-        case $(patroni_status state) in
-          running) [ "$(patroni_status postmaster_start_time)" = "$before" ] || break ;;
-          'creating replica' | starting) continue ;;
-        esac
-        [ $((idle += 1)) -lt "$idle_seconds" ] || service_failure
-      done
+    run: patroni_reinitialise
     check: |
       patroni_members | while read -r _ _ url _; do patroni_followers "$url"; done | grep -qxFe "$member_name" || die "The replica is not streaming."
     check-timeout: 10 min
