@@ -183,7 +183,11 @@ Text quorumNoticeOf(const RunView& view)
     const auto end = std::ranges::find_if(
         view.votersSeen, [&](const VotersPoint& point) { return outage && point.at >= *outage; });
     // Nothing is known before the first responses, which is no cause for concern.
-    auto point = std::ranges::find_if(view.votersSeen.begin(), end, &VotersPoint::known);
+    // Nor has a repair caused the shortfall that it began with.
+    auto point =
+        std::ranges::find_if(view.votersSeen.begin(), end, [&view](const VotersPoint& one) {
+            return one.known && (view.repairs.isEmpty() || one.ready >= view.majority);
+        });
     Text gap;
     for (; point != end; ++point) {
         if (point->isHandover) {

@@ -104,6 +104,17 @@ TEST(Jobs, AClusterThatDoesNotSettleStopsTheRunAndIsReported)
                 testing::HasSubstr("were not met"));
 }
 
+TEST(Jobs, ARepairIsNotBlamedForTheShortfallThatItBeganWith)
+{
+    RunView view;
+    view.repairs = QStringList{QStringLiteral("not-ready")};
+    view.majority = 2;
+    view.votersSeen = {{TimePoint(Seconds(1)), 0, 3}, {TimePoint(Seconds(5)), 3, 3}};
+    EXPECT_TRUE(quorumNoticeOf(view).isEmpty());
+    view.votersSeen.push_back({TimePoint(Seconds(9)), 1, 3});
+    EXPECT_THAT(quorumNoticeOf(view).english().toStdString(), testing::HasSubstr("fell to 1 of 3"));
+}
+
 TEST(Jobs, AMemberThatReturnsAsAWitnessIsNotBack)
 {
     RunBench bench(test::primaryPlan(3));
