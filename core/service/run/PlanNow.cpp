@@ -76,17 +76,26 @@ Result<std::vector<NodeId>> idsOf(std::vector<NodeId> nodes, const ClusterSnapsh
 PlanRequest fittedRequest(PlanRequest request, const ProcedureLibrary& library,
                           const ClusterSnapshot& snapshot)
 {
-    const procedure::Procedure* offline =
-        library.find(ProcedureId{request.procedure.value + QLatin1String("-offline")});
-    if (offline == nullptr || request.rollsBack.isEmpty()
-        || !procedure::needsOfflineRollback(snapshot)) {
+    if (request.rollsBack.isEmpty()) {
         return request;
     }
-    request.procedure = offline->id;
-    std::erase_if(request.parameters, [offline](const auto& value) {
-        return std::ranges::count(offline->parameters, value.first, &procedure::ParameterSpec::id)
-               == 0;
-    });
+    const procedure::Procedure* asked = library.find(request.procedure);
+    const procedure::Procedure* offline =
+        library.find(ProcedureId{request.procedure.value + QLatin1String("-offline")});
+    if (offline != nullptr && procedure::needsOfflineRollback(snapshot)) {
+        request.procedure = offline->id;
+        std::erase_if(request.parameters, [offline](const auto& value) {
+            return std::ranges::count(offline->parameters, value.first,
+                                      &procedure::ParameterSpec::id)
+                   == 0;
+        });
+    } else if (asked == nullptr
+               || std::ranges::count(asked->blocks, procedure::BlockKind::Outage,
+                                     &procedure::Block::kind)
+                      == 0) {
+        return request;
+    }
+    // An outage also stops the nodes that the upgrade did not reach.
     for (const NodeRecord& node : snapshot.nodes) {
         if (std::ranges::count(request.nodes, node.id) == 0) {
             request.nodes.push_back(node.id);

@@ -33,6 +33,7 @@ steps:
           instructions: >-
             In your hypervisor, find a snapshot of each of these nodes: {nodes}. All must have been taken together, before the
             first node was upgraded. The nodes share a database, so those that were not upgraded must be reverted too.
+            A node whose snapshot is later than the others may not start; it must then be removed and joined again.
           question: Does every node have such a snapshot?
           expected: 5 min
           limit: 24 h

@@ -27,7 +27,13 @@ values:
 obligations:
   - {id: ssh, title: SSH was started on an appliance}
 
-checks: [all-nodes-ready, no-disagreements, no-foreign-work, quorum-margin, odd-voters, snapshot-taken]
+checks:
+  - all-nodes-ready
+  - no-disagreements
+  - no-foreign-work
+  - quorum-margin
+  - odd-voters
+  - {id: snapshot-taken, cure: "Take snapshots of all nodes at the same moment, best while all are off. They are the only way to roll back."}
 
 steps:
   - once:
