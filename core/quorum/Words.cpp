@@ -81,7 +81,7 @@ Silence silenceOf(const std::optional<Error>& error)
                  QT_TRANSLATE_NOOP("Text", "%1 are in an unknown state")},
                 QT_TRANSLATE_NOOP("Text", "Quorate cannot query any node")};
     }
-    if (error && error->kind == ErrorKind::Tls) {
+    if (error && error->kind == ErrorKind::Tls && error->code != u"tls-handshake-failed") {
         return {{QT_TRANSLATE_NOOP("Text", "%1 presents an untrusted certificate"),
                  QT_TRANSLATE_NOOP("Text", "%1 present untrusted certificates")},
                 QT_TRANSLATE_NOOP("Text", "No node presents a trusted certificate")};
