@@ -117,6 +117,7 @@ case_serving() {
   configure '{"synchronous_mode": true, "synchronous_mode_strict": true}'
   await "a synchronous standby" on "$first" 'curl -fs 127.0.0.1:8008/sync'
   await_status 0
+  preflight_finds 'start at boot: pgbouncer'
   refused checks-failed node reboot "host-$first" --yes
   expect_output 'writes would wait'
   expect_output 'start at boot: pgbouncer'

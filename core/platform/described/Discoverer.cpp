@@ -13,6 +13,8 @@ namespace {
 constexpr Millis kDiscoveryTimeout = Seconds(30);
 constexpr Millis kRediscoverAfter = Seconds(30); ///< while a node is not ready
 constexpr Millis kFindingsFresh = Seconds(5);    ///< starting a run asks several times
+/// A reload can add an address or a certificate without a restart.
+constexpr Millis kFindingsAgeMax = std::chrono::minutes(10);
 constexpr Millis kKindsWait = Seconds(5);
 
 } // namespace
@@ -31,7 +33,8 @@ Discoverer::Discoverer(Hosts& hosts, const PlatformRequest& request)
         const QJsonObject output = stored[u"output"].toObject();
         if (const auto found = systems::findingsFrom(definition, output)) {
             m_known[node.id] = {output, *found, stored[u"kind"].toString(),
-                                stored[u"state"].toString()};
+                                stored[u"state"].toString(),
+                                TimePoint(Millis(stored[u"at"].toInteger()))};
         }
     }
 }
@@ -40,9 +43,11 @@ void Discoverer::store(const NodeId& node)
 {
     const Known& known = m_known[node];
     if (m_request.storeFindings && known.findings.isFound) {
-        const QJsonObject stored{{QStringLiteral("output"), known.output},
-                                 {QStringLiteral("kind"), known.polledKind},
-                                 {QStringLiteral("state"), known.state}};
+        const QJsonObject stored{
+            {QStringLiteral("output"), known.output},
+            {QStringLiteral("kind"), known.polledKind},
+            {QStringLiteral("state"), known.state},
+            {QStringLiteral("at"), qint64{known.foundAt.time_since_epoch().count()}}};
         m_request.storeFindings(*m_hosts.listed(node),
                                 QJsonDocument(stored).toJson(QJsonDocument::Compact));
     }
@@ -74,7 +79,7 @@ Result<Discovered> Discoverer::take(const NodeId& node, const QJsonObject& answe
             known.findings = found;
         }
         known.isExpired = false;
-        known.examinedAt = m_hosts.now();
+        known.examinedAt = known.foundAt = m_hosts.now();
         known.state.clear();
         store(node);
         return Discovered{isRunning, findings(node), answers, output};
@@ -158,8 +163,11 @@ Async<bool> Discoverer::afterPoll(const NodeId& node, const Trial& trial)
     const QString state = stateOf(node, isReady ? trial.observation->self.bootId : QString());
     const QString kind = trial.output[kKindSetting].toString(known.polledKind);
     const bool isFresh = known.examinedAt && known.state.isEmpty();
+    // While the service fails, what has vanished may be the cause, and must not be forgotten.
+    const bool isOld = isReady && trial.observation->self.service.serving.value_or(true)
+                       && m_hosts.now() - known.foundAt >= kFindingsAgeMax;
     const bool isOutdated =
-        (!isFresh && known.state != state)
+        isOld || (!isFresh && known.state != state)
         || (!isReady
             && (!known.examinedAt || m_hosts.now() - *known.examinedAt >= kRediscoverAfter));
     const auto finish = [this, node, before, state, kind]() -> Result<bool> {
@@ -191,6 +199,18 @@ void Discoverer::expire()
     for (auto& [node, known] : m_known) {
         known.isExpired = !known.examinedAt || m_hosts.now() - *known.examinedAt >= kFindingsFresh;
     }
+}
+
+Async<bool> Discoverer::refresh(const NodeId& node)
+{
+    const auto& examinedAt = m_known[node].examinedAt;
+    if (m_hosts.definition()->discover.jq.isEmpty()
+        || (examinedAt && m_hosts.now() - *examinedAt < kFindingsFresh)) {
+        return ready<bool>(true);
+    }
+    return m_hosts.then<bool>(discover(node), [](const Result<Discovered>& found) {
+        return Result<bool>(found.has_value());
+    });
 }
 
 bool Discoverer::isBusy() const

@@ -22,6 +22,8 @@ public:
     [[nodiscard]] Async<bool> afterPoll(const NodeId& node, const Trial& trial);
     /// No poll ends before its host has been examined again.
     void expire();
+    /// Examines the host again, unless that has just been done. If it fails, the findings stay.
+    [[nodiscard]] Async<bool> refresh(const NodeId& node);
     [[nodiscard]] bool isBusy() const;
 
 private:
@@ -29,7 +31,8 @@ private:
         QJsonObject output{}; ///< of `discover.jq`
         systems::Findings findings{};
         QString polledKind{};
-        QString state{}; ///< stateOf the host when it was examined; empty: the next poll tells
+        QString state{};     ///< stateOf the host when it was examined; empty: the next poll tells
+        TimePoint foundAt{}; ///< also by an earlier process
         std::optional<TimePoint> examinedAt{};
         bool isExpired = false;
         std::vector<Resolver<Discovered>> waiting{};

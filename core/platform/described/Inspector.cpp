@@ -4,6 +4,7 @@
 #include "core/base/ShellQuote.h"
 #include "core/base/VisibleText.h"
 #include "core/platform/described/CertificateCheck.h"
+#include "core/platform/described/Discoverer.h"
 #include "core/platform/described/FoundCertificates.h"
 #include "core/platform/described/Secrets.h"
 #include "core/ssh/Diagnosis.h"
@@ -162,6 +163,17 @@ Result<Inspection> joinedInspections(const std::vector<Result<Inspection>>& part
 } // namespace
 
 Async<Inspection> Inspector::inspect(procedure::InspectionRequest request, std::stop_token stop)
+{
+    if (request.moment != procedure::InspectionRequest::Moment::Before) {
+        return runDueChecks(request, stop);
+    }
+    // The configuration on disk may name other certificates than at the last discovery.
+    return andThen(m_hosts.discoverer().refresh(request.node),
+                   [this, request, stop](bool) { return runDueChecks(request, stop); });
+}
+
+Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& request,
+                                          const std::stop_token& stop)
 {
     const systems::Definition& definition = *m_hosts.definition();
     const NodeId& node = request.node;

@@ -17,6 +17,9 @@ public:
                                                        std::stop_token stop) override;
 
 private:
+    [[nodiscard]] Async<procedure::Inspection>
+    runDueChecks(const procedure::InspectionRequest& request, const std::stop_token& stop);
+
     Hosts& m_hosts;
 };
 

@@ -57,7 +57,7 @@ poll:
          (select($primary and .replicates == "0") | {id: "not-replicating", effect: "degraded", text: "Writes on \($node) are not replicated: wsrep_on is off"})],
        roles: [(select($arbiter or $primary) | "voter"), (select($serves) | "server")],
        cluster: (if $primary then .wsrep_cluster_state_uuid else null end),
-       voters: (if $unlisted > 0 then .wsrep_cluster_size else null end),
+       voters: (if $primary and $unlisted >= 0 then .wsrep_cluster_size else null end),
        members: [.peers // "" | ltrimstr("gcomm://") | sub("[?].*"; "") | scan("[^, ]+")],
        errors: [(select($unlisted < 0) | "Only \(.wsrep_cluster_size) of the \(.hosts) hosts are in the cluster."),
                 (select(.peers == "gcomm://") | "List the members in wsrep_cluster_address, or a restart splits the cluster."),
@@ -104,6 +104,9 @@ recovery:
     text: This is enough while the cluster still serves, or if all nodes crashed at the same moment.
     when: [stopped]
     procedure: galera-start
+  - title: Let the servers accept queries
+    text: Set wsrep_reject_queries to NONE, or end idle connections.
+    when: [not-serving]
   - title: Release the node that blocks writes
     text: Look for a table lock, a schema change or a full disk on that node. Setting wsrep_desync to ON there lets the others continue.
     when: [flow-control]
