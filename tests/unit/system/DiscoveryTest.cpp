@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/feature/Discovery.h"
+#include "core/platform/feature/Inspections.h"
 #include "tests/unit/system/LocalHosts.h"
 
 namespace quorate::platform::described {
@@ -85,6 +86,19 @@ TEST_F(HostDiscovery, AHostIsExaminedAgainAfterARestartAndBeforeARun)
     ASSERT_TRUE(test::waitFor(platform->prepare({})).has_value());
     EXPECT_EQ(portOn(*platform, a), u"12"_qs);
     EXPECT_EQ(read("a/examined").count('\n'), 3);
+}
+
+TEST_F(HostDiscovery, AChangeWithoutARestartIsFoundByChecksAndInTime)
+{
+    const auto platform = open(kDiscovering);
+    ASSERT_EQ(portOn(*platform, a), u"10"_qs);
+    write("a/running", "port=11\n");
+    clock->advance(Seconds(5));
+    ASSERT_TRUE(test::waitFor(platform->offered<Inspections>().value()->inspect({.node = a}, {})));
+    EXPECT_EQ(portOn(*platform, a), u"11"_qs);
+    write("a/running", "port=12\n");
+    clock->advance(std::chrono::minutes(10));
+    EXPECT_EQ(portOn(*open(kDiscovering), a), u"12"_qs);
 }
 
 TEST_F(HostDiscovery, WhatAHostSaysStaysDataAndNamesNoOtherHost)
