@@ -69,6 +69,22 @@ case_total_loss() {
   expect_equal "copies of the snapshot" "$(on_each "$hosts" 'ls /var/lib/quorate/packages')" ''
 }
 
+# Quorate is killed, and the power fails on a host whose database has been replaced, but whose log has not.
+cut_power_during_swap() {
+  local host
+  on_each "$hosts" 'rm -f /var/log/trace'
+  hold swap
+  ctl_start "${restore[@]}"
+  await_event swap
+  ctl_kill
+  expect_output 'Revisions keep rising, unless'
+  host=$(events swap)
+  lab off "$host"
+  lab on "$host"
+  release swap
+  expect_equal "etcd after the power cut" "$(on "$host" 'systemctl is-active kv || true')" inactive
+}
+
 # A tarball with TLS and a configuration file; the log is in a folder of its own, which on host-1 is a mount point.
 case_interrupted() {
   local before host
@@ -83,16 +99,13 @@ case_interrupted() {
   back_up
   before=$(revision)
 
-  # The power fails on host-2 when its database has been replaced, but its log has not.
   trace swap mv '*/var/lib/etcd/log.before-*'
-  on 2 'touch /run/hold-swap'
-  ctl_start "${restore[@]}"
-  await_event swap
-  ctl_kill
-  expect_output 'Revisions keep rising, unless'
-  lab off 2
-  lab on 2
-  expect_equal "etcd after the power cut" "$(on 2 'systemctl is-active kv || true')" inactive
+  cut_power_during_swap
+  ctl run cancel || true
+  expect_keys 'a b later'
+  expect_nothing_owed
+
+  cut_power_during_swap
   ctl run resume || ctl run retry
   expect_restored
   (($(revision) > before)) || fail "the revision fell"
@@ -118,11 +131,13 @@ expect_cancel_puts_data_back() {
   id=$(cluster_id)
   # Two members, a majority, have the snapshot when the run is cancelled.
   trace swap mv '*/member.before-*'
-  on 2 'touch /run/hold-swap'
+  hold swap
   ctl_start "${restore[@]}"
+  await_event swap
+  release swap "$(events swap)"
   await_event swap 2
   ctl_kill
-  release swap 2
+  release swap
   ctl run cancel || true
   expect_phase cancelled
   expect_keys 'a b later'
