@@ -148,7 +148,7 @@ configuration_restore() (
 # The preflight check of a rollback.
 secured_present() (
   kept=$(secured_folder "$target_version")
-  [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node. Copy its package files to $kept/files."
+  [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node: there is nothing in $kept/files."
   [ "$installed_by" != deb ] || for file in "$kept"/files/*.deb; do
     dpkg-deb --fsys-tarfile "$file" >/dev/null || die "$file is damaged. Replace it with the original package."
   done

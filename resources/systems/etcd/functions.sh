@@ -110,6 +110,7 @@ uses_authentication() {
 }
 
 upgrade_is_supported() (
+  ! is_occasion roll-back || not_applicable
   running=$(etcd_field version) || not_verified "etcd did not report its version."
   case $running:$target_version in
     3.4.*:3.5*) ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on." ;;
