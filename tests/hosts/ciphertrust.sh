@@ -93,18 +93,6 @@ case_single() {
   expect_version $v11
 }
 
-# The disk has the 12 GB that the check before the start asks for.
-case_more_space_for_a_new_database() {
-  start_managers 1 2.15.0+12000 2.16.0+12500
-  prepare single 2.16.0+12500
-  on 1 "sed -i 's|, /usr/sbin/reboot||' /etc/sudoers.d/ksadmin; systemctl -q disable keysecure"
-  refused checks-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
-  expect_output 'needs 35000 MB'
-  expect_output 'may not run reboot'
-  expect_output 'keysecure.*(enabled|boot)|(enabled|boot).*keysecure'
-  expect_equal "backups" "$(events backup)" ''
-}
-
 case_downgrade() {
   start_managers 1 $v11 $v10
   refused package-not-newer plan --procedure ciphertrust-single $(package_options $v10) --backup-folder backups
@@ -186,6 +174,7 @@ case_rebuild() {
   start_managers 3 $v8 $v11
   prepare rebuild $v11
   fault 1 admit
+  fault 1 consensus
   ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
   guided 'Block the clients'
   exits 1 ctl_wait
@@ -250,10 +239,19 @@ case_panes() {
 
 case_leaving_long_term_support() {
   start_managers 1 2.11.6+9900 2.14.3+11000
-  on 1 'echo 40000000 >/etc/free-kib'
   prepare single 2.14.3+11000
+  note "the usual 12 GB are too little for the new database, and the node could not reboot or come back"
+  on 1 "sed -i.bak 's|, /usr/sbin/reboot||' /etc/sudoers.d/ksadmin; systemctl -q disable keysecure"
+  refused checks-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_output 'needs 35000 MB'
+  expect_output 'may not run reboot'
+  expect_output 'keysecure.*(enabled|boot)|(enabled|boot).*keysecure'
+  on 1 'mv /etc/sudoers.d/ksadmin.bak /etc/sudoers.d/ksadmin; systemctl -q enable keysecure; echo 40000000 >/etc/free-kib'
+
+  note "the path needs the vendor's override"
   exits 1 ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
   expect_stop operation-failed 'parameter force'
+  expect_equal "backups" "$(events backup)" ''
   cancel_failed_run
   plan ciphertrust-single --package "$(archive 2.14.3+11000)" --backup-folder backups --param force=true
   ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)

@@ -51,7 +51,8 @@ stabilisation: $stabilisation
 undo: >-
   Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once
   it is upgraded, and going back means a factory reset and a restore of the backup that this run took.
-  The procedure ciphertrust-restore guides you.
+  The procedure ciphertrust-restore guides you. If the script failed on the first node, check its keys before you cancel: the other
+  nodes get its data when they join. To leave them as they are, use "quoratectl run cancel --now".
 
 parameters:
   - id: stabilisation

@@ -7,7 +7,7 @@ source:
   document: CipherTrust Manager Administration
   section: Backups; Resetting a CipherTrust Manager; System Downgrade
 purpose: restore
-repairs: [not-ready, not-serving, partition, cluster-error, alarm]
+repairs: [not-ready, not-serving, partition, cluster-error, alarm, "task:clients", "task:cluster", "task:membership"]
 users:
   cut-off: true
   impact: >-

@@ -71,8 +71,8 @@ checks:
 steps:
   - on-one:
       steps:
-        - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
         - {do: run, action: needs-no-force, title: Check that the path needs no override, only-without: force, expected: 2 s, limit: 2 min}
+        - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
   - outage:
       steps:
         - on-nodes:

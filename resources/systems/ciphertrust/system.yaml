@@ -147,7 +147,9 @@ preflight:
     severity: info
     request:
       url: /api/v1/locker/diskenc/status
-      expect: .ok and (.json.attendedBoot != true or error("The encrypted disk needs its passphrase at boot."))
+      expect: |
+        (.ok or error("Not verified: the state of the disk encryption cannot be read."))
+        and (.json.attendedBoot != true or error("The encrypted disk needs its passphrase at boot."))
     cure: Open the node's console before the reboot, so that you can enter the passphrase.
 
 recovery:

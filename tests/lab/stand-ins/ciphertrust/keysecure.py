@@ -278,7 +278,7 @@ def admit_node(request: Request) -> Reply:
         raise refuse(403, "InsufficientPermissions", "the account may not add nodes")
     # The first attempts after a change of the members fail.
     if state.get("settled") != state["members"]:
-        update(settled=state["members"], refusals_left=6 if len(state["members"]) == 1 else 1)
+        update(settled=state["members"], refusals_left=6 if has_fault("consensus") and len(state["members"]) == 1 else 1)
     if state["refusals_left"] > 0:
         update(refusals_left=state["refusals_left"] - 1)
         raise refuse(500, "InternalServerError", "consensus is down")
