@@ -110,22 +110,20 @@ case_script_fails() {
 # Missing prerequisites stop the run before the outage.
 case_prerequisites() {
   start_key_manager second-sshd
-  on 1 'rm /usr/local/bin/ssh-mgr-client'
+  on 1 'mv /usr/local/bin/ssh-mgr-client /var/tmp'
   on 2 'cp -a /opt/sshmgr /var/tmp; mount -t tmpfs -o size=10m small /opt/sshmgr; cp -a /var/tmp/sshmgr /opt'
   on 3 'echo nonsense >/etc/nginx/conf.d/broken.conf; mv /etc/sysconfig/sshmgr /var/tmp/sysconfig'
   refused checks-failed upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_output '/opt/sshmgr needs 200 MB'
   expect_output 'broken.conf'
   expect_output '/etc/sysconfig/sshmgr'
+  expect_output 'cannot run ssh-mgr-client'
+  on 1 'mv /var/tmp/ssh-mgr-client /usr/local/bin'
   on 2 'umount -l /opt/sshmgr'
   on 3 'rm /etc/nginx/conf.d/broken.conf; mv /var/tmp/sysconfig /etc/sysconfig/sshmgr'
   sql "insert into servers values ('forgotten', '6.2.0', true)"
   exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'has 4 servers, but 3 are connected'
-  cancel_failed_run
-  sql "delete from servers where name = 'forgotten'"
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
-  expect_stop operation-failed 'cannot run ssh-mgr-client'
   expect_nothing_owed
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
 }
@@ -151,12 +149,17 @@ case_no_second_way() {
 
 # The upgrade script fails after the database was migrated, while everything is stopped.
 case_rollback() {
+  local upgrade
   start_key_manager second-sshd
   on 2 'touch /run/fail-upgrade'
   exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_equal "migrations" "$(events migrate)" 1
+  expect_output 'Requests for the web interface from host-[13]'
+  upgrade=$(run_json | jq -r .id)
   operate operator run rollback --yes "${warnings[@]}"
   expect_serving 6.2.0
+  expect_equal "the upgrade's open tasks" \
+    "$(ctl_json run show "$upgrade" | jq -c '[.run.obligations[] | select(.openedAt and .closedAt == null).id]')" '[]'
 }
 
 run_case "$@"

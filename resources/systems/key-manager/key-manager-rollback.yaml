@@ -7,10 +7,12 @@ source:
   document: PrivX Key Manager Installation Manual
   section: Restoring Key Manager to a Pre-Upgrade State
 purpose: rollback
-repairs: [not-ready, not-serving]
+repairs: [not-ready, not-serving, "task:tectia", "task:limit", "task:back-end", "task:front-end", "task:programs", "task:versions"]
 users:
   cut-off: true
-  impact: All servers are stopped together. Everything that Key Manager has recorded since the database backup is lost.
+  impact: >-
+    All servers are stopped together. Everything that Key Manager has recorded since the database backup is lost. If no server
+    has begun to install the new version, cancel the upgrade instead.
 undo: >-
   Until the first server is uninstalled, cancelling starts everything again. After that, finish the rollback and
   upgrade again.
@@ -53,8 +55,8 @@ steps:
                 title: Uninstall the new version on {node}
                 instructions: >-
                   Remove the package sshmgr and its support packages, as "Uninstalling the Key Manager Server" in the Installation
-                  Manual describes. Keep an SSH server running for Quorate. If the upgrade did not reach {node}, skip this step.
-                question: Is Key Manager uninstalled on {node}?
+                  Manual describes. Keep an SSH server running for Quorate. If {node} still has {target-version}, leave it installed.
+                question: Is the new version gone from {node}?
                 proof: is-uninstalled
                 point-of-no-return: true
                 expected: 5 min
@@ -74,7 +76,8 @@ steps:
                 instructions: >-
                   Install the support packages and Key Manager from the package of {target-version}, as its Installation Manual
                   describes, but do not initialise the database or start the services. Copy this server's key-manager-settings.tar.gz
-                  to it, and unpack it as root with "tar -xzf FILE -C /".
+                  to it, and unpack it as root with "tar -xzf FILE -C /". If {node} has kept {target-version}, only check the versions
+                  of its support packages.
                 question: Does {node} have {target-version} and its former settings?
                 installs: true
                 proof: is-reinstalled

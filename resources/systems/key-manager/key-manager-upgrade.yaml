@@ -84,7 +84,6 @@ steps:
           expected: 2 min
           limit: 24 h
         - {do: run, action: all-listed, title: Check that every server is connected, expected: 2 s, limit: 2 min}
-        - {do: run, action: client-installed, title: Check that ssh-mgr-client is installed, only-without: cancel-jobs-manually, limit: 2 min}
         - do: manual
           title: Remove all hotfixes
           instructions: Remove every hotfix from every server. For version 2, the vendor's support has to tell you how.

@@ -79,6 +79,17 @@ licences:
 
 procedures: {upgrade: ~} # the standard steps are not the vendor's
 
+# Only a front end can tell. Asking supervisord for the role would be too slow, and fails during the outage.
+probe:
+  title: Requests for the web interface
+  run: |
+    { [ -e /etc/nginx/sites-available/sshmgr ] && systemctl -q is-enabled nginx; } || not_verified "This is not a front end."
+    case $(curl -ks -m 1 --noproxy '*' -o /dev/null -w '%{http_code}' "https://localhost:$port/") in
+      [23]?? | 40[13]) ;;
+      '') not_verified "curl cannot be run." ;;
+      *) exit 1 ;;
+    esac
+
 preflight:
   space:
     title: There is enough space where the product is installed
@@ -93,6 +104,11 @@ preflight:
     before: [unpack]
     run: need_tools yum rpm tar gzip service pgrep pkill supervisorctl
     cure: Install the missing tools.
+  client:
+    title: The remaining jobs can be cancelled
+    before: [cancel-jobs]
+    run: run_as "$client_user" sh -c 'command -v ssh-mgr-client' >/dev/null || die "$client_user cannot run ssh-mgr-client."
+    cure: Install it, or plan again with the parameter cancel-jobs-manually.
   settings-files:
     title: The files to back up exist
     before: [unpack]
@@ -130,12 +146,6 @@ actions:
       others=$(find /opt/sshmgr/.runtime/lib/oracore ! -user sshmgr -o ! -group tectia)
       [ -z "$others" ] || die "These must belong to sshmgr:tectia: $others"
     check-timeout: 5 s
-
-  client-installed:
-    check: |
-      run_as "$client_user" sh -c 'command -v ssh-mgr-client' ||
-        die "$client_user cannot run ssh-mgr-client. Install it, or plan again with the parameter cancel-jobs-manually."
-    check-timeout: 2 s
 
   all-listed:
     check:
@@ -315,7 +325,7 @@ actions:
     repeatable: true
 
   is-uninstalled:
-    check: if rpm -q sshmgr; then die "The package sshmgr is still installed."; fi
+    check: rpm -q "sshmgr-$target_version" || ! rpm -q sshmgr || die "The new version of sshmgr is still installed."
     check-timeout: 2 s
 
   is-reinstalled:
