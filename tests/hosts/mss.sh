@@ -142,12 +142,15 @@ join_node() { # linux|vm
 case_linux_join() { join_node linux; }
 case_vm_join() { join_node vm; }
 
+# All at one instant: a later snapshot would hold committed entries that the others overwrite, and its etcd would not start.
 take_snapshots() {
-  on_each "$hosts" 'systemctl kill -s STOP csp-etcd; tar -cf /var/tmp/snapshot.tar -C / var/opt/opentext/csp var/lib/rpm
-    systemctl kill -s CONT csp-etcd'
+  on_each "$hosts" 'systemctl kill -s STOP csp-etcd'
+  on_each "$hosts" 'tar -cf /var/tmp/snapshot.tar -C / var/opt/opentext/csp var/lib/rpm'
+  on_each "$hosts" 'systemctl kill -s CONT csp-etcd'
 }
 
 expect_reverted() {
+  expect_output 'Order: (host-., ){2}host-.\.'
   on_each "$hosts" 'rpm -q mss-14.0.1; curl -fksS https://localhost/ping'
   expect_equal "scalings" "$(events scale)" ''
 }

@@ -190,6 +190,8 @@ case_broken_pair() {
   refused checks-failed upgrade --plan plan.yaml --yes $(accepting manual-steps no-lease)
   stand_in 2 '{"vip": true}' >/dev/null
   await_verdict 2 two-owners
+  exits 2 ctl status
+  expect_equal "repeated lines" "$(sort "$output" | uniq -d)" ''
 }
 
 roll_back_on_serial_console() { on 2 "curl -fsS -d '{}' 127.0.0.1:5432/dana-admin/roll-back; systemctl start nginx"; }
@@ -212,6 +214,7 @@ case_rollback() {
   ctl_start run rollback --yes $(accepting manual-steps no-lease users-cut-off outage)
   guided 'Roll back the members' roll_back_on_serial_console
   ctl_wait
+  expect_output 'rolled back to 22.6R2.3'
   expect_version 22.6R2.3
   ctl status
 }

@@ -21,7 +21,8 @@ poll:
     version: {run: 'timeout 6 rpm -q --queryformat "%{VERSION}" -f "$version_file"'}
     ping: {run: 'curl -ks -m 3 --noproxy "*" -o /dev/null -w "%{http_code}" "https://$(uname -n)/ping"'}
   jq: |
-    def said: (.error + .text) | if . == "" then "no response" else .[:150] end;
+    def said: (.error + .text) | [scan("\\[-\\](\\S+ failed)")[0]] as $checks # /readyz also lists those that pass
+      | if . == "" then "no response" elif $checks != [] then $checks[:3] | join(", ") else .[:150] end;
     (.boot.text | rtrimstr("\n")) as $boot
     | (.nodes.json.items? // []) as $nodes
     | ($nodes | map(select(.status.nodeInfo.bootID == $boot))[0]) as $self
