@@ -179,6 +179,12 @@ case_witness() {
   lab load
   restart_all '2 1'
   expect_unharmed 2
+
+  note "a healthy replica is reinitialised"
+  on 1 'install -o postgres /dev/null /var/lib/postgresql/shop/original'
+  ctl member reinitialise host-1 --yes
+  on 1 'test ! -e /var/lib/postgresql/shop/original'
+  await_healthy
 }
 
 all_ready() { { ctl_json status || true; } | jq -ne '[input.nodes[].state] | unique == ["ready"]'; }
@@ -213,8 +219,8 @@ case_standby_and_remote_etcd() {
   on 3 'systemctl stop etcd; mv /var/lib/etcd/default /var/lib/etcd/lost; systemctl start etcd'
   await_status 2 'primary|leader'
   expect_output 'maintenance mode'
-  exits 1 ctl member reinitialise host-1 --yes
-  expect_output 'leader|primary'
+  refused members-refused member reinitialise host-1 --yes
+  expect_output 'No other member is ready'
   on_each '1 2' 'test -e /var/lib/postgresql/shop/original'
 }
 
