@@ -72,7 +72,7 @@ case_cancel_after_failed_start() {
   release install
   exits 1 ctl_wait
   expect_stop operation-failed 'invalid value.*soon'
-  expect_equal "lines of 'run show' with the cause" "$(grep -c 'invalid value.*soon' "$output")" 1
+  expect_equal "lines of 'run show' with the cause, besides the job's output" "$(grep -v '^ *|' "$output" | grep -c 'invalid value.*soon')" 1
   within "$cancel_max" cancel_failed_run
   expect_output "Pending cleanup: The installation on host-$first"
   ctl backup create --yes
