@@ -16782,10 +16782,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Realm des Administrators</translation>
     </message>
     <message>
-        <source>active-passive or active-active (detected where the REST API exists)</source>
-        <translation>active-passive oder active-active (wird erkannt, wenn es die REST-API gibt)</translation>
-    </message>
-    <message>
         <source>Member names that differ from the host names, as HOST=MEMBER separated by spaces</source>
         <translation>Mitgliedsnamen, die von den Hostnamen abweichen, als HOST=MEMBER, durch Leerzeichen getrennt</translation>
     </message>
@@ -19239,10 +19235,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Ich breche die übrigen Jobs selbst ab</translation>
     </message>
     <message>
-        <source>Check that ssh-mgr-client is installed</source>
-        <translation>Prüfen, ob ssh-mgr-client installiert ist</translation>
-    </message>
-    <message>
         <source>https, or http for servers without TLS (also set the port)</source>
         <translation>https, oder http für Server ohne TLS (auch den Port setzen)</translation>
     </message>
@@ -20156,10 +20148,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Lauf %1 ist kein Upgrade</translation>
     </message>
     <message>
-        <source>To roll back an earlier upgrade, choose its run</source>
-        <translation>Um ein früheres Upgrade zurückzusetzen, wählen Sie dessen Lauf</translation>
-    </message>
-    <message>
         <source>step %1, on %2</source>
         <translation>Schritt %1 auf %2</translation>
     </message>
@@ -20640,10 +20628,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Bis ks_upgrade.sh startet, ist nichts rückgängig zu machen. Danach erfordert die Rückkehr das Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung aus diesem Lauf. Eine Sicherung der neuen Version lässt sich auf der alten nicht wiederherstellen. Das Verfahren ciphertrust-restore leitet Sie an.</translation>
     </message>
     <message>
-        <source>Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once it is upgraded, and going back means a factory reset and a restore of the backup that this run took. The procedure ciphertrust-restore guides you.</source>
-        <translation>Bis ks_upgrade.sh startet, wird der Cluster bei einem Abbruch des Laufs mit der alten Version neu aufgebaut. Danach kann ein Knoten erst nach seinem Upgrade beitreten, und die Rückkehr erfordert das Zurücksetzen auf Werkseinstellungen und die Wiederherstellung der Sicherung aus diesem Lauf. Das Verfahren ciphertrust-restore leitet Sie an.</translation>
-    </message>
-    <message>
         <source>Thales publishes this path only for 2.11.2-tct. Upgrade any other edition to 2.14 first.</source>
         <translation>Thales dokumentiert diesen Pfad nur für 2.11.2-tct. Aktualisieren Sie andere Editionen zuerst auf 2.14.</translation>
     </message>
@@ -20924,10 +20908,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Es gibt keine unvollständige Wiederherstellung</translation>
     </message>
     <message>
-        <source>Resume the restore, or restore again.</source>
-        <translation>Setzen Sie die Wiederherstellung fort, oder wiederholen Sie sie.</translation>
-    </message>
-    <message>
         <source>Reads</source>
         <translation>Lesezugriffe</translation>
     </message>
@@ -20984,24 +20964,12 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>etcd aus einem Snapshot wiederherstellen</translation>
     </message>
     <message>
-        <source>All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data. Revisions keep rising with etcd 3.4.27, 3.5.10 or later. With an older release they fall, and all clients must be restarted.</source>
-        <translation>Alle Mitglieder werden gestoppt. Schlüssel, Benutzer, Leases und Alarme werden auf den Stand des Snapshots zurückgesetzt, der keine v2-Daten enthält. Ab etcd 3.4.27 bzw. 3.5.10 steigen die Revisionen weiter. Bei älteren Versionen sinken sie, und alle Clients müssen neu gestartet werden.</translation>
-    </message>
-    <message>
-        <source>The present data is moved aside on each host, not deleted.</source>
-        <translation>Die aktuellen Daten werden auf jedem Host verschoben, nicht gelöscht.</translation>
-    </message>
-    <message>
         <source>When the snapshot was taken</source>
         <translation>Zeitpunkt des Snapshots</translation>
     </message>
     <message>
         <source>Hosts that are confirmed to be off</source>
         <translation>Als ausgeschaltet bestätigte Hosts</translation>
-    </message>
-    <message>
-        <source>etcd is stopped, and the unit&apos;s drop-in quorate-restore.conf keeps it from starting</source>
-        <translation>etcd ist gestoppt, und das Drop-in quorate-restore.conf der Unit verhindert den Start</translation>
     </message>
     <message>
         <source>Name and peer URLs of the member</source>
@@ -21244,10 +21212,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Key Manager auf den Stand vor dem Upgrade zurücksetzen (angeleitet)</translation>
     </message>
     <message>
-        <source>All servers are stopped together. Everything that Key Manager has recorded since the database backup is lost.</source>
-        <translation>Alle Server werden gleichzeitig gestoppt. Alles, was Key Manager seit der Datenbanksicherung erfasst hat, geht verloren.</translation>
-    </message>
-    <message>
         <source>Until the first server is uninstalled, cancelling starts everything again. After that, finish the rollback and upgrade again.</source>
         <translation>Bis zur Deinstallation des ersten Servers wird bei einem Abbruch alles wieder gestartet. Danach müssen Sie das Rollback abschließen und das Upgrade wiederholen.</translation>
     </message>
@@ -21272,14 +21236,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Neue Version auf {node} deinstallieren</translation>
     </message>
     <message>
-        <source>Remove the package sshmgr and its support packages, as &quot;Uninstalling the Key Manager Server&quot; in the Installation Manual describes. Keep an SSH server running for Quorate. If the upgrade did not reach {node}, skip this step.</source>
-        <translation>Entfernen Sie das Paket sshmgr und seine Hilfspakete, wie im Installation Manual unter „Uninstalling the Key Manager Server“ beschrieben. Lassen Sie einen SSH-Server für Quorate laufen. Wenn das Upgrade {node} nicht erreicht hat, überspringen Sie diesen Schritt.</translation>
-    </message>
-    <message>
-        <source>Is Key Manager uninstalled on {node}?</source>
-        <translation>Ist Key Manager auf {node} deinstalliert?</translation>
-    </message>
-    <message>
         <source>Restore the database</source>
         <translation>Datenbank wiederherstellen</translation>
     </message>
@@ -21294,10 +21250,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Install {target-version} on {node}</source>
         <translation>{target-version} auf {node} installieren</translation>
-    </message>
-    <message>
-        <source>Install the support packages and Key Manager from the package of {target-version}, as its Installation Manual describes, but do not initialise the database or start the services. Copy this server&apos;s key-manager-settings.tar.gz to it, and unpack it as root with &quot;tar -xzf FILE -C /&quot;.</source>
-        <translation>Installieren Sie die Hilfspakete und Key Manager aus dem Paket von {target-version} gemäß dem zugehörigen Installation Manual, ohne jedoch die Datenbank zu initialisieren oder die Dienste zu starten. Kopieren Sie die Datei key-manager-settings.tar.gz dieses Servers dorthin, und entpacken Sie sie als root mit „tar -xzf FILE -C /“.</translation>
     </message>
     <message>
         <source>Does {node} have {target-version} and its former settings?</source>
@@ -21524,10 +21476,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Snapshots suchen</translation>
     </message>
     <message>
-        <source>In your hypervisor, find a snapshot of each of these nodes: {nodes}. All must have been taken together, before the first node was upgraded. The nodes share a database, so those that were not upgraded must be reverted too.</source>
-        <translation>Suchen Sie in Ihrem Hypervisor je einen Snapshot dieser Knoten: {nodes}. Alle müssen gleichzeitig und vor dem Upgrade des ersten Knotens erstellt worden sein. Da die Knoten eine gemeinsame Datenbank nutzen, müssen auch die nicht aktualisierten zurückgesetzt werden.</translation>
-    </message>
-    <message>
         <source>Does every node have such a snapshot?</source>
         <translation>Gibt es von jedem Knoten einen solchen Snapshot?</translation>
     </message>
@@ -21680,18 +21628,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Schreibvorgänge bleiben möglich, während dieser Knoten offline ist</translation>
     </message>
     <message>
-        <source>Add a replica, remove a nosync tag, or turn off synchronous_mode_strict for the maintenance.</source>
-        <translation>Fügen Sie ein Replikat hinzu, entfernen Sie ein nosync-Tag, oder schalten Sie synchronous_mode_strict für die Wartung aus.</translation>
-    </message>
-    <message>
-        <source>A rolling restart can apply the pending settings</source>
-        <translation>Ein rollierender Neustart kann die ausstehenden Einstellungen anwenden</translation>
-    </message>
-    <message>
-        <source>Run patroni-apply-settings.</source>
-        <translation>Führen Sie patroni-apply-settings aus.</translation>
-    </message>
-    <message>
         <source>The pending settings took effect</source>
         <translation>Die ausstehenden Einstellungen sind wirksam geworden</translation>
     </message>
@@ -21820,10 +21756,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Erhöhen Sie zuerst quota-backend-bytes in der Konfiguration jedes Mitglieds.</translation>
     </message>
     <message>
-        <source>While the others have quorum, use Nodes &gt; Members or &quot;quoratectl member reinitialise NODE&quot;. Its data is moved aside and copied anew. Never restore a snapshot on one member alone.</source>
-        <translation>Solange die anderen das Quorum haben, verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise NODE“. Die Daten werden beiseitegelegt und neu kopiert. Stellen Sie einen Snapshot nie auf nur einem Mitglied wieder her.</translation>
-    </message>
-    <message>
         <source>Only if the cluster cannot be repaired. Every change since the snapshot is lost.</source>
         <translation>Nur wenn sich der Cluster nicht reparieren lässt. Alle Änderungen seit dem Snapshot gehen verloren.</translation>
     </message>
@@ -21926,6 +21858,170 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Use this if the problem began with an upgrade. Changes made since then are lost.</source>
         <translation>Für den Fall, dass das Problem mit einem Upgrade begann. Spätere Änderungen gehen verloren.</translation>
+    </message>
+    <message>
+        <source>The journal can be replayed. The rollback (run %1) has its own archive</source>
+        <translation>Das Journal lässt sich nachvollziehen. Das Rollback (Lauf %1) hat ein eigenes Archiv</translation>
+    </message>
+    <message>
+        <source>Finished: rolled back to %1</source>
+        <translation>Abgeschlossen: auf %1 zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>%1 leads the cluster %2, so Quorate first hands over to another node</source>
+        <translation>%1 führt den Cluster %2, daher übergibt Quorate zuerst an einen anderen Knoten</translation>
+    </message>
+    <message>
+        <source>To roll back the latest upgrade, choose run %1</source>
+        <translation>Wählen Sie den Lauf %1, um das letzte Upgrade zurückzusetzen</translation>
+    </message>
+    <message>
+        <source>The configuration has not changed since the upgrade began</source>
+        <translation>Die Konfiguration ist seit dem Beginn des Upgrades unverändert</translation>
+    </message>
+    <message>
+        <source>Copies are kept on the node. Apply any change that you still need afterwards.</source>
+        <translation>Kopien bleiben auf dem Knoten. Übernehmen Sie danach die Änderungen, die Sie noch brauchen.</translation>
+    </message>
+    <message>
+        <source>Roll back {system} with all nodes stopped</source>
+        <translation>{system} zurücksetzen, während alle Knoten gestoppt sind</translation>
+    </message>
+    <message>
+        <source>All nodes are stopped, go back to the former version, and are then started together.</source>
+        <translation>Alle Knoten werden gestoppt, auf die frühere Version zurückgesetzt und dann gemeinsam gestartet.</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes are healthy</source>
+        <translation>Warten, bis alle Knoten fehlerfrei laufen</translation>
+    </message>
+    <message>
+        <source>Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once it is upgraded, and going back means a factory reset and a restore of the backup that this run took. The procedure ciphertrust-restore guides you. If the script failed on the first node, check its keys before you cancel: the other nodes get its data when they join. To leave them as they are, use &quot;quoratectl run cancel --now&quot;.</source>
+        <translation>Bis ks_upgrade.sh startet, baut ein Abbruch den Cluster mit der alten Version wieder auf. Danach kann ein Knoten erst nach seinem Upgrade beitreten, und der Rückweg führt über die Werkseinstellungen und die Sicherung dieses Laufs. Das Verfahren ciphertrust-restore führt Sie dabei. Ist das Skript auf dem ersten Knoten fehlgeschlagen, prüfen Sie vor dem Abbruch dessen Schlüssel: Die anderen Knoten erhalten beim Beitritt seine Daten. Mit „quoratectl run cancel --now“ bleiben sie unverändert.</translation>
+    </message>
+    <message>
+        <source>Resume the restore, or restore again. If the other members are serving, reinitialise this one.</source>
+        <translation>Setzen Sie die Wiederherstellung fort oder wiederholen Sie sie. Wenn die anderen Mitglieder Anfragen bedienen, initialisieren Sie dieses neu.</translation>
+    </message>
+    <message>
+        <source>While the others have quorum, use Nodes &gt; Members or &quot;quoratectl member reinitialise NODE&quot;. Its data is moved aside, and it gets a copy from the leader. Never restore a snapshot on one member alone.</source>
+        <translation>Solange die anderen das Quorum haben, verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise NODE“. Seine Daten werden beiseitegelegt, und es erhält eine Kopie vom Leader. Stellen Sie einen Snapshot nie auf nur einem Mitglied wieder her.</translation>
+    </message>
+    <message>
+        <source>Once every member runs the new minor version, etcd raises the cluster version and the old program no longer starts. Two ways remain: etcd&apos;s own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot that this run took.</source>
+        <translation>Sobald alle Mitglieder die neue Nebenversion ausführen, erhöht etcd die Clusterversion, und das alte Programm startet nicht mehr. Es bleiben zwei Wege: das Downgrade von etcd (3.6 auf 3.5 oder 3.5 auf 3.4.32 oder neuer) oder die Wiederherstellung des Snapshots aus diesem Lauf.</translation>
+    </message>
+    <message>
+        <source>All members are stopped. Keys, users, leases and alarms return to their state in the snapshot, which has no v2 data.</source>
+        <translation>Alle Mitglieder werden gestoppt. Schlüssel, Benutzer, Leases und Alarme erhalten den Stand des Snapshots, der keine v2-Daten enthält.</translation>
+    </message>
+    <message>
+        <source>The present data is moved aside on each host, not deleted. Cancelling puts it back, unless every member already has the snapshot.</source>
+        <translation>Die jetzigen Daten werden auf jedem Host beiseitegelegt, nicht gelöscht. Ein Abbruch holt sie zurück, sofern noch nicht alle Mitglieder den Snapshot haben.</translation>
+    </message>
+    <message>
+        <source>Revisions keep rising, unless the restore tool is older than etcd.</source>
+        <translation>Die Revisionen steigen weiter, sofern das Wiederherstellungsprogramm nicht älter als etcd ist.</translation>
+    </message>
+    <message>
+        <source>Restart all clients afterwards: revisions can fall, and watches would then miss changes.</source>
+        <translation>Starten Sie danach alle Clients neu: Die Revisionen können sinken, und Watches würden dann Änderungen verpassen.</translation>
+    </message>
+    <message>
+        <source>etcd is stopped, and the unit&apos;s drop-in quorate-restore.conf keeps it from starting while the members&apos; data may differ</source>
+        <translation>etcd ist gestoppt, und das Drop-in quorate-restore.conf der Unit verhindert den Start, solange die Daten der Mitglieder abweichen können</translation>
+    </message>
+    <message>
+        <source>State of the snapshot</source>
+        <translation>Zustand des Snapshots</translation>
+    </message>
+    <message>
+        <source>Let the servers accept queries</source>
+        <translation>Abfragen auf den Servern wieder zulassen</translation>
+    </message>
+    <message>
+        <source>Set wsrep_reject_queries to NONE, or end idle connections.</source>
+        <translation>Setzen Sie wsrep_reject_queries auf NONE oder beenden Sie ungenutzte Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Release the node that blocks writes</source>
+        <translation>Den Knoten freigeben, der Schreibzugriffe blockiert</translation>
+    </message>
+    <message>
+        <source>Look for a table lock, a schema change or a full disk on that node. Setting wsrep_desync to ON there lets the others continue.</source>
+        <translation>Suchen Sie auf diesem Knoten nach einer Tabellensperre, einer Schemaänderung oder einem vollen Datenträger. Wenn Sie dort wsrep_desync auf ON setzen, können die anderen weiterarbeiten.</translation>
+    </message>
+    <message>
+        <source>MariaDB cannot go back to an earlier release series once the new one has opened the data. Install the former series on empty data folders and restore the backup that this run took.</source>
+        <translation>MariaDB kann nicht zu einer früheren Versionsreihe zurückkehren, sobald die neue die Daten geöffnet hat. Installieren Sie die frühere Reihe mit leeren Datenordnern und stellen Sie die Sicherung dieses Laufs wieder her.</translation>
+    </message>
+    <message>
+        <source>Roll back Galera with all nodes stopped</source>
+        <translation>Galera zurücksetzen, während alle Knoten gestoppt sind</translation>
+    </message>
+    <message>
+        <source>All nodes are stopped, and the servers go back to the former version. The one with the most transactions forms a new cluster, and the others join it.</source>
+        <translation>Alle Knoten werden gestoppt und die Server auf die frühere Version zurückgesetzt. Der Server mit den meisten Transaktionen bildet einen neuen Cluster, dem die anderen beitreten.</translation>
+    </message>
+    <message>
+        <source>Requests for the web interface</source>
+        <translation>Anfragen an die Weboberfläche</translation>
+    </message>
+    <message>
+        <source>The remaining jobs can be cancelled</source>
+        <translation>Die verbleibenden Jobs lassen sich abbrechen</translation>
+    </message>
+    <message>
+        <source>Install it, or plan again with the parameter cancel-jobs-manually.</source>
+        <translation>Installieren Sie das Programm oder planen Sie erneut mit dem Parameter cancel-jobs-manually.</translation>
+    </message>
+    <message>
+        <source>All servers are stopped together. Everything that Key Manager has recorded since the database backup is lost. If no server has begun to install the new version, cancel the upgrade instead.</source>
+        <translation>Alle Server werden gemeinsam gestoppt. Alles, was Key Manager seit der Datenbanksicherung gespeichert hat, geht verloren. Hat noch kein Server mit der Installation der neuen Version begonnen, brechen Sie stattdessen das Upgrade ab.</translation>
+    </message>
+    <message>
+        <source>Remove the package sshmgr and its support packages, as &quot;Uninstalling the Key Manager Server&quot; in the Installation Manual describes. Keep an SSH server running for Quorate. If {node} still has {target-version}, leave it installed.</source>
+        <translation>Entfernen Sie das Paket sshmgr und seine Hilfspakete, wie im Installation Manual unter „Uninstalling the Key Manager Server“ beschrieben. Lassen Sie für Quorate einen SSH-Server laufen. Wenn {node} noch {target-version} hat, lassen Sie diese Version installiert.</translation>
+    </message>
+    <message>
+        <source>Is the new version gone from {node}?</source>
+        <translation>Ist die neue Version von {node} entfernt?</translation>
+    </message>
+    <message>
+        <source>Install the support packages and Key Manager from the package of {target-version}, as its Installation Manual describes, but do not initialise the database or start the services. Copy this server&apos;s key-manager-settings.tar.gz to it, and unpack it as root with &quot;tar -xzf FILE -C /&quot;. If {node} has kept {target-version}, only check the versions of its support packages.</source>
+        <translation>Installieren Sie die Hilfspakete und Key Manager aus dem Paket für {target-version}, wie in dessen Installation Manual beschrieben, aber initialisieren Sie die Datenbank nicht und starten Sie keine Dienste. Kopieren Sie die Datei key-manager-settings.tar.gz dieses Servers dorthin und entpacken Sie sie als root mit „tar -xzf FILE -C /“. Wenn {node} noch {target-version} hat, prüfen Sie nur die Versionen der Hilfspakete.</translation>
+    </message>
+    <message>
+        <source>In your hypervisor, find a snapshot of each of these nodes: {nodes}. All must have been taken together, before the first node was upgraded. The nodes share a database, so those that were not upgraded must be reverted too. A node whose snapshot is later than the others may not start; it must then be removed and joined again.</source>
+        <translation>Suchen Sie im Hypervisor einen Snapshot für jeden dieser Knoten: {nodes}. Alle müssen gemeinsam vor dem Upgrade des ersten Knotens erstellt worden sein. Die Knoten teilen eine Datenbank, daher müssen auch die nicht aktualisierten zurückgesetzt werden. Ein Knoten mit einem späteren Snapshot startet möglicherweise nicht; er muss dann entfernt und erneut hinzugefügt werden.</translation>
+    </message>
+    <message>
+        <source>Take snapshots of all nodes at the same moment, best while all are off. They are the only way to roll back.</source>
+        <translation>Erstellen Sie Snapshots aller Knoten zum selben Zeitpunkt, am besten im ausgeschalteten Zustand. Nur mit ihnen ist ein Rollback möglich.</translation>
+    </message>
+    <message>
+        <source>Add a replica, remove a nosync or replicatefrom tag, or turn off synchronous_mode_strict for the maintenance.</source>
+        <translation>Fügen Sie ein Replikat hinzu, entfernen Sie ein Tag nosync oder replicatefrom, oder schalten Sie synchronous_mode_strict für die Wartung aus.</translation>
+    </message>
+    <message>
+        <source>A restart can apply the pending settings</source>
+        <translation>Ein Neustart kann die ausstehenden Einstellungen übernehmen</translation>
+    </message>
+    <message>
+        <source>Run patroni-apply-settings. If ALTER SYSTEM overrides a setting, reset it first.</source>
+        <translation>Führen Sie patroni-apply-settings aus. Wenn ALTER SYSTEM eine Einstellung überschreibt, setzen Sie sie zuerst zurück.</translation>
+    </message>
+    <message>
+        <source>active-passive or active-active (required for an active/active pair, and without the REST API)</source>
+        <translation>active-passive oder active-active (erforderlich für ein Aktiv/Aktiv-Paar und ohne die REST-API)</translation>
+    </message>
+    <message>
+        <source>Set the mode of the pair</source>
+        <translation>Den Modus des Paars festlegen</translation>
+    </message>
+    <message>
+        <source>Look it up under System &gt; Clustering &gt; Properties, and enter active-active or active-passive in the cluster&apos;s setting mode.</source>
+        <translation>Sehen Sie unter System &gt; Clustering &gt; Properties nach und tragen Sie active-active oder active-passive in die Clustereinstellung mode ein.</translation>
     </message>
 </context>
 <context>
@@ -26183,6 +26279,10 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Host checks</source>
         <translation>Hostprüfungen</translation>
+    </message>
+    <message>
+        <source>Roll back: Shows a plan that returns the changed nodes to the former version.</source>
+        <translation>Zurücksetzen: Zeigt einen Plan, der die geänderten Knoten auf die frühere Version zurücksetzt.</translation>
     </message>
 </context>
 <context>
