@@ -2,6 +2,7 @@
 #include "core/service/cluster/NodePolls.h"
 
 #include "core/base/Log.h"
+#include "core/platform/PollRest.h"
 
 #include <algorithm>
 
@@ -30,13 +31,6 @@ Error noAnswerError(const NodeRecord& record, Millis limit)
 }
 
 } // namespace
-
-Millis restAfterPoll(Millis took)
-{
-    constexpr int kRestFactor = 5;
-    constexpr Millis kRestMax = Seconds(3);
-    return std::min(kRestFactor * took, kRestMax);
-}
 
 NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
                      const std::vector<ClusterFileNode>& nodes, Limits limits, QObject* parent)
@@ -308,10 +302,10 @@ void NodePolls::scheduleNext(std::size_t index)
     poll.dueAt = now + std::clamp(interval() - since, Millis(0), interval());
     if (m_records[index].isReachable()) {
         if (m_limits.rests) {
-            poll.dueAt = std::max(poll.dueAt, now + restAfterPoll(since));
+            poll.dueAt = std::max(poll.dueAt, now + platform::restAfterPoll(since));
         }
         if (poll.isAdopted) { // time for the other poller's next response
-            poll.dueAt += m_limits.foreground + restAfterPoll(since);
+            poll.dueAt += m_limits.foreground + platform::restAfterPoll(since);
         }
         poll.dueAt = dueTogether(
             index, now, std::min(poll.dueAt, now + std::max(interval(), m_limits.background)));

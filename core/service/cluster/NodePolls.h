@@ -16,9 +16,6 @@
 
 namespace quorate::service {
 
-/// The least pause after a poll that runs programs on a host, so that a busy host can recover.
-[[nodiscard]] Millis restAfterPoll(Millis took);
-
 /// Polls each node of a cluster independently: a slow node never delays another, and each response
 /// is applied as it arrives. Responses to superseded requests are dropped; a gap
 /// (Clock::awakeSince) supersedes all requests. Responsive nodes are polled together, so that their
@@ -35,7 +32,7 @@ public:
         /// If longer, the timeout until a node's first result, which includes logging in.
         Millis first{0};
         Millis namedAfter = Seconds(2); ///< delay before `waiting`
-        bool rests = false;             ///< see restAfterPoll
+        bool rests = false;             ///< see platform::restAfterPoll
     };
 
     NodePolls(platform::Platform& platform, const Clock& clock,

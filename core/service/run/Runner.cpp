@@ -3,9 +3,9 @@
 
 #include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
+#include "core/platform/PollRest.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
-#include "core/service/cluster/NodePolls.h"
 #include "core/service/run/ClientWatch.h"
 #include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"
@@ -25,7 +25,7 @@ constexpr Millis kHurriedRelease = Seconds(2);
 Millis pauseAfterPoll(const procedure::Plan& plan, Millis took)
 {
     return std::max(run::observeInterval(plan),
-                    plan.cluster.rules.empty() ? Millis(0) : restAfterPoll(took));
+                    plan.cluster.rules.empty() ? Millis(0) : platform::restAfterPoll(took));
 }
 
 Error notOffered(run::RunCommand command)
