@@ -30,6 +30,7 @@ public:
 
     /// The profile of a known cluster; null when unknown.
     [[nodiscard]] const store::ClusterProfile* profile(const ClusterId& id) const;
+    [[nodiscard]] bool isPolled(const ClusterId& id) const { return m_services.contains(id); }
 
 private:
     explicit ClusterRegistryImpl(Context& context);

@@ -95,7 +95,12 @@ Async<OperationStatus> DutyRouter::follow(const OperationId& operation)
         return ready<OperationStatus>(OperationStatus{
             .id = operation, .state = kDone, .message = Text::tr("No handover is needed")});
     }
-    return andThen(refreshed(operation.value), [this, operation](ClusterService* cluster) {
+    // The cluster's state matters only once a handover has been made.
+    ClusterService* known = m_context.clusters->service(m_sent[operation.value].cluster);
+    const auto asked = known != nullptr && !m_sent[operation.value].doneAt
+                           ? ready<ClusterService*>(known)
+                           : refreshed(operation.value);
+    return andThen(asked, [this, operation](ClusterService* cluster) {
         const NodeId node = m_sent[operation.value].node;
         const bool canSpare = sharerGate(m_context, *cluster, node).verdict == quorum::Verdict::Yes;
         const Resolver<OperationStatus> out;

@@ -56,7 +56,11 @@ std::vector<ClusterService*> possibleSharers(const Context& context, ClusterServ
                    && mayUseMachine(context, *context.clusters->profile(id), machine);
         };
         if (id != status->identity.id && std::ranges::any_of(status->snapshot->nodes, isUsed)) {
+            const bool isWatched = context.clusters->isPolled(id);
             found.push_back(context.clusters->service(id));
+            if (!isWatched) { // every check refreshes it
+                found.back()->setForeground(false);
+            }
         }
     }
     return found;
