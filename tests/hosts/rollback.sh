@@ -233,6 +233,7 @@ case_galera() {
   lab load
   fail_upgrade
   ctl run rollback --yes
+  ! grep 'too few nodes responded' "$output" || fail "the donor was taken for a silent node"
   expect_rolled_back "$second $first"
   for host in 1 2; do expect_equal "the packages on host-$host" "$(on "$host" "$query")" "$installed"; done
   expect_unharmed

@@ -420,9 +420,15 @@ bool Engine::pausesForConnection()
 void Engine::countVoters()
 {
     const quorum::VoterCount now = quorum::countVoters(m_flow.reading());
+    // A node can hold its roles without being ready, as Galera's donor does.
+    const bool meetsRules = m_state.watch.inspects && !countsVoters(m_plan.cluster.rules)
+                            && (now.state == quorum::ClusterState::AtRisk
+                                || now.state == quorum::ClusterState::Quorate);
     const VotersPoint point{m_flow.now(), now.ready, now.voters, isCountKnown(now),
-                            now.ready < now.majority && isHandingOver(m_plan, m_state, m_flow.now())
-                                && quorum::fitsHandover(m_flow.reading())};
+                            now.ready < now.majority
+                                && (meetsRules
+                                    || (isHandingOver(m_plan, m_state, m_flow.now())
+                                        && quorum::fitsHandover(m_flow.reading())))};
     std::vector<VotersPoint>& seen = m_state.votersSeen;
     if (seen.empty() || !saysTheSame(seen.back(), point)) {
         seen.push_back(point);
