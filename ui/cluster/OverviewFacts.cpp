@@ -148,12 +148,18 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
         }
     }
     for (const auto& [id, behind] : holders) {
-        // A node that already runs the version needs no package.
-        const auto upgraded = std::ranges::count_if(
-            status.snapshot->nodes, [&version = versions[id]](const NodeRecord& record) {
-                return record.isReachable() && record.last->self.version >= version;
+        // A node that already runs the version needs no package. A stopped one reports no version.
+        const auto others = std::ranges::count_if(
+            status.snapshot->nodes,
+            [&version = versions[id], &package = id](const NodeRecord& record) {
+                return record.isReachable()
+                       && (record.last->self.version.isNull()
+                               ? std::ranges::count(record.last->self.stagedPackages, package,
+                                                    &StagedPackage::id)
+                                     > 0
+                               : record.last->self.version >= version);
             });
-        const int count = behind > 0 ? behind + static_cast<int>(upgraded) : 0;
+        const int count = behind > 0 ? behind + static_cast<int>(others) : 0;
         if (count > 0 && count < reachable) {
             items.push_back(
                 item("upgrade", {Glyph::Ring, Tone::Unknown, {}},

@@ -113,6 +113,16 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
     }
     const auto procedures = upgrades.procedures(status->identity.system);
     std::vector<WayOut> ways;
+    if (runs.activeRun(status->identity.id)) {
+        ways.push_back({Text::tr("Go to the stopped run first"),
+                        Text::tr("The Upgrade tab and \"quoratectl run show\" give its cause and "
+                                 "the next steps, such as a retry or a rollback.")});
+        if (!troubles.contains(kWhenDown)) { // a recovery would end that run
+            std::erase_if(remedies, [&start](const systems::Remedy& remedy) {
+                return remedy.procedure == start;
+            });
+        }
+    }
     for (const systems::Remedy& remedy : remedies) {
         const auto found =
             std::ranges::find(procedures, ProcedureId{remedy.procedure}, &procedure::Procedure::id);

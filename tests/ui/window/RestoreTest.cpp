@@ -3,6 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/change/BackupChanges.h"
+#include "core/service/recovery/Remedies.h"
 #include "tests/fixtures/StoppedEtcd.h"
 #include "tests/support/TempDir.h"
 
@@ -37,6 +38,20 @@ TEST_F(RestoreWindow, OverviewStartsTheStoppedMembersThatRespond)
     ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
     EXPECT_EQ(upgrades.asked.back().procedure.value, u"etcd-start");
     EXPECT_EQ(upgrades.asked.back().nodes.size(), 2U);
+}
+
+TEST_F(RestoreWindow, AStoppedRunComesBeforeEveryRemedy)
+{
+    openStopped();
+    const auto remedies = service::waysOut(clusters->at(0), upgrades, runs);
+    run::RunView stopped;
+    stopped.id = RunId{u"9c40"_qs};
+    stopped.cluster = clusters->at(0).status()->identity;
+    stopped.phase = run::RunPhase::Paused;
+    runs.add(stopped);
+    const auto ways = service::waysOut(clusters->at(0), upgrades, runs);
+    ASSERT_EQ(ways.size(), remedies.size() + 1);
+    EXPECT_TRUE(ways.front().title.english().contains(u"stopped run"));
 }
 
 TEST_F(RestoreWindow, ARestoreSaysWhatIsLostAndNeedsTheName)
