@@ -272,6 +272,18 @@ Text endOf(const Plan& plan, const RunState& state)
                : Text::tr("The run is incomplete: %1").arg(Text::join(missing, "; "));
 }
 
+Text titleOfRun(const Plan& plan)
+{
+    return plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
+               ? plan.procedureTitle
+               : Text::layout("%1 · %2").arg((plan.purpose == procedure::Purpose::Rollback
+                                                  ? Text::tr("Rollback to %1")
+                                              : plan.isDowngrade() ? Text::tr("Downgrade to %1")
+                                                                   : Text::tr("Upgrade to %1"))
+                                                 .arg(plan.targetVersion.toString()),
+                                             plan.procedureTitle);
+}
+
 Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
 {
     const PlanStep* step = state.current >= 0 ? &detail::stepAt(plan, state.current) : nullptr;
@@ -419,14 +431,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     RunView view;
     view.id = state.id;
     view.cluster = plan.cluster;
-    view.title = plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
-                     ? plan.procedureTitle
-                     : Text::layout("%1 · %2").arg(
-                         (plan.purpose == procedure::Purpose::Rollback ? Text::tr("Rollback to %1")
-                          : plan.isDowngrade()                         ? Text::tr("Downgrade to %1")
-                                                                       : Text::tr("Upgrade to %1"))
-                             .arg(plan.targetVersion.toString()),
-                         plan.procedureTitle);
+    view.title = titleOfRun(plan);
     view.startedBy = state.startedBy;
     view.phase = state.live.overlay ? RunPhase::Paused : state.phase;
     view.startedAt = state.startedAt;

@@ -346,6 +346,15 @@ Result<void> setStabilisation(Plan& plan, const Procedure& procedure, const Para
     return {};
 }
 
+void dropNeedlessWarnings(Plan& plan, const ClusterSnapshot& snapshot)
+{
+    if (plan.purpose == Purpose::Rollback && needsOfflineRollback(snapshot)) {
+        std::erase_if(plan.warnings, [](const PlanWarning& warning) { // users are cut off already
+            return warning.id == u"outage" || warning.id == u"users-cut-off";
+        });
+    }
+}
+
 /// A node that is down reports no roles, but is expected to hold them after its repair.
 void copyRoles(Plan& plan, const ClusterSnapshot& snapshot)
 {
@@ -449,11 +458,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     std::ranges::move(detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
                                           !options.lacksLease),
                       std::back_inserter(plan.warnings));
-    if (plan.purpose == Purpose::Rollback && needsOfflineRollback(snapshot)) {
-        std::erase_if(plan.warnings, [](const PlanWarning& warning) { // users are cut off already
-            return warning.id == u"outage" || warning.id == u"users-cut-off";
-        });
-    }
+    dropNeedlessWarnings(plan, snapshot);
     markNoReturn(plan, procedure.noReturn);
     detail::addNotices(plan, procedure, assessment.leader);
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {

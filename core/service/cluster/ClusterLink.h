@@ -85,7 +85,7 @@ private:
                                   applyConfirmedVoters(m_context, m_profile.id, seen);
                                   rememberMachine(m_context, m_profile.id, seen);
                               },
-                              &m_duties};
+                              &m_duties, m_context.clock};
     std::unique_ptr<NodePolls> m_polls;
     std::vector<Resolver<bool>> m_accountWaiters;
     std::optional<Error> m_accountError;

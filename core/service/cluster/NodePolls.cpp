@@ -159,11 +159,10 @@ Async<bool> NodePolls::pollAll()
     return future;
 }
 
-void NodePolls::adopt(const Observation& seen, Millis took)
+void NodePolls::adopt(const Observation& seen, TimePoint askedAt)
 {
     const auto index =
         std::size_t(std::ranges::find(m_records, seen.node, &NodeRecord::id) - m_records.begin());
-    const TimePoint askedAt = m_clock.now() - took;
     if (!m_started || index == m_polls.size() || noticeGap()) {
         return;
     }

@@ -50,7 +50,7 @@ public:
     /// Polls every node now; resolves when a fresh poll of each has succeeded or failed.
     [[nodiscard]] Async<bool> pollAll();
     /// Takes the response to somebody else's poll, such as a run's, in place of the next one.
-    void adopt(const Observation& seen, Millis took);
+    void adopt(const Observation& seen, TimePoint askedAt);
 
 Q_SIGNALS:
     void changed(); ///< a record has changed

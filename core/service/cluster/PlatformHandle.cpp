@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/PlatformHandle.h"
 
-#include <QElapsedTimer>
 #include <QPointer>
 
 #include <utility>
@@ -114,17 +113,16 @@ Async<std::vector<ClusterFileNode>> PlatformHandle::findNodes(std::stop_token st
 
 Async<Observation> PlatformHandle::observe(NodeId node, std::stop_token stop)
 {
-    QElapsedTimer since;
-    since.start();
+    const TimePoint askedAt = m_clock ? m_clock->now() : TimePoint();
     auto seen = forward<Observation>([&](auto& to) { return to.observe(std::move(node), stop); });
     return andThen(
         std::move(seen),
-        [self = QPointer(this), since, stop](Observation observation) -> Result<Observation> {
+        [self = QPointer(this), askedAt, stop](Observation observation) -> Result<Observation> {
             if (self && self->m_amend) {
                 self->m_amend(observation);
             }
             if (self && !stop.stop_requested()) {
-                Q_EMIT self->observed(observation, Millis(since.elapsed()));
+                Q_EMIT self->observed(observation, askedAt);
             }
             return observation;
         });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Clock.h"
 #include "core/platform/Platform.h"
 #include "core/service/shared/DutyRouter.h"
 
@@ -23,10 +24,11 @@ public:
     /// `amend` is applied to every observation.
     explicit PlatformHandle(std::function<Async<bool>()> signInTried = {},
                             std::function<void(Observation&)> amend = {},
-                            DutyRouter* duties = nullptr)
+                            DutyRouter* duties = nullptr, std::shared_ptr<const Clock> clock = {})
         : m_signInTried(std::move(signInTried))
         , m_amend(std::move(amend))
         , m_duties(duties)
+        , m_clock(std::move(clock))
     {}
     ~PlatformHandle() override;
     /// `clusterId`: the expected Capabilities::clusterId; empty accepts the first cluster to
@@ -59,7 +61,7 @@ public:
 
 Q_SIGNALS:
     void leaseMoved(); ///< the lease was acquired or released through this handle
-    void observed(const quorate::Observation& seen, quorate::Millis took);
+    void observed(const quorate::Observation& seen, quorate::TimePoint askedAt);
 
 private:
     template <typename T, typename Call>
@@ -69,6 +71,7 @@ private:
     std::function<Async<bool>()> m_signInTried;
     std::function<void(Observation&)> m_amend;
     DutyRouter* m_duties;
+    std::shared_ptr<const Clock> m_clock;
     std::unique_ptr<platform::Platform> m_inner;
     int m_exchanges = 0; ///< how often m_inner was replaced
     QString m_clusterId;

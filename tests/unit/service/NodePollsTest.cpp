@@ -105,9 +105,9 @@ TEST_F(Polls, AdoptOnlyResponsesThatAreNewerThanTheirOwn)
     Observation seen;
     seen.node = NodeId{text("node-2")};
     seen.self.leader = true;
-    polls.adopt(seen, std::chrono::hours(1));
+    polls.adopt(seen, clock.now() - std::chrono::hours(1));
     EXPECT_FALSE(polls.records()[1].last->self.leader);
-    polls.adopt(seen, Millis(0));
+    polls.adopt(seen, clock.now());
     EXPECT_TRUE(polls.records()[1].last->self.leader);
     EXPECT_TRUE(test::waitUntil([&] { return !polls.records()[1].last->self.leader; }))
         << "its own polls go on";
