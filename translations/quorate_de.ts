@@ -22023,6 +22023,30 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Look it up under System &gt; Clustering &gt; Properties, and enter active-active or active-passive in the cluster&apos;s setting mode.</source>
         <translation>Sehen Sie unter System &gt; Clustering &gt; Properties nach und tragen Sie active-active oder active-passive in die Clustereinstellung mode ein.</translation>
     </message>
+    <message>
+        <source>They were already failing at the first test</source>
+        <translation>Sie schlugen schon beim ersten Test fehl</translation>
+    </message>
+    <message>
+        <source>To be repaired by this run</source>
+        <translation>Wird von diesem Lauf behoben</translation>
+    </message>
+    <message>
+        <source>%1: in progress</source>
+        <translation>%1: läuft</translation>
+    </message>
+    <message>
+        <source>Quorum is not verified until this has finished. Keep the other nodes in service.</source>
+        <translation>Bis zum Abschluss ist das Quorum nicht geprüft. Lassen Sie die anderen Knoten in Betrieb.</translation>
+    </message>
+    <message>
+        <source>Go to the stopped run first</source>
+        <translation>Zuerst den angehaltenen Lauf öffnen</translation>
+    </message>
+    <message>
+        <source>The Upgrade tab and &quot;quoratectl run show&quot; give its cause and the next steps, such as a retry or a rollback.</source>
+        <translation>Der Tab „Upgrade“ und „quoratectl run show“ nennen die Ursache und die nächsten Schritte, etwa eine Wiederholung oder ein Rollback.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

@@ -81,6 +81,8 @@ Availability availabilityOf(const RunView& view, TimePoint now)
     const bool hasGaps = out.unwatched > Millis(0);
     out.sentence = Text::sentences(
         {verdictOn(probe, hasGaps),
+         probe.spans.front().isServed ? Text()
+                                      : Text::tr("They were already failing at the first test"),
          hasGaps ? Text::tr("There is no data for %1 of the run").arg(toDurationText(out.unwatched))
                  : Text()});
     return out;

@@ -26,6 +26,10 @@ Text outcomeText(const RunView& view, const InspectionView& seen,
                       : result.outcome == CheckOutcome::Unknown     ? Text::tr("Unknown")
                       : result.blocks()                             ? Text::tr("Failed")
                                                                     : displayName(result.severity);
+    if (result.blocks() && seen.moment == InspectionRequest::Moment::Before
+        && view.repairs.contains(result.id)) {
+        return Text::tr("To be repaired by this run");
+    }
     const auto given = std::ranges::find_if(view.overrides, [&](const OverrideView& each) {
         return each.check == result.id && each.node.value_or(seen.node) == seen.node;
     });

@@ -115,7 +115,7 @@ struct VotersPoint {
     int ready = 0; ///< as counted; meaningless unless `known`
     int voters = 0;
     bool known = true;       ///< false: too few answers to tell quorum loss from a lost connection
-    bool isHandover = false; ///< the run is moving the leader role, and nothing else is wrong
+    bool isHandover = false; ///< few are ready, but only because roles move or data is copied
     bool operator==(const VotersPoint&) const = default;
 };
 

@@ -272,6 +272,16 @@ Text endOf(const Plan& plan, const RunState& state)
                : Text::tr("The run is incomplete: %1").arg(Text::join(missing, "; "));
 }
 
+/// What a restore of this version leaves to the operator, such as restarting the clients.
+Text afterRestore(const Plan& plan)
+{
+    const auto notice = std::ranges::find(plan.warnings, QStringLiteral("version-path"),
+                                          &procedure::PlanWarning::id);
+    return plan.purpose == procedure::Purpose::Restore && notice != plan.warnings.end()
+               ? notice->text
+               : Text();
+}
+
 Text titleOfRun(const Plan& plan)
 {
     return plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
@@ -333,7 +343,7 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
                 .arg(plan.targetVersion.toString());
         }
         if (!isUpgraded(plan, state)) {
-            return Text::tr("Finished");
+            return Text::join({Text::tr("Finished"), afterRestore(plan)}, ". ");
         }
         if (plan.purpose == procedure::Purpose::Rollback) {
             return Text::tr("Finished: rolled back to %1").arg(plan.targetVersion.toString());

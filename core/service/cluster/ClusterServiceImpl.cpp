@@ -20,6 +20,20 @@ constexpr Millis kLeaseInterval = Seconds(10); ///< our own choice; a lease live
 constexpr Millis kHistoryInterval = std::chrono::minutes(5);
 constexpr Millis kHistoryShown = std::chrono::hours(24);
 
+/// The connection lists the former hosts until a change of members has ended.
+void explainMembers(quorum::Assessment& assessment, const Text& change)
+{
+    const auto isConflict = [](const quorum::Disagreement& one) {
+        return one.kind == quorum::DisagreementKind::Membership && one.severity == Severity::Error;
+    };
+    if (assessment.state == quorum::ClusterState::Unknown
+        && std::ranges::any_of(assessment.disagreements, isConflict)) {
+        assessment.sentence = {Text::tr("%1: in progress").arg(change),
+                               Text::tr("Quorum is not verified until this has finished. Keep the "
+                                        "other nodes in service.")};
+    }
+}
+
 } // namespace
 
 ClusterServiceImpl::ClusterServiceImpl(Context& context, store::ClusterProfile profile,
@@ -167,6 +181,9 @@ void ClusterServiceImpl::publish()
     status->assessedAt = now;
     if (holdsBack(*status)) {
         return;
+    }
+    if (activeChange() && !status->identity.rules.empty()) {
+        explainMembers(status->assessment, activeChange()->title);
     }
     status->nodesReachable = static_cast<int>(
         std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));

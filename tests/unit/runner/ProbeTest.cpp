@@ -83,5 +83,16 @@ TEST_F(ProbedRun, WithoutAProbeNothingIsClaimed)
     EXPECT_TRUE(run::availabilityJson(runner->view(), time.clock.now()).isNull());
 }
 
+TEST(Availability, SaysThatAnOutageBeganBeforeTheProbe)
+{
+    const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
+    run::RunView view;
+    view.startedAt = at(0);
+    view.probe = {QStringLiteral("Reads"), {{at(0), at(5), false, {}}, {at(5), at(9), true, {}}}};
+    EXPECT_TRUE(run::availabilityOf(view, at(9))
+                    .sentence.english()
+                    .endsWith(u"5.0 s. They were already failing at the first test."));
+}
+
 } // namespace
 } // namespace quorate::test
