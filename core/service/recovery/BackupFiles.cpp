@@ -113,7 +113,7 @@ Result<void> judgeBackup(const product::Backup& backup, const ClusterStatus& sta
     const bool sharesHost = std::ranges::any_of(origin.hosts, [&status](const QString& host) {
         return status.snapshot->node(NodeId{host}) != nullptr;
     });
-    // No single sign is enough: clusters that are set up alike have the same ID.
+    // No single sign is enough: clusters with the same peer URLs and token have the same ID.
     const int signs = int(hasSameKey) + int(sharesHost) + int(origin.name == status.identity.name);
     if (!origin.name.isEmpty()) {
         if (origin.system != status.identity.system.id || signs < 2) {
