@@ -185,7 +185,7 @@ case_linux_cancelled() {
   note "after the last node, only the scaling is left"
   on 2 'touch /etc/csp/vendor-key'
   plan mss-linux-upgrade --package "$installer"
-  ctl_start upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ctl_start upgrade --plan plan.yaml --yes "${warnings[@]}" --accept mixed-versions
   guided 'Remove obsolete activation files'
   await_event install 3
   ctl run cancel

@@ -191,8 +191,9 @@ std::vector<ObligationView> tasksLeft(const Plan& plan, const RunState& state, T
     for (const int index : stepsOwed(plan, state)) {
         const PlanStep& step = stepAt(plan, index);
         const act::Command* command = commandIn(step.act);
-        const QString script = command != nullptr ? command->run.text.trimmed()
-                                                  : QStringLiteral("cspctl cluster scale");
+        const QString script = command != nullptr
+                                   ? command->run.text.trimmed().remove(QLatin1String("set -u\n"))
+                                   : QStringLiteral("cspctl cluster scale");
         const Text title =
             Text::tr("\"%1\" must still be done after the last node").arg(step.title);
         tasks.push_back(
