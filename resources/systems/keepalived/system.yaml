@@ -123,6 +123,7 @@ poll:
                  | "The virtual address \(.address) does not respond on port \(.port) when probed from \($node)."),
                 (select($owner and $settings.probe_url != "" and (.outside.ok | not))
                  | "The request for \($settings.probe_url) from this computer failed: \(.outside.status // .outside.error)")]} + $verdict
+      + ((select($verdict.reason and .proxy.ok and $fault) | {reason: "\($verdict.reason) \($fault)"}) // {})
 
 rules:
   - exactly-one: owner
