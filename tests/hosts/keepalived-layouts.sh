@@ -163,6 +163,12 @@ case_serving() {
   on 2 'systemctl stop nginx'
   await_status 1 'host-2 cannot reach the backend api'
 
+  note "one of two servers passes its health check, but returns errors"
+  on 2 'systemctl start nginx'
+  configure_proxy 'listen web' 'bind :80' 'balance roundrobin' "$app" 'server bad 127.0.0.1:8081 check' \
+    'frontend bad' 'bind 127.0.0.1:8081' 'http-request return status 503'
+  await_status 1 'HTTP 503 for some requests'
+
   note "nginx has lost its upstream server"
   on_each "$hosts" 'systemctl -q disable --now haproxy
     echo "server { listen 80; location / { proxy_pass http://127.0.0.1:1; } }" >/etc/nginx/sites-enabled/default; systemctl restart nginx'

@@ -120,23 +120,37 @@ proxy_request() {
     --url "$1://${http_host:-$2}:$port/${http_path#/}" && echo ' 0' || echo " $?"
 }
 
-# ADDRESS. Prints responds, unprobed, silent:PORT, fails:PORT WHY, or declines:PORT if the proxy's rules may be why it refuses.
-# A proxy in TCP mode that has no backend closes the connection before the client has sent anything.
+# SCHEME HOST. Says so if some requests fail, but not all: one server of several may fail them although its health check passes.
+# nginx is left out, because its rate limit would answer such a burst with 503.
+proxy_fails_partly() (
+  requests=8 errors_min=2 seconds=0.4 url="$1://${http_host:-$2}:$port/${http_path#/}"
+  case ${program##*/} in nginx*) exit 1 ;; esac
+  set -- --connect-to "::$2:"
+  while [ $((requests -= 1)) -ge 0 ]; do set -- "$@" -o /dev/null --url "$url"; done
+  curl -q -gks -m "$seconds" --fail-early --noproxy '*' --http1.1 -H 'Connection: close' -w '%{http_code}\n' "$@" | awk -v least="$errors_min" '
+    /^50[0234]/ { bad++; code = $0 } /^[1-4]/ && !/^429/ { good++ }
+    END { if (bad < least || !good) exit 1; print "returns HTTP " code " for some requests" }'
+)
+
+# ADDRESS. Prints responds (with $sample, perhaps responds:PORT FLAW), unprobed, silent:PORT, fails:PORT WHY, or declines:PORT if the
+# proxy's rules may be why it refuses. A proxy in TCP mode that has no backend closes the connection before the client has sent anything.
 # shellcheck disable=SC2046 # three words
 proxy_ask() (
   set -f
   [ "$port" != - ] || { echo unprobed; exit; }
   case $1 in *:*) host="[$1]" ;; *) host=$1 ;; esac
+  scheme=http
   set -- $(proxy_request http "$host")
   case $1:$2:$3 in
     30?:-https://*)
       secure=$(echo "$2" | sed -En 's|^-https://[^/]*:([0-9]+)(/.*)?$|\1|p' | grep .) || secure=443
       if [ -n "$(ss -Hltn "sport = :$secure")" ]; then
         reply=$(port=$secure proxy_request https "$host")
-        case $reply in 5*) port=$secure; set -- "${reply%% *}" - 0 ;; esac
+        case $reply in [1-5]*) port=$secure scheme=https; set -- "${reply%% *}" - 0 ;; esac
       fi ;;
-    400:* | 000:-:5[256]) reply=$(proxy_request https "$host"); case $reply in [1-5]* | *' 28') set -- "${reply%% *}" - "${reply##* }" ;; esac ;;
+    400:* | 000:-:5[256]) reply=$(proxy_request https "$host"); case $reply in [1-5]* | *' 28') scheme=https; set -- "${reply%% *}" - "${reply##* }" ;; esac ;;
   esac
+  if [ -n "${sample-}" ] && [ "$1" != 000 ] && flaw=$(proxy_fails_partly "$scheme" "$host"); then echo "responds:$port $flaw"; exit; fi
   case $1:$3 in
     50[0234]:*) why="returns HTTP $1" ;;
     [1-5]* | *:[018]) echo responds; exit ;;
@@ -152,7 +166,7 @@ proxy_ask() (
 # A busy service may fail one request.
 proxy_ask_twice() {
   first=$(proxy_ask "$1")
-  case $first in silent* | fails*) proxy_ask "$1" ;; *) echo "$first" ;; esac
+  case $first in silent* | fails*) sample='' proxy_ask "$1" ;; *) echo "$first" ;; esac
 }
 
 proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }
@@ -161,7 +175,7 @@ proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }
 # address, so there, and if the proxy declines, HAProxy's own health checks ($backends) decide.
 proxy_ask_own() (
   case $vip in *:*) loopback=::1 any='[::]' own="[$vip]" ;; *) loopback=127.0.0.1 any=0.0.0.0 own=$vip ;; esac
-  if [ "$port" = - ] || [ -n "$(ip -o address show to "$vip")" ]; then result=$(proxy_ask_twice "$vip")
+  if [ "$port" = - ] || [ -n "$(ip -o address show to "$vip")" ]; then result=$(sample=yes proxy_ask_twice "$vip")
   elif ss -Hltn "sport = :$port" | grep -qF -e " $own:" -e " $own%" -e " $any%" -e " *%"; then result=declines:$port
   else result=$(proxy_ask_twice "$loopback"); fi
   case $result in declines:*)

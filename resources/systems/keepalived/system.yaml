@@ -108,8 +108,11 @@ poll:
        takeOverReason: $unfit,
        needsOwner: ([$all[].address] | unique),
        peers: ([$backends[] | select(.state != "unchecked")] | sort_by(.state)[:100] | map({"the backend \(.name)": (.state == "up")}) | add),
-       problems: [select($fault == null) | [$backends[] | select($owned != [] and .state == "down-in-use").name] | select(. != [])
-                  | {id: "backend-down", effect: "degraded", text: "HAProxy on \($node) has no server for \(.[:5] | join(", "))."}],
+       problems: [select($fault == null)
+                  | ([$backends[] | select($owned != [] and .state == "down-in-use").name] | select(. != [])
+                     | "HAProxy on \($node) has no server for \(.[:5] | join(", "))."),
+                    (.own.text | scan("(\\S+)=responds:([0-9]+) (.+)") | "The proxy for \(.[0]) on \($node) \(.[2]) on port \(.[1]).")
+                  | {id: "backend-down", effect: "degraded", text: .}],
        warnings: [(select($owned != [] or $unfit) | $scripts[]),
                   ($asked[] | select($owned != [] and .state == "declines")
                    | "Whether \(.address) serves is not verified: the proxy accepts only certain requests. Give the setting http-host or http-path.")],
