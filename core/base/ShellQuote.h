@@ -6,6 +6,9 @@
 
 namespace quorate {
 
+/// The first line of a script that is linked with the library.
+inline constexpr QLatin1String kStrictShell("set -u\n");
+
 /// Returns `text` as a single word that a POSIX shell reads literally. Everything that Quorate
 /// passes to a remote shell goes through this function. NUL bytes are dropped, because no shell
 /// word can hold them.

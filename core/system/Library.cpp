@@ -12,7 +12,6 @@ namespace quorate::systems {
 namespace {
 
 // The script comes first, so that the reader of a plan sees it before the functions.
-constexpr QLatin1String kStrict("set -u\n");
 constexpr QLatin1String kMainStart("q_main() {\n");
 constexpr QLatin1String kMainEnd("\n} # q_main\n\n");
 constexpr QLatin1String kMainCall("\n\nq_main");
@@ -99,7 +98,7 @@ QStringList Library::usedBy(const QString& script) const
 QString Library::linked(const QString& script) const
 {
     const QStringList used = usedBy(script);
-    return kStrict
+    return kStrictShell
            + (used.isEmpty()
                   ? script
                   : kMainStart + script + kMainEnd + used.join(kBetweenSymbols) + kMainCall);
@@ -113,7 +112,7 @@ QString functionsText(const QByteArray& file)
 
 std::pair<QString, QStringList> unlinked(const QString& script)
 {
-    const QString start = kStrict + QString(kMainStart);
+    const QString start = kStrictShell + QString(kMainStart);
     const qsizetype end = script.lastIndexOf(kMainEnd);
     if (!script.startsWith(start) || !script.endsWith(kMainCall) || end < start.size()) {
         return {script, {}};

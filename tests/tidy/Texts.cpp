@@ -36,6 +36,7 @@ constexpr NoText kNoTexts[] = {
     {"^app/quoratectl/commands/", "^quoratectl run confirm |^cancel --now$"},
     {"^app/quoratectl/commands/recovery/", "^quoratectl [a-z]|^%1:? --"},
     {"^core/run/detail/Cancelling", "^cspctl "},
+    {"^core/base/ShellQuote", "^set -u$"},
     {"^core/system/(HostChecks|check/Scripts)",
      "^(dd readlink|restart install|host_inventory|leader leaving) "},
     {"^core/platform/described/Inspector", "^Not verified: $"}, // what a definition's jq says

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Cancelling.h"
 
+#include "core/base/ShellQuote.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Spans.h"
 
@@ -191,9 +192,8 @@ std::vector<ObligationView> tasksLeft(const Plan& plan, const RunState& state, T
     for (const int index : stepsOwed(plan, state)) {
         const PlanStep& step = stepAt(plan, index);
         const act::Command* command = commandIn(step.act);
-        const QString script = command != nullptr
-                                   ? command->run.text.trimmed().remove(QLatin1String("set -u\n"))
-                                   : QStringLiteral("cspctl cluster scale");
+        const QString script = command != nullptr ? command->run.text.trimmed().remove(kStrictShell)
+                                                  : QStringLiteral("cspctl cluster scale");
         const Text title =
             Text::tr("\"%1\" must still be done after the last node").arg(step.title);
         tasks.push_back(
