@@ -17,6 +17,11 @@ constexpr Millis kFindingsFresh = Seconds(5);    ///< starting a run asks severa
 constexpr Millis kFindingsAgeMax = std::chrono::minutes(10);
 constexpr Millis kKindsWait = Seconds(5);
 
+bool wasJustExamined(const std::optional<TimePoint>& examinedAt, TimePoint now)
+{
+    return examinedAt && now - *examinedAt < kFindingsFresh;
+}
+
 } // namespace
 
 Discoverer::Discoverer(Hosts& hosts, const PlatformRequest& request)
@@ -197,15 +202,14 @@ QString Discoverer::stateOf(const NodeId& node, const QString& instance) const
 void Discoverer::expire()
 {
     for (auto& [node, known] : m_known) {
-        known.isExpired = !known.examinedAt || m_hosts.now() - *known.examinedAt >= kFindingsFresh;
+        known.isExpired = !wasJustExamined(known.examinedAt, m_hosts.now());
     }
 }
 
 Async<bool> Discoverer::refresh(const NodeId& node)
 {
-    const auto& examinedAt = m_known[node].examinedAt;
     if (m_hosts.definition()->discover.jq.isEmpty()
-        || (examinedAt && m_hosts.now() - *examinedAt < kFindingsFresh)) {
+        || wasJustExamined(m_known[node].examinedAt, m_hosts.now())) {
         return ready<bool>(true);
     }
     return m_hosts.then<bool>(discover(node), [](const Result<Discovered>& found) {

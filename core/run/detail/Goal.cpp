@@ -14,7 +14,8 @@ constexpr QLatin1String kUnrepaired("unrepaired:");
 Wait unrepaired(Flow& flow)
 {
     Wait left;
-    if (mustBeGone(flow).isEmpty()) {
+    const QStringList wanted = mustBeGone(flow);
+    if (wanted.isEmpty()) {
         return left;
     }
     if (!flow.isRoundComplete()) {
@@ -31,7 +32,7 @@ Wait unrepaired(Flow& flow)
     for (const quorum::Problem& problem : now.service.problems) {
         const bool isOurs =
             problem.isOutage || (problem.node.isEmpty() ? !isPartial : !isOfOtherNode(problem));
-        if (isOurs && mustBeGone(flow).contains(problem.id)
+        if (isOurs && wanted.contains(problem.id)
             && !overridesFor(flow.state()).contains(problem.id)) {
             left.add({kUnrepaired + problem.id, problem.text});
         }

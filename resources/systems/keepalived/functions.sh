@@ -225,7 +225,7 @@ proxy_version() (
 # Prints the files and folders that HAProxy reads.
 haproxy_files() (
   pid=${pid:-$(service_pid)} || { echo /etc/haproxy/haproxy.cfg; exit; }
-  tr '\0' '\n' <"/proc/$pid/cmdline" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
+  process_arguments "$pid" | awk 'last == "-f" || rest; { last = $0 } $0 == "--" { rest = 1 }'
 )
 
 haproxy_configuration() {
