@@ -119,6 +119,7 @@ start_preempting_pair() {
   configure_proxy 'listen web' 'bind :80' 'server app 127.0.0.1:8080 check'
   await "the address" owns 1 100
   connect keepalived
+  await_status 0
 }
 
 expect_backends_watched() { # name of the layout, what the standby and the owner report

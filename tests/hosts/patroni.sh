@@ -90,6 +90,7 @@ tag() { on_each "$1" "sed -i /^tags:/d $config; echo 'tags: {$2}' >>$config; sys
 
 case_serving() {
   start_connected
+  await_status 0
   record_host patroni serving "$primary"
   configure '{"pause": true}'
   await_status 1 'maintenance mode'

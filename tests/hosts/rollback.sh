@@ -163,6 +163,7 @@ case_tarball() {
   expect_output "host-$first.*cannot be rolled back"
   reject_new_version "$second" kv "$bin/etcd"
   fail_upgrade
+  exits 1 ctl run retry
   refused checks-failed run rollback --yes
   expect_output "$secured/${former%% *}/files"
   expect_phase paused
