@@ -74,6 +74,7 @@ case_states() {
   await "the silent arbiter to be noticed" is_unhealthy
   exits 1 ctl status
   expect_output 'garbd reaches no member'
+  await "the arbiter to be evicted" has_members 2 # or it could be after the next wait
   on 3 'systemctl kill -s CONT garb'
   await "the arbiter to rejoin" has_members 3
   await_healthy
