@@ -42,10 +42,7 @@ yaml::Node withIncluded(const yaml::Node& root, yaml::Report& report)
 /// Puts the standard parts that the file asks for under it.
 yaml::Node withStandardParts(yaml::Node root)
 {
-    const yaml::Node* script = &root;
-    for (const char* key : {"actions", "replace-certificates", "run"}) {
-        script = script != nullptr ? script->find(word(key)) : nullptr;
-    }
+    const yaml::Node* script = root.findPath(word("actions/replace-certificates/run"));
     if (script != nullptr && script->text.contains(u"certificates_replace")) {
         root = yaml::overlaid(standardPart(word("certificates")), root);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Json.h"
 #include "core/system/PollResult.h"
 
 namespace quorate::platform::described {
@@ -34,5 +35,27 @@ struct PollOutput {
 
 /// The line by which a node lists a staged package.
 [[nodiscard]] QByteArray stagedRecord(const StagedPackage& package);
+
+/// Reads each object of a list that a jq program has returned.
+template <typename T, typename Read>
+Result<std::vector<T>> itemsOf(const QJsonValue& list, Read read)
+{
+    if (!list.isArray()) {
+        return fail(ErrorKind::Protocol, QStringLiteral("bad-list"),
+                    Text::tr("The jq program did not return a list"));
+    }
+    JsonReader in(QJsonObject{{QStringLiteral("items"), list}});
+    std::vector<T> items;
+    for (JsonReader& item : in.objects("items")) {
+        items.push_back(read(item));
+        in.absorb(item);
+    }
+    if (in.error()) {
+        return fail(
+            ErrorKind::Protocol, QStringLiteral("bad-list"),
+            Text::tr("The output of the jq program is not valid: %1").arg(in.error()->message));
+    }
+    return items;
+}
 
 } // namespace quorate::platform::described

@@ -28,27 +28,6 @@ TimePoint timeIn(JsonReader& in, const char* key)
     return time.value_or(TimePoint{});
 }
 
-template <typename T, typename Read>
-Result<std::vector<T>> itemsOf(const QJsonValue& list, Read read)
-{
-    if (!list.isArray()) {
-        return fail(ErrorKind::Protocol, QStringLiteral("bad-list"),
-                    Text::tr("The jq program did not return a list"));
-    }
-    JsonReader in(QJsonObject{{QStringLiteral("items"), list}});
-    std::vector<T> items;
-    for (JsonReader& item : in.objects("items")) {
-        items.push_back(read(item));
-        in.absorb(item);
-    }
-    if (in.error()) {
-        return fail(
-            ErrorKind::Protocol, QStringLiteral("bad-list"),
-            Text::tr("The output of the jq program is not valid: %1").arg(in.error()->message));
-    }
-    return items;
-}
-
 product::Licence licenceFrom(JsonReader& in)
 {
     product::Licence licence{.name = cellText(in.string("name")), .isValid = in.boolean("valid")};

@@ -50,20 +50,15 @@ Result<PropertySet> propertySetFrom(const QJsonValue& items)
                         QString::fromLatin1(QCryptographicHash::hash(QJsonDocument(list).toJson(),
                                                                      QCryptographicHash::Sha256)
                                                 .toHex())};
-    JsonReader in(list);
-    for (JsonReader& item : in.objects("items")) {
-
-        set.properties.push_back({item.string("key"), item.string("value"),
-                                  product::propertyTypeFrom(item.stringOr("type", {})),
-                                  item.optionalString("default"),
-                                  item.stringOr("description", {})});
-        in.absorb(item);
+    auto read = itemsOf<product::Property>(items, [](JsonReader& item) {
+        return product::Property{item.string("key"), item.string("value"),
+                                 product::propertyTypeFrom(item.stringOr("type", {})),
+                                 item.optionalString("default"), item.stringOr("description", {})};
+    });
+    if (!read) {
+        return fail(read.error());
     }
-    if (in.error()) {
-        return fail(
-            ErrorKind::Protocol, QStringLiteral("bad-list"),
-            Text::tr("The output of the jq program is not valid: %1").arg(in.error()->message));
-    }
+    set.properties = *std::move(read);
     std::ranges::sort(set.properties, {}, &product::Property::key);
     return set;
 }

@@ -213,11 +213,8 @@ Async<HostUpdates> Inspector::updates(const NodeId& node, const QString& action,
 
 Async<CheckResult> Inspector::runCheck(const NodeId& node, const act::Command& command)
 {
-    const procedure::yaml::Node* title = &m_hosts.definition()->source;
-    for (const QString& key :
-         {QStringLiteral("actions"), command.action, QStringLiteral("title")}) {
-        title = title != nullptr ? title->find(key) : nullptr;
-    }
+    const procedure::yaml::Node* title = m_hosts.definition()->source.findPath(
+        QStringLiteral("actions/%1/title").arg(command.action));
     const HostCheck check{command.action,
                           title != nullptr ? Text::fromData(title->text) : Text(command.action),
                           command.check};

@@ -382,6 +382,15 @@ const Node* Node::find(const QString& key) const
     return nullptr;
 }
 
+const Node* Node::findPath(const QString& keys) const
+{
+    const Node* node = this;
+    for (const QString& key : keys.split(u'/')) {
+        node = node != nullptr ? node->find(key) : nullptr;
+    }
+    return node;
+}
+
 Result<Node> parse(const QByteArray& text, const QString& fileName, const QString& code,
                    const Limits& limits)
 {

@@ -37,6 +37,7 @@ struct Node {
     std::vector<Node> items;    ///< for a sequence
 
     [[nodiscard]] const Node* find(const QString& key) const;
+    [[nodiscard]] const Node* findPath(const QString& keys) const; ///< separated by slashes
 };
 
 struct Entry {

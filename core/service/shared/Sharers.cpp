@@ -92,10 +92,8 @@ std::optional<Sharer> sharerIn(const Context& context, ClusterService& other,
 /// The action that the standard procedures use for the slot, or null.
 const act::Command* actionInSlot(const systems::Definition& definition, const char* slot)
 {
-    const procedure::yaml::Node* use = &definition.source;
-    for (const char* key : {"procedures", "all", "use", slot}) {
-        use = use == nullptr ? nullptr : use->find(QLatin1String(key));
-    }
+    const procedure::yaml::Node* use =
+        definition.source.findPath(QLatin1String("procedures/all/use/") + QLatin1String(slot));
     const auto found = definition.actions.find(use == nullptr ? QLatin1String(slot) : use->text);
     return found == definition.actions.end() ? nullptr : &found->second;
 }
