@@ -123,6 +123,12 @@ struct Plan {
     Millis interruptionMax{0};     ///< a longer interruption of the service stops the run; 0: any
     RunId rollsBack{};             ///< the run that this one reverts; may be empty
     bool pausesAtNoReturn = false; ///< before the work that leads to the first `pointOfNoReturn`
+    // None of the following changes the hash.
+    QString ticket{};     ///< of the change; see checkedTicket
+    QString reportedId{}; ///< the ID that the cluster itself reported; may be empty
+    /// The cluster as the plan's author knew it, if it is known otherwise here. Its ID, name,
+    /// environment and address are hashed instead of those of `cluster`.
+    std::optional<ClusterIdentity> plannedFor{};
 
     bool operator==(const Plan&) const = default;
     /// Whether nodes end up on `targetVersion`, from a package or from their own repositories.
@@ -139,6 +145,12 @@ struct Plan {
     [[nodiscard]] Millis
     expectedDuration() const; ///< sum of expected; conditional rounds beyond the first count 0
 };
+
+/// Without surrounding space. Validation error "bad-ticket" unless it is one short line.
+[[nodiscard]] Result<QString> checkedTicket(const QString& typed);
+inline constexpr int kTicketMax = 200; ///< characters; docs/limits.md
+/// Also sets it in the steps. Does nothing to a plan that takes no backup.
+void setBackupFolder(Plan& plan, const QString& folder);
 
 /// One point of the forecast of ready voters.
 struct ForecastPoint {

@@ -27,6 +27,9 @@ struct PlanRequest {
     RunId rollsBack{}; ///< see rollbackRequest
     bool pausesAtNoReturn = false;
     UpdatesByNode updates{}; ///< filled in by planning
+    QString ticket{};
+    /// Planning returns this plan if it still fits the cluster, and never a new one.
+    std::optional<procedure::Plan> saved{};
 };
 
 /// The files of one package, and what the operator knows about them. For a package in our own
@@ -36,6 +39,7 @@ struct PackageRequest {
     QStringList sha256{}; ///< as typed, in any order; a file that was verified before needs none
     QString keyring{};    ///< the vendor's PGP keys, or its certificate for a CMS signature
     QString version{};    ///< of the package, if the first file's name does not tell it
+    std::optional<procedure::PlanPackage> planned{}; ///< the files must be those of this plan
 };
 
 /// Whether there is a shell in which to ask a package manager.
