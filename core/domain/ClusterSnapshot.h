@@ -40,6 +40,14 @@ struct NodeRecord {
     [[nodiscard]] bool cannotBeAsked() const { return error && error->code == kCannotAsk; }
 };
 
+/// Maintenance that another installation of Quorate has begun or scheduled.
+struct OtherWork {
+    Text text{}; ///< who is doing what
+    Text cure{};
+    bool blocks = true; ///< false: it has not begun, or the cluster must be recovered first
+    bool operator==(const OtherWork&) const = default;
+};
+
 /// All we know about a cluster at one moment. Immutable once published. Contains every node in the
 /// cluster file, plus any other member that a node reports (these have no address and no answer of
 /// their own).
@@ -47,6 +55,7 @@ struct ClusterSnapshot {
     ClusterIdentity identity{};
     std::vector<NodeRecord> nodes{}; ///< in the order of the cluster file
     TimePoint takenAt{};
+    std::vector<OtherWork> otherWork{}; ///< a run neither uses nor records it: it has the lease
     bool operator==(const ClusterSnapshot&) const = default;
 
     [[nodiscard]] const NodeRecord* node(const NodeId& id) const;

@@ -14,6 +14,9 @@
 
 namespace quorate::service {
 
+struct OtherRun;
+using OtherRunPtr = std::shared_ptr<const OtherRun>;
+
 enum class ConnectionState {
     Connecting,
     Connected,
@@ -43,6 +46,7 @@ struct ClusterStatus {
     bool asksEtcd = false;    ///< etcd is queried directly, with its own certificate
     std::optional<Error>
         etcdError{}; ///< why etcd is not queried although a certificate was supplied
+    std::vector<OtherRunPtr> otherRuns{}; ///< see team/OtherRuns.h; unfinished ones first
     bool operator==(const ClusterStatus&) const = default;
 };
 using StatusPtr = std::shared_ptr<const ClusterStatus>;
