@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Plan.h"
 
+#include "core/base/VisibleText.h"
 #include "core/procedure/Words.h"
 
 #include <QCryptographicHash>
@@ -81,6 +82,34 @@ bool Plan::isDowngrade() const
     return std::ranges::any_of(sourceVersions,
                                [this](const auto& source) { return source.second > targetVersion; })
            && installs();
+}
+
+Result<QString> checkedTicket(const QString& typed)
+{
+    QString ticket = typed.trimmed();
+    if (ticket.size() > kTicketMax || visibleText(ticket) != ticket) {
+        return fail(
+            ErrorKind::Validation, QStringLiteral("bad-ticket"),
+            Text::tr("A ticket must be one line of at most %1 visible characters").arg(kTicketMax),
+            Text::tr("Enter its number, for example CHG-7"));
+    }
+    return ticket;
+}
+
+void setBackupFolder(Plan& plan, const QString& folder)
+{
+    for (PlanStep& step : plan.steps) {
+        Act* work = step.act ? &*step.act : nullptr;
+        if (auto* backup = std::get_if<act::TakeBackup>(work)) {
+            plan.backupFolder = backup->folder = folder;
+        } else if (auto* command = std::get_if<act::Command>(work);
+                   command != nullptr && !command->backup.isEmpty()) {
+            plan.backupFolder = command->folder = folder;
+        }
+    }
+    if (!plan.backupFolder.isEmpty()) {
+        plan.backupFolder = folder;
+    }
 }
 
 QString estimateKey(const PlanStep& step, const PlanStep* before)

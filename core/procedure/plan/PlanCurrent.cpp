@@ -216,6 +216,37 @@ void takeHistory(Plan& now, const Plan& saved)
     }
 }
 
+/// A colleague may list the hosts in another order, and have other names for the cluster and for
+/// those that share its hosts.
+void takeNames(Plan& now, const Plan& saved)
+{
+    now.plannedFor = saved.plannedFor;
+    now.ticket = saved.ticket;
+    now.reportedId = saved.reportedId;
+    QStringList sharedCleanup;
+    visitPairs(now.steps, saved.steps, [&sharedCleanup](PlanStep& step, const PlanStep& then) {
+        auto* command = step.act ? std::get_if<act::Command>(&*step.act) : nullptr;
+        const act::Command* former = commandIn(then.act);
+        if (command == nullptr || former == nullptr) {
+            return;
+        }
+        if (!command->cluster.isEmpty()) {
+            step.title = then.title;
+            sharedCleanup.append(step.opensObligation.value_or(QString()));
+        }
+        const auto here = command->variables.find(word("nodes"));
+        const auto there = former->variables.find(word("nodes"));
+        if (here != command->variables.end() && there != former->variables.end()
+            && std::ranges::is_permutation(here->second.split(u' '), there->second.split(u' '))) {
+            here->second = there->second;
+        }
+    });
+    visitPairs(now.obligations, saved.obligations,
+               [&sharedCleanup](ObligationSpec& task, const ObligationSpec& then) {
+                   task.title = sharedCleanup.contains(task.id) ? then.title : task.title;
+               });
+}
+
 void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& procedure)
 {
     options.policy.reserve = plan.policy.reserve;
@@ -265,6 +296,7 @@ Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
     Plan toRun = withCurrentInstructions(plan, *now, origin);
     Wording(plan, origin).applyTo(*now);
     takeHistory(*now, plan);
+    takeNames(*now, plan);
     const bool isSameCluster =
         now->cluster == plan.cluster && now->sourceVersions == plan.sourceVersions;
     return judgeText(plan, *now, origin == Origin::OtherFile && isSameCluster).map([&toRun] {

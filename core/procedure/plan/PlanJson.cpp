@@ -229,6 +229,9 @@ QJsonObject toJson(const Plan& plan)
     if (plan.package) {
         out[word("package")] = toJson(*plan.package);
     }
+    if (!plan.ticket.isEmpty()) {
+        out[word("ticket")] = plan.ticket;
+    }
     addScope(out, plan);
     addPurpose(out, plan);
     if (const UpdatesByNode updates = plannedUpdates(plan); !updates.empty()) {

@@ -22,7 +22,7 @@ const QStringList& plan()
         "stabilisation green-interval "
         "speed users undo planned-at backup-folder warnings obligations checks steps "
         "earliest-start latest-end estimates values kinds unlisted-voters scripts "
-        "purpose repairs rolls-back pause-at-no-return");
+        "purpose repairs rolls-back pause-at-no-return ticket reported-id connected-as");
     return list;
 }
 const QStringList& procedure()
@@ -89,6 +89,7 @@ public:
         in.integer(word("format"), Plan::kFormat, Plan::kFormat);
         in.text(word("hash"));
         identity(in);
+        unhashed(in);
         package(in);
         scope(in);
         purpose(in);
@@ -114,8 +115,6 @@ private:
         m_plan.procedureTitle = procedure.text(word("title"));
         m_plan.procedureSha256 = procedure.hex(word("sha256"), kSha256Bytes);
         yaml::MapReader cluster(m_report, in.map(word("cluster")), word("cluster"), own::cluster());
-        m_plan.cluster.id = ClusterId{cluster.textOr(word("id"), {})};
-        m_plan.cluster.name = cluster.textOr(word("name"), {});
         const bool isDefined = cluster.has(word("definition"));
         m_plan.cluster.system =
             SystemKind{isDefined ? cluster.idText(word("system"))
@@ -135,12 +134,36 @@ private:
             m_plan.cluster.rules.push_back(rule.value_or(AvailabilityRule{}));
         }
         m_plan.cluster.platform = cluster.textOr(word("platform"), {});
+        connection(cluster);
+    }
+
+    /// What differs from one computer to the next.
+    void connection(yaml::MapReader& cluster)
+    {
+        m_plan.cluster.id = ClusterId{cluster.textOr(word("id"), {})};
+        m_plan.cluster.name = cluster.textOr(word("name"), {});
         const QString environment = cluster.text(word("environment"));
         if (!environmentFrom(environment)) {
             cluster.reject(word("environment"), Text::tr("must be the name of an environment"));
         }
         m_plan.cluster.environment = environmentFrom(environment).value_or(Environment::Untagged);
         m_plan.cluster.address = cluster.textOr(word("address"), {});
+    }
+
+    void unhashed(yaml::MapReader& in)
+    {
+        const auto ticket = checkedTicket(in.textOr(word("ticket"), {}));
+        if (!ticket) {
+            in.reject(word("ticket"), ticket.error().message);
+        }
+        m_plan.ticket = ticket.value_or(QString());
+        m_plan.reportedId = in.textOr(word("reported-id"), {});
+        if (const QString key = word("connected-as"); in.has(key)) {
+            yaml::MapReader here(m_report, in.map(key), key,
+                                 {word("id"), word("name"), word("environment"), word("address")});
+            m_plan.plannedFor = m_plan.cluster;
+            connection(here);
+        }
     }
 
     void package(yaml::MapReader& in)

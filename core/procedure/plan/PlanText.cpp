@@ -159,13 +159,14 @@ void writeCluster(Writer& out, const Plan& plan)
     out.prose("title", plan.procedureTitle);
     out.text("sha256", QString::fromLatin1(plan.procedureSha256.toHex()));
     out.close();
+    const ClusterIdentity planned = plan.plannedFor.value_or(plan.cluster);
     out.open("cluster");
-    out.text("id", plan.cluster.id.value);
-    out.text("name", plan.cluster.name);
+    out.text("id", planned.id.value);
+    out.text("name", planned.name);
     out.text("system", toString(plan.cluster.system));
     out.text("platform", plan.cluster.platform);
-    out.text("environment", toString(plan.cluster.environment));
-    out.text("address", plan.cluster.address);
+    out.text("environment", toString(planned.environment));
+    out.text("address", planned.address);
     out.textUnlessEmpty("definition", QString::fromLatin1(plan.cluster.definitionSha256.toHex()));
     out.textUnlessEmpty("definition-digest", QString::fromLatin1(plan.definitionDigest.toHex()));
     if (!plan.cluster.rules.empty()) {
@@ -176,6 +177,20 @@ void writeCluster(Writer& out, const Plan& plan)
         out.closeList();
     }
     out.close();
+}
+
+void writeUnhashed(Writer& out, const Plan& plan)
+{
+    out.textUnlessEmpty("ticket", plan.ticket);
+    out.textUnlessEmpty("reported-id", plan.reportedId);
+    if (plan.plannedFor) {
+        out.open("connected-as");
+        out.text("id", plan.cluster.id.value);
+        out.text("name", plan.cluster.name);
+        out.text("environment", toString(plan.cluster.environment));
+        out.text("address", plan.cluster.address);
+        out.close();
+    }
 }
 
 void writeNodes(Writer& out, const Plan& plan)
@@ -499,6 +514,9 @@ QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash)
     writeChecks(out, plan);
     writeSteps(out, plan);
     out.sharedScripts();
+    if (parts == PlanTextParts::All) { // last, so that they move no line that a message cites
+        writeUnhashed(out, plan);
+    }
     return out.written();
 }
 

@@ -7,6 +7,7 @@
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/Estimates.h"
 #include "core/service/shared/Sharers.h"
+#include "core/service/team/SavedPlan.h"
 
 #include <QDir>
 
@@ -134,6 +135,9 @@ PlanRequest fittedRequest(PlanRequest request, const ProcedureLibrary& library,
 Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& library,
                                 ClusterService& service, const PlanRequest& request)
 {
+    if (request.saved) {
+        return judgePlanNow(context, library, service, *request.saved, request.package);
+    }
     const StatusPtr status = service.status();
     const PlanRequest asked = fittedRequest(request, library, *status->snapshot);
     const auto usable = library.usable(asked.procedure);
@@ -149,6 +153,11 @@ Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& 
     options.nodes = *std::move(nodes);
     procedure::pinUpdates(options.hosts, request.updates);
     return procedure::makePlan(*found, *status->snapshot, request.package, options)
+        .map([&](procedure::Plan plan) {
+            plan.ticket = request.ticket;
+            plan.reportedId = reportedIdOf(service);
+            return plan;
+        })
         .map_error([&](const Error& refusal) {
             return withOtherMethods(refusal, library, *status->snapshot, request.package, options);
         });
@@ -178,8 +187,10 @@ Result<procedure::Plan> judgePlanNow(const Context& context, const ProcedureLibr
                                      ClusterService& service, const procedure::Plan& plan,
                                      const std::optional<Package>& package)
 {
-    return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
-                                package, optionsOf(context, service));
+    return checkReportedId(plan, service).and_then([&] {
+        return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
+                                    package, optionsOf(context, service));
+    });
 }
 
 } // namespace quorate::service

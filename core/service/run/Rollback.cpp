@@ -210,6 +210,7 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
         request.parameters = rollbackParameters(*back, *plan, nodes);
         request.nodes = nodes;
         request.rollsBack = id;
+        request.ticket = plan->ticket;
         return request;
     });
 }

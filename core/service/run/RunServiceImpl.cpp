@@ -76,10 +76,12 @@ Text activityLine(const run::RunView& view, const Text& what)
 }
 
 /// Call it before the command is given. An answer names its step.
-Text commandText(const Runner& runner, run::RunCommand command)
+Text commandText(const Runner& runner, run::RunCommand command, const std::optional<QString>& value)
 {
     const run::RunView view = runner.view();
-    const Text done = doneText(command, runner.state().attention);
+    const Text done = command == run::RunCommand::CancelNow && value == run::event::kReplaced
+                          ? Text::tr("replaced by a rollback, restore or recovery")
+                          : doneText(command, runner.state().attention);
     const run::StepView* step = run::answersStep(command) ? run::currentStep(view) : nullptr;
     return activityLine(view,
                         step != nullptr ? Text::tr("\"%1\": %2").arg(step->title, done) : done);
@@ -160,7 +162,7 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
         }
         const store::RunRow row = entry->row; // the command may end the run
         Runner& runner = *driven->second.runner;
-        const Text done = commandText(runner, command);
+        const Text done = commandText(runner, command, value);
         return runner.command(command, m_context.actor(), value).and_then([&] {
             return noteCommand(m_context, row, done);
         });
@@ -364,7 +366,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     }
     Runner& runner = *(*driven)->runner;
     Result<void> taken = runner.load(&m_book.replays());
-    const Text done = taken ? commandText(runner, command) : Text();
+    const Text done = taken ? commandText(runner, command, value) : Text();
     if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
         taken = fail(ErrorKind::Precondition,
                      QStringLiteral("other-step"), // another process has advanced the run

@@ -242,7 +242,7 @@ Async<Package> UpgradeServiceImpl::inspectFiles(const PackageRequest& request,
     const store::ClusterProfile* profile =
         candidates.size() == 1 ? m_registry.profile(candidates.front()) : nullptr;
     if (profile && factsOf(profile->file.platform).usesSsh) {
-        return inspectVendorFiles(m_pool, m_context, profile->file, request, std::nullopt,
+        return inspectVendorFiles(m_pool, m_context, profile->file, request, request.planned,
                                   throttled(m_pool, *m_context.clock, std::move(progress)),
                                   std::move(stop));
     }
@@ -290,7 +290,8 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
         ClusterService* service = m_registry.service(request.cluster);
         if (!status || !service) {
             out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));
-        } else if (const auto plan = planNow(m_context, library(), *service, request); !plan) {
+        } else if (const auto plan = planNow(m_context, library(), *service, request);
+                   !plan || request.saved) {
             out.resolve(plan);
         } else {
             const auto pinned = withUpdates(m_context, library(), *service, request, *plan);

@@ -13,6 +13,11 @@ namespace {
 
 using CheckedFiles = std::vector<package::CheckedFile>;
 
+QString checkOnNodes()
+{
+    return Text::tr("the vendor's check on each node").english(); // part of plan hashes
+}
+
 /// Turns checked files into a package, with the help of what this home remembers about them.
 class VendorPackageMaker {
 public:
@@ -48,6 +53,18 @@ public:
         made.signedBy = methods.join(QStringLiteral("; "));
         made.sha256 = package::combinedSha256(made.files);
         return remember(files).map([&made] { return made; });
+    }
+
+    /// Whether the plan's word on its files is all there is, as on a colleague's computer. Its
+    /// checksums are part of the hash that was approved.
+    [[nodiscard]] bool reliesOn(const procedure::PlanPackage& planned) const
+    {
+        const auto isNew = [this](const VendorFile& file) {
+            return recall(file, "verified").isEmpty() && recall(file, "version").isEmpty();
+        };
+        return std::ranges::any_of(planned.files, isNew)
+               && (!planned.signedBy.contains(checkOnNodes())
+                   || !m_definition->package.verify.isEmpty());
     }
 
 private:
@@ -121,7 +138,7 @@ private:
             return method;
         }
         if (!m_definition->package.verify.isEmpty()) {
-            return Text::tr("the vendor's check on each node").english(); // part of plan hashes
+            return checkOnNodes();
         }
         return fail(
             ErrorKind::Validation, QStringLiteral("package-unverified"),
@@ -171,7 +188,7 @@ Async<Package> inspectVendorFiles(Pool& pool, Context& context, const ClusterFil
         if (!planned) {
             return maker.make(files);
         }
-        if (isBackupPackage(planned->name)) {
+        if (isBackupPackage(planned->name) || maker.reliesOn(*planned)) {
             return judgeAsPlanned(files, planned->files).map([&] {
                 return Package{.path = planned->path,
                                .manifest = {planned->name, system, planned->version},
