@@ -33,10 +33,14 @@ struct NodeRecord {
     std::optional<TimePoint> attemptedAt{};  ///< when we last tried
     std::optional<Error> error{};            ///< why the last attempt failed; nullopt on success
     std::optional<TimePoint> failingSince{}; ///< first failure after the last success
+    /// The latest pulse since `last` that found no change (feature/Pulses.h). Never set in a run.
+    std::optional<TimePoint> unchangedAt{};
     bool operator==(const NodeRecord&) const = default;
 
     /// True if the last attempt succeeded.
     [[nodiscard]] bool isReachable() const { return last.has_value() && !error.has_value(); }
+    /// Needs `last`.
+    [[nodiscard]] TimePoint heardAt() const { return unchangedAt.value_or(last->observedAt); }
     [[nodiscard]] bool cannotBeAsked() const { return error && error->code == kCannotAsk; }
 };
 
