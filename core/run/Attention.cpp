@@ -17,6 +17,13 @@ constexpr Wording kWordings[] = {
      QT_TRANSLATE_NOOP(
          "Text",
          "Resume the run. Quorate first checks every node to find out what was completed.")},
+    {"start-held", QT_TRANSLATE_NOOP("Text", "The scheduled run is on hold"),
+     QT_TRANSLATE_NOOP("Text", "Resume the run and keep Quorate running, or cancel the run.")},
+    {"start-missed", "",
+     QT_TRANSLATE_NOOP("Text", "The run will not start by itself. Start it now, or cancel it and "
+                               "schedule a new one.")},
+    {"start-refused", QT_TRANSLATE_NOOP("Text", "The scheduled run did not start"),
+     QT_TRANSLATE_NOOP("Text", "Fix the problem and start the run, or cancel it and plan again.")},
     {"journal-failed",
      QT_TRANSLATE_NOOP("Text", "The run stopped because its journal cannot be written"),
      QT_TRANSLATE_NOOP("Text", "Free up disk space on this computer, then resume.")},

@@ -67,6 +67,7 @@ QString toText(const Effect& value)
             [](const effect::Inspect& e) {
                 return QStringLiteral("inspect %1").arg(e.request.node.value);
             },
+            [](const effect::Admit&) { return QStringLiteral("admit"); },
             [](const effect::RenewLease&) { return QStringLiteral("renew-lease"); },
             [](const effect::ReleaseLease&) { return QStringLiteral("release-lease"); },
         },

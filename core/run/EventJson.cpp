@@ -188,6 +188,9 @@ QJsonObject startedJson(const event::Started& started)
     if (!started.planHash.isEmpty()) {
         object[QStringLiteral("planHash")] = started.planHash;
     }
+    if (!started.knownWarnings.isEmpty()) {
+        object[QStringLiteral("knownWarnings")] = QJsonArray::fromStringList(started.knownWarnings);
+    }
     if (started.inspects) {
         object[QStringLiteral("inspects")] = true;
     }
@@ -274,6 +277,7 @@ event::Started startedFrom(JsonReader& in)
     started.planHash = in.stringOr("planHash", {});
     started.engine = engineFrom(in);
     started.inspects = in.booleanOr("inspects", false);
+    started.knownWarnings = in.strings("knownWarnings");
     started.overrides = in.strings("overrides");
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());

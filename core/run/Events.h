@@ -33,8 +33,9 @@ struct Started {
     std::vector<QString> acceptedWarnings;
     QString planHash{}; ///< hash of the plan being run; empty in older journals
     EngineVersion engine = EngineVersion::Current;
-    bool inspects = false;   ///< the driver answers effect::Inspect
-    QStringList overrides{}; ///< IDs of checks
+    bool inspects = false;       ///< the driver answers effect::Inspect
+    QStringList overrides{};     ///< IDs of checks
+    QStringList knownWarnings{}; ///< IDs of the checks that warned when the run was scheduled
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.

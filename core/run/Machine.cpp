@@ -2,6 +2,7 @@
 #include "core/run/Machine.h"
 
 #include "core/run/detail/Engine.h"
+#include "core/run/detail/ScheduledStart.h"
 #include "core/run/detail/Timing.h"
 
 namespace quorate::run {
@@ -62,6 +63,9 @@ std::optional<TimePoint> wakeAt(const procedure::Plan& made, const RunState& sta
     if (isEnded(state.phase) || state.phase == RunPhase::Ready || state.live.overlay) {
         return std::nullopt;
     }
+    if (state.schedule) {
+        return detail::scheduleWakeAt(state);
+    }
     std::optional<TimePoint> earliest = state.live.memory.leaseRenewAt;
     const auto consider = [&earliest](std::optional<TimePoint> candidate) {
         if (candidate && (!earliest || *candidate < *earliest)) {
@@ -105,7 +109,7 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.engine == right.engine && left.nodesDown == right.nodesDown
            && left.values == right.values && left.windowWaivedUntil == right.windowWaivedUntil
            && left.conditionWaived == right.conditionWaived && left.watch == right.watch
-           && left.probe == right.probe;
+           && left.schedule == right.schedule && left.probe == right.probe;
 }
 
 } // namespace quorate::run

@@ -43,6 +43,13 @@ struct Inspect {
     Millis after{0};
     bool operator==(const Inspect&) const = default;
 };
+/// Repeats the admission of a scheduled run. Answered by event::Inspected, with the checks that
+/// block or warn.
+struct Admit {
+    QStringList overrides{};
+    int serial = 0;
+    bool operator==(const Admit&) const = default;
+};
 struct AcquireLease {
     QString owner;
     QString note;
@@ -59,9 +66,9 @@ struct ReleaseLease {
 };
 } // namespace effect
 
-using Effect =
-    std::variant<effect::LookNow, effect::Perform, effect::Follow, effect::Probe,
-                 effect::AcquireLease, effect::RenewLease, effect::ReleaseLease, effect::Inspect>;
+using Effect = std::variant<effect::LookNow, effect::Perform, effect::Follow, effect::Probe,
+                            effect::AcquireLease, effect::RenewLease, effect::ReleaseLease,
+                            effect::Inspect, effect::Admit>;
 /// True for effects that change the cluster: they are journalled as intents before they start. A
 /// renewal repeats an intent that is in the journal already.
 bool isIntent(const Effect& value);
@@ -129,6 +136,15 @@ struct Watch {
     bool operator==(const Watch&) const = default;
 };
 
+/// Of a scheduled run that has not begun.
+struct Schedule {
+    TimePoint dueAt{};
+    QStringList knownWarnings{}; ///< as in event::Started
+    bool isAdmitting = false;
+    Text obstacle{}; ///< why the last attempt to start failed
+    bool operator==(const Schedule&) const = default;
+};
+
 /// Built by folding events; callers read it through viewOf. Everything except `live` is determined
 /// by the journalled events alone.
 struct RunState {
@@ -174,6 +190,7 @@ struct RunState {
     std::map<StepId, QString> values; ///< by the step that captures them
     int windowWaivedUntil = -1;       ///< a person let the steps up to this one overrun the window
     bool conditionWaived = false; ///< a person wants the current step although a fact is missing
+    std::optional<Schedule> schedule;
     Watch watch;
     ProbeRecord probe;
 

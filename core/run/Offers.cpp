@@ -396,6 +396,28 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
     return offers;
 }
 
+std::vector<CommandOffer> beforeStart(const RunState& state)
+{
+    std::vector<CommandOffer> offers;
+    if (const auto& why = state.live.overlay ? state.live.overlay : state.attention) {
+        offers.push_back(
+            state.live.lastEventAt < state.schedule->dueAt
+                ? CommandOffer{RunCommand::Resume, Text::tr("Resume"),
+                               Text::tr("The run starts at its scheduled time")}
+                : CommandOffer{RunCommand::Resume, Text::tr("Start now"),
+                               Text::tr("The checks run again, and the run starts if they pass")});
+        for (const procedure::CheckResult& check : why->overridable) {
+            offers.push_back(overrideOffer(state, check));
+        }
+    } else if (state.stage != Stage::Lease) {
+        offers.push_back({RunCommand::Pause, Text::tr("Put on hold"),
+                          Text::tr("The run does not start unless you resume it")});
+    }
+    offers.push_back(
+        {RunCommand::Cancel, Text::tr("Cancel run"), Text::tr("The run will not start")});
+    return offers;
+}
+
 } // namespace
 
 std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
@@ -404,6 +426,9 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     std::vector<CommandOffer> offers;
     if (isEnded(state.phase) || state.phase == RunPhase::Ready) {
         return offers;
+    }
+    if (state.schedule) {
+        return beforeStart(state);
     }
     if (state.live.overlay && state.phase == RunPhase::Paused
         && state.live.overlay == state.attention) {
@@ -448,6 +473,7 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     case RunPhase::Resuming: offers.push_back(cancelOffer(plan, state)); break;
     case RunPhase::Cancelling: offers.push_back(endOffer(state, RunCommand::CancelNow)); break;
     case RunPhase::Ready:
+    case RunPhase::Scheduled:
     case RunPhase::Succeeded:
     case RunPhase::Failed:
     case RunPhase::Cancelled: break;

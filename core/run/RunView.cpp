@@ -10,6 +10,7 @@ QString toString(RunPhase phase)
 {
     switch (phase) {
     case RunPhase::Ready: return QStringLiteral("ready");
+    case RunPhase::Scheduled: return QStringLiteral("scheduled");
     case RunPhase::Resuming: return QStringLiteral("resuming");
     case RunPhase::Running: return QStringLiteral("running");
     case RunPhase::Pausing: return QStringLiteral("pausing");
@@ -26,6 +27,7 @@ Text displayName(RunPhase phase)
 {
     switch (phase) {
     case RunPhase::Ready: return Text::tr("Not started");
+    case RunPhase::Scheduled: return Text::tr("Scheduled");
     case RunPhase::Resuming: return Text::tr("Resuming");
     case RunPhase::Running: return Text::tr("Running");
     case RunPhase::Pausing: return Text::tr("Pausing");
@@ -132,6 +134,11 @@ bool RunSummary::isDoubtful() const
 
 Text RunSummary::result() const
 {
+    if (scheduledFor) {
+        return !attention ? Text::tr("Scheduled for %1").arg(toIso(*scheduledFor))
+               : attention->code == u"start-missed" ? Text::tr("Start missed")
+                                                    : displayName(RunPhase::Ready);
+    }
     return isDamaged                                      ? Text::tr("Damaged")
            : isRolledBack                                 ? Text::tr("Rolled back")
            : !rolledBackBy.value.isEmpty()                ? Text::tr("Rollback not finished")

@@ -8,8 +8,9 @@
 namespace quorate::run {
 
 enum class RunPhase {
-    Ready,    ///< planned, not started
-    Resuming, ///< after an interruption: observing every node and probing before anything else
+    Ready,     ///< planned, not started
+    Scheduled, ///< starts by itself at `scheduledFor`
+    Resuming,  ///< after an interruption: observing every node and probing before anything else
     Running,
     Pausing,    ///< finishes the current step, then pauses
     Paused,     ///< waits for a person; `attention` says for what
@@ -21,6 +22,10 @@ enum class RunPhase {
 QString toString(RunPhase phase);
 Text displayName(RunPhase phase); ///< "Running"
 bool isEnded(RunPhase phase);
+
+/// A scheduled run may begin its checks this late, and has as long again to pass them. Longer than
+/// an abandoned lease lives: docs/limits.md.
+inline constexpr Millis kStartGrace = std::chrono::minutes(5);
 
 enum class StepState { Planned, Next, Running, Waiting, Done, Skipped, Failed };
 QString toString(StepState state);
@@ -170,6 +175,8 @@ struct RunSummary {
     RunId rolledBackBy{};      ///< the newest run that set out to revert this one; not stored
     bool isRolledBack = false; ///< and that run has succeeded
     QStringList repairs{};     ///< as in the plan
+    /// Set until a scheduled run begins or ends, even while it is paused. It holds nothing yet.
+    std::optional<TimePoint> scheduledFor{};
     /// Succeeded, and `repairs` names this cleanup task of an earlier run.
     [[nodiscard]] bool hasRepaired(const ObligationView& task) const;
     /// Succeeded, but its version was not verified, or quorum may have been lost on the way.

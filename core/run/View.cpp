@@ -196,7 +196,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
             point();
         }
     }
-    if (state.phase != RunPhase::Paused) {
+    if (state.phase != RunPhase::Paused && !(state.schedule && view.attention)) {
         view.expectedEnd = start + at;
     }
     if (view.votersForecast.back().at != at) {
@@ -296,6 +296,14 @@ Text titleOfRun(const Plan& plan)
                                              plan.procedureTitle);
 }
 
+Text scheduleText(const RunState& state, const RunView& view)
+{
+    if (!state.schedule->obstacle.isEmpty()) {
+        return Text::tr("Waiting to start: %1").arg(state.schedule->obstacle);
+    }
+    return view.waitsUntil ? view.result() : Text::tr("Repeating the checks before the start");
+}
+
 Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
 {
     const PlanStep* step = state.current >= 0 ? &detail::stepAt(plan, state.current) : nullptr;
@@ -306,6 +314,7 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
     const Text phase = displayName(view.phase);
     switch (view.phase) {
     case RunPhase::Ready: return phase;
+    case RunPhase::Scheduled: return scheduleText(state, view);
     case RunPhase::Resuming:
         return Text::tr("Resuming: Quorate is checking every node before it continues");
     case RunPhase::Running:
@@ -428,6 +437,12 @@ void addGuidance(const Plan& plan, const RunState& state, RunView& view)
     view.probe = state.probe;
     view.window = plan.window;
     view.waitsUntil = state.stage == Stage::Window ? plan.window.earliestStart : std::nullopt;
+    if (state.schedule) {
+        view.scheduledFor = state.schedule->dueAt;
+        if (view.attention || state.live.lastEventAt >= state.schedule->dueAt) {
+            view.waitsUntil.reset();
+        }
+    }
     view.advice = adviceOf(plan, state);
     if (view.attention && view.attention->code == QLatin1String("connection-lost")
         && !view.advice.isEmpty()) {

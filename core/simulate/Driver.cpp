@@ -380,6 +380,8 @@ void Driver::ask(const run::Effect& effect)
     } else if (const auto* inspect = std::get_if<run::effect::Inspect>(&effect)) {
         feed(run::event::Inspected{inspect->serial,
                                    ModelAnswers(m_cluster).inspect(inspect->request)});
+    } else if (const auto* admit = std::get_if<run::effect::Admit>(&effect)) {
+        feed(run::event::Inspected{admit->serial, procedure::Inspection{}});
     } else {
         Result<std::optional<TimePoint>> until = std::optional(m_now + kLeaseLife);
         if (!m_cluster.anyAnswers()) {

@@ -175,6 +175,7 @@ StateMark markOf(run::RunPhase phase)
     const QString word = run::displayName(phase).translated();
     switch (phase) {
     case Ready: return {Glyph::Ring, Tone::Muted, word};
+    case Scheduled: return {Glyph::Ring, Tone::Accent, word};
     case Resuming:
     case Running: return {Glyph::Turning, Tone::Accent, word};
     case Pausing: return {Glyph::Pause, Tone::Accent, word};

@@ -8,6 +8,7 @@
 #include "core/run/detail/Commands.h"
 #include "core/run/detail/Goal.h"
 #include "core/run/detail/Inspector.h"
+#include "core/run/detail/ScheduledStart.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/StepStart.h"
 #include "core/run/detail/Timing.h"
@@ -52,8 +53,10 @@ Reaction Engine::run(const RunEvent& occurred)
     }
     const Memory decidedOn = m_state.live.memory;
     m_state.live.lastEventAt = m_flow.now();
+    const std::optional<bool> scheduled = ScheduledStart(m_flow).take(occurred.body);
     const bool accepted =
-        std::visit([this](const auto& body) { return handle(body); }, occurred.body);
+        scheduled ? *scheduled
+                  : std::visit([this](const auto& body) { return handle(body); }, occurred.body);
     // Journal a new wait reason, because other processes see this run only through its journal.
     if (accepted && m_state.live.memory.reason != decidedOn.reason) {
         m_flow.touch();
@@ -82,6 +85,9 @@ bool Engine::handle(const event::Started& started)
         }
     }
     m_state.startedAt = m_flow.now();
+    if (ScheduledStart(m_flow).defers(started)) {
+        return true;
+    }
     m_state.phase = RunPhase::Running;
     m_flow.takeLease(Stage::Between, false);
     m_flow.request(effect::LookNow{});

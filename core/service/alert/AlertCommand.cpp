@@ -18,6 +18,8 @@ QString kindText(const Need& need)
 {
     switch (need.kind) {
     case Need::Kind::Run: return QStringLiteral("run-waits");
+    case Need::Kind::RunStarted: return QStringLiteral("run-started");
+    case Need::Kind::RunEnded: return QStringLiteral("run-ended");
     case Need::Kind::Quorum: // only a confirmed loss has severity Error
         if (need.id.startsWith(need.cluster.value + QLatin1String("/service/"))) {
             return QLatin1String(need.severity == Severity::Error ? "not-serving" : "degraded");

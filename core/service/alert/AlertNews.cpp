@@ -27,6 +27,8 @@ bool isAlert(const Need& need)
 {
     switch (need.kind) {
     case Need::Kind::Run:
+    case Need::Kind::RunStarted:
+    case Need::Kind::RunEnded:
     case Need::Kind::Quorum:
     case Need::Kind::Node:
     case Need::Kind::Certificate:

@@ -10,7 +10,18 @@ namespace quorate::service {
 
 /// One thing that a person has to do, or to know at once.
 struct Need {
-    enum class Kind { Run, Quorum, Node, Access, Obligation, Certificate, Pool, Other };
+    enum class Kind {
+        Run,
+        Quorum,
+        Node,
+        Access,
+        Obligation,
+        Certificate,
+        Pool,
+        Other,
+        RunStarted,
+        RunEnded
+    };
     QString id{}; ///< stable for as long as the need lasts
     Kind kind = Kind::Other;
     ClusterId cluster{};
@@ -23,6 +34,11 @@ struct Need {
     std::optional<TimePoint> since{};
     bool operator==(const Need&) const = default;
 };
+
+/// An item about a run, which leads to its page.
+[[nodiscard]] Need runNeed(const run::RunSummary& run, const Text& title, const Text& text);
+/// For a run that has an `attention`.
+[[nodiscard]] Need stoppedRunNeed(const run::RunView& view);
 
 /// Whether our own run or act explains all that is wrong with the service.
 [[nodiscard]] bool isPlannedTrouble(const ClusterService& service, const RunService& runs,

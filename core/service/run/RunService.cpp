@@ -27,6 +27,16 @@ bool completes(const run::RunSummary& later, const run::RunSummary& earlier,
 
 } // namespace
 
+RunSummaryPtr scheduledRun(const RunService& runs, const ClusterId& cluster)
+{
+    for (const RunSummaryPtr& each : runs.runs()) {
+        if (each->scheduledFor && each->cluster.id == cluster) {
+            return each;
+        }
+    }
+    return nullptr;
+}
+
 Text shortTitle(const Text& title)
 {
     const QString whole = title.english();

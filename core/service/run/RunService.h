@@ -27,7 +27,8 @@ struct StartRequest {
     bool consented = false; ///< the operator typed the consent, where users are cut off
     QString startedBy;
     std::function<void(const Admission&)> onAdmitted{}; ///< called just before the run begins
-    QStringList overrides{}; ///< the checks that the operator overrides by name
+    QStringList overrides{};     ///< the checks that the operator overrides by name
+    QStringList knownWarnings{}; ///< set by the admission; see run::event::Started
 };
 
 /// The runs of all clusters; they continue regardless of the windows. Lives on the GUI thread.
@@ -46,7 +47,8 @@ public:
     {
         return std::nullopt;
     }
-    /// The cluster's unfinished run, as last read. It is available through view().
+    /// The cluster's unfinished run, as last read. It is available through view(). A scheduled run
+    /// counts only once it has begun.
     [[nodiscard]] virtual std::optional<RunId> activeRun(const ClusterId& cluster) const = 0;
     /// Precondition errors: those of Admission::allows, "run-active", "lease-held",
     /// "package-changed" (the file on disk is no longer the planned one),
@@ -103,9 +105,14 @@ public:
 Q_SIGNALS:
     void runsChanged();
     void runChanged(quorate::RunId id);
+    /// Only for runs that this process drives. `before` is null for a new run.
+    void runDriven(const quorate::service::RunViewPtr& before,
+                   const quorate::service::RunViewPtr& now);
     void commandFailed(quorate::RunId id, quorate::Error error);
 };
 
+/// The cluster's scheduled run that has not begun, or null.
+[[nodiscard]] RunSummaryPtr scheduledRun(const RunService& runs, const ClusterId& cluster);
 /// A run's title without the procedure's title: "Upgrade to 14.2.0".
 [[nodiscard]] Text shortTitle(const Text& title);
 /// The node that is out, if cancelling the run brings it back. Returns nullopt for a null view.

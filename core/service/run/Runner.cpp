@@ -53,6 +53,7 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     , m_package(std::move(options.package))
     , m_home(std::move(options.home))
     , m_inspect(std::move(options.inspect))
+    , m_admit(std::move(options.admit))
     , m_plan(std::move(plan))
     , m_planHash(procedure::planHash(m_plan))
     , m_state(run::initialState(m_plan, id))
@@ -78,7 +79,7 @@ Runner::~Runner()
 }
 
 Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const QString& startedBy,
-                           const QStringList& overrides)
+                           const QStringList& overrides, const QStringList& knownWarnings)
 {
     if (m_loaded || m_state.phase != run::RunPhase::Ready) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-started"),
@@ -86,8 +87,13 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
     }
     m_loaded = true;
     m_driver = startedBy;
-    if (!feed(run::event::Started{m_state.id, startedBy, acceptedWarnings, m_planHash,
-                                  run::EngineVersion::Current, m_inspect != nullptr, overrides})) {
+    if (!feed(run::event::Started{.run = m_state.id,
+                                  .startedBy = startedBy,
+                                  .acceptedWarnings = acceptedWarnings,
+                                  .planHash = m_planHash,
+                                  .inspects = m_inspect != nullptr,
+                                  .overrides = overrides,
+                                  .knownWarnings = knownWarnings})) {
         return fail(
             m_journalError.value_or(makeError(ErrorKind::Internal, QStringLiteral("not-started"),
                                               Text::tr("The run did not start"))));
@@ -170,6 +176,10 @@ Result<void> Runner::takeUp(run::RunCommand command, const QString& by,
     if (Result<void> taken = resume(by); !taken) {
         return taken;
     }
+    if (m_state.schedule) {
+        const bool isDone = command == run::RunCommand::Resume && !m_state.attention;
+        return isDone ? Result<void>() : this->command(command, by, value);
+    }
     if (command == run::RunCommand::Cancel && !(ending && m_state.pausedBefore)) {
         return this->command(command, by); // allowed while resuming
     }
@@ -246,7 +256,9 @@ bool Runner::feed(run::EventBody body)
     if (noticeGap()) { // a gap during the journal write: drop these effects
         return accepted;
     }
-    m_clients->follow();
+    if (!m_state.schedule) {
+        m_clients->follow();
+    }
     startEffects(transition.effects);
     scheduleWake();
     if (!takeWish()) {
@@ -333,7 +345,7 @@ bool Runner::noticeGap()
         const NodeRecord& known = poll.record;
         poll = {.record = {.id = known.id, .name = known.name, .address = known.address}};
     }
-    if (m_state.phase != run::RunPhase::Paused && !m_state.live.overlay) {
+    if ((m_state.phase != run::RunPhase::Paused || m_state.schedule) && !m_state.live.overlay) {
         feed(run::event::Resumed{m_driver});
         return true;
     }
@@ -352,8 +364,9 @@ void Runner::scheduleWake()
         return;
     }
     m_wakeAt = wanted;
-    const TimePoint now = m_clock.now();
-    later(std::max(Millis(0), *wanted - now), [this, wanted] {
+    // Timers stand still while the computer sleeps, so a scheduled run keeps reading the clock.
+    const Millis longest = m_state.schedule ? run::observeInterval(m_plan) : Millis::max();
+    later(std::clamp(*wanted - m_clock.now(), Millis(0), longest), [this, wanted] {
         if (m_wakeAt != wanted) {
             return; // rescheduled since
         }
@@ -479,6 +492,15 @@ void Runner::start(const run::effect::Inspect& effect)
                          feed(run::event::Inspected{serial, std::move(answer)});
                      });
     });
+}
+
+void Runner::start(const run::effect::Admit& effect)
+{
+    whenAnswered(m_admit ? m_admit(effect.overrides)
+                         : ready<procedure::Inspection>(fail(cancelledError())),
+                 [this, serial = effect.serial](Result<procedure::Inspection> answer) {
+                     feed(run::event::Inspected{serial, std::move(answer)});
+                 });
 }
 
 void Runner::start(const run::effect::AcquireLease& effect)

@@ -35,6 +35,7 @@ class Runner final : public QObject {
 public:
     using Inspect = std::function<Async<procedure::Inspection>(const procedure::InspectionRequest&,
                                                                const std::stop_token&)>;
+    using Admit = std::function<Async<procedure::Inspection>(const QStringList& overrides)>;
     struct Options {
         platform::Platform& platform;
         run::Journal& journal;
@@ -44,6 +45,7 @@ public:
         std::optional<Package> package; ///< the verified file, for plans that stage it
         QString home{};                 ///< store::Store::copyMark
         Inspect inspect{};              ///< empty: the hosts cannot be inspected
+        Admit admit{};                  ///< empty: a scheduled run cannot start
     };
     Runner(Options options, procedure::Plan plan, RunId id, QObject* parent = nullptr);
     ~Runner() override;
@@ -51,7 +53,8 @@ public:
     /// Begins a new run. Storage error "journal-failed" when it cannot be recorded: then nothing
     /// was sent.
     [[nodiscard]] Result<void> start(const std::vector<QString>& acceptedWarnings,
-                                     const QString& startedBy, const QStringList& overrides = {});
+                                     const QString& startedBy, const QStringList& overrides = {},
+                                     const QStringList& knownWarnings = {});
     /// Reads the journal and shows the run as having no driver, without contacting the cluster.
     /// Errors: Storage "journal-broken", "journal-of-another-plan"; NotFound "no-journal".
     [[nodiscard]] Result<void> load(run::ReplayCache* cache = nullptr);
@@ -105,6 +108,7 @@ private:
     void start(const run::effect::Follow& effect);
     void start(const run::effect::Probe& effect);
     void start(const run::effect::Inspect& effect);
+    void start(const run::effect::Admit& effect);
     void start(const run::effect::AcquireLease& effect);
     void start(const run::effect::RenewLease& effect);
     void start(const run::effect::ReleaseLease& effect);
@@ -136,6 +140,7 @@ private:
     std::optional<Package> m_package;
     QString m_home;
     Inspect m_inspect;
+    Admit m_admit;
     procedure::Plan m_plan;
     QString m_planHash;
     run::RunState m_state;
