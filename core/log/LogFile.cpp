@@ -6,6 +6,7 @@
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
 #include "core/log/Redact.h"
+#include "core/log/Streams.h"
 #include "core/os/Os.h"
 
 #include <QCoreApplication>
@@ -14,7 +15,6 @@
 
 #include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/rotating_file_sink.h>
-#include <spdlog/sinks/stdout_sinks.h>
 
 #include <mutex>
 
@@ -43,10 +43,10 @@ spdlog::level::level_enum levelOf(QtMsgType type)
     return spdlog::level::critical;
 }
 
-void setLineFormat(spdlog::sinks::sink& sink)
+std::unique_ptr<spdlog::formatter> lineFormat()
 {
-    sink.set_formatter(std::make_unique<spdlog::pattern_formatter>(
-        "%Y-%m-%dT%H:%M:%S.%eZ %P %l %n: %v", spdlog::pattern_time_type::utc));
+    return std::make_unique<spdlog::pattern_formatter>("%Y-%m-%dT%H:%M:%S.%eZ %P %l %n: %v",
+                                                       spdlog::pattern_time_type::utc);
 }
 
 /// False if the line could not be written.
@@ -82,7 +82,7 @@ spdlog::sink_ptr openRotating(const QString& path, std::size_t oldFilesKept)
     try {
         auto sink = std::make_shared<spdlog::sinks::rotating_file_sink_st>(
             QFile::encodeName(path).toStdString(), kLogBytesMax, oldFilesKept, false, handlers);
-        setLineFormat(*sink);
+        sink->set_formatter(lineFormat());
         return sink;
     } catch (const spdlog::spdlog_ex&) {
         return {};
@@ -96,11 +96,8 @@ public:
     Router(QString home, QString program, bool verbose)
         : m_home(std::move(home))
         , m_program(std::move(program))
+        , m_terminal(verbose ? lineFormat() : nullptr)
     {
-        if (verbose) {
-            m_terminal = std::make_shared<spdlog::sinks::stderr_sink_st>();
-            setLineFormat(*m_terminal);
-        }
         const std::lock_guard lock(s_mutex);
         QUORATE_ASSERT(s_active == nullptr);
         s_active = this;
@@ -138,10 +135,14 @@ private:
         } else {
             writeFile(m_main, ".log", kOldLogsKept, line);
         }
-        if (!isOwn) {
+        if (!isOwn && type != QtFatalMsg && StreamWriter::exists()) {
+            writeStream(stderr, QByteArray::fromStdString(safe) + '\n');
+        } else if (!isOwn) {
             m_previous(type, context, text); // where it would appear without a log
         } else if (m_terminal) {
-            writeLine(*m_terminal, line);
+            spdlog::memory_buf_t shown;
+            m_terminal->format(line, shown);
+            writeStream(stderr, QByteArray(shown.data(), qsizetype(shown.size())));
         }
     }
 
@@ -195,12 +196,12 @@ private:
 
     QString m_home;
     QString m_program;
+    std::unique_ptr<spdlog::formatter> m_terminal; ///< null: our lines go only to the files
     QtMessageHandler m_previous = nullptr;
     QString m_stem; ///< the path of our files, without their suffix
     std::unique_ptr<QLockFile> m_lock;
     spdlog::sink_ptr m_main;
     spdlog::sink_ptr m_polls;
-    spdlog::sink_ptr m_terminal;
 };
 
 QString folderOf(const QString& home)

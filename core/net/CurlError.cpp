@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/CurlError.h"
 
+#include "core/base/LocalNetwork.h"
+
 #include <curl/curl.h>
 
 #include <cerrno>
@@ -60,7 +62,8 @@ Error notConnected(const FailedTransfer& failed, const QString& reason)
                ? transport(QStringLiteral("connection-refused"),
                            Text::tr("The node refused the connection"),
                            Text::tr("Check that the node is running and that the port is correct"))
-               : transport(QStringLiteral("connection-failed"), reason);
+               : transport(QStringLiteral("connection-failed"), reason,
+                           number == EHOSTUNREACH ? noRouteCure(os::family()) : Text());
 }
 
 Error explain(const FailedTransfer& failed)

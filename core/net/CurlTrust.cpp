@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QSslConfiguration>
 #include <QThread>
+#include <QThreadPool>
 #include <QtEndian>
 
 #include <curl/curl.h>
@@ -17,6 +18,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
 
+#include <mutex>
 #include <optional>
 #include <vector>
 
@@ -123,6 +125,11 @@ struct TlsPolicy::Material {
     std::vector<X509Ptr> chain;              ///< of our client certificate, leaf first
     KeyPtr key{nullptr, &EVP_PKEY_free};
     ClientIdentity identity; ///< what `chain` and `key` were decoded from
+    std::mutex mutex;
+    std::map<QString, QByteArrayList>
+        refused; ///< chains by host:port, for learnRoot; under `mutex`
+
+    [[nodiscard]] X509_STORE* store() const { return own ? own.get() : systemStore(); }
 };
 
 TlsPolicy::TlsPolicy(TrustPolicy trust)
@@ -161,6 +168,27 @@ std::shared_ptr<const TlsPolicy> TlsPolicy::make(TrustPolicy trust, const Client
     return out;
 }
 
+os::RootFinder TlsPolicy::rootFinder() const
+{
+    return m_trust.findRoot == nullptr && m_trust.authorities.isEmpty() ? os::rootFinder()
+                                                                        : m_trust.findRoot;
+}
+
+Async<bool> TlsPolicy::learnRoot(const QString& hostPort) const
+{
+    const std::lock_guard lock(m_material->mutex);
+    X509_STORE_up_ref(m_material->store());
+    const std::shared_ptr<X509_STORE> store(m_material->store(), &X509_STORE_free);
+    const Resolver<bool> out;
+    QThreadPool::globalInstance()->start(
+        [out, store, find = rootFinder(), chain = m_material->refused[hostPort]] {
+            const X509Ptr root = toOpenSsl(QSslCertificate(find(chain), QSsl::Der));
+            out.resolve(root && X509_STORE_add_cert(store.get(), root.get()) == 1);
+            ERR_clear_error();
+        });
+    return out.future();
+}
+
 /// State that stays with a connection.
 struct CurlTrust::State {
     std::shared_ptr<const TlsPolicy> policy;
@@ -193,6 +221,21 @@ struct CurlTrust::Hooks {
         return index;
     }
 
+    static void noteRefused(const State& state, X509_STORE_CTX* context)
+    {
+        if (state.policy->rootFinder() == nullptr) {
+            return;
+        }
+        QByteArrayList chain;
+        const STACK_OF(X509)* served = X509_STORE_CTX_get0_untrusted(context); // leaf first
+        for (int at = 0; at < sk_X509_num(served); ++at) {
+            chain.append(toQt(sk_X509_value(served, at)).toDer());
+        }
+        TlsPolicy::Material& material = *state.policy->m_material;
+        const std::lock_guard lock(material.mutex);
+        material.refused[hostPortText(state.host, state.port)] = chain;
+    }
+
     static int verify(X509_STORE_CTX* context, void* argument)
     {
         auto* self = static_cast<State*>(argument);
@@ -204,6 +247,7 @@ struct CurlTrust::Hooks {
         QList<QSslError> errors;
         if (!self->pinned && X509_verify_cert(context) != 1) {
             errors.append(QSslError(toQt(X509_STORE_CTX_get_error(context)), toQt(leaf)));
+            noteRefused(*self, context);
         }
         // Skip `judge` for a valid chain and an unpinned host: the verdict is known, and copying
         // the certificate costs a tenth of the handshake.
@@ -247,7 +291,7 @@ struct CurlTrust::Hooks {
         const auto& state = *static_cast<const Shared*>(argument);
         auto* context = static_cast<SSL_CTX*>(sslContext);
         const TlsPolicy::Material& material = *state->policy->m_material;
-        SSL_CTX_set1_cert_store(context, material.own ? material.own.get() : systemStore());
+        SSL_CTX_set1_cert_store(context, material.store());
         SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION);
         SSL_CTX_set_ex_data(context, slot(), new Shared(state));
         SSL_CTX_set_cert_verify_callback(context, &Hooks::verify, state.get());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Resolver.h"
 #include "core/net/HttpRoute.h"
 #include "core/net/TrustStore.h"
 
@@ -23,6 +24,10 @@ public:
     TlsPolicy& operator=(const TlsPolicy&) = delete;
 
     [[nodiscard]] const TrustPolicy& trust() const { return m_trust; }
+    [[nodiscard]] os::RootFinder rootFinder() const; ///< null: no other root is trusted
+    /// Asks the root finder about the chain that `hostPort` was last refused for. True if it knew
+    /// the root, which is trusted from then on. Finishes on another thread, so use `deliver`.
+    [[nodiscard]] Async<bool> learnRoot(const QString& hostPort) const;
 
 private:
     struct Material;

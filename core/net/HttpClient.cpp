@@ -75,6 +75,36 @@ void HttpClient::noticeGap()
 
 Async<HttpResponse> HttpClient::send(HttpRequest request, std::stop_token stop)
 {
+    if (m_settings->tls->rootFinder() == nullptr) {
+        return sendByEitherName(std::move(request), std::move(stop));
+    }
+    const Resolver<HttpResponse> out;
+    const auto pass = [out](Result<HttpResponse> answer) { out.resolve(std::move(answer)); };
+    detail::onAnswer<HttpResponse>(
+        sendByEitherName(request, stop),
+        [self = QPointer(this), request, stop, pass](Result<HttpResponse> first) {
+            if (!self || first || first.error().code != QLatin1String("certificate-unknown")) {
+                pass(std::move(first));
+                return;
+            }
+            deliver(self->m_settings->tls->learnRoot(serverOf(request.url)), self.data(),
+                    [self, request, stop, pass, refusal = first.error(),
+                     since = self->m_awakeSince](const Result<bool>& learnt) {
+                        if (!learnt.value_or(false)) {
+                            pass(fail(refusal));
+                        } else if (since != self->m_settings->clock->awakeSince()) {
+                            pass(fail(stoodStillError()));
+                        } else {
+                            detail::onAnswer<HttpResponse>(self->sendByEitherName(request, stop),
+                                                           pass);
+                        }
+                    });
+        });
+    return out.future();
+}
+
+Async<HttpResponse> HttpClient::sendByEitherName(HttpRequest request, std::stop_token stop)
+{
     if (m_otherPeerName.isEmpty() || m_otherPeerName == m_peerName) {
         return sendAs(m_peerName, std::move(request), std::move(stop));
     }

@@ -50,6 +50,7 @@ public:
     void noticeGap();
 
 private:
+    [[nodiscard]] Async<HttpResponse> sendByEitherName(HttpRequest request, std::stop_token stop);
     [[nodiscard]] Async<HttpResponse> sendAs(const QString& peerName, HttpRequest request,
                                              std::stop_token stop);
     void launchNext(const QString& server);

@@ -3,6 +3,7 @@
 
 #include "core/base/Result.h"
 #include "core/base/Time.h"
+#include "core/os/Workstation.h"
 
 #include <QByteArray>
 #include <QList>
@@ -47,6 +48,8 @@ enum class TrustDecision { Trusted, Unknown, Changed, Expired, WrongHost, NotYet
 struct TrustPolicy {
     QList<QSslCertificate> authorities; ///< empty: system roots
     std::map<QString, QByteArray> pins; ///< host:port → SHA-256
+    /// Knows roots besides `authorities`. If those are empty, it defaults to the system's.
+    os::RootFinder findRoot = nullptr;
     bool operator==(const TrustPolicy&) const = default;
 };
 struct TrustVerdict {

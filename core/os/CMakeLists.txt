@@ -1,11 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+# `power` is apart so that the helper, which starts often, does not load D-Bus.
 if(WIN32)
-  quorate_library(NAME os SOURCES NativeRoots.cpp Windows.cpp WindowsConsole.cpp WindowsFiles.cpp LINKS Qt6::Network ntdll)
+  quorate_library(NAME os SOURCES LoginEnvironment.cpp NativeRoots.cpp Windows.cpp WindowsConsole.cpp WindowsFiles.cpp WindowsRoots.cpp
+    LINKS Qt6::Network crypt32 ntdll)
+  quorate_library(NAME power SOURCES WindowsPower.cpp)
   if(MINGW)
     target_link_options(quorate_os INTERFACE LINKER:--wrap=exit)
   endif()
 elseif(APPLE)
-  quorate_library(NAME os SOURCES NativeRoots.cpp Unix.cpp ALONE MacOs.mm LINKS Qt6::Network "-framework Foundation" OWN_HEADERS)
+  quorate_library(NAME os SOURCES LoginEnvironment.cpp NativeRoots.cpp Unix.cpp ALONE MacOs.mm LINKS Qt6::Network "-framework Foundation" OWN_HEADERS)
+  quorate_library(NAME power ALONE MacOsPower.mm LINKS "-framework Foundation" OWN_HEADERS)
 else()
-  quorate_library(NAME os SOURCES Linux.cpp Unix.cpp)
+  quorate_library(NAME os SOURCES Linux.cpp LoginEnvironment.cpp Unix.cpp)
+  quorate_library(NAME power SOURCES LinuxPower.cpp PRIVATE_LINKS Qt6::DBus)
 endif()

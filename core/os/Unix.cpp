@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/os/Os.h"
+#include "core/os/Workstation.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -116,7 +117,16 @@ QString userName()
     return user.isEmpty() ? qEnvironmentVariable("USERNAME", QStringLiteral("operator")) : user;
 }
 
-bool syncFile(int handle) { return ::fsync(handle) == 0; }
+bool syncFile(int handle)
+{
+#ifdef F_FULLFSYNC
+    // On macOS, fsync leaves the data in the drive's cache. Network file systems lack this call.
+    if (::fcntl(handle, F_FULLFSYNC) != -1) {
+        return true;
+    }
+#endif
+    return ::fsync(handle) == 0;
+}
 
 void keepFromChildren(std::FILE* file) { ::fcntl(::fileno(file), F_SETFD, FD_CLOEXEC); }
 
@@ -124,7 +134,7 @@ void syncFolder(const QString& folder)
 {
     const int handle = ::open(QFile::encodeName(folder).constData(), O_RDONLY | O_CLOEXEC);
     if (handle >= 0) {
-        ::fsync(handle);
+        static_cast<void>(syncFile(handle));
         ::close(handle);
     }
 }
@@ -137,6 +147,8 @@ QByteArray fileIdentity(const QString& path)
                      + QByteArray::number(qulonglong(found.st_ino))
                : QByteArray();
 }
+
+RootFinder rootFinder() { return nullptr; }
 
 QString codePage(const QString& /*encoding*/) { return {}; }
 
@@ -155,6 +167,11 @@ void giveOwnGroup(QProcess& process)
 void giveOwnSession(QProcess& process)
 {
     process.setChildProcessModifier([] { ::setsid(); });
+}
+
+bool startVisibly(const QString& program, const QStringList& arguments)
+{
+    return QProcess::startDetached(program, arguments);
 }
 
 void killGroup(QProcess& process)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Processes. WindowsConsole.cpp and WindowsFiles.cpp implement the rest.
+// Processes. The other Windows files implement the rest.
 #include "core/os/Os.h"
+#include "core/os/Workstation.h"
 
 #include <QProcess>
 #include <QScopeGuard>
@@ -74,6 +75,19 @@ void giveOwnGroup(QProcess& process) { startWithFlags(process, CREATE_NEW_PROCES
 void giveOwnSession(QProcess& process)
 {
     startWithFlags(process, CREATE_NEW_PROCESS_GROUP | CREATE_NO_WINDOW);
+}
+
+bool startVisibly(const QString& program, const QStringList& arguments)
+{
+    QProcess process;
+    process.setProgram(program);
+    process.setArguments(arguments);
+    process.setCreateProcessArgumentsModifier([](QProcess::CreateProcessArguments* how) {
+        how->flags = (how->flags & ~DWORD(CREATE_NO_WINDOW)) | CREATE_NEW_CONSOLE;
+        how->startupInfo->dwFlags &= ~DWORD(STARTF_USESTDHANDLES);
+        how->inheritHandles = false;
+    });
+    return process.startDetached();
 }
 
 void killGroup(QProcess& process)

@@ -17,6 +17,7 @@ namespace quorate::test {
 void prepareProcess()
 {
     os::prepareProcess();
+    qputenv("DBUS_SYSTEM_BUS_ADDRESS", "disabled:"); // no test keeps this computer awake
     QStandardPaths::setTestModeEnabled(true);
     QLocale::setDefault(QLocale::c());
 }

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QFile>
+#include <QThread>
+
+#include <functional>
+
+namespace quorate {
+
+/// Renames a finished download to `path`, replacing the file there. A virus scanner briefly holds a
+/// file that was just closed, so this tries for 3 s. It blocks, but for less than a gap (ADR 12).
+[[nodiscard]] inline bool moveIntoPlace(
+    QFile& file, const QString& path,
+    const std::function<void(unsigned long)>& pause = [](unsigned long ms) { QThread::msleep(ms); })
+{
+    constexpr unsigned long kFirstPauseMs = 200;
+    constexpr int kRetriesMax = 4;
+    for (int retries = 0;; ++retries) {
+        QFile::remove(path);
+        if (file.rename(path)) {
+            return true;
+        }
+        if (retries == kRetriesMax) {
+            return false;
+        }
+        pause(kFirstPauseMs << retries);
+    }
+}
+
+} // namespace quorate
