@@ -5,6 +5,7 @@
 #include "core/os/Os.h"
 #include "core/ssh/Diagnosis.h"
 #include "core/ssh/JumpHosts.h"
+#include "core/ssh/Program.h"
 #include "core/ssh/Startup.h"
 
 namespace quorate::ssh {
@@ -25,18 +26,20 @@ QStringList commonOptions(bool isHeld)
     // hang for good. At a lower log level, a denial would look like a host that cannot be reached.
     QStringList words{QStringLiteral("-T"), QStringLiteral("-x")};
     for (const char* option :
-         {"ConnectTimeout=10", "ServerAliveInterval=5",
-          isHeld ? "ServerAliveCountMax=120" : "ServerAliveCountMax=2", "ControlMaster=no",
-          "ControlPath=none", "RemoteCommand=none", "ClearAllForwardings=yes", "LogLevel=INFO"}) {
+         {"ServerAliveInterval=5", isHeld ? "ServerAliveCountMax=120" : "ServerAliveCountMax=2",
+          "ControlMaster=no", "ControlPath=none", "RemoteCommand=none", "ClearAllForwardings=yes",
+          "LogLevel=INFO"}) {
         words << QStringLiteral("-o") << QLatin1String(option);
     }
     return words;
 }
 
 /// ssh's own timeout would go on running while the operator answers the proxy.
-QStringList patienceFor(const Route& route)
+QStringList patienceFor(const Route& route, const QString& version)
 {
-    return route.isProxied ? QStringList{QStringLiteral("-oConnectTimeout=86400")} : QStringList();
+    return {waitsOutConnectTimeout(version) ? QStringLiteral("-oConnectTimeout=0")
+            : route.isProxied               ? QStringLiteral("-oConnectTimeout=86400")
+                                            : QStringLiteral("-oConnectTimeout=10")};
 }
 
 QString accountOf(const Login& login)
@@ -92,9 +95,7 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
     connect(&m_process, &QProcess::finished, this, &Client::onFinished);
     const auto onError = [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart) {
-            end(-1, makeError(ErrorKind::Validation, QStringLiteral("no-ssh"),
-                              Text::tr("Quorate cannot start the ssh program"),
-                              Text::tr("Install the OpenSSH client")));
+            end(-1, programNotStarted());
         }
     };
     connect(&m_process, &QProcess::errorOccurred, this, onError, Qt::QueuedConnection);
@@ -126,17 +127,20 @@ void Client::start(const QString& bareCommand)
     deliver(denial ? quorate::ready<Route>(fail(*denial))
                    : m_prompts->jumpHosts().route(m_login, m_ticket),
             this,
-            [this,
+            [this, asked = m_prompts->clientVersion(),
              command = m_isBare ? bareCommand : QStringLiteral("sh")](const Result<Route>& route) {
                 if (!route) {
                     end(-1, route.error());
                     return;
                 }
                 m_route = *route;
-                m_process.setProgram(QStringLiteral("ssh"));
-                m_process.setArguments(patienceFor(m_route)
-                                       << m_route.arguments << m_login.arguments() << command);
-                launch();
+                deliver(asked, this, [this, command](const Result<QString>& version) {
+                    m_version = version.value_or(QString());
+                    m_process.setProgram(program());
+                    m_process.setArguments(patienceFor(m_route, m_version)
+                                           << m_route.arguments << m_login.arguments() << command);
+                    launch();
+                });
             });
 }
 
@@ -148,6 +152,9 @@ void Client::share(const QString& socket, const Route& route)
     QStringList words{QStringLiteral("-c"),
                       sharingScript(),
                       socket,
+                      program(),
+                      QStringLiteral("-S"),
+                      socket,
                       QStringLiteral("-N"),
                       QStringLiteral("-oControlMaster=yes"),
                       QStringLiteral("-oControlPersist=no"),
@@ -157,7 +164,7 @@ void Client::share(const QString& socket, const Route& route)
         words << QStringLiteral("-oServerAliveCountMax=12");
     }
     m_process.setProgram(QStringLiteral("sh"));
-    m_process.setArguments(words << patienceFor(route) << commonOptions(m_login.isHeld)
+    m_process.setArguments(words << patienceFor(route, m_version) << commonOptions(m_login.isHeld)
                                  << route.arguments);
     launch();
 }
@@ -168,6 +175,9 @@ void Client::launch()
         return;
     }
     m_messages.clear();
+    if (m_route.startsSsh && m_process.workingDirectory().isEmpty()) {
+        avoidQuotingOfConfig(m_process);
+    }
     m_process.start();
     setTimeout(m_timeout);
     m_process.write(m_script);
@@ -309,6 +319,9 @@ void Client::answerSudo()
 Async<SecretPtr> Client::answerSsh(const Prompt& prompt)
 {
     const QString text = prompt.text.english();
+    if (text.isEmpty()) {
+        end(-1, promptWithoutText(m_login.host, m_version));
+    }
     if (const auto expired =
             expiryIn(m_login.host, text)) { // no answer may become the new password
         end(-1, *expired);
@@ -356,7 +369,8 @@ void Client::conclude(Verdict verdict)
 
 void Client::onFinished(int status, QProcess::ExitStatus how)
 {
-    const bool hasFailed = how != QProcess::NormalExit || status == kSshFailed;
+    // After a cut, ssh exits with -1, which only Unix turns into 255.
+    const bool hasFailed = how != QProcess::NormalExit || status == kSshFailed || status < 0;
     const QString greeting = QString::fromUtf8(m_greeting);
     if (m_reachedSudo && !m_isReady && !hasFailed) {
         conclude(m_sudoPrompt.isEmpty()        ? Verdict::Unknown

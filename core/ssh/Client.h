@@ -37,6 +37,7 @@ struct Route {
     QStringList arguments{};
     bool isProxied = false;       ///< there may be questions before the host itself responds
     bool reachesJumpHost = false; ///< with a new connection, which a busy one may drop
+    bool startsSsh = false;       ///< which reads the configuration again, for the jump host
 };
 
 /// One ssh process. After `ready`, what is written goes to a POSIX shell on the host, as root if
@@ -86,6 +87,7 @@ private:
     QPointer<Prompts> m_prompts;
     QProcess m_process;
     Route m_route;
+    QString m_version; ///< of ssh; empty if it is unknown
     QPointer<QTimer>
         m_ticket;             ///< for JumpHosts::route; expires so that a dead host holds up nobody
     QPointer<QObject> m_mark; ///< for Prompts::begin

@@ -2,6 +2,7 @@
 #include "core/ssh/Config.h"
 
 #include "core/ssh/Diagnosis.h"
+#include "core/ssh/Program.h"
 
 #include <QDir>
 #include <QProcess>
@@ -67,7 +68,11 @@ Async<QString> querySsh(const QString& host, const QStringList& arguments, QObje
     const auto finish = [process, out, host](bool hasSucceeded) {
         process->deleteLater();
         if (hasSucceeded) {
-            out.resolve(QString::fromUtf8(process->readAllStandardOutput()));
+            const QByteArray output = process->readAllStandardOutput();
+            out.resolve(
+                QString::fromUtf8(output.isEmpty() ? process->readAllStandardError() : output));
+        } else if (process->error() == QProcess::FailedToStart) {
+            out.resolve(fail(programNotStarted()));
         } else {
             out.resolve(
                 fail(diagnose(host, QString::fromUtf8(process->readAllStandardError()), false)));
@@ -82,7 +87,7 @@ Async<QString> querySsh(const QString& host, const QStringList& arguments, QObje
         process->waitForFinished();
     });
     QTimer::singleShot(kQueryTimeout, process, &QProcess::kill);
-    process->start(QStringLiteral("ssh"), arguments);
+    process->start(program(), arguments);
     return out.future();
 }
 

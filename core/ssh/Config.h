@@ -9,8 +9,8 @@
 
 namespace quorate::ssh {
 
-/// Runs ssh in a mode that logs in nowhere, such as -G, and returns its output. `host` is for
-/// errors.
+/// Runs ssh in a mode that logs in nowhere, such as -G, and returns its output, or else its
+/// messages. `host` is for errors.
 [[nodiscard]] Async<QString> querySsh(const QString& host, const QStringList& arguments,
                                       QObject* owner);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ssh/Diagnosis.h"
 
+#include "core/base/LocalNetwork.h"
 #include "core/base/VisibleText.h"
 
 #include <QRegularExpression>
@@ -19,7 +20,7 @@ QString lastLines(const QString& output, qsizetype count)
     return visibleText(text.chopped(text.endsWith(u'.') ? 1 : 0).right(kLengthMax));
 }
 
-Error diagnose(const QString& host, const QString& messages, bool wasConnected)
+Error diagnose(const QString& host, const QString& messages, bool wasConnected, os::Family system)
 {
     const auto has = [&messages](const char* pattern) {
         return messages.contains(QRegularExpression(QLatin1String(pattern)));
@@ -66,25 +67,25 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
                          Text::tr("Check that the host is running, and that the jump host may "
                                   "forward connections to it"));
     }
+    const Text trySsh =
+        Text::tr("Check the host name and the network, and make sure that you can log in with ssh");
     if (has(R"(Could\snot\sresolve\shostname)")) {
-        return makeError(
-            ErrorKind::Transport, QStringLiteral("ssh-unknown-host"),
-            Text::tr("Cannot connect to %1: %2").arg(host, last),
-            Text::tr(
-                "Check the host name and the network, and make sure that you can log in with ssh"));
+        return makeError(ErrorKind::Transport, QStringLiteral("ssh-unknown-host"),
+                         Text::tr("Cannot connect to %1: %2").arg(host, last), trySsh);
     }
     if (has(R"(configuration\soptions|Can't\sopen\suser\sconfig|Bad\sowner\sor\spermissions)")) {
         return makeError(
             ErrorKind::Validation, QStringLiteral("ssh-config"),
             Text::tr("The SSH configuration cannot be used: %1").arg(lastLines(messages, 2)),
-            Text::tr("Correct the configuration file"));
+            has(R"(config\sfile\s\./)") // see avoidQuotingOfConfig
+                ? Text::tr("Rename the file: with ProxyJump, ssh cannot use a name with spaces")
+                : Text::tr("Correct the configuration file"));
     }
-    return makeError(
-        ErrorKind::Transport, QStringLiteral("ssh-unreachable"),
-        last.isEmpty() ? Text::tr("%1 closed the connection without starting a shell").arg(host)
-                       : Text::tr("Cannot connect to %1: %2").arg(host, last),
-        Text::tr(
-            "Check the host name and the network, and make sure that you can log in with ssh"));
+    return makeError(ErrorKind::Transport, QStringLiteral("ssh-unreachable"),
+                     last.isEmpty()
+                         ? Text::tr("%1 closed the connection without starting a shell").arg(host)
+                         : Text::tr("Cannot connect to %1: %2").arg(host, last),
+                     has(R"(No\sroute\sto\shost)") ? noRouteCure(system, trySsh) : trySsh);
 }
 
 bool wasDropped(const QString& messages)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Error.h"
+#include "core/os/Os.h"
 
 #include <optional>
 
@@ -10,7 +11,8 @@ namespace quorate::ssh {
 inline constexpr QLatin1String kAccountExpired("account-expired");
 
 /// Why ssh ended, from what it printed to standard error.
-[[nodiscard]] Error diagnose(const QString& host, const QString& messages, bool wasConnected);
+[[nodiscard]] Error diagnose(const QString& host, const QString& messages, bool wasConnected,
+                             os::Family system = os::family());
 
 /// Why sudo did not start a shell, from what it printed.
 [[nodiscard]] Error diagnoseSudo(const QString& host, const QString& messages, bool gotPassword);

@@ -2,8 +2,10 @@
 #include "core/ssh/JumpHosts.h"
 
 #include "core/base/Async.h"
+#include "core/base/ShellQuote.h"
 #include "core/os/Os.h"
 #include "core/ssh/Config.h"
+#include "core/ssh/Program.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -85,7 +87,8 @@ private:
     {
         if (!m_waiting.empty()) {
             m_turn = m_waiting.front().ticket;
-            m_waiting.front().out.resolve(Route{.isProxied = true, .reachesJumpHost = true});
+            m_waiting.front().out.resolve(
+                Route{.isProxied = true, .reachesJumpHost = true, .startsSsh = true});
             m_waiting.pop_front();
         }
     }
@@ -110,7 +113,7 @@ private:
                     [this, options = read.value_or(QString())](const Result<QString>& running) {
                         m_isDeciding = false;
                         if (running) {
-                            admitAll(Route{.isProxied = true});
+                            admitAll(Route{.isProxied = true, .startsSsh = true});
                         } else if (persists(options) || !open(options)) {
                             admitOne();
                         }
@@ -142,7 +145,8 @@ private:
         });
         m_master->share(socket(), {.arguments = m_jump.arguments,
                                    .isProxied = isProxied(options),
-                                   .reachesJumpHost = true});
+                                   .reachesJumpHost = true,
+                                   .startsSsh = !optionIn(options, "proxyjump").isEmpty()});
         return true;
     }
 
@@ -164,8 +168,8 @@ private:
             .arguments = {
                 QStringLiteral("-oProxyUseFdpass=no"),
                 QStringLiteral(
-                    R"(-oProxyCommand=ssh -F /dev/null -oProxyCommand=false -S %1 -W '[%h]:%p' jump)")
-                    .arg(socket())}};
+                    R"(-oProxyCommand=%1 -F /dev/null -oProxyCommand=false -S %2 -W '[%h]:%p' jump)")
+                    .arg(QString::fromUtf8(shellQuote(program()).replace('%', "%%")), socket())}};
     }
 
     Jump m_jump;

@@ -3,6 +3,7 @@
 
 #include "core/base/Async.h"
 #include "core/base/HelperProgram.h"
+#include "core/ssh/Config.h"
 #include "core/ssh/Diagnosis.h"
 #include "core/ssh/JumpHosts.h"
 
@@ -70,6 +71,14 @@ Prompts::Prompts(Prompter prompter, QObject* parent, Notifier notifier)
 }
 
 Prompts::~Prompts() = default;
+
+Async<QString> Prompts::clientVersion()
+{
+    if (!m_version || (m_version->isResultReadyAt(0) && !m_version->result())) {
+        m_version = querySsh({}, {QStringLiteral("-V")}, this);
+    }
+    return *m_version;
+}
 
 QProcessEnvironment Prompts::attach(QObject* owner, Handler handler)
 {

@@ -69,6 +69,8 @@ public:
 
     /// The logins that are kept open so that their questions are not asked again.
     [[nodiscard]] JumpHosts& jumpHosts() { return *m_jumpHosts; }
+    /// What `ssh -V` prints. It is asked once.
+    [[nodiscard]] Async<QString> clientVersion();
 
 private:
     struct Asked {
@@ -114,6 +116,7 @@ private:
     std::deque<Asked> m_asked; ///< until their logins are concluded
     std::vector<QPointer<QObject>> m_begun;
     std::map<QString, Denial> m_denials;
+    std::optional<Async<QString>> m_version;
     bool m_isAsking = false;
     std::unique_ptr<JumpHosts> m_jumpHosts; ///< last, because its logins use the other members
 };

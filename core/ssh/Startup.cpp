@@ -58,7 +58,7 @@ QString sharingScript()
 {
     return QStringLiteral(R"sh(exec 3<&0
 { read -r line <&3; kill -0 $$ && rm -f "$0" && rmdir "${0%/*}"; kill -9 0; } >/dev/null 2>&1 &
-exec ssh -S "$0" "$@" </dev/null 3<&-)sh");
+exec "$@" </dev/null 3<&-)sh");
 }
 
 } // namespace quorate::ssh

@@ -22,7 +22,7 @@ inline constexpr char kAnswerFollows[] = "answer\n";
 /// The prompt at which sudo is waiting, if its output so far ends in one.
 [[nodiscard]] QString sudoPromptIn(const QByteArray& output);
 
-/// For `sh -c` on this computer, followed by a control socket and the arguments of ssh. When its
+/// For `sh -c` on this computer, followed by a control socket and the command of ssh. When its
 /// input closes, even because Quorate was killed, ssh ends and the socket's folder is removed.
 [[nodiscard]] QString sharingScript();
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A stand-in for ssh: every host is a folder below $STAND_IN_HOSTS, and commands run on this machine. tests/hosts uses the
 # real client against real servers. Files in the host's folder switch on its behaviour.
+[ "$1" != -V ] || { echo OpenSSH_9.2p1 >&2; exit; }
 for word; do host=$command command=$word; done
 case " $* " in *" -G "*) echo "hostname $command"; exit ;; esac
 folder=$STAND_IN_HOSTS/$host
