@@ -224,9 +224,10 @@ DueChecks dueChecks(const Definition& definition, const procedure::InspectionReq
                                 && !isCheckRemoved(definition, word("certificates"));
     }
     std::erase_if(due.checks, [&](const HostCheck& one) {
-        return std::ranges::none_of(
-            isBefore ? one.before : one.after,
-            [&](const QString& occasion) { return occasions.contains(occasion); });
+        return (!request.only.isEmpty() && one.id != request.only)
+               || std::ranges::none_of(
+                   isBefore ? one.before : one.after,
+                   [&](const QString& occasion) { return occasions.contains(occasion); });
     });
     return due;
 }

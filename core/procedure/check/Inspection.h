@@ -12,6 +12,7 @@ struct InspectionRequest {
     Moment moment = Moment::Before;
     std::vector<Act> acts{}; ///< still to be done on the node, or just done
     Variables variables{};   ///< the package and the target version, if any
+    QString only{};          ///< the ID of the one check to run; empty: all that are due
     bool operator==(const InspectionRequest&) const = default;
 };
 

@@ -18,7 +18,10 @@ Async<procedure::Plan> withWayBack(Context& context, ClusterService& cluster,
         }
         const Resolver<Text> obstacle;
         deliver(inspect(context, cluster,
-                        {.node = *step.node, .acts = {*step.act}, .variables = command->variables}),
+                        {.node = *step.node,
+                         .acts = {*step.act},
+                         .variables = command->variables,
+                         .only = kCheck}),
                 &cluster, [obstacle](const Result<procedure::Inspection>& found) {
                     const auto checks = found.value_or(procedure::Inspection{}).checks;
                     const auto result =
