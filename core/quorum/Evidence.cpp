@@ -11,11 +11,12 @@
 namespace quorate::quorum::detail {
 namespace {
 
-/// An answer counts if the last attempt succeeded and it is no older than the limit. The same limit
-/// applies to timestamps in the future (a stored snapshot, a corrected clock).
+/// An answer counts if the last attempt succeeded and it, or the pulse that confirmed it, is no
+/// older than the limit. The same limit applies to timestamps in the future (a stored snapshot, a
+/// corrected clock).
 bool isFresh(const NodeRecord& record, TimePoint now, const Policy& policy)
 {
-    return record.isReachable() && now - record.last->observedAt <= policy.freshnessMax
+    return record.isReachable() && now - record.heardAt() <= policy.freshnessMax
            && record.last->observedAt - now <= policy.freshnessMax;
 }
 

@@ -87,6 +87,29 @@ q_facts() { # MARKER
   q_df
 }
 
+# ---- The pulse, which is taken between polls. It starts no program. If one of its lines disappears, the host is polled.
+
+q_cgroups=/sys/fs/cgroup
+[ ! -d "$q_cgroups/systemd/system.slice" ] || q_cgroups=$q_cgroups/systemd
+
+# UNIT. Only the first processes count, because later ones come and go with the clients.
+q_pulse_unit() {
+  q_processes_max=4 q_count=0 q_name=${1%.service}.service
+  q_dir=$q_cgroups/system.slice/$q_name
+  [ -d "$q_dir" ] || for q_dir in "$q_cgroups"/*.slice/"$q_name" "$q_cgroups"/*.slice/*.slice/"$q_name"; do [ ! -d "$q_dir" ] || break; done
+  ! { read -r q_line <"$q_dir/cgroup.freeze" && [ "$q_line" = 1 ]; } || return 0
+  while [ $((q_count += 1)) -le "$q_processes_max" ] && read -r q_pid; do
+    while read -r q_line q_state _; do
+      case $q_line$q_state in State:[TZX]) break ;; State:*) printf 'runs %s\n%s\n' "$1" "$q_pid"; break ;; esac
+    done <"/proc/$q_pid/status"
+  done <"$q_dir/cgroup.procs"
+}
+
+q_pulse() { # UNIT…
+  printf '%s\n' "$q_boot" "$q_cgroups"/system.slice/*.s[ec]*e # every service and scope that runs
+  for q_unit; do q_pulse_unit "$q_unit"; done 2>/dev/null
+}
+
 # ---- The lease. It expires by the node's uptime, so no two clocks have to agree.
 
 q_read_lease() {

@@ -172,6 +172,14 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
                   : QObject::tr("no response");
 }
 
+bool isWatched(const ClusterSnapshot& snapshot, TimePoint now)
+{
+    return snapshot.oldestAnswer()
+           && std::ranges::all_of(snapshot.nodes, [now](const NodeRecord& node) {
+                  return !node.isReachable() || now - node.heardAt() <= kFreshFor;
+              });
+}
+
 QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
 {
     const StateMark mark = markOf(status.assessment);
@@ -184,6 +192,8 @@ QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
     const auto known = answered ? answered : status.snapshot->newestAnswer();
     if (answered && now - *answered <= kFreshFor) {
         text.age = QObject::tr("live · %1").arg(durationText(now - *answered));
+    } else if (answered && isWatched(*status.snapshot, now)) {
+        text.age = QObject::tr("watching · last poll %1 ago").arg(durationText(now - *answered));
     } else if (known) {
         text.age = QObject::tr("not live · %1 old").arg(durationText(now - *known));
         text.stale = true;

@@ -48,4 +48,7 @@ struct PeerCount {
 /// of members.
 [[nodiscard]] std::vector<PeerCount> seenByPeers(const ClusterSnapshot& snapshot);
 
+/// Whether some node responds, and each that does has just answered a poll or a pulse.
+[[nodiscard]] bool isWatched(const ClusterSnapshot& snapshot, TimePoint now);
+
 } // namespace quorate::ui

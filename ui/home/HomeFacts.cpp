@@ -218,6 +218,7 @@ ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::Cluster
     row.work = workOf(cluster, runs);
     const auto oldest = status->snapshot->oldestAnswer();
     row.answeredAt = oldest ? oldest : status->snapshot->newestAnswer();
+    row.isWatched = isWatched(*status->snapshot, now);
     if (row.answeredAt) {
         row.age = std::chrono::floor<std::chrono::seconds>(now - *row.answeredAt);
         row.answeredAt = now - row.age; // so rows that look the same compare equal
@@ -257,7 +258,8 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
          .sortValue = [](const Row& row) { return QVariant(qint64(row.age.count())); },
          .tone =
              [](const Row& row) {
-                 return !row.answeredAt || row.age > Seconds(15) ? Tone::Warn : Tone::Muted;
+                 return !row.answeredAt || (row.age > Seconds(15) && !row.isWatched) ? Tone::Warn
+                                                                                     : Tone::Muted;
              },
          .ageMs = [](const Row& row) { return qint64(row.age.count()); }});
     return new SnapshotTableModel<Row>(

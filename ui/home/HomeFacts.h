@@ -24,6 +24,7 @@ struct ClusterRow {
     QString work{};
     std::optional<TimePoint> answeredAt{};
     Millis age{0}; ///< in whole seconds
+    bool isWatched = false;
     bool operator==(const ClusterRow&) const = default;
 };
 /// Fills in everything except the dates, which come from other services.

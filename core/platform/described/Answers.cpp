@@ -32,6 +32,19 @@ void readDisk(const QByteArray& table, HostFacts& facts)
     }
 }
 
+/// Adds up the output of `times`, which may round down to clock ticks.
+Millis processorTime(const QByteArray& times)
+{
+    constexpr Millis kClockTick{10};
+    static const QRegularExpression form(QStringLiteral(R"((\d{1,4})m ?(\d\d?\.\d+)s)"));
+    Millis sum = kClockTick;
+    for (const QRegularExpressionMatch& match : form.globalMatch(QString::fromLatin1(times))) {
+        sum += std::chrono::minutes(match.captured(1).toInt())
+               + Millis(qRound(match.captured(2).toDouble() * 1000));
+    }
+    return sum;
+}
+
 void readStaged(const QByteArray& lines, HostFacts& facts)
 {
     for (const QString& line :
@@ -85,6 +98,10 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
             const double load = body.toDouble();
             poll.facts.load =
                 body.contains('.') && std::isfinite(load) ? std::optional(load) : std::nullopt;
+        } else if (name == QLatin1String(".pulse")) {
+            poll.pulse = body;
+        } else if (name == QLatin1String(".cost")) {
+            poll.cost = processorTime(body);
         } else if (name == QLatin1String(".disk")) {
             readDisk(body, poll.facts);
         } else if (name == QLatin1String(".staged")) {

@@ -27,7 +27,9 @@ using systems::observationFrom;
 struct PollOutput {
     std::map<QString, Answer> answers{};
     HostFacts facts{};
-    QString machine{}; ///< a hash of the machine ID
+    QString machine{};  ///< a hash of the machine ID
+    QByteArray pulse{}; ///< the output of q_pulse
+    Millis cost{0};     ///< processor time on the host
 };
 
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).

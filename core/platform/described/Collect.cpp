@@ -27,7 +27,7 @@ bool failsPoll(const Instruction& asked, const Error& error)
 }
 
 Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& questions,
-                           const Variables& variables, Millis timeout)
+                           const Variables& variables, Millis timeout, const QByteArray& pulse)
 {
     const QByteArray marker = ssh::newMarker();
     QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
@@ -38,6 +38,10 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
             script +=
                 " | q_answer " + marker + ' ' + name.toLatin1() + ' ' + shellQuote(answer.text);
         }
+    }
+    if (!pulse.isEmpty()) {
+        const QByteArray heading = R"(printf '\n%s:%s\n' )" + marker;
+        script = heading + " .pulse; " + pulse + '\n' + script + '\n' + heading + " .cost; times";
     }
     return andThen(hosts.runWith(node, QString::fromUtf8(script), variables, timeout, {},
                                  {commands.join(QLatin1String("; "))}),
@@ -77,11 +81,11 @@ Async<PollOutput> tolerated(Hosts& hosts, const Async<PollOutput>& asked,
 
 Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node, const Questions& questions,
                                  const Variables& variables, Millis timeout,
-                                 const ShellFailure& failure)
+                                 const ShellFailure& failure, const QByteArray& pulse)
 {
     std::vector<Async<PollOutput>> parts;
     if (hosts.keepsShell()) {
-        const auto asked = askShell(hosts, node, questions, variables, timeout);
+        const auto asked = askShell(hosts, node, questions, variables, timeout, pulse);
         parts.push_back(failure ? tolerated(hosts, asked, questions, failure) : asked);
     }
     for (const auto& entry : questions) {
@@ -104,17 +108,15 @@ Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node, const Questio
             }));
     }
     return hosts.thenAll<PollOutput>(
-        std::move(parts),
-        [&hosts](const std::vector<Result<PollOutput>>& results) -> Result<PollOutput> {
-            PollOutput merged;
+        std::move(parts), [](const std::vector<Result<PollOutput>>& results) -> Result<PollOutput> {
+            // The shell's part comes first, and has the facts.
+            PollOutput merged =
+                results.empty() ? PollOutput() : results.front().value_or(PollOutput());
             for (const Result<PollOutput>& result : results) {
                 if (!result) {
                     return result;
                 }
                 merged.answers.insert(result->answers.begin(), result->answers.end());
-            }
-            if (hosts.keepsShell()) {
-                merged.facts = results.front()->facts;
             }
             return merged;
         });

@@ -10,10 +10,11 @@ using Questions = std::map<QString, Instruction>;
 using ShellFailure = std::shared_ptr<Text>;
 
 /// Runs all commands in one round trip, and the requests alongside. With `failure`, SSH is
-/// optional.
+/// optional. The command `pulse` runs first, so that no change during the poll is missed.
 [[nodiscard]] Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node,
                                                const Questions& questions,
                                                const Variables& variables, Millis timeout,
-                                               const ShellFailure& failure = {});
+                                               const ShellFailure& failure = {},
+                                               const QByteArray& pulse = {});
 
 } // namespace quorate::platform::described

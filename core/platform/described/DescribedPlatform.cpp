@@ -157,6 +157,9 @@ public:
             return static_cast<Trials*>(&m_poller);
         }
         const systems::Definition& definition = *m_hosts.definition();
+        if (type == typeid(Pulses) && m_hosts.keepsShell() && !definition.isSshOptional) {
+            return static_cast<Pulses*>(&m_poller);
+        }
         if (type == typeid(Discovery) && !definition.discover.jq.isEmpty()) {
             return static_cast<Discovery*>(&m_hosts.discoverer());
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/Poller.h"
 
+#include "core/base/ShellQuote.h"
 #include "core/domain/HostName.h"
 #include "core/platform/described/Collect.h"
 #include "core/platform/described/Discoverer.h"
@@ -24,7 +25,37 @@ Trial withHostName(Trial trial, const QString& name)
     return trial;
 }
 
+LifeSigns lifeSignsIn(const QByteArray& output)
+{
+    const QByteArrayList lines = output.split('\n');
+    return {lines.begin(), lines.end()};
+}
+
 } // namespace
+
+PollBaseline Poller::baseline(const NodeId& node) { return m_watched[node].baseline; }
+
+Async<LifeSigns> Poller::pulse(const NodeId& node, Millis timeout)
+{
+    return andThen(
+        m_hosts.run(node, m_watched[node].command, timeout),
+        [](const ssh::Output& output) { return Result<LifeSigns>(lifeSignsIn(output.text)); });
+}
+
+void Poller::keepBaseline(const Observation& seen, const PollOutput& poll)
+{
+    Watched watched{.baseline = {lifeSignsIn(poll.pulse), !seen.self.services.empty(), poll.cost}};
+    for (const ServiceState& service : seen.self.services) {
+        watched.command += ' ' + shellQuote(service.id);
+        if (!watched.baseline.signs.contains("runs " + service.id.toUtf8())) {
+            watched.baseline.coversServices = false;
+        }
+    }
+    if (watched.command != m_watched[seen.node].command) {
+        watched.baseline.signs.insert("outdated"); // the next pulse lacks it, and so starts a poll
+    }
+    m_watched[seen.node] = std::move(watched);
+}
 
 Async<Observation> Poller::observe(const NodeId& node)
 {
@@ -100,7 +131,8 @@ Async<Trial> Poller::poll(const NodeId& node)
 {
     Async<PollOutput> collected = collectAnswers(
         m_hosts, node, m_hosts.definition()->answers, m_hosts.variables(node), kPollTimeout,
-        m_hosts.definition()->isSshOptional ? m_waiting[node].shellFailure : nullptr);
+        m_hosts.definition()->isSshOptional ? m_waiting[node].shellFailure : nullptr,
+        m_watched[node].command);
     const bool usesJq =
         m_hosts.definition()->observe.isEmpty() || !m_hosts.definition()->jq.isEmpty();
     if (usesJq && !m_hosts.problem() && !std::exchange(m_isCompiled, true)) {
@@ -108,13 +140,13 @@ Async<Trial> Poller::poll(const NodeId& node)
     }
     const Async<QString> address = m_hosts.address(node);
     auto polled = andThen(collected, [this, node, usesJq](const PollOutput& poll) {
-        return andThen(inputFor(node, poll), [this, node, usesJq, facts = poll.facts,
-                                              machine = poll.machine,
+        return andThen(inputFor(node, poll), [this, node, usesJq, poll,
                                               at = m_hosts.now()](const QJsonObject& answers) {
             auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.variables(node))
-                                 : m_observer.ask(node, facts);
-            return m_hosts.then<Trial>(judged, [this, node, answers, facts, machine,
+                                 : m_observer.ask(node, poll.facts);
+            return m_hosts.then<Trial>(judged, [this, node, answers, poll,
                                                 at](const Result<QJsonObject>& output) {
+                const HostFacts& facts = poll.facts;
                 Trial trial{answers, output.value_or(QJsonObject()),
                             output.and_then([&](const QJsonObject& of) {
                                 return observationFrom(of, facts, node, m_hosts.nodesWithKinds(),
@@ -124,10 +156,11 @@ Async<Trial> Poller::poll(const NodeId& node)
                     trial.observation->observedAt = at;
                     if (!facts.bootId.isEmpty()) {
                         trial.observation->self.facts[kMachineFact.toString()] =
-                            QStringList{machine, facts.hostName, facts.bootId}.join(u' ');
+                            QStringList{poll.machine, facts.hostName, facts.bootId}.join(u' ');
                     }
                     trial.observation->cluster.proofMissing = m_observer.proofMissing();
                     m_observer.restoreTexts(*trial.observation);
+                    keepBaseline(*trial.observation, poll);
                 }
                 return trial;
             });

@@ -2,13 +2,14 @@
 #pragma once
 
 #include "core/platform/described/Observer.h"
+#include "core/platform/feature/Pulses.h"
 #include "core/platform/feature/Trials.h"
 #include "core/system/Jq.h"
 
 namespace quorate::platform::described {
 
 /// Polls a node: collects its answers, and has jq judge them.
-class Poller final : public Trials {
+class Poller final : public Trials, public Pulses {
 public:
     explicit Poller(Hosts& hosts)
         : m_hosts(hosts)
@@ -21,6 +22,8 @@ public:
     [[nodiscard]] Async<Trial> trial(NodeId node) override;
     [[nodiscard]] QByteArray withoutSecrets(QByteArray text) const override;
     [[nodiscard]] Async<Observation> observe(const NodeId& node);
+    [[nodiscard]] PollBaseline baseline(const NodeId& node) override;
+    [[nodiscard]] Async<LifeSigns> pulse(const NodeId& node, Millis timeout) override;
     [[nodiscard]] Observer& observer() { return m_observer; }
 
 private:
@@ -31,6 +34,12 @@ private:
         std::shared_ptr<Text> shellFailure = std::make_shared<Text>(); ///< for collectAnswers
     };
 
+    struct Watched {
+        QByteArray command = "q_pulse"; ///< with the services of the latest poll
+        PollBaseline baseline{};
+    };
+
+    void keepBaseline(const Observation& seen, const PollOutput& poll);
     void startPoll(const NodeId& node);
     [[nodiscard]] Async<Trial> poll(const NodeId& node);
     /// The input of the jq program: the answers, and what the observer reports.
@@ -40,6 +49,7 @@ private:
     systems::Jq m_jq;
     Observer m_observer; ///< if the definition has `observe`
     std::map<NodeId, Waiting> m_waiting;
+    std::map<NodeId, Watched> m_watched;
     bool m_isCompiled = false;
 };
 

@@ -35,8 +35,7 @@ Text stateFinding(const QString& name, NodeState state)
 Finding judgeBystander(const CheckInput& in, const NodeRecord& node)
 {
     const QString name = in.nameOf(node.id);
-    if (!node.isReachable()
-        || in.context.now - node.last->observedAt > in.context.policy.freshnessMax) {
+    if (!node.isReachable() || in.context.now - node.heardAt() > in.context.policy.freshnessMax) {
         return unknown(Text::tr("%1 is not responding").arg(name), node.id);
     }
     if (node.last->self.state != NodeState::Ready) {

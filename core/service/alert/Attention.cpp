@@ -167,7 +167,10 @@ public:
                    && std::ranges::none_of(m_status.snapshot->nodes, &NodeRecord::cannotBeAsked)
                    && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
                    && countsAsProduction(m_status.identity.environment)) {
-            const auto heard = m_status.snapshot->newestAnswer();
+            std::optional<TimePoint> heard;
+            for (const NodeRecord& node : m_status.snapshot->nodes) {
+                heard = node.last ? std::max(heard, std::optional(node.heardAt())) : heard;
+            }
             const TimePoint askedSince = std::max(heard.value_or(TimePoint{}), clock.awakeSince());
             if (clock.now() - askedSince > kSilenceMax) {
                 Need& need = add(Need::Kind::Quorum, QStringLiteral("silent"),

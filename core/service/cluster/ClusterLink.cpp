@@ -331,6 +331,7 @@ void ClusterLink::makePolls()
         limits.answer = kAnswerOverSsh;
         limits.first = kFirstAnswerOverSsh;
         limits.rests = true;
+        limits.isAtWork = m_isAtWork;
     }
     m_polls =
         std::make_unique<NodePolls>(m_platform, *m_context.clock, m_profile.file.nodes, limits);

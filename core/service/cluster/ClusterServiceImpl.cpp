@@ -165,6 +165,7 @@ bool ClusterServiceImpl::holdsBack(const ClusterStatus& status)
         m_doubtSince.reset();
     } else if (!m_doubtSince) {
         m_doubtSince = status.assessedAt;
+        m_link.polls()->hurry();
     }
     return m_doubtSince.has_value();
 }

@@ -18,6 +18,25 @@ constexpr Millis kJoinMax{100};
 /// The response timeout is split into this many parts, to detect a stall of this process: the
 /// response may have arrived but not been read. Our own choice.
 constexpr int kLimitParts = 5;
+/// A poll's commands get 0.5% of a core. That leaves as much for sshd, the service and the pulses.
+constexpr int kIntervalPerCost = 200;
+constexpr Millis kCalmIntervalMax = Seconds(60);
+/// For a node in trouble, or if a pulse would miss a stopped service. Two polls fit into 10 s.
+constexpr Millis kWaryIntervalMax = Seconds(6);
+
+bool isTroubled(const NodeSelf& self)
+{
+    return self.state != NodeState::Ready || !self.service.serving.value_or(true)
+           || std::ranges::any_of(self.service.problems, &ReportedProblem::isOutage);
+}
+
+/// Leaves out figures and texts, which change all the time on a busy node.
+auto standingOf(const NodeSelf& self)
+{
+    return std::tuple(self.state, self.leader, self.bootId, self.roles, self.owns, self.services,
+                      self.service.serving, self.service.canTakeOver, self.service.peers,
+                      self.service.problems.size());
+}
 
 Error noAnswerError(const NodeRecord& record, Millis limit)
 {
@@ -37,7 +56,7 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
     : QObject(parent)
     , m_platform(platform)
     , m_clock(clock)
-    , m_limits(limits)
+    , m_limits(std::move(limits))
     , m_awakeSince(clock.awakeSince())
     , m_polls(nodes.size())
 {
@@ -60,6 +79,8 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
         poll.limit->setSingleShot(true);
         connect(poll.limit, &QTimer::timeout, this, [this, index] { onPartOver(index); });
     }
+    m_beat.setInterval(m_limits.foreground);
+    connect(&m_beat, &QTimer::timeout, this, &NodePolls::beat);
     if (m_limits.first > m_limits.answer) {
         QTimer::singleShot(m_limits.namedAfter, this, &NodePolls::sayWaiting);
     }
@@ -96,7 +117,7 @@ void NodePolls::setForeground(bool foreground)
         return;
     }
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
-        if (!m_polls[index].isUnderWay()) {
+        if (!m_polls[index].isUnderWay() && !m_polls[index].resting) {
             scheduleNext(index);
         }
     }
@@ -188,6 +209,7 @@ void NodePolls::ask(std::size_t index)
     poll.next->stop();
     poll.signedInLate = false;
     poll.isAdopted = false;
+    poll.resting.reset();
     startLimit(poll);
     deliver(m_platform.observe(m_records[index].id, poll.stop.get_token()), this,
             [this, index, generation](Result<Observation> answer) {
@@ -268,7 +290,13 @@ void NodePolls::apply(std::size_t index, Result<Observation> answer)
     poll.limit->stop();
     NodeRecord& record = m_records[index];
     record.attemptedAt = poll.startedAt;
+    const bool hasChanged =
+        record.last
+        && (record.isReachable() != answer.has_value()
+            || (answer && standingOf(answer->self) != standingOf(record.last->self)));
+    poll.resting.reset();
     if (answer) {
+        record.unchangedAt.reset();
         record.last = *std::move(answer);
         record.error.reset();
         record.failingSince.reset();
@@ -282,6 +310,9 @@ void NodePolls::apply(std::size_t index, Result<Observation> answer)
         }
     }
     scheduleNext(index);
+    if (hasChanged) {
+        hurry();
+    }
     if (m_isWaitNamed) {
         sayWaiting();
     }
@@ -298,6 +329,15 @@ void NodePolls::scheduleNext(std::size_t index)
     Poll& poll = m_polls[index];
     const TimePoint now = m_clock.now();
     const Millis since = now - poll.startedAt;
+    if (const auto pulses = m_platform.offered<platform::Pulses>();
+        pulses && m_records[index].isReachable() && !poll.isAdopted) {
+        poll.resting = (*pulses)->baseline(m_records[index].id);
+        poll.dueAt = now + platform::restAfterPoll(since);
+        if (!m_beat.isActive()) {
+            m_beat.start();
+        }
+        return;
+    }
     poll.dueAt = now + std::clamp(interval() - since, Millis(0), interval());
     if (m_records[index].isReachable()) {
         if (m_limits.rests) {
@@ -313,6 +353,75 @@ void NodePolls::scheduleNext(std::size_t index)
     // intervals use precise timers, because coarse ones drift apart.
     poll.next->setTimerType(interval() >= kWakeTogether ? Qt::VeryCoarseTimer : Qt::PreciseTimer);
     poll.next->start(poll.dueAt - now);
+}
+
+void NodePolls::hurry() { m_changedAt = m_clock.now(); }
+
+/// The same for all nodes, so that their responses are of one moment and can be compared.
+Millis NodePolls::calmInterval() const
+{
+    if (m_limits.isAtWork && m_limits.isAtWork()) {
+        return m_limits.foreground;
+    }
+    Millis longest = interval();
+    for (const Poll& poll : m_polls) {
+        if (poll.resting) {
+            longest = std::max(longest, poll.resting->cost * kIntervalPerCost);
+        }
+    }
+    return std::min(longest, kCalmIntervalMax);
+}
+
+void NodePolls::beat()
+{
+    if (noticeGap()) {
+        return;
+    }
+    const TimePoint now = m_clock.now() + m_limits.foreground / 2; // rounds to the nearest beat
+    const Millis calm = calmInterval();
+    const bool isRoundDue = std::ranges::any_of(m_polls, [&](const Poll& poll) {
+        return poll.resting && now - poll.startedAt >= std::min(calm, poll.startedAt - m_changedAt);
+    });
+    for (std::size_t index = 0; index < m_polls.size(); ++index) {
+        const Poll& poll = m_polls[index];
+        if (!poll.resting) {
+            continue;
+        }
+        const bool isWary =
+            !poll.resting->coversServices || isTroubled(m_records[index].last->self);
+        if (now >= poll.dueAt
+            && (isRoundDue || (isWary && now - poll.startedAt >= kWaryIntervalMax))) {
+            ask(index);
+        } else if (!poll.awaitsPulse) {
+            takePulse(index);
+        }
+    }
+}
+
+void NodePolls::takePulse(std::size_t index)
+{
+    m_polls[index].awaitsPulse = true;
+    const auto taken =
+        platform::askOffered<platform::Pulses>(m_platform, [&](platform::Pulses& of) {
+            return of.pulse(m_records[index].id, m_limits.answer);
+        });
+    deliver(taken, this,
+            [this, index, generation = m_polls[index].generation,
+             askedAt = m_clock.now()](const Result<platform::LifeSigns>& signs) {
+                Poll& poll = m_polls[index];
+                poll.awaitsPulse = false;
+                if (noticeGap() || generation != poll.generation || !poll.resting) {
+                    return;
+                }
+                if (signs && signs->contains(poll.resting->signs)) {
+                    m_records[index].unchangedAt = askedAt;
+                } else if (signs || signs.error().kind == ErrorKind::Cancelled) {
+                    ask(index);
+                } else {
+                    poll.startedAt = askedAt;
+                    apply(index, fail(signs.error()));
+                }
+            });
 }
 
 /// Aligns with another node's poll, at most half an interval before `latest`. Each response that

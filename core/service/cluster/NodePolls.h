@@ -6,6 +6,7 @@
 #include "core/domain/ClusterFile.h"
 #include "core/domain/ClusterSnapshot.h"
 #include "core/platform/Platform.h"
+#include "core/platform/feature/Pulses.h"
 
 #include <QObject>
 #include <QTimer>
@@ -20,6 +21,9 @@ namespace quorate::service {
 /// is applied as it arrives. Responses to superseded requests are dropped; a gap
 /// (Clock::awakeSince) supersedes all requests. Responsive nodes are polled together, so that their
 /// responses are assessed and shown in one pass. Lives on the platform's thread.
+///
+/// If the platform offers Pulses, a node that has responded rests: it gets a pulse at each
+/// foreground interval, and a poll after a change or when the processor budget allows one.
 class NodePolls final : public QObject {
     Q_OBJECT
 public:
@@ -31,8 +35,9 @@ public:
         Millis answer{2500};
         /// If longer, the timeout until a node's first result, which includes logging in.
         Millis first{0};
-        Millis namedAfter = Seconds(2); ///< delay before `waiting`
-        bool rests = false;             ///< see platform::restAfterPoll
+        Millis namedAfter = Seconds(2);   ///< delay before `waiting`
+        bool rests = false;               ///< see platform::restAfterPoll
+        std::function<bool()> isAtWork{}; ///< while true, pulses do not replace polls
     };
 
     NodePolls(platform::Platform& platform, const Clock& clock,
@@ -51,6 +56,8 @@ public:
     [[nodiscard]] Async<bool> pollAll();
     /// Takes the response to somebody else's poll, such as a run's, in place of the next one.
     void adopt(const Observation& seen, TimePoint askedAt);
+    /// Polls the resting nodes soon, and then at intervals that double.
+    void hurry();
 
 Q_SIGNALS:
     void changed(); ///< a record has changed
@@ -62,7 +69,7 @@ private:
         int generation = 0; ///< numbers the current or latest request
         int answered = 0;   ///< generation of the last completed request
         TimePoint startedAt{};
-        TimePoint dueAt{}; ///< when `next` fires, if it is active
+        TimePoint dueAt{}; ///< when `next` fires, if it is active; while resting, the earliest poll
         std::stop_source stop{std::nostopstate};
         QTimer* next = nullptr;
         QTimer* limit = nullptr; ///< times one part of the response timeout
@@ -70,6 +77,8 @@ private:
         TimePoint partSince{};
         bool isAdopted = false;
         bool signedInLate = false; ///< sign-in was still in progress at the last timeout
+        std::optional<platform::PollBaseline> resting{};
+        bool awaitsPulse = false;
         [[nodiscard]] bool isUnderWay() const { return answered != generation; }
     };
     struct Waiter {
@@ -87,6 +96,9 @@ private:
     void onPartOver(std::size_t index);
     void apply(std::size_t index, Result<Observation> answer);
     void scheduleNext(std::size_t index);
+    void beat();
+    [[nodiscard]] Millis calmInterval() const;
+    void takePulse(std::size_t index);
     void answerWaiters();
     [[nodiscard]] Millis interval() const;
     [[nodiscard]] TimePoint dueTogether(std::size_t index, TimePoint now, TimePoint latest) const;
@@ -98,6 +110,8 @@ private:
     bool m_started = false;
     bool m_isWaitNamed = false;
     TimePoint m_awakeSince;
+    TimePoint m_changedAt{};
+    QTimer m_beat;
     std::vector<NodeRecord> m_records;
     std::vector<Poll> m_polls; ///< parallel to m_records
     std::vector<Waiter> m_waiters;

@@ -109,8 +109,8 @@ SameMachine compareMachines(const QString& one, const QString& other)
     if (agreeOn(2) && (agreeOn(0) || agreeOn(1))) {
         return SameMachine::Yes;
     }
-    return agreeOn(1) && one.section(u' ', 0, 0) == other.section(u' ', 0, 0) ? SameMachine::Perhaps
-                                                                              : SameMachine::No;
+    const bool lacksId = one.startsWith(u' ') || other.startsWith(u' ');
+    return agreeOn(1) && (agreeOn(0) || lacksId) ? SameMachine::Perhaps : SameMachine::No;
 }
 
 void rememberMachine(const Context& context, const ClusterId& cluster, const Observation& seen)
