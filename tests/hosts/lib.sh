@@ -185,6 +185,12 @@ await_status() { # exit status, pattern
   head -n 3 "$output"
 }
 
+# The driver is `--json status --watch`.
+watch_shows() { # host, whether it is ready
+  grep '^{' "$folder/driver.log" | tail -n 1 | jq -ne "input.nodes[$1 - 1].state | (. == \"ready\") == $2"
+}
+service_of() { sed -n 's/^service: //p' "$source_dir/resources/systems/$1/system.yaml"; }
+
 preflight_finds() { # patterns…
   local pattern
   exits 1 ctl preflight
