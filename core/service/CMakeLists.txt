@@ -12,7 +12,7 @@ quorate_library(NAME service
     cluster/ConnectionEdit.cpp cluster/HostList.cpp cluster/HostReport.cpp cluster/HostSurvey.cpp cluster/SecretSettings.cpp cluster/SshAliases.cpp
     certificate/AddedAuthorities.cpp certificate/HostExchange.cpp shared/DutyRouter.cpp shared/SharedChecks.cpp shared/Sharers.cpp
     recovery/BackupFiles.cpp recovery/Recovery.cpp recovery/Remedies.cpp
-    task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/SavedPlan.cpp
+    task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/DueRun.cpp alert/RunAlert.cpp team/SavedPlan.cpp
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product
     quorate::procedure quorate::package quorate::run quorate::runner quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network
   PRIVATE_LINKS CURL::libcurl OpenSSL::Crypto)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/ScheduledStart.h"
 
+#include "core/domain/RunRecord.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Commands.h"
-#include "core/run/detail/Inspector.h"
 #include "core/run/detail/Timing.h"
 
 #include <algorithm>
@@ -50,6 +50,10 @@ bool ScheduledStart::defers(const event::Started& started)
 
 std::optional<bool> ScheduledStart::take(const EventBody& body)
 {
+    const auto* lease = std::get_if<event::LeaseAnswered>(&body);
+    if (lease != nullptr && !lease->expiresAt && lease->expiresAt.error().code == kTakenOver) {
+        m_state.schedule.reset(); // Engine ends the run
+    }
     if (!m_state.schedule || std::holds_alternative<event::JournalFailed>(body)) {
         return std::nullopt;
     }
@@ -69,7 +73,6 @@ std::optional<bool> ScheduledStart::take(const EventBody& body)
     }
     advance();
     const auto* admitted = std::get_if<event::Inspected>(&body);
-    const auto* lease = std::get_if<event::LeaseAnswered>(&body);
     if (admitted != nullptr && admitted->serial == m_state.serial) {
         admitted->answer ? judge(admitted->answer->checks) : retryOrStop(admitted->answer.error());
     } else if (lease != nullptr && m_state.stage == Stage::Lease) {

@@ -6,6 +6,7 @@
 #include "core/certificate/Request.h"
 #include "core/net/HttpClient.h"
 #include "core/service/alert/AlertCommand.h"
+#include "core/service/alert/RunAlert.h"
 #include "core/service/alert/Webhook.h"
 #include "core/service/certificate/AddedAuthorities.h"
 
@@ -23,6 +24,7 @@ namespace quorate::service {
 namespace {
 
 const QString kToldKey = QStringLiteral("alerts/told");
+const QString kStopKey = QStringLiteral("alerts/stop-told");
 /// The network may be the very thing that has just failed: docs/limits.md.
 constexpr RetryPolicy kWebhookRetry{
     .attemptsMax = 3, .delayFirst = Seconds(5), .delayMax = Seconds(10)};
@@ -99,10 +101,9 @@ Result<bool> joined(const std::vector<Result<bool>>& answers)
 
 } // namespace
 
-Alerts::Alerts(Attention& attention, store::Store& store, secret::SecretStore& secrets,
+Alerts::Alerts(store::Store& store, secret::SecretStore& secrets,
                std::shared_ptr<const Clock> clock, net::TrustPolicy trust, QObject* parent)
     : QObject(parent)
-    , m_attention(attention)
     , m_store(store)
     , m_clock(std::move(clock))
     , m_trust(std::move(trust))
@@ -122,6 +123,13 @@ Alerts::Alerts(Attention& attention, store::Store& store, secret::SecretStore& s
             note(fail(found.error()), Text::tr("Alerts cannot be posted"));
         }
     });
+}
+
+Alerts::Alerts(Attention& attention, store::Store& store, secret::SecretStore& secrets,
+               std::shared_ptr<const Clock> clock, net::TrustPolicy trust, QObject* parent)
+    : Alerts(store, secrets, std::move(clock), std::move(trust), parent)
+{
+    m_attention = &attention;
     attention.addSource([alerts = QPointer<Alerts>(this)](const ClusterId& cluster) {
         return alerts && cluster.isEmpty() ? alerts->ownNeeds() : std::vector<Need>();
     });
@@ -132,7 +140,33 @@ Alerts::Alerts(Attention& attention, store::Store& store, secret::SecretStore& s
 
 Alerts::~Alerts() { m_stop.request_stop(); }
 
-AlertSettings Alerts::settings() const { return withWebhook(m_settings, m_webhook.known()); }
+AlertSettings Alerts::settings() const
+{
+    return m_unsaved.value_or(withWebhook(m_settings, m_webhook.known()));
+}
+
+Result<void> Alerts::useSettings(const AlertSettings& settings)
+{
+    return judgeSettings(settings).map([&] { m_unsaved = settings; });
+}
+
+void Alerts::announce(const RunService& runs)
+{
+    connect(&runs, &RunService::runDriven, this,
+            [this](const RunViewPtr& before, const RunViewPtr& now) {
+                const std::optional<Need> need = runAlert(before.get(), *now);
+                if (need
+                    && (m_attention == nullptr
+                        || (need->kind != Need::Kind::Run && now->window.earliestStart))) {
+                    tell(*need);
+                }
+            });
+}
+
+Async<bool> Alerts::delivered()
+{
+    return m_sending == 0 ? ready<bool>(true) : m_awaitingDelivery.emplace_back().future();
+}
 
 Result<void> Alerts::setSettings(const AlertSettings& settings)
 {
@@ -153,8 +187,7 @@ Result<void> Alerts::setSettings(const AlertSettings& settings)
     if (StoredWebhook::isAbridged(settings.webhook)) {
         return {};
     }
-    m_problem.reset(); // it applied to the old settings
-    m_attention.look();
+    note(true, {}); // a problem applied to the old settings
     deliver(
         m_webhook.replace({settings.webhook, settings.routingKey}), this,
         [this](const Result<bool>& saved) {
@@ -184,7 +217,7 @@ Async<bool> Alerts::tryOut(const AlertSettings& settings)
 void Alerts::look()
 {
     const std::size_t told = m_news.certificates().size();
-    const std::vector<Need> fresh = m_news.take(m_attention.needs(), m_clock->now());
+    const std::vector<Need> fresh = m_news.take(m_attention->needs(), m_clock->now());
     const bool isOfCertificate =
         std::ranges::find(fresh, Need::Kind::Certificate, &Need::kind) != fresh.end();
     if (isOfCertificate || told != m_news.certificates().size()) {
@@ -210,11 +243,27 @@ void Alerts::tell(const Need& need)
 {
     const AlertSettings now = settings();
     Q_EMIT wanted(need, now);
-    if (!now.command.isEmpty() || !now.webhook.isEmpty()) {
-        deliver(send(need, now), this, [this](const Result<bool>& sent) {
-            note(sent, Text::tr("An alert could not be sent"));
-        });
+    if (now.command.isEmpty() && now.webhook.isEmpty()) {
+        return;
     }
+    // A window on the same data folder also sees the stops that quoratectl announces.
+    const QString stop = need.id + need.text.english();
+    if (need.kind == Need::Kind::Run && m_attention == nullptr && !m_unsaved) {
+        (void)m_store.setSetting(kStopKey, stop);
+    } else if (need.kind == Need::Kind::Run && !m_unsaved
+               && m_store.setting(kStopKey, {}).value_or(QString()) == stop) {
+        (void)m_store.setSetting(kStopKey, QLatin1String(""));
+        return;
+    }
+    ++m_sending;
+    deliver(send(need, now), this, [this](const Result<bool>& sent) {
+        note(sent, Text::tr("An alert could not be sent"));
+        if (--m_sending == 0) {
+            for (const Resolver<bool>& waiting : std::exchange(m_awaitingDelivery, {})) {
+                waiting.resolve(true);
+            }
+        }
+    });
 }
 
 void Alerts::note(const Result<bool>& sent, const Text& title)
@@ -222,10 +271,13 @@ void Alerts::note(const Result<bool>& sent, const Text& title)
     m_problemTitle = title;
     if (!sent) {
         log::failure(sent.error());
+        Q_EMIT failed(sent.error());
     }
     if (!sent || m_problem) {
         m_problem = sent ? std::nullopt : std::optional(sent.error());
-        m_attention.look();
+        if (m_attention != nullptr) {
+            m_attention->look();
+        }
     }
 }
 
@@ -278,7 +330,7 @@ Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
     }
     net::HttpRequest request;
     request.method = "POST";
-    request.url = QUrl(settings.webhook);
+    request.url = webhookUrl(need, settings);
     request.secretPath = true;
     request.body = webhookBody(need, settings);
     // The same key for every attempt, so the receiver can drop duplicates.

@@ -38,7 +38,17 @@ public:
     Alerts(Attention& attention, store::Store& store, secret::SecretStore& secrets,
            std::shared_ptr<const Clock> clock, net::TrustPolicy trust = {},
            QObject* parent = nullptr);
+    /// Watches no cluster, only the runs of `announce`.
+    Alerts(store::Store& store, secret::SecretStore& secrets, std::shared_ptr<const Clock> clock,
+           net::TrustPolicy trust = {}, QObject* parent = nullptr);
     ~Alerts() override;
+    /// Announces the start, stops and end of the runs that this process drives. With an Attention,
+    /// which reports every stop, that is only done for scheduled runs.
+    void announce(const RunService& runs);
+    /// Resolves once no alert is on its way.
+    [[nodiscard]] Async<bool> delivered();
+    /// Like setSettings, but for this process only.
+    [[nodiscard]] Result<void> useSettings(const AlertSettings& settings);
     /// The webhook is abridged until the keychain has answered. In that form it means "unchanged".
     [[nodiscard]] AlertSettings settings() const;
     /// Errors: Validation "bad-command", "bad-webhook"; Storage if saving fails.
@@ -53,6 +63,7 @@ Q_SIGNALS:
     /// Requests a notification and sound according to `settings`. Also emitted for test alerts.
     void wanted(const quorate::service::Need& need,
                 const quorate::service::AlertSettings& settings);
+    void failed(const quorate::Error& error);
 
 private:
     void look();
@@ -63,11 +74,14 @@ private:
     [[nodiscard]] Async<bool> send(const Need& need, const AlertSettings& settings);
     [[nodiscard]] Async<bool> post(const Need& need, const AlertSettings& settings);
 
-    Attention& m_attention;
+    Attention* m_attention = nullptr;
     store::Store& m_store;
     std::shared_ptr<const Clock> m_clock;
     net::TrustPolicy m_trust;
     AlertSettings m_settings;
+    std::optional<AlertSettings> m_unsaved;
+    int m_sending = 0;
+    std::vector<Resolver<bool>> m_awaitingDelivery;
     StoredWebhook m_webhook;
     AlertNews m_news;
     std::optional<Error> m_problem; ///< nullopt: the latest alert was delivered

@@ -94,26 +94,25 @@ public:
         need.text = Text::sentences({text});
         return list.emplace_back(std::move(need));
     }
+    void addStopped(const run::RunView& view)
+    {
+        list.emplace_back(stoppedRunNeed(view)).clusterName = m_status.identity.name;
+    }
     void addRuns(const RunService& runs)
     {
         const auto active = runs.activeRun(m_status.identity.id);
         const auto view = active ? runs.view(*active) : nullptr;
         if (view != nullptr && view->attention) {
-            const bool interrupted = view->attention->code == QLatin1String("interrupted");
-            const Text what = shortTitle(view->title);
-            Need& need = add(Need::Kind::Run, QStringLiteral("run/") + active->value,
-                             interrupted ? Text::tr("Run interrupted: %1").arg(what)
-                                         : Text::tr("Run needs attention: %1").arg(what),
-                             view->attention->title);
-            need.action = Text::tr("Open run");
-            need.target = QStringLiteral("run:") + active->value;
-            need.since = waitsSince(*view);
+            addStopped(*view);
         } else if (view != nullptr && !view->nodesSilent.empty() && !view->advice.isEmpty()) {
             Need& need =
                 add(Need::Kind::Run, QStringLiteral("silent/") + active->value,
                     Text::tr("Run needs attention: %1").arg(shortTitle(view->title)), view->advice);
             need.action = Text::tr("Open run");
             need.target = QStringLiteral("run:") + active->value;
+        }
+        if (const auto due = scheduledRun(runs, m_status.identity.id); due && due->attention) {
+            addStopped(*runs.view(due->id));
         }
         for (const RunId& id : runs.damagedRuns(m_status.identity.id)) {
             Need& need =
@@ -279,6 +278,32 @@ private:
 
 } // namespace
 
+Need runNeed(const run::RunSummary& run, const Text& title, const Text& text)
+{
+    return {.id = run.cluster.id.value + QLatin1String("/run/") + run.id.value,
+            .kind = Need::Kind::Run,
+            .cluster = run.cluster.id,
+            .clusterName = run.cluster.name,
+            .title = title.arg(shortTitle(run.title)),
+            .text = Text::sentences({text}),
+            .action = Text::tr("Open run"),
+            .target = QStringLiteral("run:") + run.id.value};
+}
+
+Need stoppedRunNeed(const run::RunView& view)
+{
+    const QString& code = view.attention->code;
+    Need need = runNeed(view,
+                        code == u"interrupted"    ? Text::tr("Run interrupted: %1")
+                        : code == u"start-missed" ? Text::tr("Start missed: %1")
+                                                  : Text::tr("Run needs attention: %1"),
+                        view.attention->title);
+    if (code != u"start-held") {
+        need.since = std::max(waitsSince(view), view.scheduledFor);
+    }
+    return need;
+}
+
 bool isPlannedTrouble(const ClusterService& service, const RunService& runs, TimePoint now)
 {
     const StatusPtr status = service.status();
@@ -346,7 +371,9 @@ std::vector<Need> Attention::needsOf(const ClusterId& cluster) const
 std::vector<Need> Attention::found() const
 {
     std::vector<Need> needs;
-    const std::vector<RunSummaryPtr> runs = m_runs.runs();
+    std::vector<RunSummaryPtr> runs = m_runs.runs();
+    // A scheduled run must not hide what the run before it has left.
+    std::erase_if(runs, [](const RunSummaryPtr& each) { return each->scheduledFor.has_value(); });
     for (const ClusterId& id : m_clusters.clusters()) {
         const ClusterService* service = m_clusters.service(id);
         if (service == nullptr) {

@@ -35,7 +35,7 @@ struct Need {
     bool operator==(const Need&) const = default;
 };
 
-/// An item about a run, which leads to its page.
+/// An item about a run, which leads to its page. %1 in `title` is the run's title.
 [[nodiscard]] Need runNeed(const run::RunSummary& run, const Text& title, const Text& text);
 /// For a run that has an `attention`.
 [[nodiscard]] Need stoppedRunNeed(const run::RunView& view);

@@ -54,19 +54,29 @@ QJsonObject teamsMessage(const Need& need)
             {QStringLiteral("attachments"), QJsonArray{attachment}}};
 }
 
-/// A trigger event of the Events API v2, whose severities include ours.
+/// A run that starts, or ends well, must page nobody.
+bool isChangeEvent(const Need& need)
+{
+    return need.severity == Severity::Info
+           && (need.kind == Need::Kind::RunStarted || need.kind == Need::Kind::RunEnded);
+}
+
+/// A trigger or change event of the Events API v2, whose severities include ours.
 QJsonObject pagerEvent(const Need& need, const QString& text, const QString& routingKey)
 {
     const QJsonObject facts = alertFacts(need);
     QJsonObject payload{{QStringLiteral("summary"), text.left(kPagerSummaryMax)},
                         {QStringLiteral("source"),
                          need.clusterName.isEmpty() ? QStringLiteral("Quorate") : need.clusterName},
-                        {QStringLiteral("severity"), toString(need.severity)},
-                        {QStringLiteral("class"), facts[QStringLiteral("kind")]},
                         {QStringLiteral("custom_details"), facts}};
     if (need.since) {
         payload.insert(QStringLiteral("timestamp"), toIso(*need.since));
     }
+    if (isChangeEvent(need)) {
+        return {{QStringLiteral("routing_key"), routingKey}, {QStringLiteral("payload"), payload}};
+    }
+    payload.insert(QStringLiteral("severity"), toString(need.severity));
+    payload.insert(QStringLiteral("class"), facts[QStringLiteral("kind")]);
     // A repeated request joins its incident. A later event opens a new one and pages again.
     const QByteArray key = QCryptographicHash::hash(toJson(need), QCryptographicHash::Sha256);
     return {{QStringLiteral("routing_key"), routingKey},
@@ -104,6 +114,15 @@ std::optional<WebhookFormat> webhookFormatAt(const QString& address)
         }
     }
     return std::nullopt;
+}
+
+QUrl webhookUrl(const Need& need, const AlertSettings& settings)
+{
+    QUrl url(settings.webhook);
+    if (settings.format == WebhookFormat::PagerDuty && isChangeEvent(need)) {
+        url.setPath(QStringLiteral("/v2/change/enqueue"));
+    }
+    return url;
 }
 
 QByteArray webhookBody(const Need& need, const AlertSettings& settings)

@@ -4,6 +4,8 @@
 #include "core/service/alert/Alerts.h"
 
 /// What each kind of receiver expects from a webhook. Pure.
+#include <QUrl>
+
 namespace quorate::service {
 
 [[nodiscard]] QString toString(WebhookFormat format); ///< "generic", "slack", "teams", "pagerduty"
@@ -13,5 +15,6 @@ namespace quorate::service {
 
 /// The request body. Text from nodes is never interpreted as markup, a link or a mention.
 [[nodiscard]] QByteArray webhookBody(const Need& need, const AlertSettings& settings);
+[[nodiscard]] QUrl webhookUrl(const Need& need, const AlertSettings& settings);
 
 } // namespace quorate::service

@@ -377,7 +377,9 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     if (found == m_profiles.end()) {
         return {};
     }
-    if (m_context.hasActiveRun && m_context.hasActiveRun(id)) {
+    if (std::ranges::any_of( // also a scheduled run, which is not active yet
+            m_context.store.journal().runs().value_or(std::vector<store::RunRow>()),
+            [&id](const store::RunRow& row) { return row.cluster == id && !row.ended; })) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
                     Text::tr("This cluster has an unfinished run"),
                     Text::tr("Wait for the run to finish, or cancel it"));

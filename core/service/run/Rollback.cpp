@@ -162,7 +162,8 @@ bool offersRollback(const UpgradeService& upgrades, const run::RunView& view)
     if (!view.rollsBack.value.isEmpty()) {
         return run::isEnded(view.phase) && view.phase != run::RunPhase::Succeeded;
     }
-    if (view.isRolledBack || (!run::isEnded(view.phase) && view.phase != run::RunPhase::Paused)) {
+    if (view.isRolledBack || view.scheduledFor
+        || (!run::isEnded(view.phase) && view.phase != run::RunPhase::Paused)) {
         return false;
     }
     const auto used =

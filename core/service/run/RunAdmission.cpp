@@ -14,8 +14,10 @@
 #include "core/service/run/StoppedRun.h"
 #include "core/service/run/UpgradeServiceImpl.h"
 #include "core/service/shared/Sharers.h"
+#include "core/service/team/DueRun.h"
 
 #include <QDir>
+#include <QPointer>
 
 #include <algorithm>
 
@@ -59,6 +61,13 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
     if (auto none = checkNoneActive(plan.cluster.id); !none && !runReplacedBy(m_book, plan)) {
         return none;
     }
+    if (const RunSummaryPtr other = scheduledRun(m_book.service(), plan.cluster.id);
+        other && m_context.clock->now() < plan.window.earliestStart) {
+        return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
+                    Text::tr("Run %1 is already scheduled on this cluster, for %2")
+                        .arg(other->id.value, toIso(*other->scheduledFor)),
+                    Text::tr("Cancel that run first"));
+    }
     if (service->status()->readOnly) {
         return fail(readOnlyError());
     }
@@ -76,7 +85,53 @@ Async<RunId> RunAdmission::start(StartRequest request)
     if (auto judged = judgeRequest(request); !judged) {
         return ready<RunId>(fail(std::move(judged).error()));
     }
-    Resolver<RunId> out;
+    const Resolver<RunId> out;
+    deliver(examine(request), this, [this, request, out](const Result<Examined>& found) mutable {
+        if (!found) {
+            out.resolve(fail(found.error()));
+            return;
+        }
+        const Admission known = admissionOf(found->plan, found->checks);
+        if (!known.blockers.empty()) {
+            out.resolve(fail(known.blockers.front()));
+            return;
+        }
+        request.plan = found->plan;
+        for (const Consent& consent : known.consents) {
+            if (consent.kind == Consent::Kind::Check && request.plan.window.earliestStart) {
+                request.knownWarnings.append(consent.id);
+            }
+        }
+        simulateAndBegin(request, found->package, found->checks, out);
+    });
+    return out.future();
+}
+
+Async<procedure::Inspection> RunAdmission::repeat(const RunId& id, const StartRequest& request)
+{
+    const ClusterId& cluster = request.plan.cluster.id;
+    ClusterService* service = m_registry.service(cluster);
+    if (service == nullptr) {
+        return ready<procedure::Inspection>(fail(unknownCluster(cluster)));
+    }
+    auto examined = andThen(checkIdle(*service, id), [self = QPointer(this), request](bool) {
+        return self ? self->examine(request) : ready<Examined>(fail(cancelledError()));
+    });
+    const Resolver<procedure::Inspection> out;
+    deliver(std::move(examined), this, [this, out, cluster](const Result<Examined>& found) {
+        if (auto none = checkNoneActive(cluster); !none) {
+            none.error().kind = ErrorKind::Conflict;
+            out.resolve(fail(none.error()));
+            return;
+        }
+        out.resolve(found.map([](const Examined& all) { return findingsIn(all.checks); }));
+    });
+    return out.future();
+}
+
+Async<RunAdmission::Examined> RunAdmission::examine(const StartRequest& request)
+{
+    const Resolver<Examined> out;
     if (request.plan.package) {
         verifyPackage(request, out);
     } else {
@@ -85,7 +140,7 @@ Async<RunId> RunAdmission::start(StartRequest request)
     return out.future();
 }
 
-void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<RunId>& out)
+void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<Examined>& out)
 {
     const procedure::PlanPackage planned = *request.plan.package;
     deliver(inspectPlanned(m_pool, m_context, m_registry, planned, request.plan.cluster.id), this,
@@ -104,7 +159,7 @@ void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<Run
 }
 
 void RunAdmission::runChecks(const StartRequest& request, std::optional<Package> package,
-                             const Resolver<RunId>& out)
+                             const Resolver<Examined>& out)
 {
     ClusterService* service = m_registry.service(request.plan.cluster.id);
     if (!service) {
@@ -138,9 +193,8 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                 }
                 auto checks =
                     procedure::runChecks(request.plan.checks, *(*status)->snapshot, context);
-                if (const auto blockers = admissionOf(request.plan, checks).blockers;
-                    !blockers.empty()) {
-                    out.resolve(fail(blockers.front()));
+                if (!admissionOf(request.plan, checks).blockers.empty()) {
+                    out.resolve(Examined{request.plan, package, checks});
                     return;
                 }
                 // After the checks, which explain a silent node better.
@@ -154,12 +208,10 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                 admitted.plan = *plan;
                 deliver(inspectPlan(m_context, *service, *plan, checks), this,
                         [this, admitted, package, out](const Result<CheckResults>& all) {
-                            if (all) {
-                                simulateAndBegin(admitted, package,
-                                                 withExcused(*all, admitted.overrides), out);
-                            } else {
-                                out.resolve(fail(all.error()));
-                            }
+                            out.resolve(all.map([&](const CheckResults& results) {
+                                return Examined{admitted.plan, package,
+                                                withExcused(results, admitted.overrides)};
+                            }));
                         });
             });
 }

@@ -23,13 +23,22 @@ public:
         , m_end(std::move(end))
     {}
     [[nodiscard]] Async<RunId> start(StartRequest request);
+    /// For a scheduled run that is due: the checks that block or warn now. A Conflict error while
+    /// other work is under way.
+    [[nodiscard]] Async<procedure::Inspection> repeat(const RunId& id, const StartRequest& request);
 
 private:
+    struct Examined {
+        procedure::Plan plan{};
+        std::optional<Package> package{};
+        std::vector<procedure::CheckResult> checks{}; ///< incomplete if one of them blocks
+    };
+    [[nodiscard]] Async<Examined> examine(const StartRequest& request);
     [[nodiscard]] Result<void> checkNoneActive(const ClusterId& cluster) const;
     [[nodiscard]] Result<void> judgeRequest(const StartRequest& request);
-    void verifyPackage(const StartRequest& request, const Resolver<RunId>& out);
+    void verifyPackage(const StartRequest& request, const Resolver<Examined>& out);
     void runChecks(const StartRequest& request, std::optional<Package> package,
-                   const Resolver<RunId>& out);
+                   const Resolver<Examined>& out);
     void simulateAndBegin(const StartRequest& request, const std::optional<Package>& package,
                           std::vector<procedure::CheckResult> checks, const Resolver<RunId>& out);
 

@@ -273,7 +273,13 @@ std::vector<RunSummaryPtr> RunBook::runs() const
     const std::vector<RunSummaryPtr> rollbacks = rollbacksIn(m_entries);
     for (const Entry& entry : m_entries) {
         if (entry.summary()) {
-            list.push_back(withRollbacks(rollbacks, entry.summary()));
+            // A scheduled run is newer than the runs that began while it waited.
+            auto overtaken = list.end();
+            while (overtaken != list.begin() && entry.row.createdAt < overtaken[-1]->startedAt
+                   && overtaken[-1]->startedAt < entry.summary()->startedAt) {
+                --overtaken;
+            }
+            list.insert(overtaken, withRollbacks(rollbacks, entry.summary()));
         }
     }
     return list;
@@ -295,9 +301,21 @@ std::optional<procedure::Plan> RunBook::planOf(const RunId& id) const
 std::optional<RunId> RunBook::activeRun(const ClusterId& cluster) const
 {
     const auto found = std::ranges::find_if(m_entries, [&cluster](const Entry& entry) {
-        return entry.row.cluster == cluster && !entry.row.ended && entry.view;
+        return entry.row.cluster == cluster && !entry.row.ended && entry.view
+               && !entry.view->scheduledFor;
     });
     return found == m_entries.end() ? std::nullopt : std::optional(found->row.id);
+}
+
+/// Another process may have begun the run since it was last read.
+bool RunBook::isScheduled(const store::RunRow& row) const
+{
+    const Entry* known = entryOf(row.id);
+    RunViewPtr seen = known != nullptr ? known->view : nullptr;
+    if (known == nullptr || (seen && seen->scheduledFor && !isOurs(row.id))) {
+        seen = viewFromJournal(row, true).value_or(nullptr);
+    }
+    return seen && seen->scheduledFor;
 }
 
 std::optional<RunId> RunBook::activeInStore(const ClusterId& cluster) const
@@ -307,7 +325,7 @@ std::optional<RunId> RunBook::activeInStore(const ClusterId& cluster) const
         return std::nullopt;
     }
     for (const store::RunRow& row : *rows) {
-        if (row.cluster == cluster && !row.ended) {
+        if (row.cluster == cluster && !row.ended && !isScheduled(row)) {
             return row.id;
         }
     }

@@ -73,6 +73,7 @@ public:
 
 private:
     void readJournal(Entry& entry) const;
+    [[nodiscard]] bool isScheduled(const store::RunRow& row) const;
     void endIfAbandoned(Entry& entry);
     [[nodiscard]] Result<RunViewPtr> viewFromJournal(const store::RunRow& row,
                                                      bool drivenElsewhere) const;

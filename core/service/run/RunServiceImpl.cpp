@@ -75,6 +75,12 @@ Text activityLine(const run::RunView& view, const Text& what)
     return Text::tr("%1 (run %2): %3").arg(shortTitle(view.title), view.id.value, what);
 }
 
+Text startText(const run::RunView& view)
+{
+    return view.scheduledFor ? Text::tr("scheduled for %1").arg(toIso(*view.scheduledFor))
+                             : Text::tr("started");
+}
+
 /// Call it before the command is given. An answer names its step.
 Text commandText(const Runner& runner, run::RunCommand command, const std::optional<QString>& value)
 {
@@ -201,6 +207,11 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
             m_context.actor(), entry->row.cluster, QStringLiteral("run"),
             activityLine(*entry->view, why->title)));
     }
+    if (before && before->scheduledFor && entry->view->phase == run::RunPhase::Running) {
+        static_cast<void>(m_context.store.log().addActivity(
+            entry->row.startedBy, entry->row.cluster, QStringLiteral("run"),
+            activityLine(*entry->view, startText(*entry->view))));
+    }
     if (run::isEnded(entry->view->phase) && !endedBefore) {
         const QString outcome = run::toString(entry->view->phase);
         entry->row.ended = true;
@@ -215,6 +226,7 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
             qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
         }
     }
+    Q_EMIT runDriven(before, RunViewPtr(entry->view)); // a copy: a slot may reload the entries
     Q_EMIT runChanged(id);
 }
 
@@ -257,8 +269,8 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
     Result<void> started = m_context.store.journal().createRun(row);
     m_book.entries().insert(m_book.entries().begin(), {row, {}});
     if (started) {
-        started =
-            (*driven)->runner->start(request.acceptedWarnings, row.startedBy, request.overrides);
+        started = (*driven)->runner->start(request.acceptedWarnings, row.startedBy,
+                                           request.overrides, request.knownWarnings);
     }
     if (!started) {
         m_driven.erase(row.id);
@@ -267,8 +279,9 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
             row.id, QStringLiteral("failed"))); // report the original error
         return fail(std::move(started).error());
     }
-    auto noted = m_context.store.log().addActivity(
-        row.startedBy, row.cluster, QStringLiteral("run"), activityLine(view, Text::tr("started")));
+    auto noted =
+        m_context.store.log().addActivity(row.startedBy, row.cluster, QStringLiteral("run"),
+                                          activityLine(view, startText((*driven)->runner->view())));
     if (!noted) {
         qWarning("%s", qUtf8Printable(describe(noted.error()).english()));
     }
@@ -311,6 +324,12 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
             nodes.push_back(std::move(record));
         }
     }
+    const auto readmit = [this, plan, id = row.id](const QStringList& overrides) {
+        StartRequest request;
+        request.plan = plan;
+        request.overrides = overrides;
+        return m_admission.repeat(id, request);
+    };
     auto runner =
         std::make_unique<Runner>(Runner::Options{.platform = service->platform(),
                                                  .journal = m_journal,
@@ -318,7 +337,8 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
                                                  .nodes = std::move(nodes),
                                                  .package = std::move(package),
                                                  .home = m_context.store.copyMark(),
-                                                 .inspect = inspectorOf(m_context, *service, plan)},
+                                                 .inspect = inspectorOf(m_context, *service, plan),
+                                                 .admit = readmit},
                                  std::move(plan), row.id);
     const RunId id = row.id;
     connect(runner.get(), &Runner::changed, this, [this, id] { onRunnerChanged(id); });
