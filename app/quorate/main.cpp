@@ -5,7 +5,9 @@
 #include "core/base/Log.h"
 #include "core/base/VisibleText.h"
 #include "core/log/LogFile.h"
+#include "core/log/Streams.h"
 #include "core/os/Os.h"
+#include "core/os/Workstation.h"
 #include "core/service/run/ReportGlue.h"
 #include "core/translation/Languages.h"
 #include "ui/common/dialog/WidgetDialogs.h"
@@ -148,6 +150,15 @@ void startDemo(const Arguments& arguments, ui::MainWindow& window, service::Serv
     driver->start();
 }
 
+/// A program that the Finder or the Dock has started lacks what the user's shell exports.
+void completeEnvironment()
+{
+    if (os::family() == os::Family::MacOs && !qEnvironmentVariableIsSet("TERM")
+        && !os::adoptLoginEnvironment(qEnvironmentVariable("SHELL", QStringLiteral("/bin/zsh")))) {
+        qCWarning(log::app) << "The login shell did not report its environment";
+    }
+}
+
 /// Help and version output needs no window, so it must work without a display.
 bool isForHelp(int argc, char** argv)
 {
@@ -171,12 +182,14 @@ int main(int argc, char** argv)
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/quorate/icons/application.svg")));
     const Arguments arguments = parseArguments(app);
 
+    const log::StreamWriter writer;
     const log::LogFile logFile(arguments.home, QStringLiteral("quorate"), arguments.verbose);
     app::Instance instance(arguments.home);
     if (instance.handOver(arguments.clusterFile)) {
         return 0;
     }
     instance.listen();
+    completeEnvironment();
     QSettings settings(arguments.home + QStringLiteral("/window.ini"), QSettings::IniFormat);
     language::speak(settings.value(QStringLiteral("language")).toString());
 

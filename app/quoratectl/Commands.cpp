@@ -4,6 +4,7 @@
 #include "app/quoratectl/TerminalPrompter.h"
 #include "app/quoratectl/commands/SystemCommands.h"
 #include "app/quoratectl/commands/task/TaskCommands.h"
+#include "core/log/Streams.h"
 #include "core/os/Os.h"
 
 #include <QCoreApplication>
@@ -35,7 +36,8 @@ const Commands& commands()
 Handler inSession(std::function<void(Session&)> start)
 {
     return [start = std::move(start)](const Arguments& arguments) {
-        os::ignoreBrokenPipes(); // a reader that leaves must not end an act half-way
+        os::ignoreBrokenPipes();        // a reader that leaves must not end an act half-way
+        const log::StreamWriter writer; // nor may one that stalls hold it up
         service::Services::Options options;
         options.home = arguments.home();
         options.userName = os::userName();

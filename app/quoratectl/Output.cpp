@@ -4,31 +4,22 @@
 #include "app/quoratectl/Json.h"
 #include "core/base/Log.h"
 #include "core/base/VisibleText.h"
+#include "core/log/Streams.h"
 #include "core/os/Os.h"
 
 #include <QHash>
 
 #include <algorithm>
-#include <cerrno>
 #include <cstdio>
 
 namespace quorate::ctl {
 namespace {
 
 bool colorsAllowed = true; ///< process-wide; set once from the arguments
-int outputErrno = 0;       ///< why a write to standard output failed
+/// Asked once, because asking can wait for a write that is blocked.
+const bool isOutputTerminal = os::isTerminal(stdout);
 
-void writeBytes(FILE* file, const QByteArray& bytes)
-{
-    const auto size = static_cast<std::size_t>(bytes.size());
-    errno = 0;
-    if ((std::fwrite(bytes.constData(), 1, size, file) != size || std::fflush(file) != 0)
-        && file == stdout) {
-        outputErrno = errno;
-    }
-}
-
-void write(FILE* file, const QByteArray& line) { writeBytes(file, line + '\n'); }
+void write(FILE* file, const QByteArray& line) { log::writeStream(file, line + '\n'); }
 
 /// Core's remedies suit the window too, so they name no command. This adds one, by error code.
 Text commandFor(const Error& error)
@@ -99,10 +90,10 @@ int exitCodeOf(const Error& error, const QString& command)
 
 int endedWith(int code, const QString& command)
 {
-    if (outputErrno == 0) {
+    if (log::outputError() == 0) {
         return code;
     }
-    const QString reason = qt_error_string(outputErrno);
+    const QString reason = qt_error_string(log::outputError());
     log::failure(makeError(ErrorKind::Storage, QStringLiteral("cannot-write-output"), reason));
     printError(Text::tr("quoratectl: Cannot write to standard output: %1").arg(reason));
     return command == QLatin1String("status") ? kCouldNotTell : code == kDone ? kRefused : code;
@@ -116,14 +107,14 @@ void printJson(const QJsonObject& object) { write(stdout, visibleJson(object)); 
 
 void printData(const QString& text)
 {
-    write(stdout, os::isTerminal(stdout) ? visibleText(text).toUtf8() : text.toUtf8());
+    write(stdout, isOutputTerminal ? visibleText(text).toUtf8() : text.toUtf8());
 }
 
-void printBytes(const QByteArray& bytes) { writeBytes(stdout, bytes); }
+void printBytes(const QByteArray& bytes) { log::writeStream(stdout, bytes); }
 
 void printHead(const Text& head, const Text& rest)
 {
-    const bool isBold = colorsAllowed && os::isTerminal(stdout);
+    const bool isBold = colorsAllowed && isOutputTerminal;
     const QByteArray first = visibleText(head.translated()).toUtf8();
     write(stdout, (isBold ? "\033[1m" + first + "\033[0m" : first)
                       + visibleText(rest.translated()).toUtf8());
@@ -146,7 +137,7 @@ void sayError(const Error& error, bool json)
     reportError(error, QStringLiteral("quoratectl: "));
 }
 
-bool hasOutputFailed() { return outputErrno != 0; }
+bool hasOutputFailed() { return log::outputError() != 0; }
 
 void printTable(const TextList& titles, const std::vector<TextList>& cellTexts)
 {
@@ -183,6 +174,6 @@ void printTable(const TextList& titles, const std::vector<TextList>& cellTexts)
 
 void setColors(bool allowed) { colorsAllowed = allowed; }
 
-bool isTerminal() { return os::isTerminal(stdin) && os::isTerminal(stdout); }
+bool isTerminal() { return os::isTerminal(stdin) && isOutputTerminal; }
 
 } // namespace quorate::ctl

@@ -2,6 +2,7 @@
 #include "app/quoratectl/Session.h"
 
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/SecretInput.h"
 #include "app/quoratectl/commands/SystemCommands.h"
 #include "app/quoratectl/commands/task/TaskCommands.h"
 #include "core/base/TypedAddress.h"
@@ -233,16 +234,11 @@ Result<std::shared_ptr<Secret>> readPassword(const Arguments& arguments)
     if (!in.open(stdin, QIODevice::ReadOnly)) {
         return fail(usage(Text::tr("Cannot read the password from standard input"), {}));
     }
-    QByteArray line = in.readLine(kPasswordMax);
-    while (line.endsWith('\n') || line.endsWith('\r')) {
-        line.chop(1);
-    }
-    if (line.isEmpty()) {
+    auto secret = std::make_shared<Secret>(secretIn(in.readLine(kPasswordMax)));
+    if (secret->isEmpty()) {
         return fail(usage(Text::tr("No password was given on standard input"),
                           Text::tr("Send the password, followed by a newline")));
     }
-    auto secret = std::make_shared<Secret>(line);
-    wipeBytes(line);
     return secret;
 }
 

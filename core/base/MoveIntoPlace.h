@@ -10,8 +10,9 @@ namespace quorate {
 
 /// Renames a finished download to `path`, replacing the file there. A virus scanner briefly holds a
 /// file that was just closed, so this tries for 3 s. It blocks, but for less than a gap (ADR 12).
-[[nodiscard]] inline bool moveIntoPlace(
-    QFile& file, const QString& path,
+template <typename File> // QTemporaryFile hides QFile::rename
+[[nodiscard]] bool moveIntoPlace(
+    File& file, const QString& path,
     const std::function<void(unsigned long)>& pause = [](unsigned long ms) { QThread::msleep(ms); })
 {
     constexpr unsigned long kFirstPauseMs = 200;

@@ -15,4 +15,4 @@ quorate_library(NAME service
     task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/DueRun.cpp alert/RunAlert.cpp team/SavedPlan.cpp
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product
     quorate::procedure quorate::package quorate::run quorate::runner quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network
-  PRIVATE_LINKS CURL::libcurl OpenSSL::Crypto)
+  PRIVATE_LINKS quorate::power CURL::libcurl OpenSSL::Crypto)

@@ -6,6 +6,7 @@
 #include "core/log/Redact.h"
 #include "core/os/Os.h"
 #include "core/report/Zip.h"
+#include "core/ssh/Program.h"
 #include "core/store/Store.h"
 
 #include <QCoreApplication>
@@ -44,7 +45,7 @@ QString sshVersion()
 {
     QProcess ssh;
     ssh.setProcessChannelMode(QProcess::MergedChannels);
-    ssh.start(QStringLiteral("ssh"), {QStringLiteral("-V")});
+    ssh.start(ssh::program(), {QStringLiteral("-V")});
     return ssh.waitForFinished(kSshVersionMs) ? QString::fromUtf8(ssh.readLine()).trimmed()
                                               : ssh.errorString();
 }

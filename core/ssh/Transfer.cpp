@@ -2,8 +2,10 @@
 #include "core/ssh/Transfer.h"
 
 #include "core/base/Async.h"
+#include "core/base/MoveIntoPlace.h"
 #include "core/base/PlainFile.h"
 #include "core/base/ShellQuote.h"
+#include "core/os/Os.h"
 #include "core/ssh/Config.h"
 #include "core/ssh/Diagnosis.h"
 
@@ -171,8 +173,7 @@ private:
         if (const auto may = mayWrite(m_path); !may) {
             return fail(may.error());
         }
-        QFile::remove(m_path);
-        if (!m_file.flush() || !m_file.rename(m_path)) {
+        if (!m_file.flush() || !os::syncFile(m_file.handle()) || !moveIntoPlace(m_file, m_path)) {
             return fail(unwritable());
         }
         m_file.setAutoRemove(false);

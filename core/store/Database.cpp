@@ -43,6 +43,7 @@ Result<void> prepare(QSqlDatabase& database)
 {
     for (const QString& pragma :
          {QStringLiteral("PRAGMA journal_mode = WAL"), QStringLiteral("PRAGMA synchronous = FULL"),
+          QStringLiteral("PRAGMA fullfsync = ON"), // or macOS leaves it in the drive's cache
           QStringLiteral("PRAGMA foreign_keys = ON"),
           QStringLiteral("PRAGMA wal_autocheckpoint = %1").arg(kLogPagesMax)}) {
         if (auto done = detail::execute(database, pragma); !done) {

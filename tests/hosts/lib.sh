@@ -343,7 +343,7 @@ enter_folder() { # quoratectl
   folder=$(mktemp -d "${TMPDIR:-/tmp}/quorate-hosts.XXXXXX")
   home=$folder/console
   output=$folder/output
-  export LC_ALL=C.UTF-8 DBUS_SESSION_BUS_ADDRESS=disabled:
+  export LC_ALL=C.UTF-8 DBUS_{SESSION,SYSTEM}_BUS_ADDRESS=disabled:
   export ASAN_OPTIONS=${ASAN_OPTIONS:-}:exitcode=70 UBSAN_OPTIONS=${UBSAN_OPTIONS:-}:exitcode=70 # by default 1, like a refusal
   unset SSH_AUTH_SOCK
   trap clean_up EXIT

@@ -112,7 +112,7 @@ const std::vector<Ban>& seamBans()
                     && !source.path.startsWith(QStringLiteral("ui/common/theme/Tokens."));
          }},
         {"terminal",
-         R"(\b(f?printf|fputs|puts|fwrite)\(|\bstd::c(out|err)\b|\bQTextStream\(std(out|err)\)(?!.*(visible|shown)Text))",
+         R"(\b(f?printf|fputs|puts|fwrite|log::writeStream)\(|\bstd::c(out|err)\b|\bQTextStream\(std(out|err)\)(?!.*(visible|shown)Text))",
          "names and messages of nodes can steer a terminal: print through app/quoratectl/Output.h",
          Reading::Code,
          [](const SourceText& source) {

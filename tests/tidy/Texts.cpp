@@ -39,6 +39,7 @@ constexpr NoText kNoTexts[] = {
     {"^core/platform/described/", "^(sed -n|sh -ec|rm -rf|list_updates|/old-key) "}, // shell
     {"^core/platform/described/HostCertificateFiles", "^(upload|remove unused) certificate"}, // log
     {"^core/run/detail/Cancelling", "^cspctl "},
+    {"^core/os/LoginEnvironment", "^printf "},
     {"^core/base/ShellQuote", "^set -u$"},
     {"^core/system/(HostChecks|check/Scripts)",
      "^(dd readlink|restart install|host_inventory|leader leaving) "},

@@ -46,6 +46,8 @@ const std::vector<Allowance>& allowances()
          "writes a million rows one by one; asks mayWrite"},
         {"colour", "ui/common/theme/Glyph.cpp",
          "replaces the black of our drawings by the colour that the theme gave"},
+        {"sleep", "core/base/MoveIntoPlace.h", "nothing announces that a virus scanner has let go"},
+        {"terminal", "core/log/Streams.cpp", "writes what its callers have escaped"},
         {"sleep", "app/sandbox/",
          "a practice node has threads of its own, which pace heartbeats and pretended work"},
         {"platform-name", "app/sandbox/cli/Commands.cpp",

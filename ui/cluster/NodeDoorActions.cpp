@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/NodeDoorActions.h"
 
+#include "core/os/Workstation.h"
 #include "ui/cluster/NodeActions.h"
 
 #include <QAction>
 #include <QDesktopServices>
-#include <QProcess>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -90,7 +90,7 @@ void NodeDoorActions::openShell(const QUrl& url)
         return !QStandardPaths::findExecutable(program).isEmpty();
     });
     const QString program = command.isEmpty() ? QString() : command.takeFirst();
-    if (program.isEmpty() || !QProcess::startDetached(program, command)) {
+    if (program.isEmpty() || !os::startVisibly(program, command)) {
         m_context.dialogs.showMessage({.tone = Tone::Warn,
                                        .title = tr("No terminal application found"),
                                        .text = tr("Connect manually: ssh %1").arg(url.authority()),

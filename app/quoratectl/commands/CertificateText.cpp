@@ -2,6 +2,7 @@
 #include "app/quoratectl/commands/CertificateText.h"
 
 #include "app/quoratectl/Output.h"
+#include "app/quoratectl/SecretInput.h"
 #include "core/base/PlainFile.h"
 #include "core/net/TrustStore.h"
 
@@ -131,12 +132,7 @@ Result<std::shared_ptr<const Secret>> keyPassword(const Arguments& arguments)
         return fail(std::move(checked).error());
     }
     return readPlainFile(path, kBytesMax).map([](QByteArray text) {
-        while (text.endsWith('\n') || text.endsWith('\r')) {
-            text.chop(1);
-        }
-        auto secret = std::make_shared<const Secret>(text);
-        wipeBytes(text);
-        return secret;
+        return std::make_shared<const Secret>(secretIn(std::move(text)));
     });
 }
 

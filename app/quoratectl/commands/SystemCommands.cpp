@@ -2,6 +2,7 @@
 #include "app/quoratectl/commands/SystemCommands.h"
 
 #include "app/quoratectl/Output.h"
+#include "app/quoratectl/SecretInput.h"
 #include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/KnownClusters.h"
@@ -27,14 +28,11 @@ Result<SecretSettings> secretsIn(const Arguments& arguments)
         if (auto checked = requirePrivate(QFile(path), "credentials-exposed"); !checked) {
             return fail(std::move(checked).error());
         }
-        auto bytes = readPlainFile(path, kSecretBytesMax);
-        while (bytes && (bytes->endsWith('\n') || bytes->endsWith('\r'))) {
-            bytes->chop(1);
+        auto secret = readPlainFile(path, kSecretBytesMax).map(&secretIn);
+        if (!secret || secret->isEmpty()) {
+            return fail(secret ? usage(Text::tr("%1 is empty").arg(path)) : secret.error());
         }
-        if (!bytes || bytes->isEmpty()) {
-            return fail(bytes ? usage(Text::tr("%1 is empty").arg(path)) : bytes.error());
-        }
-        secrets[given.section(u'=', 0, 0)] = std::make_shared<const Secret>(*std::move(bytes));
+        secrets[given.section(u'=', 0, 0)] = std::make_shared<const Secret>(*std::move(secret));
     }
     return secrets;
 }

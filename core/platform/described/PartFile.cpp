@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/PartFile.h"
 
+#include "core/base/MoveIntoPlace.h"
 #include "core/os/Os.h"
 
 #include <QDir>
@@ -70,8 +71,8 @@ Result<void> PartFile::commit()
     if (!m_undecoded.isEmpty()) {
         return fail(notBase64(m_path));
     }
-    m_isCommitted = m_file.flush() && os::syncFile(m_file.handle())
-                    && (!QFile::exists(m_path) || QFile::remove(m_path)) && m_file.rename(m_path);
+    m_isCommitted =
+        m_file.flush() && os::syncFile(m_file.handle()) && moveIntoPlace(m_file, m_path);
     return m_isCommitted ? Result<void>() : fail(unwritable());
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/nodeadmin/BackupDownload.h"
 
+#include "core/base/MoveIntoPlace.h"
 #include "core/os/Os.h"
 
 #include <QCryptographicHash>
@@ -62,8 +63,7 @@ public:
                 storageError(m_file.fileName(), Text::tr("the data cannot be flushed to disk")));
         }
         m_file.close();
-        QFile::remove(m_path);
-        if (!m_file.rename(m_path)) {
+        if (!moveIntoPlace(m_file, m_path)) {
             return fail(storageError(m_path, m_file.errorString()));
         }
         m_kept = true;

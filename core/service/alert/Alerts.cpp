@@ -322,6 +322,7 @@ Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
 {
     net::TrustPolicy trust = m_trust;
     if (const auto added = addedAuthorities(m_store); !added.empty()) {
+        trust.findRoot = os::rootFinder();
         trust.authorities += QSslConfiguration::systemCaCertificates()
                              + QSslCertificate::fromData(certificate::chainPem(added));
     }

@@ -2,6 +2,7 @@
 #include "core/service/change/ClusterActs.h"
 
 #include "core/base/Log.h"
+#include "core/os/Workstation.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/ActChecks.h"
@@ -419,7 +420,9 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change, const QString
         && m_context.hasActiveRun(m_link.profile().id)) {
         environment.leaseOwner.clear(); // no lease, because the stopped run may still hold it
     }
-    return new ChangeRun(std::move(environment), std::move(change), this);
+    auto* made = new ChangeRun(std::move(environment), std::move(change), this);
+    os::keepAwake(Text::tr("An action is in progress").translated(), made);
+    return made;
 }
 
 Async<int> ClusterActs::startChange(Change change)

@@ -3,6 +3,7 @@
 
 #include "core/domain/HostName.h"
 #include "core/os/Os.h"
+#include "core/ssh/Program.h"
 #include "core/system/Definition.h"
 
 #include <QRegularExpression>
@@ -50,15 +51,15 @@ std::vector<QStringList> terminals(const QUrl& url)
         return {{QStringLiteral("open"), QStringLiteral("-a"), QStringLiteral("Terminal"),
                  url.toString(QUrl::FullyEncoded)}};
     }
+    const QString client = ssh::program();
     if (os::family() == os::Family::Windows) {
-        return {{QStringLiteral("wt"), QStringLiteral("ssh")},
-                {QStringLiteral("ssh")}}; // plain ssh gets its own console
+        return {{QStringLiteral("wt"), client}, {client}}; // plain ssh gets its own console
     }
-    return {{QStringLiteral("x-terminal-emulator"), QStringLiteral("-e"), QStringLiteral("ssh")},
-            {QStringLiteral("gnome-terminal"), QStringLiteral("--"), QStringLiteral("ssh")},
-            {QStringLiteral("konsole"), QStringLiteral("-e"), QStringLiteral("ssh")},
-            {QStringLiteral("xfce4-terminal"), QStringLiteral("-x"), QStringLiteral("ssh")},
-            {QStringLiteral("xterm"), QStringLiteral("-e"), QStringLiteral("ssh")}};
+    return {{QStringLiteral("x-terminal-emulator"), QStringLiteral("-e"), client},
+            {QStringLiteral("gnome-terminal"), QStringLiteral("--"), client},
+            {QStringLiteral("konsole"), QStringLiteral("-e"), client},
+            {QStringLiteral("xfce4-terminal"), QStringLiteral("-x"), client},
+            {QStringLiteral("xterm"), QStringLiteral("-e"), client}};
 }
 
 } // namespace
@@ -103,7 +104,7 @@ QStringList shellCommand(const QUrl& url, const std::function<bool(const QString
         if (!isThere(terminal.front())) {
             continue;
         }
-        if (terminal.back() == QLatin1String("ssh")) {
+        if (terminal.back() == ssh::program()) {
             terminal += url.userName().isEmpty()
                             ? QStringList{url.host()}
                             : QStringList{QStringLiteral("-l"), url.userName(), url.host()};

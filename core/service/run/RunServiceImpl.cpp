@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunServiceImpl.h"
 
+#include "core/os/Workstation.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/Inspect.h"
 #include "core/service/cluster/StatusWords.h"
@@ -341,6 +342,7 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
                                                  .admit = readmit},
                                  std::move(plan), row.id);
     const RunId id = row.id;
+    os::keepAwake(Text::tr("A run is in progress or scheduled").translated(), runner.get());
     connect(runner.get(), &Runner::changed, this, [this, id] { onRunnerChanged(id); });
     connect(runner.get(), &Runner::ended, this, [this, id] { onRunnerEnded(id); });
     Driven& driven = m_driven[id];

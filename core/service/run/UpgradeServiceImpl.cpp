@@ -3,6 +3,7 @@
 
 #include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/os/Workstation.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/load/Loader.h"
 #include "core/service/cluster/StatusWords.h"
@@ -389,9 +390,12 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
         return ready<Staged>(fail(std::move(noted).error()));
     }
     Resolver<Staged> out;
+    auto* work = new QObject(this);
+    os::keepAwake(Text::tr("A package is being staged").translated(), work);
     deliver((*service)->platform().stage(std::move(package), std::move(nodes), std::move(listener),
                                          std::move(stop)),
-            this, [this, out, cluster, title](Result<Staged> staged) {
+            this, [this, out, cluster, title, work](Result<Staged> staged) {
+                delete work;
                 auto ended = m_context.store.log().addActivity(
                     m_context.actor(), cluster, QStringLiteral("act"),
                     staged ? Text::tr("%1: completed").arg(title)

@@ -55,6 +55,16 @@ TEST_F(StoreTest, NewFileHasTheNewestSchemaAndIsDurable)
     EXPECT_EQ(peek.value(QStringLiteral("PRAGMA journal_mode")).toString(), QStringLiteral("wal"));
 }
 
+TEST_F(StoreTest, AsksMacOsToFlushTheDrive)
+{
+    const QStringList open =
+        QSqlDatabase::connectionNames().filter(QStringLiteral("quorate-store-"));
+    ASSERT_EQ(open.size(), 1);
+    QSqlQuery query(QStringLiteral("PRAGMA fullfsync"), QSqlDatabase::database(open.first()));
+    ASSERT_TRUE(query.next());
+    EXPECT_EQ(query.value(0).toInt(), 1);
+}
+
 TEST_F(StoreTest, NewerFileIsRefusedUntouched)
 {
     m_store.reset();
