@@ -29,17 +29,16 @@ q_df() {
 
 q_is_full() { [ "$(q_df | awk 'NR == 2 { print $4 }')" = 0 ]; }
 
-# MARKER NAME SCRIPT. Answers are joined into a pipeline: they run at the same time, and each passes on the output of its
-# predecessor before it prints its own. That needs no temporary file.
+# MARKER NAME SCRIPT. Answers are joined into a pipeline: they run at the same time, and each waits for the end of its
+# predecessor before it prints to descriptor 3. That needs no temporary file.
 q_answer() {
-  {
-    q_error=$({
-      q_text=$({ (eval "$3") </dev/null 3>&-; printf '\n%s=%s' "$1" "$?"; } | head -c 1048576)
-      cat >&3
-      printf '\n%s:%s\n%s' "$1" "$2" "$q_text" >&3
-    } 2>&1 | tail -c 4096)
-    printf '\n%s:%s.error\n%s' "$1" "$2" "$q_error"
-  } 3>&1
+  q_error=$({
+    q_text=$({ (eval "$3") </dev/null 3>&-; printf '\n%s=%s' "$1" "$?"; } | head -c 1048576)
+    read -r _
+    printf '\n%s:%s\n%s' "$1" "$2" "$q_text" >&3
+  } 2>&1 | tail -c 4096)
+  printf '\n%s:%s.error\n%s' "$1" "$2" "$q_error" >&3
+  return 0 # keeps the pipe open until now, whatever the shell does with a last command
 }
 
 # NAME SCRIPT. Repeats SCRIPT in the background, until its results are no longer taken.

@@ -79,7 +79,7 @@ Async<std::vector<Answer>> answersTo(Hosts& hosts, const NodeId& node,
         return ready<std::vector<Answer>>(std::vector<Answer>());
     }
     const QByteArray marker = ssh::newMarker();
-    QByteArray script = nodeScript("certificates.sh") + "\n:";
+    QByteArray script = nodeScript("certificates.sh") + "\nexec 3>&1; :";
     for (qsizetype at = 0; at < commands.size(); ++at) {
         script +=
             " | q_answer " + marker + ' ' + QByteArray::number(at) + ' ' + shellQuote(commands[at]);

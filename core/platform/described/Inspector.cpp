@@ -115,7 +115,7 @@ Async<PollOutput> askInBackground(Hosts& hosts, const NodeId& node,
         shown.append(systems::unlinked(check.run.text).first);
     }
     const auto started =
-        hosts.runWith(node, QString::fromUtf8(script + "; }\nq_inspect"), variables,
+        hosts.runWith(node, QString::fromUtf8(script + "; } 3>&1\nq_inspect"), variables,
                       kRequestTimeout, stop, {shown.join(QLatin1String("; "))});
     return andThen(
         whenInspected(hosts, node, started, hosts.now() + timeout + kRequestTimeout, stop),
