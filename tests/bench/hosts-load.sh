@@ -58,7 +58,7 @@ record_load() { # name seconds
   for host in $hosts; do record "$1-$host" $((($(processor_microseconds "$host") - before[host]) / $2)); done
 }
 
-mean() { echo $(((${series[$1]// /+} 0) / $(count "$1"))); }
+mean() { xargs -n 1 <<<"${series[$1]}" | awk '{ sum += $1 } END { printf "%d\n", sum / NR }'; }
 
 start_watching() {
   await_status 0 >/dev/null

@@ -5,9 +5,9 @@
 source "$(dirname "$0")/lib.sh"
 
 readonly calm_seconds=${QUORATE_CALM_SECONDS:-600}
-readonly frozen_seconds=6 cut_off_seconds=20 difference_max_ms=1000
+readonly frozen_seconds=6 cut_off_seconds=20 difference_max_ms=1000 notice_seconds=15
 
-# Every status that is published for a busy, healthy cluster is green.
+# Every status that is published for a busy, healthy cluster is green. A service that then hangs is noticed.
 stays_calm() { # hosts system
   start_lab "$1" "$2"
   connect "$2"
@@ -15,10 +15,15 @@ stays_calm() { # hosts system
   await_status 0
   ctl_start --json status --watch
   sleep "$calm_seconds"
-  ctl_kill >/dev/null
-  expect_equal "the verdicts" "$(grep '^{' "$output" | jq -sc 'map(.service | [.state, .verified, .problems[].text]) | unique')" \
+  expect_equal "the verdicts" "$(grep '^{' driver.log | jq -sc 'map(.service | [.state, .verified, .problems[].text]) | unique')" \
     '[["serving",true]]'
   expect_unharmed 0
+  local began=$SECONDS
+  on 1 "systemctl kill --signal STOP $(service_of "$2")"
+  await "the hang to be noticed" watch_shows 1 false
+  note "the hang was noticed after $((SECONDS - began)) s"
+  ((SECONDS - began <= notice_seconds)) || fail "that is too late"
+  ctl_kill >/dev/null
 }
 
 case_calm_etcd() { stays_calm 3 etcd; }

@@ -164,4 +164,30 @@ test_bad_tarball() {
   expect_release /bin/false
 }
 
+# Without a search path, because a pulse must start no program.
+pulse_finds() { # unit
+  ${TEST_SHELL:-sh} -c '. "$0/../node/session.sh"; q_cgroups=$PWD PATH=/none; q_pulse_unit "$1"' "$library" "$1" 2>/dev/null | grep -qx "$children"
+}
+pulse_misses() { ! pulse_finds "$1"; }
+
+test_pulse() {
+  sleep 600 &
+  children=$!
+  for group in system.slice/db.service system.slice/system-db.slice/db@1.service; do
+    mkdir -p "$group"
+    echo "$children" >"$group/cgroup.procs"
+  done
+  pulse_finds db
+  pulse_finds db@1.service
+  pulse_misses other
+  echo 1 >system.slice/db.service/cgroup.freeze
+  pulse_misses db
+  kill -STOP "$children"
+  await pulse_misses db@1
+  kill -CONT "$children"
+  await pulse_finds db@1
+  kill "$children"
+  await pulse_misses db@1
+}
+
 run_tests "$@"

@@ -380,7 +380,9 @@ void NodePolls::beat()
     const TimePoint now = m_clock.now() + m_limits.foreground / 2; // rounds to the nearest beat
     const Millis calm = calmInterval();
     const bool isRoundDue = std::ranges::any_of(m_polls, [&](const Poll& poll) {
-        return poll.resting && now - poll.startedAt >= std::min(calm, poll.startedAt - m_changedAt);
+        return poll.resting
+               && now - poll.startedAt >= std::min(
+                      calm, std::max(poll.startedAt - m_changedAt, m_limits.foreground));
     });
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
         const Poll& poll = m_polls[index];

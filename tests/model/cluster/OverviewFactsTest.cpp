@@ -13,6 +13,22 @@ namespace {
 
 using fixtures::sceneTime;
 
+TEST(Pulse, KeepsTheVerdictOnlyWhileItIsFreshAndShowsTheAgeOfThePoll)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    ClusterSnapshot snapshot = *status.snapshot;
+    const TimePoint now = sceneTime() + Seconds(40);
+    for (NodeRecord& node : snapshot.nodes) {
+        node.last->observedAt = sceneTime();
+        node.unchangedAt = now;
+    }
+    status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
+    EXPECT_EQ(bannerOf(status, now).age, u"watching · last poll 40 s ago"_qs);
+    EXPECT_EQ(quorum::assess(snapshot, now, {}).state, status.assessment.state);
+    EXPECT_TRUE(bannerOf(status, now + Seconds(11)).stale);
+    EXPECT_EQ(quorum::assess(snapshot, now + Seconds(16), {}).state, quorum::ClusterState::Unknown);
+}
+
 TEST(Banner, IsLiveOnlyWhileNodesAnswer)
 {
     const auto live = bannerOf(fixtures::gatewayProd(), sceneTime());

@@ -237,5 +237,116 @@ TEST_F(Polls, AreAsOftenAsTheyAreToBe)
     })) << "a busy machine makes some later, not all";
 }
 
+/// Two hosts whose polls cost 100 ms. Time passes only when a test says so.
+class RestingPolls : public testing::Test,
+                     public fixtures::OfflinePlatform,
+                     public platform::Pulses {
+protected:
+    Result<void*> findOffered(std::type_index type) override
+    {
+        return type == typeid(Pulses) ? Result<void*>(static_cast<Pulses*>(this)) : notOffered();
+    }
+    Async<Observation> observe(NodeId node, std::stop_token) override
+    {
+        ++polled;
+        return ready<Observation>(Observation{.node = node,
+                                              .observedAt = clock.now(),
+                                              .self = {.state = state, .leader = node == leader}});
+    }
+    platform::PollBaseline baseline(const NodeId& node) override
+    {
+        return {signs[node].value_or(platform::LifeSigns()), coversServices, cost};
+    }
+    Async<platform::LifeSigns> pulse(const NodeId& node, Millis) override
+    {
+        ++pulses;
+        return ready<platform::LifeSigns>(signs[node]);
+    }
+
+    int pollsAfter(Millis time)
+    {
+        clock.advance(time);
+        pulses = 0;
+        EXPECT_TRUE(test::waitUntil([&] { return pulses >= 8 && !polls.isAnyUnderWay(); }));
+        return std::exchange(polled, 0);
+    }
+    void begin()
+    {
+        polls.start();
+        EXPECT_EQ(pollsAfter({}), 2);
+    }
+
+    const NodeId one{text("one")};
+    NodeId leader;
+    NodeState state = NodeState::Ready;
+    std::map<NodeId, Result<platform::LifeSigns>> signs{{one, platform::LifeSigns{"7"}}};
+    bool coversServices = true;
+    bool isAtWork = false;
+    Millis cost{100};
+    int polled = 0;
+    int pulses = 0;
+    ManualClock clock;
+    NodePolls polls{*this,
+                    clock,
+                    {{.id = one}, {.id = NodeId{text("two")}}},
+                    {.foreground = Millis(2), .isAtWork = [this] { return isAtWork; }}};
+};
+
+TEST_F(RestingPolls, KeepToTheBudgetWithoutMakingAResponseLookNewer)
+{
+    begin();
+    EXPECT_EQ(pollsAfter(Seconds(19)), 0);
+    EXPECT_EQ(polls.records()[0].last->observedAt, clock.now() - Seconds(19));
+    EXPECT_EQ(polls.records()[0].heardAt(), clock.now());
+    cost = Seconds(5);
+    EXPECT_EQ(pollsAfter(Seconds(1)), 2);
+    EXPECT_EQ(pollsAfter(Seconds(60)), 2) << "however much they cost";
+}
+
+TEST_F(RestingPolls, FollowALostSignOfLifeAndSpreadOnlyARealChange)
+{
+    begin();
+    signs[one] = platform::LifeSigns{"7", "8"};
+    EXPECT_EQ(pollsAfter(Seconds(2)), 0);
+    signs[one] = platform::LifeSigns{"8"};
+    EXPECT_EQ(pollsAfter(Seconds(2)), 1);
+    signs[one] = platform::LifeSigns{"9"};
+    leader = one;
+    pollsAfter(Seconds(2));
+    EXPECT_EQ(polls.records()[1].last->observedAt, clock.now());
+}
+
+TEST_F(RestingPolls, StayFrequentIfAPulseWouldMissAStopOrTheNodeIsInTrouble)
+{
+    coversServices = false;
+    begin();
+    coversServices = true;
+    state = NodeState::Unrecognised;
+    EXPECT_EQ(pollsAfter(Seconds(6)), 2);
+    EXPECT_EQ(pollsAfter(Seconds(60)), 2);
+    EXPECT_EQ(pollsAfter(Seconds(6)), 2);
+}
+
+TEST_F(RestingPolls, NeverReplaceAPollForAGateDuringAChangeOrAfterSleep)
+{
+    begin();
+    ASSERT_TRUE(test::waitFor(polls.pollAll()));
+    EXPECT_EQ(pollsAfter({}), 2);
+    clock.sleep(Seconds(1));
+    EXPECT_EQ(pollsAfter({}), 2);
+    isAtWork = true;
+    EXPECT_EQ(pollsAfter(Seconds(1)), 2);
+}
+
+TEST_F(RestingPolls, ReportAHostThatMissesAPulse)
+{
+    begin();
+    bool wasUnreachable = false;
+    QObject::connect(&polls, &NodePolls::changed,
+                     [&] { wasUnreachable |= !polls.records()[0].isReachable(); });
+    signs[one] = fail(ErrorKind::Timeout, text("no-answer"), text("Silent"));
+    EXPECT_TRUE(test::waitUntil([&] { return wasUnreachable; }));
+}
+
 } // namespace
 } // namespace quorate::service

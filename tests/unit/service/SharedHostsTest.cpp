@@ -16,6 +16,7 @@ TEST(SharedHosts, ClonesAndContainersAreOtherMachines)
     EXPECT_EQ(compareMachines(host, u"id clone other"_qs), SameMachine::No);
     EXPECT_EQ(compareMachines(host, u"other container boot"_qs), SameMachine::No);
     EXPECT_EQ(compareMachines(host, u"other db1 other"_qs), SameMachine::No);
+    EXPECT_EQ(compareMachines(host, u" db1 other"_qs), SameMachine::Perhaps);
     EXPECT_EQ(compareMachines({}, {}), SameMachine::No);
 }
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/HostName.h"
 #include "core/platform/described/Jobs.h"
+#include "core/platform/feature/Pulses.h"
 #include "core/platform/feature/Trials.h"
 #include "tests/unit/system/LocalHosts.h"
 
@@ -63,6 +65,35 @@ TEST(JobStatus, OnlyANewBootIdProvesAReboot)
     EXPECT_EQ(outcome("same-boot gone 143\n"), ProbeOutcome::Running);
     EXPECT_EQ(outcome("rebooted gone -\n"), ProbeOutcome::Done);
     EXPECT_EQ(outcome("rebooted gone 1\n"), ProbeOutcome::Failed);
+}
+
+TEST(PollCost, IsReadFromTheTimesOfDashAndBash)
+{
+    EXPECT_EQ(parsePoll("\nM:.cost\n0m0.010000s 0m0.000000s\n0m0.052s 1m1.5s\n", "M").cost,
+              Millis(61'572));
+}
+
+TEST_F(LocalHosts, APulseDoesNotVouchForAServiceThatItCannotFind)
+{
+    const auto platform = open(definitionText(
+        {},
+        R"jq({ready: true, version: "1.0", services: [{id: "$(touch $HOST/ran)", running: true}]})jq"));
+    Pulses& pulses = *platform->offered<Pulses>().value();
+    ASSERT_TRUE(waitFor(platform->observe(a, {})));
+    EXPECT_FALSE(
+        waitFor(pulses.pulse(a, test::waitLimit())).value().contains(pulses.baseline(a).signs))
+        << "the first poll did not know the services yet";
+    ASSERT_TRUE(waitFor(platform->observe(a, {})));
+    EXPECT_FALSE(pulses.baseline(a).coversServices);
+    EXPECT_GT(pulses.baseline(a).cost, Millis(0));
+    EXPECT_FALSE(QFile::exists(path("a/ran")));
+}
+
+TEST_F(LocalHosts, APollReportsTheHashOfTheMachineId)
+{
+    const auto platform = open();
+    const Observation seen = waitFor(platform->observe(a, {})).value();
+    EXPECT_FALSE(seen.self.facts.at(kMachineFact.toString()).section(u' ', 0, 0).isEmpty());
 }
 
 TEST_F(LocalHosts, APollKeepsOutputErrorsAndStatusApart)
