@@ -46,6 +46,11 @@ bool isEnded(RunPhase phase)
            || phase == RunPhase::Cancelled;
 }
 
+QString startTimeText(TimePoint at)
+{
+    return toIso(at).section(u':', 0, 1).replace(u'T', u' ') + QLatin1String(" UTC");
+}
+
 QString toString(StepState state)
 {
     switch (state) {
@@ -135,7 +140,7 @@ bool RunSummary::isDoubtful() const
 Text RunSummary::result() const
 {
     if (scheduledFor) {
-        return !attention ? Text::tr("Scheduled for %1").arg(toIso(*scheduledFor))
+        return !attention ? Text::tr("Scheduled for %1").arg(startTimeText(*scheduledFor))
                : attention->code == u"start-missed" ? Text::tr("Start missed")
                                                     : displayName(RunPhase::Ready);
     }

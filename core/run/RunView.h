@@ -27,6 +27,9 @@ bool isEnded(RunPhase phase);
 /// an abandoned lease lives: docs/limits.md.
 inline constexpr Millis kStartGrace = std::chrono::minutes(5);
 
+/// "2026-11-21 22:00 UTC". Texts of a run must not depend on the reader's time zone.
+[[nodiscard]] QString startTimeText(TimePoint at);
+
 enum class StepState { Planned, Next, Running, Waiting, Done, Skipped, Failed };
 QString toString(StepState state);
 Text displayName(StepState state); ///< "Done"

@@ -301,7 +301,8 @@ Text scheduleText(const RunState& state, const RunView& view)
     if (!state.schedule->obstacle.isEmpty()) {
         return Text::tr("Waiting to start: %1").arg(state.schedule->obstacle);
     }
-    return view.waitsUntil ? view.result() : Text::tr("Repeating the checks before the start");
+    return view.waitsUntil ? Text::tr("Waiting for the maintenance window to open")
+                           : Text::tr("Repeating the checks before the start");
 }
 
 Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)

@@ -177,7 +177,7 @@ Alerts& Services::alerts()
                                                    m_parts->clock);
         QObject::connect(m_parts->certificates.get(), &CertificateService::reminded,
                          m_parts->alerts.get(), &Alerts::remind);
-        m_parts->alerts->announce(runs());
+        QObject::connect(&runs(), &RunService::runDriven, m_parts->alerts.get(), &Alerts::announce);
     }
     return *m_parts->alerts;
 }
@@ -186,7 +186,6 @@ Alerts& Services::runAlerts()
     if (!m_parts->alerts) {
         m_parts->alerts =
             std::make_unique<Alerts>(*m_parts->store, *m_parts->secrets, m_parts->clock);
-        m_parts->alerts->announce(runs());
     }
     return *m_parts->alerts;
 }

@@ -62,7 +62,7 @@ public:
     [[nodiscard]] Alerts& alerts();
     [[nodiscard]] Timeline& timeline();
     [[nodiscard]] UsageRecorder& usage(); ///< idle until it is given a place
-    /// For the command line, instead of alerts(): watches only the runs that this process drives.
+    /// For the command line, instead of alerts(): watches no cluster.
     [[nodiscard]] Alerts& runAlerts();
     [[nodiscard]] Async<EvidenceIdentity> evidenceIdentity();
     /// A reader for checking evidence from any source on this console.

@@ -185,9 +185,10 @@ Attention ScheduledStart::unattended() const
     if (missedAt(m_state) && m_flow.now() >= m_state.schedule->dueAt) {
         return attentionFor(m_flow.plan(), m_state, QStringLiteral("start-missed"), missedText());
     }
-    return m_state.attention.value_or(attentionFor(
-        m_flow.plan(), m_state, QStringLiteral("start-held"),
-        Text::tr("Quorate exited before the start at %1").arg(toIso(m_state.schedule->dueAt))));
+    return m_state.attention.value_or(
+        attentionFor(m_flow.plan(), m_state, QStringLiteral("start-held"),
+                     Text::tr("Quorate exited before the start at %1")
+                         .arg(startTimeText(m_state.schedule->dueAt))));
 }
 
 bool ScheduledStart::isMissed() const
@@ -200,7 +201,7 @@ Text ScheduledStart::missedText() const
 {
     const Schedule& schedule = *m_state.schedule;
     return Text::tr("The scheduled start at %1 was missed: %2")
-        .arg(toIso(schedule.dueAt),
+        .arg(startTimeText(schedule.dueAt),
              m_state.attention              ? Text::tr("the run was on hold")
              : !schedule.obstacle.isEmpty() ? schedule.obstacle
              : isStarting(m_state)

@@ -150,17 +150,14 @@ Result<void> Alerts::useSettings(const AlertSettings& settings)
     return judgeSettings(settings).map([&] { m_unsaved = settings; });
 }
 
-void Alerts::announce(const RunService& runs)
+void Alerts::announce(const RunViewPtr& before, const RunViewPtr& now)
 {
-    connect(&runs, &RunService::runDriven, this,
-            [this](const RunViewPtr& before, const RunViewPtr& now) {
-                const std::optional<Need> need = runAlert(before.get(), *now);
-                if (need
-                    && (m_attention == nullptr
-                        || (need->kind != Need::Kind::Run && now->window.earliestStart))) {
-                    tell(*need);
-                }
-            });
+    const std::optional<Need> need = runAlert(before.get(), *now);
+    if (need
+        && (m_attention == nullptr
+            || (need->kind != Need::Kind::Run && now->window.earliestStart))) {
+        tell(*need);
+    }
 }
 
 Async<bool> Alerts::delivered()

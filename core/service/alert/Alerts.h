@@ -42,9 +42,9 @@ public:
     Alerts(store::Store& store, secret::SecretStore& secrets, std::shared_ptr<const Clock> clock,
            net::TrustPolicy trust = {}, QObject* parent = nullptr);
     ~Alerts() override;
-    /// Announces the start, stops and end of the runs that this process drives. With an Attention,
-    /// which reports every stop, that is only done for scheduled runs.
-    void announce(const RunService& runs);
+    /// For RunService::runDriven: announces a run's start, stops and end. With an Attention, which
+    /// reports every stop, that is only done for scheduled runs.
+    void announce(const RunViewPtr& before, const RunViewPtr& now);
     /// Resolves once no alert is on its way.
     [[nodiscard]] Async<bool> delivered();
     /// Like setSettings, but for this process only.

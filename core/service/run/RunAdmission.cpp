@@ -65,7 +65,7 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
         other && m_context.clock->now() < plan.window.earliestStart) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
                     Text::tr("Run %1 is already scheduled on this cluster, for %2")
-                        .arg(other->id.value, toIso(*other->scheduledFor)),
+                        .arg(other->id.value, run::startTimeText(*other->scheduledFor)),
                     Text::tr("Cancel that run first"));
     }
     if (service->status()->readOnly) {

@@ -78,8 +78,9 @@ Text activityLine(const run::RunView& view, const Text& what)
 
 Text startText(const run::RunView& view)
 {
-    return view.scheduledFor ? Text::tr("scheduled for %1").arg(toIso(*view.scheduledFor))
-                             : Text::tr("started");
+    return view.scheduledFor
+               ? Text::tr("scheduled for %1").arg(run::startTimeText(*view.scheduledFor))
+               : Text::tr("started");
 }
 
 /// Call it before the command is given. An answer names its step.
