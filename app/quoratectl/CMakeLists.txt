@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME quoratectl
-  SOURCES Commands.cpp Help.cpp Json.cpp Output.cpp Session.cpp Signals.cpp TerminalPrompter.cpp
+  SOURCES Commands.cpp Help.cpp Json.cpp Output.cpp RunAlerts.cpp Session.cpp Signals.cpp TerminalPrompter.cpp
     commands/BackupCommands.cpp commands/recovery/RecoveryCommands.cpp commands/BoardCommands.cpp commands/CertificateCommands.cpp commands/CertificateText.cpp
     commands/ChangeCommands.cpp commands/ClusterCommands.cpp commands/DefinitionCommands.cpp commands/EvidenceCommands.cpp
     commands/ExchangeCommands.cpp commands/Follow.cpp commands/HostCommands.cpp commands/HostRecording.cpp

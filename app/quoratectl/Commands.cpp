@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 
+#include "app/quoratectl/RunAlerts.h"
 #include "app/quoratectl/TerminalPrompter.h"
 #include "app/quoratectl/commands/SystemCommands.h"
 #include "app/quoratectl/commands/task/TaskCommands.h"
@@ -24,7 +25,7 @@ const Commands& commands()
               propertyCommands,    webServerCommands, backupCommands,  recoveryCommands,
               replicationCommands, memberCommands,    meterCommands,   certificateCommands,
               boardCommands,       exchangeCommands,  requestCommands, trustCommands,
-              supportCommands}) {
+              alertCommands,       supportCommands}) {
             std::ranges::move(group(), std::back_inserter(all));
         }
         std::ranges::for_each(all, addTaskOptions);
@@ -50,6 +51,7 @@ Handler inSession(std::function<void(Session&)> start)
             return exitCodeOf(services.error(), arguments.command());
         }
         Session session(arguments, **services);
+        announceRuns(session);
         QTimer::singleShot(0, &session, [&session, &start] {
             session.services().setPrompter(terminalPrompter(session.arguments(), &session));
             if (const auto accepted = readSecrets(session).and_then(

@@ -249,6 +249,9 @@ QJsonObject summaryOf(const run::RunSummary& view)
                     {QStringLiteral("versionUnverified"), view.isUnverified},
                     {QStringLiteral("sentence"), view.sentence.english()},
                     {QStringLiteral("attention"), attentionJson(view.attention)}};
+    if (view.scheduledFor) {
+        out[u"scheduledFor"] = toIso(*view.scheduledFor);
+    }
     if (!view.rollsBack.value.isEmpty()) {
         out[u"rollsBack"] = view.rollsBack.value;
     }

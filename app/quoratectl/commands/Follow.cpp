@@ -2,6 +2,7 @@
 #include "app/quoratectl/commands/Follow.h"
 
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/RunAlerts.h"
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
@@ -62,6 +63,8 @@ Shown shownOf(const run::RunView& view)
     if (const run::StepView* step = run::currentStep(view)) {
         shown.state = step->state;
         shown.heldUpBy = withoutNumbers(step->heldUpBy.english());
+    } else if (view.scheduledFor) {
+        shown.heldUpBy = withoutNumbers(view.sentence.english());
     }
     shown.attention = view.attention ? view.attention->code : QString();
     return shown;
@@ -106,7 +109,8 @@ private:
             return;
         }
         const Shown shown = shownOf(*view);
-        if (!json() && !view->cluster.rules.empty()) {
+        m_underWay = m_underWay || view->phase == run::RunPhase::Scheduled;
+        if (!json() && !view->cluster.rules.empty() && view->phase != run::RunPhase::Scheduled) {
             m_log.print(*view);
         } else if (shown != m_shown) {
             m_shown = shown;
@@ -150,7 +154,7 @@ private:
         if (const run::StepView* step = run::currentStep(view)) {
             print(stepText(view, *step, step->result.isEmpty() ? step->waitingFor : step->result));
         } else {
-            print(view.sentence);
+            print(view.waitsUntil ? view.result() : view.sentence);
         }
     }
 
@@ -245,7 +249,7 @@ private:
                           .arg(view.id.value));
             }
         }
-        m_session.end(code);
+        endAfterAlerts(m_session, code);
     }
 
     void onInterrupt()
@@ -268,6 +272,9 @@ private:
         }
         m_interrupted = true;
         auto asked = m_session.services().runs().command(m_id, run::RunCommand::Pause);
+        if (m_done) { // a scheduled run is put on hold at once
+            return;
+        }
         printError(asked ? Text::tr(
                        "The run will pause after the current step, once its node is back in "
                        "service. Press Ctrl-C again to exit now; you can resume the run later.")

@@ -10,6 +10,7 @@
 #include "core/run/Machine.h"
 #include "core/service/run/Rollback.h"
 
+#include <QDateTime>
 #include <QTimer>
 
 #include <algorithm>
@@ -105,10 +106,11 @@ void sayRuns(Session& session)
     std::vector<TextList> rows;
     for (const service::RunSummaryPtr& view : session.services().runs().runs()) {
         list.append(summaryOf(*view));
-        rows.push_back({view->id.value, view->cluster.name, view->result(),
-                        QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
-                        view->startedAt ? toIso(*view->startedAt) : QStringLiteral("-"),
-                        Text::join({view->title, view->quorumNotice}, " · ")});
+        rows.push_back(
+            {view->id.value, view->cluster.name, view->result(),
+             QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
+             view->startedAt && !view->scheduledFor ? toIso(*view->startedAt) : QStringLiteral("-"),
+             Text::join({view->title, view->quorumNotice}, " · ")});
     }
     for (const ClusterId& cluster : session.services().clusters().clusters()) {
         for (const RunId& id : session.services().runs().damagedRuns(cluster)) {
@@ -373,8 +375,11 @@ TextList guidanceOf(const run::RunView& view)
                          .arg(view.id.value));
     }
     if (view.waitsUntil) {
-        lines.append(Text::tr("The run starts when the maintenance window opens at %1.")
-                         .arg(toIso(*view.waitsUntil)));
+        lines.append(
+            Text::tr("The run starts when the maintenance window opens at %1. Keep "
+                     "Quorate running until then.")
+                .arg(QDateTime::fromMSecsSinceEpoch(view.waitsUntil->time_since_epoch().count())
+                         .toString(QStringLiteral("yyyy-MM-dd HH:mm t"))));
     }
     const run::StepView* step = run::currentStep(view);
     const run::CommandOffer* confirm = offerOf(view, run::RunCommand::ConfirmDone);

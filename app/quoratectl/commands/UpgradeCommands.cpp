@@ -31,11 +31,17 @@ void relocate(procedure::PlanPackage& package, const QStringList& paths)
 }
 
 /// A failed warning check is only printed, because scripts must keep working.
-void sayAdmitted(const service::Admission& admission, const QStringList& known)
+void sayAdmitted(const service::Admission& admission, const QStringList& known,
+                 const std::vector<procedure::CheckSpec>& repeatedLater)
 {
     for (const service::Consent& consent : admission.consents) {
         if (consent.kind == service::Consent::Kind::Check && !known.contains(consent.id)) {
             printError(Text::tr("Warning %1: %2").arg(consent.id, consent.text));
+            if (std::ranges::count(repeatedLater, consent.id, &procedure::CheckSpec::id) > 0) {
+                printError(Text::tr("The run will stop at this warning. Fix its cause before the "
+                                    "start, or schedule the run with --accept %1.")
+                               .arg(consent.id));
+            }
         }
     }
     for (const Text& notice : admission.notices) {
@@ -181,8 +187,11 @@ service::StartRequest startRequestOf(Session& session, const procedure::Plan& pl
                        .arg(check->id));
         known.append(check->id);
     }
-    request.onAdmitted = [known](const service::Admission& admission) {
-        sayAdmitted(admission, known);
+    const auto later = session.now() < plan.window.earliestStart
+                           ? plan.checks
+                           : std::vector<procedure::CheckSpec>();
+    request.onAdmitted = [known, later](const service::Admission& admission) {
+        sayAdmitted(admission, known, later);
     };
     request.overrides = session.arguments().values("--override");
     return request;

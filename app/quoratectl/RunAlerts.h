@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/quoratectl/Session.h"
+
+namespace quorate::ctl {
+
+/// Sends alerts for the runs that this process comes to drive.
+void announceRuns(Session& session);
+/// Ends the session once those alerts have been sent.
+void endAfterAlerts(Session& session, int code);
+[[nodiscard]] Commands alertCommands();
+
+} // namespace quorate::ctl
