@@ -11,6 +11,7 @@
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
 #include "ui/cluster/RecoveryCard.h"
+#include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -320,6 +321,11 @@ void OverviewPane::refreshWork()
             {tr("Status"), dotted({tr("Locked for maintenance"), status->lease->note})});
     } else if (items.empty()) {
         items.push_back({tr("Status"), tr("Idle"), TextStyle::Body, Tone::Muted});
+    }
+    if (const QString later =
+            scheduledWork(m_context.runs, status->identity.id, m_context.clock.now());
+        !later.isEmpty()) {
+        items.push_back({tr("Next run"), later, TextStyle::Body, Tone::Accent, Glyph::Ring});
     }
     for (const Text& title : service::openObligations(m_context.runs.runs(), status->identity.id)) {
         items.push_back(

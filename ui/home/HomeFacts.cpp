@@ -3,6 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/alert/IncidentStates.h"
+#include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -215,7 +216,7 @@ ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::Cluster
     row.state = standing(*status);
     row.voters = votersText(*status);
     row.versions = versionsOf(*status->snapshot);
-    row.work = workOf(cluster, runs);
+    row.work = dotted({workOf(cluster, runs), scheduledWork(runs, status->identity.id, now)});
     const auto oldest = status->snapshot->oldestAnswer();
     row.answeredAt = oldest ? oldest : status->snapshot->newestAnswer();
     row.isWatched = isWatched(*status->snapshot, now);

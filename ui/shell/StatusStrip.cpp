@@ -3,6 +3,7 @@
 
 #include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
+#include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/theme/Theme.h"
 
@@ -103,7 +104,7 @@ void StatusStrip::refresh(const service::ClusterService* service)
     m_connectionLabel->setText(status->connection == service::ConnectionState::Connecting
                                    ? tr("Connecting…")
                                    : connectionText(tally).translated());
-    QString work;
+    QString work = scheduledWork(m_context.runs, status->identity.id, m_context.clock.now());
     if (const auto active = m_context.runs.activeRun(status->identity.id)) {
         const auto view = m_context.runs.view(*active);
         work = tr("%1, step %2 of %3")

@@ -79,7 +79,8 @@ LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& g
     builder.addLanes(view.order, leader);
     builder.groups = groups;
     LaneChartData& data = builder.data;
-    data.start = view.startedAt.value_or(now);
+    data.start =
+        view.scheduledFor ? std::max(now, *view.scheduledFor) : view.startedAt.value_or(now);
     TimePoint planned = std::max(now, data.start);
     if (view.endedAt) {
         planned = *view.endedAt;
@@ -117,7 +118,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& g
         data.voters.voters = std::max(data.voters.voters, seen.voters);
     }
     for (const auto& point : view.votersForecast) {
-        data.voters.forecast.push_back({data.start + point.at, point.ready});
+        data.voters.forecast.push_back({view.startedAt.value_or(now) + point.at, point.ready});
         data.voters.voters = std::max(data.voters.voters, point.ready);
     }
     data.voters.majority = view.majority;
@@ -133,6 +134,7 @@ LaneChartData lanesOf(const procedure::Plan& plan, const std::optional<NodeId>& 
     LanesBuilder builder;
     builder.addLanes(plan.order, leader);
     LaneChartData& data = builder.data;
+    start = std::max(start, plan.window.earliestStart.value_or(start));
     data.start = start;
     TimePoint at = start;
     std::vector<run::StepView> steps;

@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/run/InspectionText.h"
 #include "core/service/run/Rollback.h"
+#include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/theme/Restyle.h"
@@ -208,7 +209,9 @@ void RunPage::refresh()
     m_title->setText(view->title.translated());
     const TimePoint now = m_context.clock.now();
     QStringList meta{view->isDoubtful() ? view->result().translated() : markOf(view->phase).word};
-    if (view->startedAt) {
+    if (view->scheduledFor) {
+        meta = {scheduleText(*view, now).translated(), tr("Requested by %1").arg(view->startedBy)};
+    } else if (view->startedAt) {
         meta.append(
             tr("Started %1 by %2").arg(sensibleTimeText(*view->startedAt, now), view->startedBy));
     }
@@ -363,8 +366,8 @@ void RunPage::refreshAttention(const run::RunView& view)
 
 void RunPage::refreshSide(const run::RunView& view)
 {
-    m_nowCard->setTitle(run::isEnded(view.phase)  ? QString()
-                        : !view.nodesDown.empty() ? tr("Planned outage")
+    m_nowCard->setTitle(run::isEnded(view.phase) || view.scheduledFor ? QString()
+                        : !view.nodesDown.empty()                     ? tr("Planned outage")
                         : view.nodeOut ? (view.phase == run::RunPhase::Paused ? tr("Stopped on %1")
                                                                               : tr("Working on %1"))
                                              .arg(view.nodeOut->value)

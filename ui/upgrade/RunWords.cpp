@@ -55,7 +55,7 @@ Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
 
 bool canEndAndPlan(const run::RunView& view)
 {
-    return view.attention && view.attention->isFailure() && !view.isEnding;
+    return view.attention && (view.attention->isFailure() || view.scheduledFor) && !view.isEnding;
 }
 
 QString stateText(const run::ObligationView& obligation, bool ended)
@@ -103,6 +103,10 @@ QString positionText(const run::RunView& view)
     const run::StepView* step = run::currentStep(view);
     if (run::isEnded(view.phase) || (view.attention && step == nullptr)) {
         return {};
+    }
+    if (view.scheduledFor && view.waitsUntil) {
+        return RunPage::tr("The cluster is not locked until the start. Quorate then repeats the "
+                           "checks, and does not start if it finds a new problem.");
     }
     return view.attention ? RunPage::tr("Step %1 of %2: %3")
                                 .arg(view.stepNumber)

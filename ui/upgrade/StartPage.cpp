@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/service/run/RunService.h"
 #include "core/service/run/UpgradeService.h"
+#include "ui/cluster/ScheduleText.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/cluster/TaskBar.h"
 #include "ui/common/Format.h"
@@ -287,13 +288,16 @@ void StartPage::refresh()
         if (view->cluster.id == status->identity.id) {
             StateMark mark = view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("Damaged")}
                                              : markOf(view->phase);
-            if (view->isDoubtful()) {
+            if (view->scheduledFor) {
+                mark.word = scheduleText(*view, m_context.clock.now()).translated();
+            } else if (view->isDoubtful()) {
                 mark = {Glyph::Triangle, Tone::Warn, view->result().translated()};
             }
             // The run page shows the procedure's full title.
             rows.push_back(
                 {view->id.value, service::shortTitle(view->title).translated(), mark,
-                 view->startedAt, view->endedAt, view->startedBy,
+                 view->scheduledFor ? std::nullopt : view->startedAt, view->endedAt,
+                 view->startedBy,
                  localTimes(Text::sentences({view->quorumNotice, view->sentence}).translated(),
                             m_context.clock.now())});
         }

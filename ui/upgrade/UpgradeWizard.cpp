@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradeWizard.h"
 
+#include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
@@ -125,6 +126,9 @@ QString UpgradeWizard::nextText() const
         return tr("Next: %1").arg(stepTitles().at(static_cast<qsizetype>(*next)));
     }
     const auto& plan = m_controller->plan();
+    if (const TimePoint now = m_context.clock.now(); plan && now < plan->window.earliestStart) {
+        return tr("Schedule for %1").arg(sensibleTimeText(*plan->window.earliestStart, now));
+    }
     if (plan && plan->purpose == procedure::Purpose::Rollback) {
         return tr("Start rollback");
     }
