@@ -49,6 +49,24 @@ std::vector<QJsonObject> Members::candidates() const
     return list;
 }
 
+void Members::updateSpare()
+{
+    if (isMember(m_host.id) || !m_host.settings.find(m_host.id)->spare) {
+        return;
+    }
+    QStringList versions;
+    for (const auto& [id, peer] : m_host.consensus.peers()) {
+        if (m_host.consensus.isVoter(id) && !peer.version.isEmpty()) {
+            versions.append(peer.version);
+        }
+    }
+    versions.removeDuplicates();
+    if (versions.size() == 1 && versions.front() != m_host.record.version) {
+        m_host.record.version = versions.front();
+        m_host.save();
+    }
+}
+
 Result<void> Members::admitJoin(const QString& id) const
 {
     const std::lock_guard lock(m_host.mutex);

@@ -24,6 +24,8 @@ public:
     [[nodiscard]] Result<QJsonObject> withMember(const QJsonObject& document, const QString& id,
                                                  bool joins) const;
     void promoteNewcomer(TimePoint now);
+    /// A spare stands for a fresh installation, so it runs the version that all voters run.
+    void updateSpare();
 
 private:
     [[nodiscard]] QString stateOfMember(const QString& id) const;

@@ -74,6 +74,7 @@ void Node::tick()
             .rememberStartTags(); // a new member starts its services with the cluster's properties
     }
     m_members.promoteNewcomer(now);
+    m_members.updateSpare();
     m_operations.progress(now);
     m_views.publishChanges(now);
     if (m_host.leaveAt && now >= *m_host.leaveAt) {
