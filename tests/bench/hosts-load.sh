@@ -17,10 +17,10 @@ limit_row() { # figure value unit limit
 # All four hashes are computed during the transfer.
 copy_and_verify() { # file hash
   local host pid pids=()
-  [[ $(sha256 "$1") == "$2" ]] &
+  sha256 "$1" | grep -F "$2" &
   pids+=($!)
   for host in $hosts; do
-    [[ $(lab_ssh "host-$host" 'tee /var/tmp/copy | sha256sum' <"$1") == "$2  -" ]] &
+    lab_ssh "host-$host" 'tee /var/tmp/copy | sha256sum' <"$1" | grep -F "$2" &
     pids+=($!)
   done
   for pid in "${pids[@]}"; do wait "$pid" || return; done

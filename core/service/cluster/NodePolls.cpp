@@ -80,6 +80,7 @@ NodePolls::NodePolls(platform::Platform& platform, const Clock& clock,
         connect(poll.limit, &QTimer::timeout, this, [this, index] { onPartOver(index); });
     }
     m_beat.setInterval(m_limits.foreground);
+    m_beat.setTimerType(interval() >= kWakeTogether ? Qt::VeryCoarseTimer : Qt::PreciseTimer);
     connect(&m_beat, &QTimer::timeout, this, &NodePolls::beat);
     if (m_limits.first > m_limits.answer) {
         QTimer::singleShot(m_limits.namedAfter, this, &NodePolls::sayWaiting);
