@@ -22,6 +22,8 @@ jobs:
     container:
       image: debian:12
       options: --privileged --init
+      volumes: [/tmp] # the host lab cannot mount its overlays on the container's own
+      env: {TMPDIR: /tmp}
     steps:
       - run: apt-get update && apt-get install -y git ca-certificates zstd && git config --global --add safe.directory '*'
       - uses: actions/checkout@v4
@@ -71,7 +73,7 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: vcpkg-cache
-          key: macos-${{ hashFiles('vcpkg.json') }}
+          key: macos-${{ hashFiles('vcpkg.json', 'installer/macos/arm64-osx-quorate.cmake') }}
       - run: brew install ninja jq autoconf autoconf-archive automake libtool font-dejavu
       - name: Get the pinned vcpkg
         run: |
@@ -79,12 +81,29 @@ jobs:
           git -C "$RUNNER_TEMP/vcpkg" checkout "$(jq -r '."builtin-baseline"' vcpkg.json)"
       - name: Build
         run: |
-          cmake -S . -B build/macos -G Ninja -DCMAKE_BUILD_TYPE=Release -DVCPKG_TARGET_TRIPLET=arm64-osx-dynamic \
-            -DVCPKG_MANIFEST_FEATURES=tests --toolchain "$RUNNER_TEMP/vcpkg/scripts/buildsystems/vcpkg.cmake"
-          cmake --build build/macos --target quorate quoratectl quorate-sandbox unit_tests
-      - run: cpack --config build/macos/CPackConfig.cmake
+          VCPKG_ROOT=$RUNNER_TEMP/vcpkg installer/macos/build.sh -DQUORATE_TESTS=ON -DVCPKG_MANIFEST_FEATURES=tests
+          cmake --build build/macos --target unit_tests
       - uses: actions/upload-artifact@v4
         with:
           name: macos
           path: build/macos/packages/*.dmg
       - run: ctest --test-dir build/macos -L unit -LE rare --output-on-failure
+
+  # On an older macOS, which also lacks the libraries of the build.
+  macos-bundle:
+    needs: macos
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: macos
+      - name: Verify the signature, and upgrade a practice cluster in the window
+        run: |
+          hdiutil attach -nobrowse -mountpoint image ./*.dmg
+          codesign --verify --deep --strict image/quorate.app
+          programs=$PWD/image/quorate.app/Contents/MacOS
+          "$programs/quorate-helper" --jq </dev/null
+          "$programs/quorate" --home data --demo-drive pictures
+          "$programs/quoratectl" --home data status
+          "$programs/quorate-sandbox" down --dir data/practice

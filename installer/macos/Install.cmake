@@ -18,7 +18,13 @@ install(TARGETS quorate BUNDLE DESTINATION .)
 find_program(QUORATE_MACDEPLOYQT macdeployqt HINTS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS} REQUIRED)
 list(TRANSFORM programs PREPEND -executable=${contents}/MacOS/ OUTPUT_VARIABLE others)
 list(JOIN others " " others)
+# Notarisation turns on the hardened runtime, which refuses libraries that have only an ad hoc signature.
+if(QUORATE_SIGNING_IDENTITY STREQUAL "-")
+  set(signing -codesign=-)
+else()
+  set(signing "-sign-for-notarization=${QUORATE_SIGNING_IDENTITY}")
+endif()
 # This runs after everything else is installed, because the signature covers the whole bundle.
 set(last_step "execute_process(COMMAND [[${QUORATE_MACDEPLOYQT}]] quorate.app ${others} -executable=${contents}/MacOS/quorate-helper
-  [[-sign-for-notarization=${QUORATE_SIGNING_IDENTITY}]] WORKING_DIRECTORY \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}\"
+  [[${signing}]] WORKING_DIRECTORY \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}\"
   COMMAND_ERROR_IS_FATAL ANY)")

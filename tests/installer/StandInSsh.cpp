@@ -56,7 +56,7 @@ int main(int argc, char** argv)
     } head{};
     while (recv(relay, reinterpret_cast<char*>(&head), sizeof head, MSG_WAITALL) == sizeof head) {
         if (head.stream == 0) {
-            ExitProcess(head.size);
+            ExitProcess(head.size == 255 ? UINT(-1) : head.size); // as ssh.exe does after a cut
         }
         std::string bytes(head.size, '\0');
         recv(relay, bytes.data(), int(head.size), MSG_WAITALL);

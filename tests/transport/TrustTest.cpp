@@ -84,6 +84,30 @@ void expectRefused(Trial& trial, const char* code)
     EXPECT_EQ(trial.server.received(), QByteArray()) << "bytes of the request reached the server";
 }
 
+TEST(Trust, ARootThatTheSystemFetchesOnDemandIsTrusted)
+{
+    static const TestAuthority fetched(QStringLiteral("Fetched CA"));
+    const os::RootFinder finder = [](const QByteArrayList& chain) {
+        return QSslCertificate(chain.value(0), QSsl::Der).issuerDisplayName() == u"Fetched CA"
+                   ? fetched.certificate().toDer()
+                   : QByteArray();
+    };
+    Trial trial(fetched.issue());
+    expectRefused(trial, "certificate-unknown");
+    trial.policy.findRoot = finder;
+    EXPECT_TRUE(trial.ask().has_value());
+
+    const TestAuthority namesake(QStringLiteral("Fetched CA"));
+    for (const auto& [identity, code] :
+         {std::pair(test::selfSigned(), "certificate-unknown"),
+          std::pair(namesake.issue(), "certificate-unknown"),
+          std::pair(fetched.issue(validity(-9, -2)), "certificate-expired")}) {
+        Trial other(identity);
+        other.policy.findRoot = finder;
+        expectRefused(other, code);
+    }
+}
+
 TEST(Trust, CertificateOfOurAuthorityIsTrusted)
 {
     Trial trial(ourAuthority().issue());

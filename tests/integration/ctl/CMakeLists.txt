@@ -16,3 +16,9 @@ quorate_test(NAME ctl_fault_matrix LABEL integration TIMEOUT 1500
   SHARDS 2)
 # The daily faults: a node that cannot be asked, a failed operation, a node that stays away and a harmless fault.
 quorate_rare_cases(ctl_fault_matrix */hang */garbage */http500 */returnsold */verifyfails */slow)
+if(LINUX)
+  quorate_test(NAME ctl_workstation LABEL integration
+    SOURCES WorkstationTest.cpp
+    LINKS quorate::ctl_driver quorate::power Qt6::DBus
+    PROGRAMS quorate-sandbox quoratectl)
+endif()

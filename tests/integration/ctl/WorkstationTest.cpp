@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/Workstation.h"
+#include "tests/integration/ctl/Ctl.h"
+#include "tests/support/Environment.h"
+#include "tests/support/Test.h"
+
+#include <QDBusConnection>
+#include <QDBusMessage>
+#include <QDBusUnixFileDescriptor>
+#include <QDBusVirtualObject>
+#include <QDateTime>
+#include <QFile>
+
+#include <array>
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace quorate::ctltest {
+namespace {
+
+/// A stand-in for logind, on a private bus that serves as the system's.
+class Logind final : public QDBusVirtualObject {
+public:
+    Logind()
+    {
+        m_bus.start(u"dbus-daemon"_qs, {u"--nofork"_qs, u"--print-address"_qs, u"--config-file"_qs,
+                                        test::sourcePath(u"tests/support/session-bus.conf"_qs)});
+        m_bus.waitForOutput(QRegularExpression(u"\n"_qs));
+        const QByteArray address = m_bus.output().trimmed();
+        auto bus = QDBusConnection::connectToBus(QString::fromUtf8(address), u"logind"_qs);
+        EXPECT_TRUE(bus.registerVirtualObject(u"/org/freedesktop/login1"_qs, this)
+                    && bus.registerService(u"org.freedesktop.login1"_qs));
+        qputenv("DBUS_SYSTEM_BUS_ADDRESS", address);
+    }
+    ~Logind() override
+    {
+        qputenv("DBUS_SYSTEM_BUS_ADDRESS", "disabled:");
+        QDBusConnection::disconnectFromBus(u"logind"_qs);
+        std::ranges::for_each(m_locks, ::close);
+    }
+
+    /// The locks whose file descriptor is still open somewhere.
+    [[nodiscard]] auto held() const
+    {
+        return std::ranges::count_if(m_locks, [](int lock) {
+            char byte = 0;
+            return ::read(lock, &byte, 1) < 0;
+        });
+    }
+
+    QStringList granted;
+    bool isRemoteSession = false;
+
+private:
+    [[nodiscard]] QString introspect(const QString& /*path*/) const override { return {}; }
+    bool handleMessage(const QDBusMessage& call, const QDBusConnection& bus) override
+    {
+        if (call.interface() != u"org.freedesktop.login1.Manager" || call.member() != u"Inhibit") {
+            return false;
+        }
+        QMetaObject::invokeMethod(
+            this, [this, call, bus] { bus.send(replyTo(call)); }, Qt::QueuedConnection);
+        return true;
+    }
+    QDBusMessage replyTo(const QDBusMessage& call)
+    {
+        const QStringList words = QVariant(call.arguments()).toStringList();
+        std::array<int, 2> ends{};
+        if ((isRemoteSession && words.value(0) != u"idle")
+            || ::pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0) {
+            return call.createErrorReply(QDBusError::AccessDenied, u"Access denied"_qs);
+        }
+        granted.append(words.join(u'|'));
+        m_locks.push_back(ends[0]);
+        QDBusUnixFileDescriptor lock;
+        lock.giveFileDescriptor(ends[1]);
+        return call.createReply(QVariant::fromValue(lock));
+    }
+
+    test::ChildProcess m_bus;
+    std::vector<int> m_locks;
+};
+
+TEST(KeepAwake, LastsExactlyAsLongAsTheWork)
+{
+    Logind logind;
+    auto first = std::make_unique<QObject>();
+    auto second = std::make_unique<QObject>();
+    os::keepAwake(u"over at once"_qs, std::make_unique<QObject>().get());
+    os::keepAwake(u"first"_qs, first.get());
+    test::waitUntil([&] { return logind.granted.size() == 2; });
+    logind.isRemoteSession = true;
+    os::keepAwake(u"second"_qs, second.get());
+    test::waitUntil([&] { return logind.granted.size() == 3; });
+    EXPECT_EQ(logind.granted.mid(1), QStringList({u"sleep:shutdown|Quorate|first|block"_qs,
+                                                  u"idle|Quorate|second|block"_qs}));
+    test::waitUntil([&] { return logind.held() == 2; });
+    first.reset();
+    test::waitUntil([&] { return logind.held() == 1; });
+    second.reset();
+    test::waitUntil([&] { return logind.held() == 0; });
+}
+
+class CtlWorkstation : public testing::Test {
+protected:
+    void SetUp() override { ASSERT_TRUE(cluster.isUp()); }
+
+    Logind logind;
+    PracticeCluster cluster{u"mss"_qs, 3, kSpeed};
+    Ctl ctl{cluster};
+};
+
+TEST_F(CtlWorkstation, staysAwakeForStagingActionsAndAScheduledRun)
+{
+    const QString package = cluster.package(u"14.2.0"_qs);
+    const QString plan = ctl.plan(package);
+    EXPECT_EQ(ctl.run({u"backup"_qs, u"create"_qs, u"--yes"_qs}).exitCode, 0)
+        << ctl.heard().right(600).toStdString();
+    const QString tonight = QDateTime::currentDateTimeUtc().addSecs(36'000).toString(Qt::ISODate);
+    ASSERT_EQ(ctl.run({u"plan"_qs, u"--procedure=mss-appliance"_qs, u"--package"_qs, package,
+                       u"--earliest-start"_qs, tonight, u"-o"_qs, plan})
+                  .exitCode,
+              0);
+    Followed upgrade(ctl, Ctl::upgradeArguments(plan));
+    upgrade.process().waitForOutput(QRegularExpression(uR"("scheduled")"_qs), Seconds(60));
+    test::waitUntil([this] { return logind.granted.size() >= 3; });
+    EXPECT_THAT(logind.granted.join(u' ').toStdString(),
+                testing::ContainsRegex("being staged.*An action.*scheduled"));
+    EXPECT_EQ(logind.granted.size(), 3);
+    EXPECT_EQ(logind.held(), 1);
+    upgrade.process().killNow();
+    test::waitUntil([this] { return logind.held() == 0; });
+}
+
+TEST_F(CtlWorkstation, aRunGoesOnWhileNobodyReadsItsOutput)
+{
+    const QString plan = ctl.plan(cluster.package(u"14.2.0"_qs));
+    const QString path = cluster.temporary().path(u"pipe"_qs);
+    ASSERT_EQ(::mkfifo(qPrintable(path), 0600), 0);
+    const int fifo = ::open(qPrintable(path), O_RDWR | O_NONBLOCK | O_CLOEXEC);
+    ASSERT_GT(::fcntl(fifo, F_SETPIPE_SZ, 4096), 0); // full after the first steps
+    test::ChildProcess upgrade;
+    upgrade.start(u"sh"_qs, QStringList{u"-c"_qs, uR"(exec "$@" --verbose >"$0" 2>&1)"_qs, path,
+                                        Ctl::program()}
+                                + ctl.options() + Ctl::upgradeArguments(plan));
+    ASSERT_TRUE(test::waitUntil([this] { return logind.granted.size() == 2 && logind.held() == 0; },
+                                Seconds(90)));
+    for (const int node : {1, 2, 3}) {
+        EXPECT_EQ(versionOf(cluster, node), u"14.2.0"_qs);
+    }
+    EXPECT_TRUE(upgrade.isRunning()) << "it waits for the reader";
+    test::ChildProcess reader;
+    reader.start(u"cat"_qs, {path});
+    EXPECT_EQ(upgrade.waitForEnd(), 0);
+    ::close(fifo);
+    reader.waitForEnd();
+    EXPECT_TRUE(reader.output().contains(R"("result":"succeeded")"));
+}
+
+TEST(CtlPassword, mayComeFromWindowsPowerShell)
+{
+    const test::TempDir folder;
+    const auto outcome = test::runProgram(u"sh"_qs, {u"-ec"_qs, uR"(cd "$1"; umask 077
+printf '\377\376p\0\344\0\r\0\n\0' >password
+"$0" --home h cert request a.example --key-file key --key-password password
+openssl req -x509 -key key -passin pass:pä -subj /CN=a.example -out cert
+openssl pkcs12 -export -in cert -inkey key -passin pass:pä -passout pass:pä -out all.p12
+printf '\357\273\277pä\r\n' | "$0" --home h cert show all.p12 --password-stdin --json)"_qs,
+                                                     Ctl::program(), folder.path()});
+    EXPECT_EQ(outcome.exitCode, 0) << outcome.errors.toStdString();
+    EXPECT_TRUE(outcome.output.contains(R"("keys":[{)")) << outcome.output.toStdString();
+}
+
+} // namespace
+} // namespace quorate::ctltest
