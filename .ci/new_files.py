@@ -31,8 +31,9 @@ ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
 PASSED = CACHE / "passed"
 BATCH_SIZE = 24
-OTHER_SYSTEMS = {f"core/os/{name}.cpp" for name in ("NativeRoots", "Windows", "WindowsConsole", "WindowsFiles")}
-OTHER_SYSTEMS.add("tests/installer/StandInSsh.cpp")
+OTHER_SYSTEMS = {f"core/os/Windows{part}.cpp" for part in ("", "Console", "Files", "Power", "Roots")}
+OTHER_SYSTEMS |= {f"tests/installer/{name}.cpp" for name in ("ConsoleProbe", "StandInSsh", "WindowsTest")}
+OTHER_SYSTEMS.add("core/os/NativeRoots.cpp")
 
 
 def output(*command: str) -> str:
