@@ -12,7 +12,7 @@ quorate_library(NAME metering_store
     store/UsageSources.cpp store/UsageStore.cpp store/UsageSums.cpp store/UsageUndo.cpp
   LINKS quorate::metering quorate::store)
 quorate_library(NAME metering_report
-  SOURCES report/SessionRows.cpp report/Sheet.cpp report/SheetCharts.cpp report/SheetCover.cpp report/SheetPages.cpp
+  SOURCES report/SessionRows.cpp report/Sheet.cpp report/SheetCharts.cpp report/SheetCover.cpp
     report/SheetPdf.cpp report/SuspectSessions.cpp report/UsageBoard.cpp report/UsageCoverage.cpp report/UsageSheets.cpp
     report/UsageSummary.cpp report/UsageVerdict.cpp report/UsageVerdictText.cpp
   LINKS quorate::metering quorate::report)

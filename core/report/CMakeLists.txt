@@ -1,14 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME report
-  SOURCES Evidence.cpp EvidenceFiles.cpp History.cpp Html.cpp HtmlTables.cpp Json.cpp LinkedRuns.cpp PdfWriter.cpp Signer.cpp
+  SOURCES Evidence.cpp EvidenceFiles.cpp History.cpp HtmlTables.cpp Json.cpp LinkedRuns.cpp PdfWriter.cpp Signer.cpp
     Verdict.cpp VerdictText.cpp PackageChanges.cpp VotersChart.cpp Zip.cpp released/ArchivePage.cpp
+    ChangeRequest.cpp Incidents.cpp PlanParts.cpp Runbook.cpp RunDocument.cpp
+    document/DocumentHtml.cpp document/DocumentPdf.cpp document/Pages.cpp
   LINKS quorate::run quorate::procedure quorate::domain quorate::base
-  PRIVATE_LINKS LibArchive::LibArchive OpenSSL::Crypto haru::haru)
+  PRIVATE_LINKS quorate::system LibArchive::LibArchive OpenSSL::Crypto haru::haru)
 
 # PDF reports embed DejaVu Sans. It is compiled in, so that a server needs no fonts.
 find_path(QUORATE_FONT_DIR DejaVuSans.ttf REQUIRED
   PATHS /usr/share/fonts /usr/local/share/fonts /Library/Fonts $ENV{HOME}/Library/Fonts
   PATH_SUFFIXES truetype/dejavu dejavu-sans-fonts dejavu TTF
-  DOC "Folder with DejaVuSans.ttf and DejaVuSans-Bold.ttf (Debian: fonts-dejavu-core)")
+  DOC "Folder with DejaVuSans.ttf, DejaVuSans-Bold.ttf and DejaVuSansMono.ttf (Debian: fonts-dejavu-core)")
 qt_add_resources(quorate_report quorate_fonts PREFIX /quorate/fonts BASE ${QUORATE_FONT_DIR}
-  FILES ${QUORATE_FONT_DIR}/DejaVuSans.ttf ${QUORATE_FONT_DIR}/DejaVuSans-Bold.ttf)
+  FILES ${QUORATE_FONT_DIR}/DejaVuSans.ttf ${QUORATE_FONT_DIR}/DejaVuSans-Bold.ttf ${QUORATE_FONT_DIR}/DejaVuSansMono.ttf)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/Planner.h"
-#include "core/report/Report.h"
+#include "core/report/Incidents.h"
 #include "core/run/Replay.h"
 
 #include <algorithm>
@@ -24,6 +24,8 @@ public:
         if (const auto* command = std::get_if<run::event::Commanded>(&happened.body)) {
             add(happened.at, QStringLiteral("command"), run::toString(command->command),
                 command->by);
+            m_moments.back().isReplaced = command->command == run::RunCommand::CancelNow
+                                          && command->value == run::event::kReplaced;
         } else if (const auto* resumed = std::get_if<run::event::Resumed>(&happened.body)) {
             add(happened.at, QStringLiteral("resumed"),
                 QStringLiteral("Resumed after an interruption"), resumed->by);
@@ -64,6 +66,7 @@ Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
     }
     run::RunState state = run::initialState(plan, id);
     Observer observer;
+    detail::IncidentFinder incidents;
     for (const run::JournalRecord& record : records) {
         if (record.kind != QLatin1String("event")) {
             continue;
@@ -79,11 +82,14 @@ Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
             return fail(notOfThisPlan(record.sequence));
         }
         observer.after(*happened, state);
+        incidents.after(plan, *happened, state);
     }
     Replayed out;
     out.view = run::viewOf(plan, state, now);
     out.view.planHash = procedure::planHash(plan);
-    out.history = {.seen = state.live.snapshot, .moments = observer.take()};
+    out.history = {.seen = state.live.snapshot,
+                   .moments = observer.take(),
+                   .incidents = incidents.finish(out.view, now)};
     return out;
 }
 

@@ -2,6 +2,7 @@
 #include "core/report/LinkedRuns.h"
 #include "core/report/ReportText.h"
 
+#include "core/report/Incidents.h"
 #include "core/report/PackageChanges.h"
 #include "core/run/Availability.h"
 #include "core/run/InspectionText.h"
@@ -144,6 +145,16 @@ QJsonObject momentJson(const Moment& moment)
             {QStringLiteral("by"), moment.by}};
 }
 
+QJsonObject incidentJson(const Incident& incident)
+{
+    return {{QStringLiteral("kind"), incident.kind},
+            {QStringLiteral("node"), incident.node.isEmpty() ? QJsonValue() : incident.node.value},
+            {QStringLiteral("from"), toIso(incident.from)},
+            {QStringLiteral("durationMs"), qint64(incident.duration.count())},
+            {QStringLiteral("ended"), incident.isOver},
+            {QStringLiteral("text"), sentenceOf(incident)}};
+}
+
 } // namespace
 
 QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
@@ -184,7 +195,11 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         {QStringLiteral("obligations"), arrayOf(view.obligations, obligationJson)},
         {QStringLiteral("acceptedWarnings"), arrayOf(acceptedWarnings(plan, view), warning)},
         {QStringLiteral("attention"), attentionJson(view.attention)},
-        {QStringLiteral("moments"), arrayOf(history.moments, momentJson)}};
+        {QStringLiteral("moments"), arrayOf(history.moments, momentJson)},
+        {QStringLiteral("incidents"), arrayOf(history.incidents, incidentJson)}};
+    if (!plan.ticket.isEmpty()) {
+        out[u"ticket"] = plan.ticket;
+    }
     if (!view.probe.title.isEmpty()) {
         out[QLatin1String("availability")] = run::availabilityJson(view, now);
     }

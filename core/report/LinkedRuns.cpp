@@ -26,19 +26,18 @@ QString resultCode(const run::RunSummary& summary)
     return run::toString(summary.rolledBackBy.isEmpty() ? summary.phase : run::RunPhase::Failed);
 }
 
-QString linkedHtml(std::vector<ReportedRun> runs, TimePoint now)
+doc::Document linkedDocument(std::vector<ReportedRun> runs, TimePoint now)
 {
     std::ranges::sort(runs, {}, [](const ReportedRun& each) {
         return std::pair(!each.view.rollsBack.value.isEmpty(), each.view.startedAt);
     });
-    QString page;
-    for (const ReportedRun& each : runs) { // text is escaped, so these tags are the page's own
-        const QString own = runHtml(each.view, each.plan, now, each.history);
-        page = page.isEmpty() ? own
-                              : page.left(page.lastIndexOf(u"</body>")) + QLatin1String("<hr>\n")
-                                    + own.mid(own.indexOf(u"<h1>"));
+    doc::Document all;
+    for (const ReportedRun& each : runs) {
+        doc::Document own = runDocument(each.view, each.plan, now, each.history);
+        all.title = all.title.isEmpty() ? own.title : all.title;
+        std::ranges::move(own.blocks, std::back_inserter(all.blocks));
     }
-    return page;
+    return all;
 }
 
 QJsonObject linkedJson(const std::vector<ReportedRun>& runs, TimePoint now)

@@ -16,8 +16,8 @@ void markRollback(run::RunSummary& upgrade, const RunId& rollback, bool hasSucce
 /// The run's phase, but "failed" once a rollback of it has begun.
 [[nodiscard]] QString resultCode(const run::RunSummary& summary);
 
-/// One page for an upgrade and its rollbacks, the upgrade first. For a single run, that run's page.
-[[nodiscard]] QString linkedHtml(std::vector<ReportedRun> runs, TimePoint now);
+/// One report for an upgrade and its rollbacks, the upgrade first.
+[[nodiscard]] doc::Document linkedDocument(std::vector<ReportedRun> runs, TimePoint now);
 /// The first run's JSON, with that of any others under "linkedRuns".
 [[nodiscard]] QJsonObject linkedJson(const std::vector<ReportedRun>& runs, TimePoint now);
 

@@ -4,6 +4,8 @@
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
 
+#include <QStandardPaths>
+
 #include <hpdf.h>
 
 #include <algorithm>
@@ -43,7 +45,7 @@ QByteArray identityToUnicode()
 }
 
 /// Null on failure.
-HPDF_Font embedFont(HPDF_Doc document, const QString& resource)
+HPDF_Font embedFont(HPDF_Doc document, const QString& resource, bool isWhole = true)
 {
     const auto bytes = readPlainFile(resource, kFontBytesMax);
     HPDF_Stream stream = bytes ? HPDF_MemStream_New(document->mmgr, 0) : nullptr;
@@ -60,7 +62,7 @@ HPDF_Font embedFont(HPDF_Doc document, const QString& resource)
     // Embed every glyph. libharu's subsets lose the parts of nested glyphs, so that "ễ" is drawn as
     // "e" and "Ё" as two dots.
     const auto* trueType = static_cast<HPDF_TTFontDefAttr>(definition->attr);
-    std::fill_n(trueType->glyph_tbl.flgs, trueType->num_glyphs, 1);
+    std::fill_n(trueType->glyph_tbl.flgs, isWhole ? trueType->num_glyphs : 0, 1);
 
     HPDF_Font font = HPDF_GetFont(document, definition->base_font, "UTF-8");
     if (font != nullptr) {
@@ -110,7 +112,27 @@ struct PdfWriter::State {
     std::vector<HPDF_Page> pages;
     HPDF_Page page = nullptr;
 
-    [[nodiscard]] HPDF_Font face(PdfFont font) const { return font.isBold ? bold : regular; }
+    // These two are embedded when they are first needed.
+    HPDF_Font fixed = nullptr;
+    HPDF_Font fallback = nullptr;
+    QString fallbackPath;
+
+    /// Null if no font has the character.
+    [[nodiscard]] HPDF_Font face(PdfFont font, char32_t code)
+    {
+        if (font.isFixed && fixed == nullptr && error == HPDF_OK) {
+            fixed = embedFont(document.get(), QStringLiteral(":/quorate/fonts/DejaVuSansMono.ttf"));
+        }
+        for (HPDF_Font each : {font.isFixed ? fixed : font.isBold ? bold : regular, regular}) {
+            if (canDraw(each, code)) {
+                return each;
+            }
+        }
+        if (!fallbackPath.isEmpty() && error == HPDF_OK) {
+            fallback = embedFont(document.get(), std::exchange(fallbackPath, {}), false);
+        }
+        return canDraw(fallback, code) ? fallback : nullptr;
+    }
     [[nodiscard]] HPDF_REAL fromBottom(double y) const { return HPDF_REAL(pageSize.height() - y); }
 };
 
@@ -137,6 +159,13 @@ PdfWriter::PdfWriter(QSizeF pageSize, const QString& title)
 
 PdfWriter::~PdfWriter() = default;
 
+void PdfWriter::useFallbackFont()
+{
+    m_state->fallbackPath =
+        QStandardPaths::locate(QStandardPaths::GenericDataLocation,
+                               QStringLiteral("fonts/truetype/droid/DroidSansFallbackFull.ttf"));
+}
+
 void PdfWriter::addPage()
 {
     m_state->page = m_state->pages.emplace_back(HPDF_AddPage(m_state->document.get()));
@@ -156,7 +185,7 @@ QString PdfWriter::printable(const QString& text, PdfFont font) const
     // Composed, because libharu does not position combining accents.
     for (const char32_t code :
          visibleText(text).normalized(QString::NormalizationForm_C).toUcs4()) {
-        result += canDraw(m_state->face(font), code) ? QChar(code) : QChar::ReplacementCharacter;
+        result += m_state->face(font, code) != nullptr ? QChar(code) : QChar::ReplacementCharacter;
     }
     return result;
 }
@@ -165,7 +194,8 @@ double PdfWriter::widthOf(QStringView text, PdfFont font) const
 {
     double thousandths = 0;
     for (const QChar character : text) {
-        thousandths += HPDF_Font_GetUnicodeWidth(m_state->face(font), character.unicode());
+        thousandths += HPDF_Font_GetUnicodeWidth(m_state->face(font, character.unicode()),
+                                                 character.unicode());
     }
     return thousandths * font.size / 1000;
 }
@@ -176,14 +206,22 @@ void PdfWriter::drawText(QPointF start, const QString& text, PdfFont font)
         return;
     }
     HPDF_Page page = m_state->page;
-    if (HPDF_Page_GetCurrentFont(page) != m_state->face(font)
-        || HPDF_Page_GetCurrentFontSize(page) != HPDF_REAL(font.size)) {
-        HPDF_Page_SetFontAndSize(page, m_state->face(font), HPDF_REAL(font.size));
-    }
     setColour(HPDF_Page_SetRGBFill, page, font.colour);
     HPDF_Page_BeginText(page);
-    HPDF_Page_TextOut(page, HPDF_REAL(start.x()), m_state->fromBottom(start.y()),
-                      text.toUtf8().constData());
+    HPDF_Page_MoveTextPos(page, HPDF_REAL(start.x()), m_state->fromBottom(start.y()));
+    for (const QChar* from = text.begin(); from != text.end();) {
+        HPDF_Font face = m_state->face(font, from->unicode());
+        const QChar* end = std::find_if(from, text.end(), [&](QChar each) {
+            return m_state->face(font, each.unicode()) != face;
+        });
+        face = face != nullptr ? face : m_state->regular;
+        if (HPDF_Page_GetCurrentFont(page) != face
+            || HPDF_Page_GetCurrentFontSize(page) != HPDF_REAL(font.size)) {
+            HPDF_Page_SetFontAndSize(page, face, HPDF_REAL(font.size));
+        }
+        HPDF_Page_ShowText(page, QStringView(from, end).toUtf8().constData());
+        from = end;
+    }
     HPDF_Page_EndText(page);
 }
 
@@ -229,7 +267,7 @@ Result<QByteArray> PdfWriter::finish()
     return fail(ErrorKind::Internal, QStringLiteral("pdf-failed"),
                 Text::tr("The PDF could not be created (libharu error %1)")
                     .arg(QString::number(m_state->error, 16)),
-                Text::tr("Choose a shorter period, or export the report as CSV"));
+                Text::tr("Save it in another format"));
 }
 
 } // namespace quorate::report

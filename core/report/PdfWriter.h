@@ -17,6 +17,7 @@ struct PdfFont {
     double size = 0;
     bool isBold = false;
     PdfColour colour = 0;
+    bool isFixed = false; ///< fixed-width, and never bold
 };
 
 struct PdfPen {
@@ -32,6 +33,9 @@ class PdfWriter {
 public:
     PdfWriter(QSizeF pageSize, const QString& title);
     ~PdfWriter();
+
+    /// Takes Chinese and Japanese characters from Droid Sans Fallback, if that is installed.
+    void useFallbackFont();
 
     /// Appends a page and selects it.
     void addPage();

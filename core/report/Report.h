@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/procedure/Plan.h"
+#include "core/report/document/Document.h"
 #include "core/run/Journal.h"
 #include "core/run/RunView.h"
 
@@ -15,14 +16,27 @@ struct Moment {
     QString kind; ///< "attention": a person was needed; "command": a person decided; "resumed"
     QString text; ///< the attention's title, or the command's name
     QString by;   ///< the person who acted, if any
-    bool isCause = false; ///< an attention that RunView::cause names
+    bool isCause = false;    ///< an attention that RunView::cause names
+    bool isReplaced = false; ///< a command that made way for a rollback, restore or recovery
     bool operator==(const Moment&) const = default;
+};
+
+/// Something that happened during a run although the plan did not provide for it.
+struct Incident {
+    QString kind{}; ///< "node", "service", "stop" or "interrupted"
+    NodeId node{};  ///< may be empty
+    TimePoint from{};
+    Millis duration{0};
+    bool isOver = true; ///< false: `duration` is only what the journal covers
+    QString subject{};  ///< "host-3 could not be reached"
+    QString detail{};
 };
 
 /// Details from the journal that RunView does not keep.
 struct History {
     SnapshotPtr seen; ///< the last snapshot in the journal
     std::vector<Moment> moments;
+    std::vector<Incident> incidents{};
 };
 
 struct Replayed {
@@ -36,10 +50,9 @@ struct Replayed {
                                          const std::vector<run::JournalRecord>& records,
                                          TimePoint now);
 
-/// A self-contained, printable page with no scripts, links or external images. All text from a
-/// cluster or a person is escaped.
-QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
-                const History& history = {});
+/// The report for people.
+doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
+                          const History& history = {});
 
 inline constexpr auto kRunReportFormat = "quorate-run-report/1";
 /// The same facts as JSON. The fields are stable and documented in docs/guide/formats.md.

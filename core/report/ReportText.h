@@ -31,22 +31,16 @@ QString escaped(const QString& text);
 /// The known point with the fewest ready voters; nullptr if there is none.
 const run::VotersPoint* lowestKnown(const run::RunView& view);
 
-/// The observed number of ready voters as a stepped line over time, with the majority, as an
-/// <svg> element; a sentence when nothing was observed.
-QString votersChart(const run::RunView& view, TimePoint now);
-
-QString stepsTable(const run::RunView& view, TimePoint now);
-QString nodesTable(const std::vector<NodeLine>& nodes);
-QString obligationsTable(const run::RunView& view);
-QString inspectionSections(const run::RunView& view); ///< with the overrides; may be empty
-QString momentsTable(const History& history);
+/// The observed number of ready voters as a stepped line over time, with the majority; a sentence
+/// when nothing was observed.
+doc::Block votersChart(const run::RunView& view, TimePoint now);
 
 // Markup without words of its own. Archives use it too, so what it writes must not change.
 QString heading(const QString& text);
 QString fact(const QString& name, const QString& value); ///< empty if `value` is
 QString row(const QStringList& cells);
 QString table(const QStringList& heads, const QString& rows);
-/// The drawing of `votersChart`, for a run with at least one observation.
+/// `votersChart` as archives draw it, for a run with at least one observation.
 QString votersFigure(const run::RunView& view, TimePoint now, const QString& caption,
                      const QString& majorityLabel);
 struct ActionLabels {

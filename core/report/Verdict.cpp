@@ -33,7 +33,8 @@ const QStringList& factFields()
         QStringLiteral("voters"),       QStringLiteral("package"),
         QStringLiteral("obligations"),  QStringLiteral("targetVersion"),
         QStringLiteral("definition"),   QStringLiteral("unverified"),
-        QStringLiteral("rolledBackBy"), QStringLiteral("changedPackages")};
+        QStringLiteral("rolledBackBy"), QStringLiteral("changedPackages"),
+        QStringLiteral("ticket")};
     return list;
 }
 const QStringList& stepFacts()

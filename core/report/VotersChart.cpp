@@ -103,16 +103,41 @@ const run::VotersPoint* lowestKnown(const run::RunView& view)
     return lowest;
 }
 
-QString votersChart(const run::RunView& view, TimePoint now)
+doc::Block votersChart(const run::RunView& view, TimePoint now)
 {
+    const bool hasVoters = countsVoters(view.cluster.rules);
     if (view.votersSeen.empty()) {
-        return countsVoters(view.cluster.rules)
-                   ? QStringLiteral("<p>The voters were not observed.</p>")
-                   : QStringLiteral("<p>The nodes were not observed.</p>");
+        return doc::Paragraph{hasVoters ? u"The voters were not observed."_qs
+                                        : u"The nodes were not observed."_qs};
     }
-    return votersFigure(view, now, wordsOf(view),
-                        countsVoters(view.cluster.rules) ? QStringLiteral("quorum")
-                                                         : QStringLiteral("minimum"));
+    constexpr double kEnd = kWidth - kRight;
+    constexpr int kGridLinesMax = 8;
+    const Scale scale = scaleOf(view, now);
+    const double needed = scale.y(view.majority);
+    doc::Figure out{wordsOf(view) + u'.', kHeight};
+    out.labels = {{{kEnd, needed + 12}, hasVoters ? u"quorum"_qs : u"minimum"_qs, true},
+                  {{kLeft, kHeight - 10}, timeText(scale.from)},
+                  {{kEnd, kHeight - 10}, timeText(scale.from + scale.span), true}};
+    for (int voters = scale.votersMax; voters >= 0; voters -= 1 + scale.votersMax / kGridLinesMax) {
+        const double y = scale.y(voters);
+        out.strokes.push_back({{{kLeft, y}, {kEnd, y}}, doc::kGridPen});
+        out.labels.push_back({{kLeft - 8, y + 4}, QString::number(voters), true});
+    }
+    out.strokes.push_back({{{kLeft, needed}, {kEnd, needed}}, {doc::kBad, 1, true}});
+    const std::vector<run::VotersPoint>& seen = view.votersSeen;
+    for (std::size_t at = 0; at < seen.size(); ++at) {
+        if (!seen[at].known) {
+            continue;
+        }
+        if (at == 0 || !seen[at - 1].known) {
+            out.strokes.push_back({{}, {doc::kGood, 2}});
+        }
+        for (const double x :
+             {scale.x(seen[at].at), at + 1 < seen.size() ? scale.x(seen[at + 1].at) : kEnd}) {
+            out.strokes.back().points.emplace_back(x, scale.y(seen[at].ready));
+        }
+    }
+    return out;
 }
 
 QString votersFigure(const run::RunView& view, TimePoint now, const QString& caption,

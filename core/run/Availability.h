@@ -5,6 +5,8 @@
 
 namespace quorate::run {
 
+inline constexpr Millis kBriefInterruption = Seconds(2); ///< docs/limits.md
+
 /// A part of the availability strip, whose whole width is 1. What no bar covers is unknown.
 struct AvailabilityBar {
     double left = 0;

@@ -8,7 +8,9 @@
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/report/ChangeRequest.h"
 #include "core/service/cluster/Systems.h"
+#include "core/service/team/SavedPlan.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -18,10 +20,12 @@
 namespace quorate::ctl {
 namespace {
 
-/// Our own limit; a plan for seven nodes takes tens of kilobytes.
-constexpr qint64 kPlanBytesMax = 16 * 1024 * 1024;
+Result<QString> ticketOf(const Arguments& arguments, const QString& fallback = {})
+{
+    return procedure::checkedTicket(arguments.value("--ticket", fallback))
+        .map_error([](const Error& error) { return usage(error.message, error.cure); });
+}
 
-/// Parses each --param, such as "grace=30 s".
 Result<int> reserveOf(const Arguments& arguments)
 {
     bool isNumber = false;
@@ -108,7 +112,10 @@ Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
     request.nodes = nodesOf(arguments);
     request.window = {*start, *end};
     request.pausesAtNoReturn = arguments.has("--pause-at-no-return");
-    return request;
+    return ticketOf(arguments).map([&request](const QString& ticket) {
+        request.ticket = ticket;
+        return request;
+    });
 }
 
 void showMethods(Session& session, const std::vector<procedure::Method>& methods)
@@ -254,13 +261,47 @@ const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan)
     return found == plan.checks.end() ? nullptr : &*found;
 }
 
-Result<procedure::Plan> readPlan(const QString& path)
+Result<procedure::Plan> readPlan(const QString& path, const Arguments& arguments)
 {
-    const auto text = readPlainFile(path, kPlanBytesMax);
-    return text ? procedure::planFromYaml(*text, path) : fail(text.error());
+    return service::readPlan(path).and_then([&arguments](procedure::Plan plan) {
+        return ticketOf(arguments, plan.ticket).map([&plan](const QString& ticket) {
+            plan.ticket = ticket;
+            return std::move(plan);
+        });
+    });
 }
 
 namespace {
+
+int writeChangeRequest(const Arguments& arguments)
+{
+    const auto refuse = [&arguments](const Error& error) {
+        sayError(error, arguments.json());
+        return exitCodeOf(error, arguments.command());
+    };
+    const QString path = arguments.outputFile();
+    if (path.isEmpty()) {
+        return refuse(usage(Text::tr("change-request needs -o FILE"),
+                            Text::tr("Use a name that ends in .pdf or .html")));
+    }
+    const auto plan = readPlan(arguments.positional(0), arguments);
+    if (!plan) {
+        return refuse(plan.error());
+    }
+    if (const auto saved = report::saveChangeRequest(path, *plan, SystemClock().now()); !saved) {
+        const Error& error = saved.error();
+        return refuse(error.code == u"unknown-format" ? usage(error.message, error.cure) : error);
+    }
+    const QString hash = procedure::planHash(*plan);
+    if (arguments.json()) {
+        printJson({{QStringLiteral("file"), path},
+                   {QStringLiteral("planHash"), hash},
+                   {QStringLiteral("ticket"), plan->ticket}});
+    } else {
+        print(Text::tr("%1: change request for the plan with hash %2").arg(path, hash));
+    }
+    return kDone;
+}
 
 void listProcedures(Session& session)
 {
@@ -321,7 +362,7 @@ void makePlan(Session& session)
 
 void simulatePlan(Session& session)
 {
-    auto plan = readPlan(session.arguments().positional(0));
+    auto plan = service::readPlan(session.arguments().positional(0));
     if (!plan) {
         session.endWith(plan.error());
         return;
@@ -388,6 +429,7 @@ Commands planCommands()
          {{"--procedure", "ID", Text::tr("the procedure to use (see: quoratectl procedures)")},
           kPackageOption,
           kOutputOption,
+          kTicketOption,
           {"--reserve", "N",
            Text::tr("voters that must stay ready in addition to the quorum (default 0)")},
           {"--backup-folder", "DIR", Text::tr("the folder to download backups to")},
@@ -403,6 +445,13 @@ Commands planCommands()
           kKeyringOption,
           kPackageVersionOption},
          inSession(makePlan)},
+        {"change-request",
+         "PLAN",
+         Text::tr("Write a plan's summary and runbook for a change board"),
+         {{"-o", "FILE", Text::tr("the .pdf or .html file to write"), Value::OutputFile},
+          kTicketOption},
+         writeChangeRequest,
+         Home::Unused},
         {"simulate",
          "PLAN",
          Text::tr("Simulate a plan on a model cluster with random faults"),

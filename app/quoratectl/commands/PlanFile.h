@@ -6,8 +6,11 @@
 
 namespace quorate::ctl {
 
-/// Reads a plan that `quoratectl plan` or the wizard wrote.
-[[nodiscard]] Result<procedure::Plan> readPlan(const QString& path);
+inline const OptionSpec kTicketOption{"--ticket", "ID",
+                                      Text::tr("the ticket of this change, for example CHG-7")};
+
+/// Reads a plan that `quoratectl plan` or the wizard wrote. --ticket replaces its ticket.
+[[nodiscard]] Result<procedure::Plan> readPlan(const QString& path, const Arguments& arguments);
 
 /// The plan's check that the operator has taken snapshots; null if it has none.
 [[nodiscard]] const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan);

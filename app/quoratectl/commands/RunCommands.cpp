@@ -458,7 +458,7 @@ Commands runCommands()
          inSession(restoredRun)},
         {"run report",
          "[RUN]",
-         Text::tr("Write report.html, report.json and evidence.zip"),
+         Text::tr("Write report.pdf, report.html, report.json and evidence.zip"),
          {kReportOption},
          inSession(reportRun)},
     };

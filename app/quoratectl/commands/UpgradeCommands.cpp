@@ -5,30 +5,16 @@
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "app/quoratectl/commands/RunChoice.h"
+#include "core/procedure/plan/Planner.h"
 #include "core/service/run/Rollback.h"
+#include "core/service/team/SavedPlan.h"
 
 #include <QDir>
-#include <QFileInfo>
 
 #include <algorithm>
 
 namespace quorate::ctl {
 namespace {
-
-/// Points a plan at files that were moved. A file that is not among `paths` is expected next to the
-/// first of them; a package's only file may also have been renamed.
-void relocate(procedure::PlanPackage& package, const QStringList& paths)
-{
-    const QFileInfo first(package.files.empty() ? paths.last() : paths.first());
-    for (VendorFile& file : package.files) {
-        const auto named = std::ranges::find(
-            paths, file.name, [](const QString& path) { return QFileInfo(path).fileName(); });
-        file.path = named != paths.end()        ? QFileInfo(*named).absoluteFilePath()
-                    : package.files.size() == 1 ? first.absoluteFilePath()
-                                                : first.absoluteDir().filePath(file.name);
-    }
-    package.path = package.files.empty() ? first.absoluteFilePath() : package.files.front().path;
-}
 
 /// A failed warning check is only printed, because scripts must keep working.
 void sayAdmitted(const service::Admission& admission, const QStringList& known,
@@ -64,34 +50,52 @@ void startPlan(Session& session, const procedure::Plan& plan)
                              [&session](const RunId& id) { followRun(session, id, From::Start); });
 }
 
+void startAdopted(Session& session, Result<procedure::Plan> plan)
+{
+    if (!plan) {
+        session.endWith(plan.error());
+        return;
+    }
+    const Arguments& arguments = session.arguments();
+    if (plan->package) {
+        service::relocate(*plan->package, arguments.values("--package"));
+        const Text cure = Text::tr("Specify it with --package FILE, or put it next to the plan");
+        if (const auto present = service::checkPresent(*plan->package, cure); !present) {
+            session.endWith(present.error());
+            return;
+        }
+    }
+    if (const QString folder = arguments.value("--backup-folder"); !folder.isEmpty()) {
+        procedure::setBackupFolder(*plan, QDir::cleanPath(QDir().absoluteFilePath(folder)));
+    }
+    if (!arguments.json()) {
+        print(Text::tr("Plan hash: %1").arg(procedure::planHash(*plan)));
+        if (plan->plannedFor && plan->plannedFor->name != plan->cluster.name) {
+            print(Text::tr("The plan's cluster, %1, is connected here as %2.")
+                      .arg(plan->plannedFor->name, plan->cluster.name));
+        }
+    }
+    startPlan(session, *plan);
+}
+
 void startUpgrade(Session& session)
 {
     if (!session.arguments().has("--plan") || !session.arguments().has("--yes")) {
         session.endWith(usage(Text::tr("upgrade needs --plan FILE, and --yes to confirm")));
         return;
     }
-    auto plan = readPlan(session.arguments().value("--plan"));
+    const auto plan = readPlan(session.arguments().value("--plan"), session.arguments());
     if (!plan) {
         session.endWith(plan.error());
         return;
     }
-    if (session.arguments().has("--package") && plan->package) {
-        relocate(*plan->package, session.arguments().values("--package"));
-    }
+    const QString home = QDir(session.arguments().home()).absolutePath();
     if (!session.arguments().has("--cluster") && session.arguments().access() == nullptr) {
-        startPlan(session, *plan);
+        startAdopted(session, service::adoptPlan(*plan, session.services().clusters(), home));
         return;
     }
-    session.withCluster([&session, plan = *plan](service::ClusterService& cluster) {
-        const ClusterIdentity& here = cluster.status()->identity;
-        if (here.id != plan.cluster.id) {
-            session.endWith(makeError(
-                ErrorKind::Precondition, QStringLiteral("other-cluster"),
-                Text::tr("The plan is for %1, not for %2").arg(plan.cluster.name, here.name),
-                Text::tr("Create a plan for this cluster")));
-            return;
-        }
-        startPlan(session, plan);
+    session.withCluster([&session, home, plan = *plan](service::ClusterService& cluster) {
+        startAdopted(session, service::adoptPlan(plan, cluster, home));
     });
 }
 
@@ -205,6 +209,8 @@ Commands upgradeCommands()
          Text::tr("Run a plan"),
          {{"--plan", "FILE", Text::tr("the plan file")},
           kPackageOption,
+          kTicketOption,
+          {"--backup-folder", "DIR", Text::tr("the folder to download backups to")},
           kYesOption,
           kConfirmOption,
           kAcceptOption,

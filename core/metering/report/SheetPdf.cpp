@@ -14,9 +14,16 @@
 
 namespace quorate::report {
 namespace pdf {
+
+PdfColour colourOf(Severity severity)
+{
+    constexpr std::array kColours{kMuted, PdfColour(0x1e7f4f), PdfColour(0xb36b00),
+                                  PdfColour(0xc62f2f)};
+    return kColours.at(std::size_t(severity));
+}
+
 namespace {
 
-constexpr QSizeF kA4(595, 842);
 constexpr double kCellPadding = 5;
 constexpr double kRowPadding = 1.3;
 constexpr qsizetype kCellLinesMax = 3;
@@ -277,7 +284,8 @@ Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
         widest = std::max(widest, columns.emplace_back(pdf::columnsOf(sheet, zone)).size());
     }
     const bool isWide = widest > pdf::kPortraitColumns && cover.headline.isEmpty();
-    pdf::Pages pages(isWide ? pdf::kA4.transposed() : pdf::kA4, cover.title.english());
+    pdf::Pages pages(isWide ? pdf::kA4.transposed() : pdf::kA4, cover.title.english(),
+                     QStringLiteral("CSV export"));
     pdf::putTitle(pages, cover, zone);
     pdf::putResult(pages, cover);
     pdf::putSheet(pages, cover, cover.summary, pdf::columnsOf(cover.summary, zone), zone);

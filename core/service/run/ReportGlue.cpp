@@ -112,9 +112,10 @@ public:
                           into.filePath(QStringLiteral("report.json")),
                           into.filePath(QStringLiteral("evidence.zip"))};
         const auto runs = reportedRuns(input, run->history, now);
-        const QString page = report::linkedHtml(runs, now);
+        const report::doc::Document document = report::linkedDocument(runs, now);
         const QJsonDocument json(report::linkedJson(runs, now));
-        if (auto done = savePlainFile(paths[0], page.toUtf8(), "report-not-written"); !done) {
+        if (auto done = savePlainFile(paths[0], toHtml(document).toUtf8(), "report-not-written");
+            !done) {
             return fail(std::move(done).error());
         }
         if (auto done =
@@ -132,15 +133,20 @@ public:
                 return fail(std::move(done).error());
             }
         }
-        return paths;
+        paths.append(into.filePath(QStringLiteral("report.pdf")));
+        return toPdf(document)
+            .and_then([&paths](const QByteArray& pdf) {
+                return savePlainFile(paths.last(), pdf, "report-not-written");
+            })
+            .map([&paths] { return paths; });
     }
 
     [[nodiscard]] QString html(const ReportInput& input) const override
     {
         const TimePoint now = m_clock->now();
         const auto run = report::replayRun(input.plan, input.row.id, input.journal, now);
-        return report::linkedHtml(reportedRuns(input, run ? run->history : report::History{}, now),
-                                  now);
+        return toHtml(report::linkedDocument(
+            reportedRuns(input, run ? run->history : report::History{}, now), now));
     }
 
 private:

@@ -30,6 +30,7 @@ QString ownFolder(const QString& folder, const RunId& id)
 {
     const QDir into(folder);
     const bool isTaken = into.exists(QStringLiteral("report.html"))
+                         || into.exists(QStringLiteral("report.pdf"))
                          || into.exists(QStringLiteral("report.json"))
                          || into.exists(QStringLiteral("evidence.zip"));
     return isTaken ? into.filePath(QStringLiteral("run-") + id.value) : folder;

@@ -156,10 +156,10 @@ TEST(CtlUpgrade, bringsEveryNodeToTheNewVersionAndKeepsSecrets)
     const Said reported = ctl.run(
         {QStringLiteral("run"), QStringLiteral("report"), QStringLiteral("--report"), reports});
     EXPECT_EQ(reported.exitCode, 0) << reported.errors.toStdString();
-    EXPECT_EQ(reported.last().value(QStringLiteral("files")).toArray().size(), 3);
+    EXPECT_EQ(reported.last().value(QStringLiteral("files")).toArray().size(), 4);
     expectEvidenceHolds(ctl, cluster, reports + QStringLiteral("/evidence.zip"));
 
-    EXPECT_EQ(canary.expectNotBelow(reports), 3);
+    EXPECT_EQ(canary.expectNotBelow(reports), 4);
     EXPECT_GE(expectNotInArchive(canary, reports + QStringLiteral("/evidence.zip")), 3);
     EXPECT_GE(canary.expectNotBelow(ctl.home()), 1);
     expectLogAndBundleKeepSecrets(ctl, canary, cluster.temporary().path(QStringLiteral("b.zip")));

@@ -49,7 +49,7 @@ TEST(ActionsReport, ThePageShowsCommandsFilesAndRulesAsText)
 {
     const test::SampleRun made = runWithFailedJob();
     const Replayed run = test::replayed(made);
-    const QString page = runHtml(run.view, made.plan, made.endedAt, run.history);
+    const QString page = toHtml(runDocument(run.view, made.plan, made.endedAt, run.history));
     for (const char* text : {">install</pre>", "&lt;script&gt;%1&lt;/script&gt;\n\\x1b[2J",
                              "db&lt;1&gt;.deb, SHA-256 6666", "PGP key 0123", "SHA-256 6464",
                              "exactly-one primary", "Nodes ready"}) {

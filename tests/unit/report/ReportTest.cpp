@@ -6,7 +6,6 @@
 #include "tests/unit/report/Runs.h"
 
 #include <QJsonArray>
-#include <QRegularExpression>
 #include <QXmlStreamReader>
 
 namespace quorate::report {
@@ -16,6 +15,32 @@ using test::faultyRun;
 using test::replayed;
 using test::SampleRun;
 using test::upgradedRun;
+
+QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
+                const History& history = {})
+{
+    return toHtml(runDocument(view, plan, now, history));
+}
+
+doc::Figure chartOf(const run::RunView& view)
+{
+    return std::get<doc::Figure>(detail::votersChart(view, *view.startedAt));
+}
+
+/// For each unbroken part of the line, how often it rises or falls.
+std::vector<int> changesIn(const doc::Figure& chart)
+{
+    std::vector<int> changes;
+    for (const auto& [points, pen] : chart.strokes) {
+        if (pen.colour == doc::kGood) {
+            int& count = changes.emplace_back();
+            for (std::size_t at = 1; at < points.size(); ++at) {
+                count += int(points[at].y() != points[at - 1].y());
+            }
+        }
+    }
+    return changes;
+}
 
 QString pageOf(const SampleRun& run)
 {
@@ -115,7 +140,7 @@ TEST(RunHtml, DecisionsAreSentences)
 {
     History history;
     history.moments.push_back({{}, QStringLiteral("command"), QStringLiteral("cancel"), {}});
-    EXPECT_TRUE(detail::momentsTable(history).contains(u"The operator asked to end the run."));
+    EXPECT_TRUE(runHtml({}, {}, {}, history).contains(u"The operator asked to end the run."));
 }
 
 TEST(RunHtml, NamesEveryStepOnce)
@@ -258,32 +283,25 @@ TEST(RunPage, AVersionThatWasNotVerifiedIsInTheResultOfBothPagesAndInTheJson)
 
 TEST(VotersChart, HasOneRiseOrFallForEachChange)
 {
-    const run::RunView view = viewWithVoters({3, 3, 2, 2, 3, 2, 3, 3});
-    const QString chart = detail::votersChart(view, *view.startedAt);
-    const QRegularExpression path(QStringLiteral("class=\"ready\" d=\"([^\"]*)\""));
-    EXPECT_EQ(path.match(chart).captured(1).count(QLatin1Char('V')), 4);
-    EXPECT_EQ(chart.count(QStringLiteral("class=\"majority\"")), 1);
-    EXPECT_TRUE(chart.contains(QStringLiteral("at least 2 of 3. Quorum needs 2")));
+    const doc::Figure chart = chartOf(viewWithVoters({3, 3, 2, 2, 3, 2, 3, 3}));
+    EXPECT_EQ(changesIn(chart), std::vector{4});
+    EXPECT_EQ(std::ranges::count_if(chart.strokes, &PdfPen::isDashed, &doc::Figure::Stroke::pen),
+              1);
+    EXPECT_TRUE(chart.caption.contains(u"at least 2 of 3. Quorum needs 2"));
 }
 
 TEST(VotersChart, IsBrokenWhereTheVotersWereNotKnown)
 {
-    const run::RunView view = viewWithVoters({3, 2, kUnknown, 2, 3, kUnknown});
-    const QString chart = detail::votersChart(view, *view.startedAt);
-    const QRegularExpression path(QStringLiteral("class=\"ready\" d=\"([^\"]*)\""));
-    const QString line = path.match(chart).captured(1);
-    EXPECT_EQ(line.count(QLatin1Char('M')), 2) << line.toStdString();
-    EXPECT_EQ(line.count(QLatin1Char('V')), 2) << line.toStdString();
-    EXPECT_TRUE(chart.contains(
-        QStringLiteral("at least 2 of 3 (excluding periods without data). Quorum needs 2")));
+    const doc::Figure chart = chartOf(viewWithVoters({3, 2, kUnknown, 2, 3, kUnknown}));
+    EXPECT_EQ(changesIn(chart), (std::vector{1, 1}));
+    EXPECT_TRUE(chart.caption.contains(
+        u"at least 2 of 3 (excluding periods without data). Quorum needs 2"));
 }
 
 TEST(VotersChart, NeverKnownIsSaid)
 {
-    const run::RunView view = viewWithVoters({kUnknown});
-    const QString chart = detail::votersChart(view, *view.startedAt);
-    EXPECT_TRUE(chart.contains(QStringLiteral("during the run: unknown. Quorum needs 2")));
-    EXPECT_FALSE(chart.contains(QStringLiteral("0 of 3")));
+    EXPECT_EQ(chartOf(viewWithVoters({kUnknown})).caption,
+              u"Ready voters during the run: unknown. Quorum needs 2."_qs);
 }
 
 TEST(RunJson, WhatWasNotKnownOfTheVotersIsNull)
@@ -307,9 +325,7 @@ TEST(RunJson, WhatWasNotKnownOfTheVotersIsNull)
 
 TEST(VotersChart, IsWellFormed)
 {
-    const Replayed made = replayed(upgradedRun());
-    QXmlStreamReader reader(
-        QStringLiteral("<div>%1</div>").arg(detail::votersChart(made.view, upgradedRun().endedAt)));
+    QXmlStreamReader reader(pageOf(upgradedRun()).section(u"</head>"_qs, 1).remove(u"</html>"_qs));
     while (!reader.atEnd()) {
         reader.readNext();
     }
@@ -318,7 +334,8 @@ TEST(VotersChart, IsWellFormed)
 
 TEST(VotersChart, NothingSeenIsSaid)
 {
-    EXPECT_FALSE(detail::votersChart(viewWithVoters({}), {}).contains(QStringLiteral("<svg")));
+    EXPECT_TRUE(
+        std::holds_alternative<doc::Paragraph>(detail::votersChart(viewWithVoters({}), {})));
 }
 
 TEST(ReplayRun, BrokenJournalNamesTheRecord)

@@ -1,18 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/metering/report/SheetPages.h"
+#include "core/report/document/Pages.h"
 
 namespace quorate::report::pdf {
 
-PdfColour colourOf(Severity severity)
-{
-    constexpr std::array kColours{kMuted, PdfColour(0x1e7f4f), PdfColour(0xb36b00),
-                                  PdfColour(0xc62f2f)};
-    return kColours.at(std::size_t(severity));
-}
-
-Pages::Pages(QSizeF size, const QString& title)
+Pages::Pages(QSizeF size, const QString& title, QString original)
     : m_size(size)
     , m_title(title)
+    , m_original(std::move(original))
     , m_pdf(size, title)
 {
     m_pdf.addPage();
@@ -20,7 +14,7 @@ Pages::Pages(QSizeF size, const QString& title)
 
 bool Pages::makeRoom(double height)
 {
-    const bool isFull = m_y + height > m_size.height() - kMargin;
+    const bool isFull = height > room();
     if (isFull) {
         m_pdf.addPage();
         m_y = kMargin;
@@ -51,7 +45,8 @@ QStringList Pages::wrap(const QString& text, double room, PdfFont font, qsizetyp
             return lines << rest.left(count) + ellipsis;
         }
         if (const qsizetype space = rest.lastIndexOf(u' ', count);
-            count < rest.size() && space > 0) {
+            count < rest.size() && space > 0
+            && !QStringView(rest).left(space).trimmed().isEmpty()) {
             count = space + 1;
         }
         lines.append(rest.left(count));
@@ -94,9 +89,10 @@ Result<QByteArray> Pages::finish()
         m_pdf.selectPage(page);
         const QString note =
             m_pagesWithReplacements.contains(page)
-                ? QStringLiteral("\ufffd marks a character that this PDF cannot display. The CSV "
-                                 "export contains the original text.")
-                : wrap(m_title, width() / 2, kNoteFont, 1).value(0);
+                ? QStringLiteral("\ufffd marks a character that this PDF cannot display. The %1 "
+                                 "contains the original text.")
+                      .arg(m_original)
+                : wrap(m_title, width() - 2 * kMargin, kNoteFont, 1).value(0);
         put({kMargin, y}, note, kNoteFont);
         put({kMargin + width(), y},
             QStringLiteral("Page %1 of %2").arg(page + 1).arg(m_pdf.pageCount()), kNoteFont,

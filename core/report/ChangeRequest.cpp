@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/report/ChangeRequest.h"
+
+#include "core/base/PlainFile.h"
+#include "core/procedure/plan/NoReturn.h"
+#include "core/procedure/plan/PlannedUpdates.h"
+#include "core/procedure/plan/Planner.h"
+#include "core/report/PlanParts.h"
+#include "core/report/ReportText.h"
+#include "core/report/Runbook.h"
+
+#include <QDateTime>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace quorate::report {
+namespace {
+
+using procedure::Plan;
+using procedure::PlanStep;
+
+constexpr qsizetype kNodesNamedMax = 8; ///< on the first page; docs/limits.md
+
+QString linesOf(QStringList lines)
+{
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
+QString countOf(qsizetype count, const QString& noun)
+{
+    return (count == 1 ? u"%1 %2"_qs : u"%1 %2s"_qs).arg(QString::number(count), noun);
+}
+
+QString versionChange(const Plan& plan)
+{
+    if (!plan.installs()) {
+        return {};
+    }
+    QStringList from;
+    for (const auto& [node, version] : plan.sourceVersions) {
+        if (!version.isNull() && std::ranges::count(plan.order, node) > 0) {
+            from.append(version.toString());
+        }
+    }
+    from.removeDuplicates();
+    return u"%1 from %2 to %3."_qs.arg(plan.purpose == procedure::Purpose::Rollback ? u"Rollback"_qs
+                                       : plan.isDowngrade() ? u"Downgrade"_qs
+                                                            : u"Upgrade"_qs,
+                                       from.isEmpty() ? u"an unknown version"_qs
+                                                      : Text::list(from).english(),
+                                       plan.targetVersion.toString());
+}
+
+QString whatChanges(const Plan& plan)
+{
+    QStringList lines{Text::sentences({plan.procedureTitle}).english(), versionChange(plan)};
+    if (plan.package) {
+        const procedure::PlanPackage& package = *plan.package;
+        QStringList files;
+        std::ranges::transform(package.files, std::back_inserter(files), &VendorFile::name);
+        lines << (plan.purpose == procedure::Purpose::Restore ? u"Backup: %1 (%2)."_qs
+                                                              : u"Package: %1 (%2)."_qs)
+                     .arg(files.isEmpty() ? package.id.value : files.join(u", "),
+                          toBytesText(package.sizeBytes));
+    }
+    if (const auto updates = sharedUpdates(procedure::plannedUpdates(plan)); !updates.empty()) {
+        const auto isSecurity = [](const SharedUpdate& each) { return each.update.isSecurity; };
+        lines << u"%1 (%2 for security), listed after the runbook."_qs
+                     .arg(countOf(std::ssize(updates), u"package update"_qs))
+                     .arg(std::ranges::count_if(updates, isSecurity));
+    }
+    QStringList nodes;
+    std::ranges::transform(plan.order, std::back_inserter(nodes), &NodeId::value);
+    if (const qsizetype more = nodes.size() - kNodesNamedMax; more > 1) {
+        nodes = nodes.first(kNodesNamedMax) << u"%1 more (see the runbook)"_qs.arg(more);
+    }
+    if (!nodes.isEmpty()) {
+        lines << u"%1 of %2, in this order: %3."_qs.arg(
+            QString::number(plan.order.size()),
+            countOf(std::ssize(plan.sourceVersions), u"node"_qs), Text::list(nodes).english());
+    }
+    return linesOf(lines);
+}
+
+/// In UTC, and in this computer's time zone if that differs.
+QString windowTime(TimePoint at)
+{
+    const QDateTime local = QDateTime::fromMSecsSinceEpoch(at.time_since_epoch().count());
+    return local.offsetFromUtc() == 0
+               ? detail::timeText(at)
+               : u"%1 (%2)"_qs.arg(local.toString(u"yyyy-MM-dd HH:mm t"), detail::timeText(at));
+}
+
+QString whenItRuns(const Plan& plan, TimePoint now)
+{
+    const auto& [start, end] = plan.window;
+    const auto manual =
+        std::ranges::count(plan.steps, procedure::StepKind::Manual, &PlanStep::kind);
+    return linesOf(
+        {start ? u"Earliest start: %1."_qs.arg(windowTime(*start))
+               : u"The plan sets no start time."_qs,
+         end ? u"Latest end: %1."_qs.arg(windowTime(*end)) : QString(),
+         end && *end <= now ? u"This window has passed, so the plan can no longer be started."_qs
+                            : QString(),
+         u"Estimated duration: %1 for %2%3."_qs.arg(
+             toDurationText(plan.expectedDuration()), countOf(std::ssize(plan.steps), u"step"_qs),
+             manual > 0 ? u", of which the operator performs %1"_qs.arg(manual) : QString())});
+}
+
+QString effectOnUsers(const Plan& plan)
+{
+    return linesOf({plan.hasOutage()    ? u"This change includes a planned outage."_qs
+                    : plan.cutsUsersOff ? u"Users will be disconnected."_qs
+                                        : QString(),
+                    plan.userImpact.english(),
+                    plan.interruptionMax > Millis(0)
+                        ? u"The run stops if it measures an interruption of more than %1."_qs.arg(
+                            toDurationText(plan.interruptionMax))
+                        : QString()});
+}
+
+QString plannedChecks(const Plan& plan)
+{
+    TextList required;
+    TextList advisory;
+    for (const procedure::CheckSpec& check : plan.checks) {
+        (check.severity == Severity::Error ? required : advisory).append(check.title);
+    }
+    const auto has = [&plan](procedure::StepKind kind) {
+        return std::ranges::count(plan.steps, kind, &PlanStep::kind) > 0;
+    };
+    return linesOf(
+        {required.isEmpty()
+             ? u"The plan has no required checks."_qs
+             : u"Required for the run to start: %1"_qs.arg(Text::sentences(required).english()),
+         advisory.isEmpty() ? QString()
+                            : u"Advisory: %1"_qs.arg(Text::sentences(advisory).english()),
+         has(procedure::StepKind::WaitBack)
+             ? u"After its maintenance, a node must stay healthy for %1."_qs.arg(
+                 toDurationText(plan.stabilisation))
+             : QString()});
+}
+
+QString pointOfNoReturn(const Plan& plan)
+{
+    const PlanStep* step = procedure::noReturnStep(plan);
+    if (step == nullptr) {
+        return u"The plan marks no step as irreversible. See Rollback for what can be undone."_qs;
+    }
+    const auto why =
+        std::ranges::find(plan.warnings, procedure::kNoReturnNotice, &procedure::PlanWarning::id);
+    return linesOf(
+        {u"Step %1: %2 (%3)."_qs.arg(step->id.value, step->title.english(), detail::placeOf(*step)),
+         why == plan.warnings.end() ? QString() : why->text.english(),
+         plan.pausesAtNoReturn ? u"The run pauses before it, until the operator resumes."_qs
+                               : QString()});
+}
+
+QString risksOf(const Plan& plan)
+{
+    std::vector<procedure::PlanWarning> warnings = plan.warnings;
+    std::ranges::stable_sort(warnings, std::greater(), &procedure::PlanWarning::severity);
+    QStringList lines;
+    for (const procedure::PlanWarning& warning : warnings) {
+        if (warning.id != procedure::kNoReturnNotice && warning.text != plan.userImpact) {
+            lines << (warning.severity == Severity::Info ? u"%1"_qs : u"Warning: %1"_qs)
+                         .arg(warning.text.english());
+        }
+    }
+    return linesOf(lines);
+}
+
+} // namespace
+
+doc::Document changeRequest(const Plan& plan, TimePoint now)
+{
+    constexpr qsizetype kHashInFooter = 16;
+    const ClusterIdentity cluster = plan.plannedFor.value_or(plan.cluster);
+    const QString hash = procedure::planHash(plan);
+    const QString title = u"Change request %1"_qs.arg(plan.ticket).trimmed();
+    QStringList about{displayName(cluster.system).english(), cluster.address};
+    if (cluster.environment != Environment::Untagged) {
+        about.insert(1, toString(cluster.environment));
+    }
+    doc::Document out{u"%1 · plan %2 · %3"_qs.arg(title, hash.left(kHashInFooter), cluster.name)};
+    out.add(
+        doc::Heading{title, doc::Heading::Level::Title},
+        doc::Facts{
+            {{u"Cluster"_qs, u"%1 (%2)"_qs.arg(cluster.name, about.join(u", "))},
+             {u"What changes"_qs, whatChanges(plan)},
+             {u"When"_qs, whenItRuns(plan, now)},
+             {u"Effect on users"_qs, effectOnUsers(plan)},
+             {u"Risks"_qs, risksOf(plan)},
+             {u"Checks"_qs, plannedChecks(plan)},
+             {u"Point of no return"_qs, pointOfNoReturn(plan)},
+             {u"Rollback"_qs, plan.undo.english()},
+             {u"Plan digest"_qs, hash, true},
+             {u"Planned"_qs,
+              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The run report shows the same digest (the plan's SHA-256 hash)."_qs
+                  .arg(detail::timeText(plan.plannedAt))}},
+            true});
+    detail::addRunbook(out, plan);
+    detail::hideSecrets(out, plan);
+    return out;
+}
+
+Result<void> saveChangeRequest(const QString& path, const Plan& plan, TimePoint now)
+{
+    const QString format = QFileInfo(path).suffix().toLower();
+    if (format == u"html" || format == u"htm") {
+        return savePlainFile(path, doc::toHtml(changeRequest(plan, now)).toUtf8());
+    }
+    if (format != u"pdf") {
+        return fail(ErrorKind::Validation, u"unknown-format"_qs,
+                    Text::tr("The file name %1 does not specify a format").arg(path),
+                    Text::tr("Use a name that ends in .pdf or .html"));
+    }
+    return doc::toPdf(changeRequest(plan, now)).and_then([&path](const QByteArray& bytes) {
+        return savePlainFile(path, bytes);
+    });
+}
+
+} // namespace quorate::report

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/report/Incidents.h"
+
+#include "core/report/ReportText.h"
+#include "core/run/Availability.h"
+#include "core/run/detail/Progress.h"
+#include "core/run/detail/Timing.h"
+
+#include <algorithm>
+
+namespace quorate::report::detail {
+namespace {
+
+/// Whether the run waits for a person although neither the plan nor a person asked it to.
+bool isUnplannedStop(const run::RunState& state)
+{
+    static const QStringList planned{u"paused"_qs, u"point-of-no-return"_qs, u"not-done"_qs,
+                                     u"start-held"_qs};
+    return state.attention && state.phase == run::RunPhase::Paused
+           && !planned.contains(state.attention->code);
+}
+
+/// Whether nothing that the run does explains why the node is out of service.
+bool isUnexplained(const procedure::Plan& plan, const run::RunState& state, const NodeRecord& node)
+{
+    const bool hasFailed = state.attention && state.attention->isFailure();
+    if (run::detail::isHeld(state, node.id)) {
+        return hasFailed || std::ranges::count(state.watch.silent, node.id) > 0;
+    }
+    if (state.current < 0 || state.current >= std::ssize(plan.steps)) {
+        return false;
+    }
+    const procedure::PlanStep& step = plan.steps[std::size_t(state.current)];
+    const bool isStopped =
+        step.span == procedure::Span::Outage || step.span == procedure::Span::Spread;
+    // A peer that responds may be busy with a handover, or with copying data to the node.
+    return !isStopped
+           && (node.isReachable() ? isUnplannedStop(state) && !node.last->self.cordoned
+                                  : !node.cannotBeAsked());
+}
+
+/// To the second, which toDurationText is not.
+QString exactDuration(Millis duration)
+{
+    const qint64 seconds = std::chrono::round<Seconds>(duration).count();
+    return duration < std::chrono::minutes(10) ? u"%1 s"_qs.arg(seconds) : toDurationText(duration);
+}
+
+void addInterruptions(std::vector<Incident>& out, const run::RunView& view)
+{
+    const TimePoint outage = run::outageStart(view).value_or(TimePoint::max());
+    bool wasServed = false; // a repair has not caused the failure that it began with
+    for (const run::ProbeSpan& span : view.probe.spans) {
+        wasServed = wasServed || span.isServed;
+        if (wasServed && !span.isServed && span.until < outage
+            && span.until - span.from > run::kBriefInterruption) {
+            out.push_back({u"service"_qs,
+                           {},
+                           span.from,
+                           span.until - span.from,
+                           &span != &view.probe.spans.back(),
+                           u"%1 failed"_qs.arg(view.probe.title.english())});
+        }
+    }
+}
+
+} // namespace
+
+Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool isOver) const
+{
+    const Millis silent = silence + (end - silentSince.value_or(end));
+    const bool wasOnlySilent = silent >= end - from; // it may have served all the time
+    return {u"node"_qs,
+            node,
+            from,
+            end - from,
+            isOver,
+            (wasOnlySilent ? u"%1 could not be reached"_qs : u"%1 was out of service"_qs)
+                .arg(node.value),
+            wasOnlySilent || silent < Seconds(1)
+                ? QString()
+                : u"It could not be reached for %1 of that time"_qs.arg(exactDuration(silent))};
+}
+
+void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& happened,
+                           const run::RunState& state)
+{
+    if (m_runningAt && std::holds_alternative<run::event::Resumed>(happened.body)) {
+        m_ended.push_back({u"interrupted"_qs,
+                           {},
+                           *m_runningAt,
+                           happened.at - *m_runningAt,
+                           true,
+                           u"Quorate was interrupted, and recorded nothing"_qs});
+    }
+    const bool isAtWork = state.phase == run::RunPhase::Running && state.stage != run::Stage::Ask
+                          && state.stage != run::Stage::Window;
+    m_runningAt = isAtWork ? std::optional(happened.at) : std::nullopt;
+    watchStops(state, happened.at);
+    if (const SnapshotPtr& snapshot = state.live.snapshot) {
+        m_observedAt = std::max(m_observedAt, snapshot->takenAt);
+        for (const NodeRecord& node : snapshot->nodes) {
+            watchNode(run::planOf(plan, state), state, node, m_observedAt);
+        }
+    }
+}
+
+void IncidentFinder::watchNode(const procedure::Plan& plan, const run::RunState& state,
+                               const NodeRecord& node, TimePoint at)
+{
+    if (run::detail::isInService(state, node.id)) {
+        m_seenInService.insert(node.id);
+        if (const auto over = m_absent.extract(node.id);
+            over && over.mapped().isUnplanned
+            && (at - over.mapped().from) * plan.speed >= run::detail::kUnplannedSilence) {
+            m_ended.push_back(over.mapped().until(node.id, at, true));
+        }
+        return;
+    }
+    if (!m_seenInService.contains(node.id) || (!node.last && !node.error)) {
+        return;
+    }
+    const TimePoint since = std::min(node.failingSince.value_or(at), at);
+    Absence& absence = m_absent.try_emplace(node.id, Absence{since}).first->second;
+    if (node.isReachable()) {
+        absence.silence += at - std::exchange(absence.silentSince, std::nullopt).value_or(at);
+    } else if (!absence.silentSince) {
+        absence.silentSince = since;
+    }
+    absence.isUnplanned = absence.isUnplanned || isUnexplained(plan, state, node);
+}
+
+void IncidentFinder::watchStops(const run::RunState& state, TimePoint at)
+{
+    if (state.phase == run::RunPhase::Resuming) { // it may return to the same stop
+        return;
+    }
+    if (m_stop && !isUnplannedStop(state)) {
+        m_stop->duration = at - m_stop->from;
+        m_stop->isOver = true;
+        m_ended.push_back(*std::exchange(m_stop, std::nullopt));
+    } else if (!m_stop && isUnplannedStop(state)) {
+        m_stop = Incident{u"stop"_qs,
+                          {},
+                          at,
+                          {},
+                          false,
+                          u"The run was stopped"_qs,
+                          state.attention->title.english()};
+    }
+}
+
+std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint now) const
+{
+    std::vector<Incident> all = m_ended;
+    for (const auto& [node, absence] : m_absent) {
+        if (absence.isUnplanned) {
+            all.push_back(absence.until(node, m_observedAt, false));
+        }
+    }
+    if (m_stop) {
+        all.emplace_back(*m_stop).duration = std::max(now - m_stop->from, Millis(0));
+    }
+    addInterruptions(all, view);
+    std::ranges::stable_sort(all, {}, &Incident::from);
+    return all;
+}
+
+QString sentenceOf(const Incident& incident)
+{
+    const QString length = incident.duration < Seconds(1)
+                               ? (incident.isOver ? u" briefly"_qs : QString())
+                               : (incident.isOver ? u" for %1"_qs : u" for at least %1"_qs)
+                                     .arg(exactDuration(incident.duration));
+    return Text::sentences({u"%1%2 from %3%4"_qs.arg(
+                                incident.subject, length, timeText(incident.from),
+                                incident.isOver ? QString() : u", with no end recorded"_qs),
+                            incident.detail})
+        .english();
+}
+
+} // namespace quorate::report::detail

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/report/Incidents.h"
+#include "core/report/PackageChanges.h"
+#include "core/report/PlanParts.h"
+#include "core/report/ReportText.h"
+#include "core/run/Availability.h"
+#include "core/run/InspectionText.h"
+
+#include <algorithm>
+
+namespace quorate::report {
+namespace {
+
+using detail::timeText;
+
+constexpr std::size_t kIncidentsInSummary = 6; ///< docs/limits.md
+
+QString dashIfEmpty(const QString& text) { return text.isEmpty() ? u"–"_qs : text; }
+
+doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
+                         const History& history)
+{
+    // A success with a reservation is not shown in green.
+    const bool isDoubtful =
+        view.isDoubtful() || (view.phase == run::RunPhase::Succeeded && !history.incidents.empty());
+    doc::Banner banner{isDoubtful ? u"doubtful"_qs : run::toString(view.phase),
+                       view.result().english(),
+                       view.sentence.english(),
+                       {{u"Ticket"_qs, plan.ticket},
+                        {u"Cause"_qs, view.cause.english()},
+                        {u"Warning"_qs, view.quorumNotice.english()}}};
+    for (std::size_t at = 0; at < std::min(history.incidents.size(), kIncidentsInSummary); ++at) {
+        Incident incident = history.incidents[at];
+        if (view.cause.english().contains(incident.detail)) {
+            incident.detail.clear();
+        }
+        banner.remarks.push_back({u"Incident"_qs, detail::sentenceOf(incident)});
+    }
+    if (history.incidents.size() > kIncidentsInSummary) {
+        banner.remarks.push_back(
+            {u"Incidents"_qs, u"All %1 are listed below."_qs.arg(history.incidents.size())});
+    }
+    for (const Moment& moment : history.moments) { // the cause may be a consequence of another stop
+        const auto tellsIt = [&moment](const doc::Fact& remark) {
+            return remark.value.contains(moment.text);
+        };
+        if (!view.cause.isEmpty() && moment.kind == u"attention" && !moment.isCause
+            && std::ranges::none_of(banner.remarks, tellsIt)) {
+            banner.remarks.push_back({u"Another stop"_qs, moment.text});
+        }
+    }
+    return banner;
+}
+
+doc::Facts runFacts(const run::RunView& view, const procedure::Plan& plan, TimePoint now)
+{
+    const QString plannedName = plan.plannedFor.value_or(view.cluster).name;
+    doc::Facts facts{
+        {{u"Cluster"_qs,
+          u"%1 (%2, %3)"_qs.arg(view.cluster.name, displayName(view.cluster.system).english(),
+                                view.cluster.address)},
+         {u"Name in the plan"_qs, plannedName == view.cluster.name ? QString() : plannedName},
+         {u"Started by"_qs, view.startedBy},
+         {u"Started"_qs, timeText(view.startedAt)},
+         {u"Finished"_qs, view.endedAt ? timeText(view.endedAt) : u"Not yet"_qs},
+         {u"Duration"_qs, view.startedAt && view.endedAt
+                              ? toDurationText(*view.endedAt - *view.startedAt)
+                              : QString()},
+         {u"Run"_qs, view.id.value},
+         {u"Plan digest"_qs, u"SHA-256 %1"_qs.arg(view.planHash)}}};
+    std::ranges::move(detail::sourceFacts(plan), std::back_inserter(facts.items));
+    facts.items.push_back({u"Report created"_qs, timeText(now)});
+    return facts;
+}
+
+void addAvailability(doc::Document& out, const run::Availability& shown)
+{
+    if (shown.sentence.isEmpty()) {
+        return;
+    }
+    constexpr double kMiddle = 8;
+    const auto along = [](double from, double to) {
+        return std::vector<QPointF>{{from * doc::Figure::kWidth, kMiddle},
+                                    {to * doc::Figure::kWidth, kMiddle}};
+    };
+    doc::Figure strip{shown.sentence.english(),
+                      34,
+                      {{along(0, 1), doc::kGridPen}},
+                      {{{0, 30}, u"Green: served. Red: not served. Thin line: no data."_qs}}};
+    for (const run::AvailabilityBar& bar : shown.bars) {
+        strip.strokes.push_back(
+            {along(bar.left, bar.left + bar.width),
+             bar.isServed ? PdfPen{doc::kGood, kMiddle} : PdfPen{doc::kBad, 2 * kMiddle}});
+    }
+    out.add(doc::Heading{u"Availability"_qs}, std::move(strip));
+}
+
+doc::Table versionsTable(const std::vector<detail::NodeLine>& nodes)
+{
+    doc::Table table{u"Node,Before,After,Last observed,"_qs.split(u',')};
+    for (const detail::NodeLine& node : nodes) {
+        const auto shown = [&node](const QString& version) {
+            return node.kind.isUpgraded ? version : u"-"_qs;
+        };
+        table.rows.push_back(
+            {{node.kind == NodeKind{} ? node.id.value
+                                      : u"%1 (%2)"_qs.arg(node.id.value, node.kind.id),
+              shown(node.before.toString()),
+              shown(node.after ? node.after->toString() : u"Not observed"_qs),
+              timeText(node.seenAt), node.isUpgraded ? QString() : u"Not part of this run"_qs}});
+    }
+    return table;
+}
+
+void addPackages(doc::Document& out, const PackageChanges& packages)
+{
+    if (!packages.notes.isEmpty()) {
+        out.add(doc::Heading{u"Changed packages"_qs}, doc::Bullets{packages.notes});
+    }
+    if (doc::Table table = detail::updatesTable(packages.changed); !table.rows.empty()) {
+        out.add(std::move(table));
+    }
+}
+
+doc::Table cleanupTable(const run::RunView& view)
+{
+    doc::Table table{u"Temporary change,Made,Reverted"_qs.split(u',')};
+    for (const run::ObligationView& task : view.obligations) {
+        if (task.openedAt) {
+            table.rows.push_back({{task.text().english(), timeText(task.openedAt),
+                                   task.isOpen() ? u"Still pending"_qs : timeText(task.closedAt)}});
+        }
+    }
+    return table;
+}
+
+doc::Block acceptedList(const run::RunView& view, const procedure::Plan& plan)
+{
+    doc::Bullets list;
+    for (const auto& [id, text] : detail::acceptedWarnings(plan, view)) {
+        list.items.append(text.isEmpty() ? id : u"%1 (%2)"_qs.arg(text, id));
+    }
+    return list.items.isEmpty() ? doc::Block(doc::Paragraph{u"None."_qs}) : list;
+}
+
+/// Several buttons send the same command, and the journal records only the command.
+QString decisionSentence(const QString& command)
+{
+    using enum run::RunCommand;
+    for (const auto& [each, sentence] :
+         {std::pair{Resume, "The operator asked the run to continue."},
+          {Pause, "The operator asked the run to pause."},
+          {Cancel, "The operator asked to end the run."},
+          {CancelNow, "The operator ended the run without its cleanup."},
+          {Override, "The operator overrode a check."},
+          {RetryStep, "The operator asked to retry the step."},
+          {SkipStep, "The operator skipped the step or overrode its check."},
+          {ConfirmDone, "The operator marked the step as done."},
+          {ConfirmNotDone, "The operator marked the step as not done."}}) {
+        if (run::toString(each) == command) {
+            return QString::fromLatin1(sentence);
+        }
+    }
+    return command;
+}
+
+doc::Table interventionsTable(const History& history)
+{
+    doc::Table table{u"Time,Event,Operator"_qs.split(u',')};
+    for (const Moment& moment : history.moments) {
+        const QString event =
+            moment.isReplaced
+                ? u"The operator replaced this run with a rollback, restore or recovery."_qs
+            : moment.kind == u"command"   ? decisionSentence(moment.text)
+            : moment.kind == u"attention" ? u"Stopped: %1"_qs.arg(moment.text)
+                                          : moment.text;
+        table.rows.push_back({{timeText(moment.at), event, dashIfEmpty(moment.by)}});
+    }
+    return table;
+}
+
+void addHostChecks(doc::Document& out, const run::RunView& view)
+{
+    doc::Table overrides{u"Check,Node,Time,Operator"_qs.split(u',')};
+    for (const run::OverrideView& given : view.overrides) {
+        overrides.rows.push_back({{given.check, given.node ? given.node->value : u"All"_qs,
+                                   timeText(given.at), given.by}});
+    }
+    if (!overrides.rows.empty()) {
+        out.add(doc::Heading{u"Overridden checks"_qs}, std::move(overrides));
+    }
+    doc::Table checks{u"Node,Check,Result,Details"_qs.split(u',')};
+    for (const run::InspectionView& seen : view.inspections) {
+        for (const procedure::CheckResult& result : seen.checks) {
+            checks.rows.push_back({english({run::titleOf(seen), result.title,
+                                            run::outcomeText(view, seen, result), result.text})});
+        }
+    }
+    if (!checks.rows.empty()) {
+        out.add(doc::Heading{u"Host checks"_qs}, std::move(checks));
+    }
+}
+
+void addSteps(doc::Document& out, const run::RunView& view, TimePoint now)
+{
+    doc::Table table{u"Step,Action,Node,State,Started,Duration,Result"_qs.split(u',')};
+    for (const run::StepView& step : view.steps) {
+        if (step.state != run::StepState::Planned) {
+            table.rows.push_back(
+                {{step.id.value, step.title.english(),
+                  dashIfEmpty(step.node.value_or(NodeId{}).value),
+                  run::displayName(step.state).english(), timeText(step.startedAt),
+                  dashIfEmpty(step.startedAt
+                                  ? toDurationText(step.endedAt.value_or(now) - *step.startedAt)
+                                  : QString()),
+                  (step.result.isEmpty() ? step.waitingFor : step.result).english()},
+                 run::toString(step.state)});
+        }
+    }
+    const std::size_t notRun = view.steps.size() - table.rows.size();
+    out.add(doc::Heading{u"Steps"_qs}, std::move(table));
+    if (notRun > 0) {
+        out.add(doc::Paragraph{
+            u"Planned steps that were not run: %1 of %2."_qs.arg(notRun).arg(view.steps.size())});
+    }
+}
+
+void addOutput(doc::Document& out, const run::RunView& view, const procedure::Plan& plan)
+{
+    detail::ScriptListing scripts;
+    bool isFirst = true;
+    for (const run::StepView& step : view.steps) {
+        const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
+        const act::Command* command =
+            planned == plan.steps.end() ? nullptr : commandIn(planned->act);
+        if (command == nullptr || step.attempts == 0) {
+            continue;
+        }
+        if (std::exchange(isFirst, false)) {
+            out.add(doc::Heading{u"Commands and their output"_qs});
+        }
+        out.add(
+            doc::Heading{step.id.value + u' ' + step.title.english(), doc::Heading::Level::Item},
+            doc::Facts{{{u"Node"_qs, step.node.value_or(NodeId{}).value},
+                        {u"Ran on"_qs, command->host},
+                        {u"Variables"_qs, detail::variableLines(command->variables), true},
+                        {u"Command"_qs, scripts.ownPart(command->run), true},
+                        {u"Check"_qs, scripts.ownPart(command->check), true},
+                        {u"Output"_qs, step.output, true}}});
+    }
+    scripts.addFunctions(out);
+}
+
+} // namespace
+
+doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
+                          const History& history)
+{
+    doc::Document out{Text::join({plan.ticket, view.title}, " · ").english()};
+    out.add(doc::Heading{view.title.english(), doc::Heading::Level::Title},
+            resultBanner(view, plan, history), runFacts(view, plan, now));
+    if (const auto& attention = view.attention) {
+        out.add(
+            doc::Heading{u"Action required"_qs},
+            doc::Paragraph{Text::sentences({attention->title, attention->unharmed, attention->next})
+                               .english()});
+    }
+    if (history.incidents.size() > kIncidentsInSummary) {
+        doc::Bullets all;
+        std::ranges::transform(history.incidents, std::back_inserter(all.items),
+                               detail::sentenceOf);
+        out.add(doc::Heading{u"Incidents"_qs}, std::move(all));
+    }
+    addAvailability(out, run::availabilityOf(view, now));
+    out.add(doc::Heading{u"Versions"_qs}, versionsTable(detail::nodeLines(plan, history)));
+    addPackages(out, packageChanges(view, plan));
+    out.add(doc::Heading{countsVoters(plan.cluster.rules) ? u"Voters ready"_qs : u"Nodes ready"_qs},
+            detail::votersChart(view, now));
+    out.add(doc::Heading{u"Cleanup tasks"_qs}, cleanupTable(view));
+    out.add(doc::Heading{u"Accepted warnings"_qs}, acceptedList(view, plan));
+    out.add(doc::Heading{u"Operator interventions"_qs}, interventionsTable(history));
+    addHostChecks(out, view);
+    addSteps(out, view, now);
+    addOutput(out, view, plan);
+    detail::hideSecrets(out, plan);
+    return out;
+}
+
+} // namespace quorate::report

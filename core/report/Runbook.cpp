@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/report/Runbook.h"
+
+#include "core/procedure/plan/NoReturn.h"
+#include "core/procedure/plan/PlannedUpdates.h"
+#include "core/report/PlanParts.h"
+
+#include <algorithm>
+
+namespace quorate::report::detail {
+namespace {
+
+QString conditionOf(procedure::When when)
+{
+    using enum procedure::When;
+    switch (when) {
+    case UpdatesAvailable: return u"updates are available"_qs;
+    case RebootNeeded: return u"a reboot is needed"_qs;
+    case NotOnTarget: return u"the node is not yet on the target version"_qs;
+    case RestartedSinceGate: return u"the node was restarted"_qs;
+    case Leader: return u"the node is the leader"_qs;
+    case Always: break;
+    }
+    return {};
+}
+
+QString stepNotes(const procedure::PlanStep& step)
+{
+    TextList notes;
+    const auto add = [&notes](const QString& pattern, const QString& value) {
+        notes.append(value.isEmpty() ? value : pattern.arg(value));
+    };
+    add(u"Only if %1"_qs, conditionOf(step.when));
+    add(u"Only if \"%1\" is set"_qs, step.data.onlyIf);
+    add(u"Only if the node reports \"%1\""_qs, step.data.ifFact);
+    add(u"Unless the node reports \"%1\""_qs, step.data.unlessFact);
+    notes.append(step.span == procedure::Span::Outage ? u"Part of the outage"_qs
+                 : step.takesVoterAway                ? u"Takes the node out of service"_qs
+                                                      : QString());
+    if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
+        QStringList lines{Text::sentences(notes).english(),
+                          u"Manual step: %1"_qs.arg(manual->instructions.english().trimmed()),
+                          step.guide.link, step.guide.lookFor.english(),
+                          manual->question.english()};
+        lines.removeAll(QString());
+        return lines.join(u'\n');
+    }
+    add(u"Waits for: %1"_qs, step.waitsFor.english());
+    return Text::sentences(notes).english();
+}
+
+/// Steps that run the same scripts, perhaps with different variables.
+using SameCommand = std::vector<const procedure::PlanStep*>;
+
+/// Adds the step to its group, and returns the group's number, counted from 1.
+qsizetype fileCommand(std::vector<SameCommand>& groups, const procedure::PlanStep& step,
+                      const act::Command& command)
+{
+    auto group = std::ranges::find_if(groups, [&command](const SameCommand& each) {
+        const act::Command& other = *commandIn(each.front()->act);
+        return std::tie(other.action, other.host, other.run, other.check)
+               == std::tie(command.action, command.host, command.run, command.check);
+    });
+    if (group == groups.end()) {
+        group = groups.emplace(group);
+    }
+    group->push_back(&step);
+    return group - groups.begin() + 1;
+}
+
+doc::Facts commandFacts(const SameCommand& steps, ScriptListing& scripts)
+{
+    const act::Command& command = *commandIn(steps.front()->act);
+    Variables common = command.variables;
+    std::erase_if(common, [&steps](const auto& variable) {
+        return std::ranges::any_of(steps, [&variable](const procedure::PlanStep* step) {
+            return std::ranges::count(commandIn(step->act)->variables, variable) == 0;
+        });
+    });
+    doc::Facts facts{{{u"Runs on"_qs, command.host},
+                      {command.run.isRequest ? u"Request"_qs : u"Command"_qs,
+                       scripts.ownPart(command.run), true},
+                      {u"Check"_qs, scripts.ownPart(command.check), true},
+                      {u"Variables"_qs, variableLines(common), true}}};
+    for (const procedure::PlanStep* step : steps) {
+        Variables own = commandIn(step->act)->variables;
+        std::erase_if(own,
+                      [&common](const auto& variable) { return common.contains(variable.first); });
+        facts.items.push_back({u"In step %1"_qs.arg(step->id.value), variableLines(own), true});
+    }
+    return facts;
+}
+
+} // namespace
+
+QString placeOf(const procedure::PlanStep& step)
+{
+    return step.node ? step.node->value : u"cluster"_qs;
+}
+
+void addRunbook(doc::Document& out, const procedure::Plan& plan)
+{
+    const procedure::PlanStep* noReturn = procedure::noReturnStep(plan);
+    std::vector<SameCommand> commands;
+    doc::Table steps{u"Step,Node,Action,Details,Estimate,Timeout"_qs.split(u',')};
+    for (const procedure::PlanStep& step : plan.steps) {
+        QString notes =
+            (&step == noReturn ? u"Point of no return. "_qs : QString()) + stepNotes(step);
+        if (const act::Command* command = commandIn(step.act)) {
+            notes += u" See command %1."_qs.arg(fileCommand(commands, step, *command));
+        }
+        steps.rows.push_back(
+            {{step.id.value, placeOf(step), step.title.english(), notes.trimmed(),
+              step.expected >= Seconds(1) ? toDurationText(step.expected) : QString(),
+              toDurationText(step.limit)},
+             &step == noReturn ? u"marked"_qs : QString()});
+    }
+    out.add(
+        doc::Heading{u"Runbook"_qs, doc::Heading::Level::Part},
+        doc::Paragraph{
+            u"If a step fails or times out, the run stops and waits for the operator. A node that becomes the leader may be postponed."_qs},
+        std::move(steps));
+    if (doc::Table updates = updatesTable(procedure::plannedUpdates(plan)); !updates.rows.empty()) {
+        out.add(doc::Heading{u"Package updates"_qs}, std::move(updates));
+    }
+    doc::Facts inputs{sourceFacts(plan)};
+    inputs.items.push_back({u"Parameters"_qs, variableLines(plan.parameters), true});
+    out.add(doc::Heading{u"Inputs"_qs}, std::move(inputs));
+    if (!commands.empty()) {
+        out.add(doc::Heading{u"Commands"_qs});
+    }
+    ScriptListing scripts;
+    for (int number = 0; const SameCommand& same : commands) {
+        out.add(
+            doc::Heading{u"%1. %2"_qs.arg(QString::number(++number), same.front()->title.english()),
+                         doc::Heading::Level::Item},
+            commandFacts(same, scripts));
+    }
+    scripts.addFunctions(out);
+}
+
+} // namespace quorate::report::detail
