@@ -20,6 +20,7 @@ namespace {
 constexpr int kBesidePhases = 860; ///< any narrower and the side goes below the phases
 constexpr int kBesideSteps = 900;  ///< any narrower and the output goes below the steps
 constexpr int kStepsHeightMin = 110;
+constexpr int kFailedOutputHeight = 270;
 constexpr int kDetailHeight = 56; ///< two lines
 
 } // namespace
@@ -28,7 +29,7 @@ RunProgress::RunProgress(const UiContext& context, QWidget* side, QWidget* paren
     : QWidget(parent)
     , m_context(context)
 {
-    auto* column = new QVBoxLayout(this);
+    auto* column = m_column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(context.theme.px(12));
     auto* row = new AdaptiveRow(context.theme, kBesidePhases, this);
@@ -97,7 +98,7 @@ QWidget* RunProgress::makeSteps()
     m_detail->setContentsMargins(theme.px(12), 0, theme.px(12), theme.px(4));
     card->add(m_detail);
     card->setMinimumHeight(theme.px(kStepsHeightMin + kDetailHeight)); // the table asks for none
-    auto* row = new AdaptiveRow(theme, kBesideSteps, this);
+    auto* row = m_stepsRow = new AdaptiveRow(theme, kBesideSteps, this);
     row->add(card, 3);
     m_output = new StepOutput(theme, this);
     row->add(m_output, 2);
@@ -117,6 +118,7 @@ void RunProgress::showRun(service::RunViewPtr view)
         m_tabs->setCurrentIndex(0); // the timeline would push the step out of view
         revealChosen();
     }
+    placeOutput();
     const auto* cluster = m_context.clusters.service(m_view->cluster.id);
     // Once leadership has moved, marking the leader would suggest that it did not go last.
     const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;
@@ -125,6 +127,19 @@ void RunProgress::showRun(service::RunViewPtr view)
     m_lanes->setData(
         lanesOf(*m_view, m_groups, marksLeader ? leader : std::nullopt, m_context.clock.now()));
     refresh();
+}
+
+/// When a command has failed, its output comes first, at full width.
+void RunProgress::placeOutput()
+{
+    const run::StepView* step = run::currentStep(*m_view);
+    const bool comesFirst = m_view->attention && m_view->attention->isFailure() && step != nullptr
+                            && !step->output.isEmpty();
+    if (comesFirst == (m_output->parentWidget() == this)) {
+        return;
+    }
+    m_output->setMinimumHeight(comesFirst ? m_context.theme.px(kFailedOutputHeight) : 0);
+    comesFirst ? m_column->insertWidget(0, m_output) : m_stepsRow->add(m_output, 2);
 }
 
 void RunProgress::focusSteps() { m_table->setFocus(); }

@@ -7,11 +7,13 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QCheckBox;
 class QTabBar;
 
 namespace quorate::ui {
 
+class AdaptiveRow;
 class StepOutput;
 class TableView;
 class TextLabel;
@@ -32,6 +34,7 @@ private:
     QWidget* makeSteps();
     void choose(const QString& step);
     void refresh();
+    void placeOutput();
     void revealChosen();
 
     const UiContext& m_context;
@@ -45,6 +48,8 @@ private:
     QCheckBox* m_allSteps = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<StepRow>* m_model = nullptr;
+    QBoxLayout* m_column = nullptr;
+    AdaptiveRow* m_stepsRow = nullptr;
     StepOutput* m_output = nullptr;
     TextLabel* m_detail = nullptr; ///< in full what the table may cut off
 };
