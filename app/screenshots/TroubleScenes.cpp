@@ -160,6 +160,16 @@ QWidget* quitQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window->findChild<QDialog*>();
 }
 
+QWidget* scheduledUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    fixtures::FixtureUpgradeService upgrades;
+    fixtures::FailedUpgrade etcd(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    stage = std::make_unique<Stage>(theme, fleet(etcd.status()));
+    stage->window->showPane(QStringLiteral("upgradePane"));
+    stage->window->upgradePane().showRun(etcd.schedule(stage->runs, std::chrono::hours(4)).id);
+    return stage->window.get();
+}
+
 QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     fixtures::FixtureUpgradeService upgrades;
@@ -252,6 +262,7 @@ std::vector<Scene> troubleScenes()
         {QStringLiteral("cleanup-empty"), noCleanup},
         {QStringLiteral("run-obligations-left"), obligationsOfRun},
         {QStringLiteral("run-failed-upgrade"), failedUpgrade},
+        {QStringLiteral("run-scheduled"), scheduledUpgrade},
         {QStringLiteral("wizard-rollback"), rollbackPlan},
         {QStringLiteral("run-restored"), restored},
         {QStringLiteral("connect-changed"), changedCertificate},

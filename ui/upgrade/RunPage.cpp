@@ -103,6 +103,7 @@ QWidget* RunPage::makeHead()
     m_title->setWordWrap(true);
     m_title->setFocusPolicy(Qt::ClickFocus); // or setTabOrder ignores it
     m_meta = new TextLabel(theme, TextStyle::Body, {}, head, Tone::Muted);
+    m_meta->setObjectName(QStringLiteral("runMeta"));
     m_meta->setWordWrap(true);
     column->addWidget(m_title);
     column->addWidget(m_meta);

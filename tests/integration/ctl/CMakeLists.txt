@@ -7,7 +7,7 @@ quorate_test(NAME ctl_integration LABEL integration TIMEOUT 1200
   PROGRAMS quorate-sandbox quoratectl
   SHARDS 2)
 quorate_rare_cases(ctl_integration
-  CtlCm.goesOneMinor* CtlFault.aFailedVerification* CtlProduct.BehindAWebServer* CtlReplication.AnUpgrade* CtlRun.ctrlC*)
+  CtlCm.goesOneMinor* CtlFault.aFailedVerification* CtlMember.TheSpare* CtlProduct.BehindAWebServer* CtlReplication.AnUpgrade* CtlRun.ctrlC*)
 # Mostly waiting for limits: two shards, so that ctest overlaps them.
 quorate_test(NAME ctl_fault_matrix LABEL integration TIMEOUT 1500
   SOURCES FaultMatrixTest.cpp

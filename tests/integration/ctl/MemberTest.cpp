@@ -3,6 +3,7 @@
 // majority.
 #include "tests/support/Test.h"
 
+#include "core/base/Clock.h"
 #include "tests/integration/ctl/Ctl.h"
 
 #include <QFile>
@@ -226,6 +227,25 @@ TEST(CtlMember, ANewcomersMissingProductIsNamedAndCopiedBeforeItReplacesAMember)
     EXPECT_EQ(synced.last().value(u"steps").toInt(), 2) << synced.output.toStdString();
     ASSERT_TRUE(sandboxtest::eventually([&] { return tried().exitCode == 0; }));
     EXPECT_EQ(run("member replace node-3 node-4 --yes").exitCode, 0);
+}
+
+TEST(CtlMember, TheSpareCanReplaceAMemberAfterAScheduledUpgrade)
+{
+    PracticeCluster cluster(test::text("mss"), 3, kSpeed, 1);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const QString package = cluster.package(test::text("14.2.0"));
+    const QString plan = ctl.plan(package);
+    ASSERT_EQ(
+        ctl.run({u"plan"_qs, u"--procedure"_qs, u"mss-appliance"_qs, u"--package"_qs, package,
+                 u"--earliest-start"_qs, toIso(SystemClock().now() + Seconds(20)), u"-o"_qs, plan})
+            .exitCode,
+        0);
+    const Said done = ctl.upgrade(plan);
+    ASSERT_EQ(done.exitCode, 0) << done.output.toStdString();
+    EXPECT_EQ(done.lines.front().value(u"phase").toString(), u"scheduled"_qs);
+    const Said replaced = ctl.run(test::text("member replace node-3 node-4 --yes").split(u' '));
+    EXPECT_EQ(replaced.exitCode, 0) << replaced.output.toStdString();
 }
 
 } // namespace

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
+#include "tests/fixtures/FailedUpgrade.h"
+#include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/PhaseBoard.h"
+#include "ui/upgrade/PlanFacts.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
 
@@ -490,6 +493,25 @@ TEST_F(RunPageTest, TheFocusComesToTheRunWithItsButtonsInView)
     window->upgradePane().runPage().takeFocus();
     EXPECT_EQ(window->focusWidget(), find<QLabel>("runTitle"));
     EXPECT_FALSE(find<QWidget>("offer-cancel")->visibleRegion().isEmpty());
+}
+
+TEST_F(RunPageTest, AScheduledRunShowsItsTimeAndAForecastThatStartsThen)
+{
+    fixtures::FailedUpgrade etcd(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    const run::RunView view = etcd.schedule(runs, std::chrono::hours(10));
+    const TimePoint now = fixtures::sceneTime();
+    const TimePoint due = now + std::chrono::hours(10);
+    open(etcd.status());
+    window->showPane(QStringLiteral("upgradePane"));
+    window->upgradePane().showRun(view.id);
+    EXPECT_TRUE(find<QLabel>("runMeta")->text().startsWith(u"Scheduled for "_qs
+                                                           + sensibleTimeText(due, now)));
+    EXPECT_EQ(find<QAbstractButton>("offer-pause")->text(), u"Put on hold"_qs);
+    for (const LaneChartData& lanes : {lanesOf(view, phaseGroups(view.steps), std::nullopt, now),
+                                       lanesOf(etcd.plan, std::nullopt, now)}) {
+        EXPECT_EQ(lanes.start, due);
+        EXPECT_EQ(lanes.voters.forecast.front().at, due);
+    }
 }
 
 } // namespace

@@ -256,6 +256,8 @@ TEST(Window, TheRunWaitsForItAndBeginsNoNodeThatWouldOverrunIt)
     bench.now = wakeAt(plan, bench.state).value();
     EXPECT_EQ(bench.now, plan.window.earliestStart);
     bench.feed(event::Woke{});
+    bench.feed(event::Inspected{bench.state.serial, procedure::Inspection{}});
+    bench.feed(event::LeaseAnswered{false, std::optional(bench.now + std::chrono::hours(8))});
     bench.stepTo(QStringLiteral("Restart"));
     bench.wait(minutes(10)); // a node that was begun is finished
     bench.look();

@@ -6,6 +6,7 @@
 #include "core/log/LogFile.h"
 #include "core/log/Redact.h"
 #include "core/service/alert/AlertCommand.h"
+#include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
@@ -316,6 +317,34 @@ TEST_F(AlertsTest, ALockedKeychainIsReportedAndAskedAgainForAnAlert)
     EXPECT_TRUE(
         test::waitUntil([&] { return !server.requests().empty() && problem() == nullptr; }));
     EXPECT_EQ(alerts->settings(), settings);
+}
+
+TEST_F(AlertsTest, ARunOfTheCommandLinePagesOnceForAStopAndNotForItsStartOrSuccess)
+{
+    test::FakeServer server(authority.issue());
+    QStringList paths;
+    server.onRequest([&paths](const test::FakeRequest& request, QSslSocket* socket) {
+        paths.append(QString::fromUtf8(request.path));
+        test::FakeServer::answer(socket, 202, {});
+    });
+    ASSERT_TRUE(alerts->setSettings({.webhook = server.url(text("/v2/enqueue")).toString(),
+                                     .format = WebhookFormat::PagerDuty,
+                                     .routingKey = QString(32, u'k')}));
+    net::TrustPolicy trust;
+    trust.authorities = {authority.certificate()};
+    Alerts commandLine(*store, keychain, std::make_shared<SystemClock>(), trust);
+    RunViewPtr before;
+    runs.add(fixtures::runAtNodeTwo());
+    for (const auto view : {fixtures::runAtNodeTwo, fixtures::runPausedWrongVersion,
+                            fixtures::runPausedWrongVersion, fixtures::runSucceeded}) {
+        const auto now = std::make_shared<const run::RunView>(view());
+        commandLine.announce(std::exchange(before, now), now);
+        runs.update(*now);
+        ASSERT_TRUE(test::waitFor(commandLine.delivered()));
+        ASSERT_TRUE(test::waitFor(alerts->delivered()));
+    }
+    EXPECT_EQ(paths.join(u' '), text("/v2/change/enqueue /v2/enqueue /v2/change/enqueue"));
+    EXPECT_EQ(wanted->count(), 1) << "the window still notifies";
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 // A run starts only with a plan that its procedure gives for the cluster as it is at that moment.
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/service/alert/RunAlert.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
 #include "core/service/cluster/Systems.h"
 #include "core/service/run/RunServiceImpl.h"
@@ -251,6 +252,96 @@ TEST_F(PlanStart, AFileThatCallsRealNodesPracticeMakesThemNoFaster)
     const StatusPtr status = registry->service(id)->status();
     EXPECT_FALSE(status->practice);
     EXPECT_EQ(status->speed, 1);
+}
+
+class ScheduledStart : public PlanStart {
+protected:
+    void SetUp() override
+    {
+        PlanStart::SetUp();
+        QObject::connect(runs.get(), &RunService::runDriven, runs.get(),
+                         [this](const RunViewPtr& before, const RunViewPtr& now) {
+                             if (const auto alert = runAlert(before.get(), *now)) {
+                                 alerts.append(alert->title.english().section(u':', 0, 0));
+                             }
+                         });
+        tonight = plan().value();
+        tonight.window.earliestStart = clock->now() + kWait;
+        ASSERT_EQ(startOf(tonight), text("started"));
+        scheduled = runs->runs().front()->id;
+    }
+    /// Lets time pass while the nodes stay healthy.
+    void pass(Millis time)
+    {
+        clock->advance(time);
+        for (NodeRecord& node : cluster.nodes) {
+            node.last->observedAt = clock->now();
+        }
+    }
+    QString firstAlert()
+    {
+        EXPECT_TRUE(test::waitUntil([this] { return !alerts.isEmpty(); }));
+        return alerts.value(0);
+    }
+
+    static constexpr Millis kWait = std::chrono::hours(10);
+    procedure::Plan tonight;
+    RunId scheduled;
+    QStringList alerts;
+};
+
+TEST_F(ScheduledStart, LeavesRoomForOtherWorkAndThenBecomesTheNewestRun)
+{
+    EXPECT_FALSE(runs->activeRun(id));
+    EXPECT_FALSE(context->hasActiveRun(id));
+    EXPECT_FALSE(registry->remove(id));
+    EXPECT_EQ(startOf(tonight), text("run-active"));
+    EXPECT_TRUE(alerts.isEmpty());
+    pass(Seconds(1));
+    ASSERT_EQ(startOf(plan().value()), text("started"));
+    const RunId other = runs->activeRun(id).value();
+    pass(kWait);
+    ASSERT_TRUE(test::waitUntil(
+        [&] { return runs->view(scheduled)->sentence.english().contains(other.value); }));
+    ASSERT_TRUE(runs->command(other, run::RunCommand::CancelNow));
+    EXPECT_EQ(std::exchange(alerts, {}).last(), text("Run ended"));
+    pass(Seconds(30));
+    EXPECT_EQ(firstAlert(), text("Run started"));
+    EXPECT_TRUE(context->hasActiveRun(id));
+    EXPECT_EQ(runs->runs().front()->id, scheduled);
+}
+
+TEST_F(ScheduledStart, AProcedureThatHasChangedStopsIt)
+{
+    writeProcedure(QByteArray(kProcedure).replace("service: web", "service: db"));
+    pass(kWait);
+    ASSERT_EQ(firstAlert(), text("Run needs attention"));
+    EXPECT_EQ(runs->view(scheduled)->attention->error.value().code, text("plan-outdated"));
+    EXPECT_FALSE(context->hasActiveRun(id));
+}
+
+TEST_F(ScheduledStart, AStartThatWasSleptThroughIsReported)
+{
+    clock->sleep(2 * kWait);
+    EXPECT_EQ(firstAlert(), text("Start missed"));
+    EXPECT_EQ(runs->view(scheduled)->stepNumber, 0);
+}
+
+TEST_F(ScheduledStart, AfterAnExitItNeedsAnOperator)
+{
+    restart();
+    EXPECT_EQ(runs->view(scheduled)->attention.value().code, text("start-held"));
+    ASSERT_TRUE(runs->command(scheduled, run::RunCommand::Resume));
+    EXPECT_EQ(runs->view(scheduled)->phase, run::RunPhase::Scheduled);
+    pass(2 * kWait);
+    restart();
+    Attention attention(*registry, *runs, *clock);
+    attention.look();
+    EXPECT_TRUE(std::ranges::any_of(attention.needs(), [](const Need& need) {
+        return need.title.english().startsWith(u"Start missed");
+    }));
+    ASSERT_TRUE(runs->command(scheduled, run::RunCommand::Resume));
+    EXPECT_TRUE(test::waitUntil([this] { return runs->activeRun(id) == scheduled; }));
 }
 
 } // namespace
