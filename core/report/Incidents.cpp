@@ -77,15 +77,20 @@ Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool 
             isOver,
             (wasOnlySilent ? u"%1 could not be reached"_qs : u"%1 was out of service"_qs)
                 .arg(node.value),
-            wasOnlySilent || silent < Seconds(1)
+            wasOnlySilent || (wasUnwatched && silentSince) || silent < Seconds(1)
                 ? QString()
-                : u"It could not be reached for %1 of that time"_qs.arg(exactDuration(silent))};
+                : u"It could not be reached for %1 of that time"_qs.arg(exactDuration(silent)),
+            wasUnwatched && isOver};
 }
 
 void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& happened,
                            const run::RunState& state)
 {
-    if (m_runningAt && std::holds_alternative<run::event::Resumed>(happened.body)) {
+    const bool isResumed = std::holds_alternative<run::event::Resumed>(happened.body);
+    for (auto& [node, absence] : m_absent) {
+        absence.wasUnwatched = absence.wasUnwatched || isResumed;
+    }
+    if (m_runningAt && isResumed) {
         m_ended.push_back({u"interrupted"_qs,
                            {},
                            *m_runningAt,
@@ -170,7 +175,9 @@ QString sentenceOf(const Incident& incident)
 {
     const QString length = incident.duration < Seconds(1)
                                ? (incident.isOver ? u" briefly"_qs : QString())
-                               : (incident.isOver ? u" for %1"_qs : u" for at least %1"_qs)
+                               : (incident.wasUnwatched ? u" for up to %1"_qs
+                                  : incident.isOver     ? u" for %1"_qs
+                                                        : u" for at least %1"_qs)
                                      .arg(exactDuration(incident.duration));
     return Text::sentences({u"%1%2 from %3%4"_qs.arg(
                                 incident.subject, length, timeText(incident.from),

@@ -23,6 +23,7 @@ private:
         std::optional<TimePoint> silentSince{};
         Millis silence{0}; ///< before `silentSince`
         bool isUnplanned = false;
+        bool wasUnwatched = false;
 
         [[nodiscard]] Incident until(const NodeId& node, TimePoint end, bool isOver) const;
     };

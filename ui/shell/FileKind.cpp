@@ -29,6 +29,11 @@ FileKind fileKindOf(const QString& path)
     if (file.size() <= certificate::ReadLimits::kBytesMax && isCertificate(begin)) {
         return FileKind::Certificate;
     }
+    const QByteArray letters =
+        QByteArray(begin).replace('\0', ""); // PowerShell redirects as UTF-16
+    if (letters.contains("\nhash:") && letters.contains("\nprocedure:")) {
+        return FileKind::Plan;
+    }
     const bool isText = file.size() <= ClusterFile::kBytesMax && !begin.contains('\0');
     return isText ? FileKind::Cluster : FileKind::Package;
 }

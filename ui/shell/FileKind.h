@@ -5,7 +5,8 @@
 
 namespace quorate::ui {
 
-enum class FileKind { Package, Cluster, Certificate }; ///< Cluster: cluster file or kubeconfig
+/// Cluster: a cluster file or kubeconfig.
+enum class FileKind { Package, Cluster, Certificate, Plan };
 /// Classifies a file by its content. An unreadable file counts as Cluster, so the connect dialog
 /// reports the error.
 [[nodiscard]] FileKind fileKindOf(const QString& path);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/Links.h"
 
+#include "core/service/team/SavedPlan.h"
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/products/LogDialog.h"
@@ -162,6 +163,10 @@ void Links::openFile(const QString& path)
         judgeCertificate(path);
         return;
     }
+    if (kind == FileKind::Plan) {
+        openPlan(path);
+        return;
+    }
     if (kind != FileKind::Package) {
         m_window.openConnectDialog(path); // the dialog reports any problem with the file
         return;
@@ -177,6 +182,20 @@ void Links::openFile(const QString& path)
     }
     m_window.showPaneOfSome(QStringLiteral("upgradePane"));
     m_window.upgradePane().offerPackage(path);
+}
+
+void Links::openPlan(const QString& path)
+{
+    const auto plan = service::readPlan(path).and_then([this](const procedure::Plan& saved) {
+        return service::adoptPlan(saved, m_context.clusters, m_context.home);
+    });
+    if (!plan) {
+        m_context.dialogs.showError(plan.error(), [] {});
+        return;
+    }
+    m_window.showCluster(plan->cluster.id);
+    m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+    m_window.upgradePane().offerPlan(*plan);
 }
 
 void Links::judgeCertificate(const QString& path)

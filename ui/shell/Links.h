@@ -26,6 +26,7 @@ Q_SIGNALS:
     void alertsChosen();
 
 private:
+    void openPlan(const QString& path);
     void openTask(const QString& id, const QString& subject);
     void openRuns();
     void openObligations();

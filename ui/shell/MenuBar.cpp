@@ -327,9 +327,9 @@ void MenuBar::showAlerts()
 void MenuBar::askForFile()
 {
     m_context.dialogs.askOpenFile(
-        {.title = tr("Open a cluster file, kubeconfig, package or certificate"),
+        {.title = tr("Open a cluster file, kubeconfig, plan, package or certificate"),
          .fileName = {},
-         .filters = {tr("All files (*)"), tr("Cluster files (*.json)")}},
+         .filters = {tr("All files (*)"), tr("Cluster files (*.json)"), tr("Plans (*.yaml)")}},
         [this](const QString& path) {
             if (!path.isEmpty()) {
                 m_window.links().openFile(path);

@@ -4,12 +4,14 @@
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/report/ChangeRequest.h"
 #include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"
+#include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/upgrade/WizardPages.h"
 
@@ -17,6 +19,7 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMouseEvent>
+#include <QPointer>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
@@ -186,31 +189,66 @@ QWidget* PlanPage::makeFacts()
     m_simulation->setObjectName(QStringLiteral("simulationLabel"));
     m_simulation->setWordWrap(true);
     card->add(m_simulation);
-    auto* save = new QPushButton(tr("Save plan…"), card);
-    save->setObjectName(QStringLiteral("savePlanButton"));
-    card->content()->addWidget(save, 0, Qt::AlignLeft);
-    connect(save, &QPushButton::clicked, this, &PlanPage::exportPlan);
+    card->content()->addLayout(makePapers(card));
     return card;
 }
 
-void PlanPage::exportPlan()
+QLayout* PlanPage::makePapers(QWidget* parent)
+{
+    auto* field = new QWidget(parent);
+    auto* ticket = new QLineEdit(m_controller.ticket(), field);
+    ticket->setObjectName(QStringLiteral("ticketEdit"));
+    ticket->setAccessibleName(tr("Ticket"));
+    ticket->setPlaceholderText(tr("Optional"));
+    ticket->setMaxLength(procedure::kTicketMax);
+    connect(ticket, &QLineEdit::textChanged, &m_controller, &UpgradeController::setTicket);
+    auto* labelled = new QHBoxLayout(field);
+    labelled->setContentsMargins(0, 0, 0, 0);
+    labelled->addWidget(new TextLabel(theme(), TextStyle::Body, tr("Ticket"), field, Tone::Muted));
+    labelled->addWidget(ticket);
+    auto* save = new QPushButton(tr("Save plan…"), parent);
+    save->setObjectName(QStringLiteral("savePlanButton"));
+    connect(save, &QPushButton::clicked, this, [this] {
+        exportPlan({.title = tr("Save plan"),
+                    .fileName = QStringLiteral("plan.yaml"),
+                    .filters = {tr("Plans (*.yaml)")}},
+                   [](const QString& path, const procedure::Plan& plan) {
+                       return savePlainFile(path, procedure::toYaml(plan));
+                   });
+    });
+    auto* request = new QPushButton(tr("Save change request…"), parent);
+    request->setObjectName(QStringLiteral("changeRequestButton"));
+    request->setToolTip(tr("A summary and runbook for a change board. Save the plan too, so that "
+                           "you can run it once it is approved"));
+    connect(request, &QPushButton::clicked, this, [this] {
+        exportPlan({.title = tr("Save change request"),
+                    .fileName = QStringLiteral("change-request.pdf"),
+                    .filters = {tr("PDF or HTML (*.pdf *.html)")}},
+                   [this](const QString& path, const procedure::Plan& plan) {
+                       return report::saveChangeRequest(path, plan, m_context.clock.now());
+                   });
+    });
+    auto* row = new FlowLayout(theme().px(8));
+    row->addWidget(field);
+    row->addWidget(save);
+    row->addWidget(request);
+    return row;
+}
+
+void PlanPage::exportPlan(const FileQuestion& question, const Save& save)
 {
     if (!m_controller.plan()) {
         return;
     }
-    m_context.dialogs.askSaveFile({.title = tr("Save plan"),
-                                   .fileName = QStringLiteral("plan.yaml"),
-                                   .filters = {tr("Plans (*.yaml)")}},
-                                  [this](const QString& path) {
-                                      if (path.isEmpty() || !m_controller.plan()) {
-                                          return;
-                                      }
-                                      const auto saved = savePlainFile(
-                                          path, procedure::toYaml(*m_controller.plan()));
-                                      if (!saved) {
-                                          m_context.dialogs.showError(saved.error(), [] {});
-                                      }
-                                  });
+    m_context.dialogs.askSaveFile(
+        question, [this, self = QPointer(this), save](const QString& path) {
+            if (!self || path.isEmpty() || !m_controller.plan()) {
+                return;
+            }
+            if (const auto saved = save(path, *m_controller.plan()); !saved) {
+                m_context.dialogs.showError(saved.error(), [] {});
+            }
+        });
 }
 
 void PlanPage::refreshCommands()
@@ -228,6 +266,7 @@ void PlanPage::refresh()
     m_summary->setText(plan ? planSummary(*plan, m_context.clock.now()) : QString());
     m_updates->setUpdates(plan ? procedure::plannedUpdates(*plan) : UpdatesByNode());
     m_pause->setVisible(plan && procedure::noReturnStep(*plan) != nullptr);
+    m_pause->setEnabled(!m_controller.isSavedPlan()); // it is part of the hash
     m_pause->setChecked(plan && plan->pausesAtNoReturn);
     if (!plan) {
         m_model->setRows({});
@@ -254,6 +293,12 @@ void PlanPage::refresh()
         {tr("User impact"), plan->userImpact.translated(), TextStyle::Body,
          plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
         {tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
+    if (m_controller.isSavedPlan()) {
+        facts.push_back(
+            {tr("Saved plan"), tr("Created on %1 for %2. It still fits this cluster.")
+                                   .arg(dateTimeText(plan->plannedAt),
+                                        plan->plannedFor.value_or(plan->cluster).name)});
+    }
     if (const QString options = optionsText(m_controller); !options.isEmpty()) {
         facts.insert(facts.begin() + 1, KeyValueItem{tr("Options"), options});
     }

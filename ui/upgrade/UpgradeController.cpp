@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradeController.h"
 
+#include "core/base/VisibleText.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/run/RunService.h"
+#include "core/service/team/SavedPlan.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/MethodChoice.h"
 
@@ -81,8 +83,8 @@ void UpgradeController::dropFrom(Page page)
 
 service::PlanRequest UpgradeController::request() const
 {
-    service::PlanRequest request = m_rollback;
-    request.pausesAtNoReturn = m_pausesAtNoReturn && m_rollback.rollsBack.isEmpty();
+    service::PlanRequest request = m_preset;
+    request.pausesAtNoReturn = m_pausesAtNoReturn && m_preset.rollsBack.isEmpty();
     request.cluster = m_cluster.status()->identity.id;
     request.procedure = m_method.value_or(ProcedureId{});
     if (needsPackage()) {
@@ -100,6 +102,9 @@ service::PlanRequest UpgradeController::request() const
 
 bool UpgradeController::needsPackage() const
 {
+    if (m_preset.saved) {
+        return m_preset.saved->package.has_value();
+    }
     const procedure::Procedure* chosen = method();
     return chosen != nullptr
                ? chosen->needsPackage
@@ -111,6 +116,10 @@ bool UpgradeController::takesVendorFiles() const { return usesSsh(m_cluster.stat
 
 std::vector<UpgradeController::Page> UpgradeController::pages() const
 {
+    if (isSavedPlan()) {
+        return needsPackage() ? std::vector{Page::Package, Page::Checks, Page::Plan, Page::Staging}
+                              : std::vector{Page::Checks, Page::Plan};
+    }
     if (!needsPackage()) {
         return {Page::Method, Page::Checks, Page::Plan};
     }
@@ -161,7 +170,7 @@ void UpgradeController::chooseMethod(const ProcedureId& id)
 
 std::vector<NodeId> UpgradeController::choosableNodes() const
 {
-    return method() != nullptr && m_rollback.rollsBack.isEmpty()
+    return method() != nullptr && m_preset.rollsBack.isEmpty() && !isSavedPlan()
                ? nodesTakingTurns(*method(), m_cluster.status()->assessment)
                : std::vector<NodeId>();
 }
@@ -185,9 +194,9 @@ void UpgradeController::chooseNodes(const std::vector<NodeId>& nodes)
     }
 }
 
-void UpgradeController::beginRollback(const service::PlanRequest& request)
+void UpgradeController::preset(const service::PlanRequest& request)
 {
-    m_rollback = request;
+    m_preset = request;
     m_methods = m_context.upgrades.procedures(m_cluster.status()->identity.system);
     std::erase_if(m_methods, [&request](const procedure::Procedure& each) {
         return each.id != request.procedure;
@@ -195,7 +204,23 @@ void UpgradeController::beginRollback(const service::PlanRequest& request)
     m_method = request.procedure;
     m_parameters = request.parameters;
     m_page = firstPage();
-    compareMethods();
+    if (!request.saved) {
+        compareMethods();
+    } else if (request.saved->package) {
+        chooseFiles({.paths = service::pathsOf(*request.saved->package)});
+    } else {
+        runChecks();
+    }
+}
+
+void UpgradeController::setTicket(const QString& typed)
+{
+    m_preset.ticket = visibleText(typed.simplified()).left(procedure::kTicketMax).trimmed();
+    for (std::optional<procedure::Plan>* plan : {&m_plan, &m_preset.saved}) {
+        if (*plan) {
+            (*plan)->ticket = m_preset.ticket;
+        }
+    }
 }
 
 void UpgradeController::setPausesAtNoReturn(bool pauses)
@@ -334,6 +359,17 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
     m_paths = files.paths;
     m_package.reset();
     m_read = {0, 0};
+    service::PackageRequest asked = files;
+    if (m_preset.saved && m_preset.saved->package) {
+        service::relocate(*m_preset.saved->package, files.paths);
+        asked.planned = m_preset.saved->package;
+        if (const auto present =
+                service::checkPresent(*asked.planned, Text::tr("Select your copy of it"));
+            !present) {
+            setProblem(present.error());
+            return;
+        }
+    }
     setBusy(true);
     const int generation = m_generation;
     // Ignore progress if the user leaves the wizard while a package is being read or staged.
@@ -343,7 +379,7 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
             Q_EMIT stagingChanged();
         }
     };
-    deliver(m_context.upgrades.inspectFiles(files, m_cluster.status()->identity.id, progress,
+    deliver(m_context.upgrades.inspectFiles(asked, m_cluster.status()->identity.id, progress,
                                             m_work.get_token()),
             this, [this, generation](Result<Package> package) {
                 if (generation != m_generation) {
@@ -355,7 +391,7 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
                 }
                 if (const auto judged =
                         procedure::judgePackage(m_methods, *m_cluster.status()->snapshot, *package);
-                    !judged) {
+                    !judged && !isSavedPlan()) { // that is judged as a whole
                     setProblem(judged.error());
                     return;
                 }
@@ -367,7 +403,7 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
 
 void UpgradeController::beginWith(const QString& path, const QStringList& more)
 {
-    if (m_staging
+    if (m_staging || (isSavedPlan() && !needsPackage())
         || (takesVendorFiles()
             && std::ranges::none_of(m_methods, &procedure::Procedure::needsPackage))) {
         return;
@@ -473,7 +509,9 @@ void UpgradeController::accept(const QString& warningId, bool accepted)
 
 QString UpgradeController::consentWord() const
 {
-    return m_plan && m_plan->cutsUsersOff ? m_plan->cluster.name : QString();
+    return m_plan && (m_plan->cutsUsersOff || m_plan->purpose == procedure::Purpose::Restore)
+               ? m_plan->cluster.name
+               : QString();
 }
 
 void UpgradeController::typeConsent(const QString& text)

@@ -70,8 +70,9 @@ public:
     void compareMethods();
     [[nodiscard]] const procedure::Window& window() const { return m_window; }
     void setWindow(const procedure::Window& window);
-    /// Leaves only the method, and the nodes, of this service::rollbackRequest.
-    void beginRollback(const service::PlanRequest& request);
+    /// Leaves only the method, and the nodes, of this service::rollbackRequest. With a saved plan,
+    /// leaves no choice that would change its hash.
+    void preset(const service::PlanRequest& request);
     // Checks
     void runChecks();
     [[nodiscard]] const std::vector<procedure::CheckResult>& checks() const { return m_checks; }
@@ -87,6 +88,9 @@ public:
         return m_admission.simulation;
     }
     [[nodiscard]] const service::Admission& admission() const { return m_admission; }
+    [[nodiscard]] bool isSavedPlan() const { return m_preset.saved.has_value(); }
+    [[nodiscard]] const QString& ticket() const { return m_preset.ticket; }
+    void setTicket(const QString& typed);
     void setPausesAtNoReturn(bool pauses); ///< proposed in production
     void accept(const QString& warningId, bool accepted);
     [[nodiscard]] bool isAccepted(const QString& warningId) const
@@ -141,7 +145,7 @@ private:
     std::vector<procedure::Method> m_comparison;
     int m_comparisons = 0; ///< only the latest one counts
     procedure::Window m_window;
-    service::PlanRequest m_rollback;
+    service::PlanRequest m_preset;
     bool m_pausesAtNoReturn = false;
     std::vector<procedure::CheckResult> m_checks;
     QStringList m_overrides; ///< dropped with the results that they were given for

@@ -150,18 +150,14 @@ void UpgradePane::startRollback()
             [] {});
         return;
     }
-    closeWizard(shown());
-    openWizard(*request);
+    openAtPlan(*request);
     connect(wizard(), &UpgradeWizard::closed, this, [this, id] { showRun(id); });
-    m_stack->setCurrentWidget(wizard());
-    wizard()->takeFocus();
-    advanceToPlan(wizard()->controller());
 }
 
-void UpgradePane::openWizard(const std::optional<service::PlanRequest>& rollback)
+void UpgradePane::openWizard(const std::optional<service::PlanRequest>& preset)
 {
     const ClusterId id = shown();
-    auto* wizard = new UpgradeWizard(m_context, *cluster(), m_stack, rollback);
+    auto* wizard = new UpgradeWizard(m_context, *cluster(), m_stack, preset);
     m_kept[id] = {.wizard = wizard};
     m_run->showRun(std::nullopt);
     m_stack->addWidget(wizard);
@@ -194,6 +190,34 @@ void UpgradePane::offerPackage(const QString& path)
         return;
     }
     open->controller().beginWith(path);
+}
+
+void UpgradePane::offerPlan(const procedure::Plan& plan)
+{
+    if (wizard() != nullptr && wizard()->controller().isStaging()) {
+        m_context.dialogs.showMessage(
+            {.tone = Tone::Plain,
+             .title = tr("A package is being staged"),
+             .text = tr("Wait for staging to finish or stop it, then open the plan again.")},
+            [] {});
+        return;
+    }
+    service::PlanRequest request;
+    request.procedure = plan.procedure;
+    request.reserve = plan.policy.reserve;
+    request.parameters = plan.parameters;
+    request.ticket = plan.ticket;
+    request.saved = plan;
+    openAtPlan(request);
+}
+
+void UpgradePane::openAtPlan(const service::PlanRequest& preset)
+{
+    closeWizard(shown());
+    openWizard(preset);
+    m_stack->setCurrentWidget(wizard());
+    wizard()->takeFocus();
+    advanceToPlan(wizard()->controller());
 }
 
 void UpgradePane::closeWizard(const ClusterId& id)

@@ -26,6 +26,9 @@ public:
     void startWizard();
     /// Opens the wizard with this package, unless other work is in progress.
     void offerPackage(const QString& path);
+    /// Opens the wizard with a saved plan for the selected cluster, unless a package is being
+    /// staged.
+    void offerPlan(const procedure::Plan& plan);
     void showRun(const RunId& id);
     void showRuns();        ///< the list, unless the wizard is open
     void showObligations(); ///< of the run that is shown
@@ -50,7 +53,8 @@ private:
     void findRun();
     void forgetGone();
     void startRollback();
-    void openWizard(const std::optional<service::PlanRequest>& rollback = {});
+    void openWizard(const std::optional<service::PlanRequest>& preset = {});
+    void openAtPlan(const service::PlanRequest& preset);
     void closeWizard(const ClusterId& id);
     void onStarted(const ClusterId& id, const RunId& run);
 

@@ -33,15 +33,15 @@ QStringList stepTitles()
 } // namespace
 
 UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& cluster,
-                             QWidget* parent, const std::optional<service::PlanRequest>& rollback)
+                             QWidget* parent, const std::optional<service::PlanRequest>& preset)
     : QWidget(parent)
     , m_context(context)
 {
     setObjectName(QStringLiteral("upgradeWizard"));
     const Theme& theme = context.theme;
     m_controller = new UpgradeController(context, cluster, this);
-    if (rollback) {
-        m_controller->beginRollback(*rollback);
+    if (preset) {
+        m_controller->preset(*preset);
     }
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);

@@ -21,7 +21,7 @@ class UpgradeWizard final : public QWidget {
 
 public:
     UpgradeWizard(const UiContext& context, service::ClusterService& cluster, QWidget* parent,
-                  const std::optional<service::PlanRequest>& rollback = {});
+                  const std::optional<service::PlanRequest>& preset = {});
     [[nodiscard]] UpgradeController& controller() { return *m_controller; }
     void takeFocus(); ///< focuses the next thing to do on this page
 

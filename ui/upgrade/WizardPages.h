@@ -24,6 +24,7 @@ class ProgressRow;
 class TableView;
 class TextLabel;
 class UpdatesCard;
+struct FileQuestion;
 
 [[nodiscard]] QString rangeText(const VersionRange& range);
 
@@ -128,7 +129,9 @@ private:
     void forgetAnswers();
     void forgetWarnings();
     void refreshConsent();
-    void exportPlan();
+    QLayout* makePapers(QWidget* parent);
+    using Save = std::function<Result<void>(const QString&, const procedure::Plan&)>;
+    void exportPlan(const FileQuestion& question, const Save& save);
     void refreshCommands();
     TextLabel* m_summary = nullptr;
     LaneChart* m_lanes = nullptr;

@@ -17,6 +17,17 @@ QString hostileOutput()
     return QString::fromUtf8("<script>%1</script>\n\x1b[2J") + QChar(0) + QStringLiteral("end");
 }
 
+test::SampleRun recorded(const test::RunBench& bench)
+{
+    test::SampleRun made{bench.state.id, bench.plan, {}, bench.now};
+    for (const run::RunEvent& each : bench.journal) {
+        made.journal.push_back(
+            run::recordsFor(made.journal.empty() ? nullptr : &made.journal.back(), each, {})
+                .front());
+    }
+    return made;
+}
+
 /// The first install fails and leaves its service down.
 test::SampleRun runWithFailedJob()
 {
@@ -25,6 +36,7 @@ test::SampleRun runWithFailedJob()
     plan.userImpact = plan.undo = plan.checks.front().cure = QStringLiteral("None.");
     plan.package->files = {{QStringLiteral("db<1>.deb"), {}, 1000, QByteArray(32, 'f')}};
     plan.package->signedBy = QStringLiteral("PGP key 0123");
+    plan.ticket = QStringLiteral("CHG-7");
     test::RunBench bench(plan);
     bench.start();
     bench.stepTo(QStringLiteral("Install"));
@@ -36,13 +48,7 @@ test::SampleRun runWithFailedJob()
     bench.feed(run::event::Followed{
         bench.state.serial,
         OperationStatus{.state = OperationStatus::State::Failed, .output = hostileOutput()}});
-    test::SampleRun made{bench.state.id, plan, {}, bench.now};
-    for (const run::RunEvent& each : bench.journal) {
-        made.journal.push_back(
-            run::recordsFor(made.journal.empty() ? nullptr : &made.journal.back(), each, {})
-                .front());
-    }
-    return made;
+    return recorded(bench);
 }
 
 TEST(ActionsReport, ThePageShowsCommandsFilesAndRulesAsText)
@@ -71,6 +77,94 @@ TEST(ActionsReport, TheJsonHasTheSameFacts)
     EXPECT_EQ(json[u"steps"][4][u"command"].toString(), QStringLiteral("install"));
     EXPECT_EQ(json[u"steps"][4][u"output"].toString(), hostileOutput());
     EXPECT_TRUE(json[u"nodes"][1][u"after"].isNull());
+}
+
+class RunIncidents : public testing::Test {
+protected:
+    void SetUp() override
+    {
+        bench.plan.ticket = u"CHG-7"_qs;
+        bench.start();
+        bench.stepTo(u"Install"_qs);
+        bench.lookOn();
+        bench.feed(run::event::Performed{bench.state.serial, OperationId{u"job"_qs}});
+    }
+    void cutPower(int node, int seconds)
+    {
+        bench.node(node).answers = false;
+        const TimePoint since = bench.now + Seconds(1);
+        for (int second = 0; second < seconds; ++second) {
+            bench.wait(Seconds(1));
+            auto seen = std::make_shared<ClusterSnapshot>(*bench.snapshot());
+            seen->nodes.at(std::size_t(node) - 1).failingSince = since;
+            bench.feed(run::event::Observed{seen});
+        }
+        bench.node(node).answers = true;
+    }
+    void finish()
+    {
+        bench.look();
+        bench.stepTo({});
+        ASSERT_EQ(bench.state.phase, run::RunPhase::Succeeded);
+    }
+    [[nodiscard]] QString page() const
+    {
+        const Replayed run = test::replayed(recorded(bench));
+        return toHtml(runDocument(run.view, bench.plan, bench.now, run.history));
+    }
+    [[nodiscard]] std::string summary() const
+    {
+        return page().section(u"<div"_qs, 1).section(u"</div>"_qs, 0, 0).toStdString();
+    }
+
+    test::RunBench bench{test::primaryPlan(3)};
+};
+
+TEST_F(RunIncidents, APowerCutAndItsDurationAreInTheSummaryOfASuccess)
+{
+    cutPower(2, 136);
+    finish();
+    EXPECT_THAT(summary(),
+                testing::ContainsRegex(
+                    "doubtful.*Succeeded.*CHG-7.*node-2 could not be reached for 136 s"));
+    const Replayed run = test::replayed(recorded(bench));
+    const QJsonValue json = runJson(run.view, bench.plan, bench.now, run.history);
+    EXPECT_EQ(json[u"ticket"].toString(), u"CHG-7"_qs);
+    EXPECT_EQ(json[u"incidents"][0][u"durationMs"].toInt(), 136'000);
+}
+
+TEST_F(RunIncidents, ABystanderCountsButALatePollDoesNot)
+{
+    cutPower(1, 2);
+    bench.look();
+    cutPower(3, 40);
+    EXPECT_THAT(summary(), testing::HasSubstr("with no end recorded"));
+    finish();
+    EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for 40 s"));
+    EXPECT_THAT(summary(), testing::Not(testing::HasSubstr("node-1 could not")));
+}
+
+TEST_F(RunIncidents, PlannedRestartsAndRebootsAreNone)
+{
+    bench.node(2).state = NodeState::NotReady;
+    bench.look();
+    bench.wait(Seconds(60));
+    bench.node(2).state = NodeState::Ready;
+    finish();
+    EXPECT_THAT(summary(), testing::HasSubstr("result succeeded"));
+    EXPECT_TRUE(test::replayed(test::upgradedRun()).history.incidents.empty());
+}
+
+TEST_F(RunIncidents, AStopLastsUntilARollbackReplacesTheRun)
+{
+    bench.feed(run::event::Followed{bench.state.serial,
+                                    OperationStatus{.state = OperationStatus::State::Failed}});
+    bench.wait(Seconds(90));
+    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_qs,
+                                     QString(run::event::kReplaced)});
+    EXPECT_THAT(summary(), testing::HasSubstr("The run was stopped for 90 s"));
+    EXPECT_TRUE(page().contains(u"replaced this run with a rollback"));
+    EXPECT_FALSE(page().contains(u"without its cleanup"));
 }
 
 TEST(ActionsReport, TheEvidenceVerifies)

@@ -2,9 +2,14 @@
 // Reads our PDFs back with Poppler's programs.
 #include "core/metering/report/Sheet.h"
 
+#include "core/base/PlainFile.h"
+#include "core/report/ChangeRequest.h"
 #include "tests/support/ChildProcess.h"
+#include "tests/support/Environment.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
+#include "tests/unit/procedure/Samples.h"
+#include "tests/unit/report/Runs.h"
 
 namespace quorate::report {
 namespace {
@@ -28,6 +33,18 @@ protected:
     {
         m_file = m_folder.write(test::text("report.pdf"),
                                 toPdf(cover, sheets, metering::Zone()).value());
+    }
+    /// The text of each page, without white space and continuation marks.
+    QStringList pagesOf(const doc::Document& document)
+    {
+        m_file = m_folder.write(test::text("document.pdf"), doc::toPdf(document).value());
+        QStringList pages = QString::fromStdString(copiedText()).split(u'\f');
+        std::ranges::transform(pages, pages.begin(), dense);
+        return pages;
+    }
+    static QString dense(const QString& text)
+    {
+        return text.simplified().remove(u' ').remove(u'↪');
     }
     /// What a reader finds when it searches or copies.
     std::string copiedText()
@@ -142,6 +159,84 @@ TEST_F(Pdf, OmitsEmptyTablesAndColumnsAndAlignsNumbers)
     ASSERT_EQ(rows.size(), 2);
     EXPECT_TRUE(rows[0].endsWith(test::text(" 1,234.50")) && rows[1].endsWith(test::text(" 7.00")));
     EXPECT_LT(rows[0].lastIndexOf(u' '), rows[1].lastIndexOf(u' ')) << "right-aligned";
+}
+
+procedure::Plan releasedPlan(const QString& name)
+{
+    const QString path =
+        test::sourcePath(u"tests/golden/procedure/released/%1-3.plan.yaml"_qs.arg(name));
+    return procedure::planFromYaml(readPlainFile(path, 1'000'000).value(), path).value();
+}
+
+TEST_F(Pdf, TheFirstPageOfAChangeRequestHasAllThatABoardNeeds)
+{
+    std::vector plans{releasedPlan(u"etcd-upgrade"_qs), releasedPlan(u"mss-replicated"_qs)};
+    plans.push_back(
+        procedure::makePlan(test::shippedProcedure(u"mss-appliance"_qs),
+                            test::sampleSnapshot(SystemKind::Mss, 50, test::kOld),
+                            test::samplePackage(SystemKind::Mss, test::kOld, test::kNew),
+                            test::sampleOptions())
+            .value());
+    for (procedure::Plan& plan : plans) {
+        plan.ticket = u"Заявка <b>%1"_qs;
+        plan.window.latestEnd = plan.plannedAt;
+        plan.steps.front().pointOfNoReturn = true;
+        const QStringList pages = pagesOf(changeRequest(plan, plan.plannedAt + Seconds(1)));
+        QStringList wanted{plan.ticket,
+                           plan.targetVersion.toString(),
+                           plan.userImpact.english(),
+                           plan.undo.english(),
+                           procedure::planHash(plan),
+                           u"This window has passed"_qs,
+                           u"Point of no return Step 0001"_qs};
+        for (const procedure::CheckSpec& check : plan.checks) {
+            wanted.append(check.title.english());
+        }
+        for (const QString& text : wanted) {
+            EXPECT_TRUE(pages.first().contains(dense(text))) << text.toStdString();
+        }
+        const QString runbook = pages.mid(1).join(QString());
+        for (const procedure::PlanStep& step : plan.steps) {
+            EXPECT_TRUE(runbook.contains(step.id.value + step.node.value_or(NodeId{}).value));
+        }
+        EXPECT_TRUE(toHtml(changeRequest(plan, {})).contains(u"Заявка &lt;b&gt;%1</h1>"));
+    }
+}
+
+TEST_F(Pdf, LongTextsAndCommandsLoseNothingAndLeaveTheDigestOnTheFirstPage)
+{
+    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
+    plan.userImpact = u"щщщ "_qs.repeated(2000);
+    std::get<act::Command>(*plan.steps.front().act).run.text = QString(9000, u'ж');
+    const QStringList pages = pagesOf(changeRequest(plan, {}));
+    EXPECT_TRUE(pages.first().contains(dense(plan.undo.english())));
+    EXPECT_TRUE(pages.first().contains(procedure::planHash(plan)));
+    EXPECT_EQ(pages.join(u' ').count(u'щ'), 6000);
+    EXPECT_EQ(pages.join(u' ').count(u'ж'), 9000);
+}
+
+TEST_F(Pdf, TheRunReportBeginsWithItsTicketAndIncident)
+{
+    test::SampleRun run = test::faultyRun(simulate::FaultKind::ReturnsOld);
+    run.plan.ticket = u"CHG-7"_qs;
+    const Replayed made = test::replayed(run);
+    EXPECT_THAT(
+        pagesOf(runDocument(made.view, run.plan, run.endedAt, made.history)).first().toStdString(),
+        testing::ContainsRegex("TicketCHG-7.*IncidentTherunwasstopped"));
+}
+
+TEST(ChangeRequest, HidesPasswordsButNotReferencesToThem)
+{
+    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
+    auto& command = std::get<act::Command>(*plan.steps.front().act);
+    plan.parameters[u"admin-password"_qs] = u"canary one"_qs;
+    plan.steps.back().title = u"Sign in with canary one"_qs;
+    command.variables[u"endpoint"_qs] = u"https://root:canary2@db:2379"_qs;
+    command.run.text = u"tool --password canary3\ntoken=$(cat /run/token)"_qs;
+    const QString page = toHtml(changeRequest(plan, {}));
+    EXPECT_FALSE(page.contains(u"canary"));
+    EXPECT_TRUE(page.contains(u"token=$(cat /run/token)"));
+    EXPECT_TRUE(page.contains(u"https://root:[redacted]@db:2379"));
 }
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "core/service/cluster/Systems.h"
 #include "core/service/run/RunServiceImpl.h"
 #include "core/service/run/UpgradeServiceImpl.h"
+#include "core/service/team/SavedPlan.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
@@ -161,6 +162,49 @@ TEST_F(PlanStart, ACommentAndANewTitleChangeNothing)
     writeProcedure(QByteArray(kProcedure).replace("Stop it", "Stop the service") + "# reviewed\n");
     ASSERT_EQ(startOf(*saved), text("started"));
     EXPECT_EQ(runs->runs().front()->planHash, procedure::planHash(*saved));
+}
+
+TEST_F(PlanStart, AColleaguesPlanKeepsItsHashUnderAnotherNameAndTicket)
+{
+    procedure::Plan theirs = plan().value();
+    theirs.cluster.name = text("theirs");
+    theirs.cluster.environment = Environment::Untagged;
+    const QString approved = procedure::planHash(theirs);
+    theirs.ticket = text("CHG-7: #1");
+    const auto saved = readPlan(folder.write(text("plan.yaml"), procedure::toYaml(theirs)));
+    ASSERT_EQ(startOf(adoptPlan(saved.value(), *registry, context->home).value()), text("started"));
+    restart();
+    const RunSummaryPtr run = runs->runs().front();
+    EXPECT_EQ(run->planHash, approved);
+    EXPECT_EQ(run->cluster.name, text("practice"));
+    EXPECT_EQ(runs->planOf(run->id).value().ticket, theirs.ticket);
+}
+
+TEST_F(PlanStart, APlanForANamesakeIsRefused)
+{
+    cluster.nodes.front().last->cluster.clusterKey = text("first");
+    const procedure::Plan saved = plan().value();
+    procedure::Plan other = saved;
+    other.plannedFor = other.cluster;
+    other.plannedFor->id = ClusterId{text("elsewhere")};
+    EXPECT_FALSE(adoptPlan(other, *registry, context->home));
+    EXPECT_FALSE(adoptPlan(other, *registry->service(id), context->home));
+    cluster.nodes.front().last->cluster.clusterKey = text("second");
+    restart();
+    EXPECT_EQ(startOf(saved), text("other-cluster"));
+}
+
+TEST_F(PlanStart, BackupsGoToThisHomeUnlessAFolderWasChosen)
+{
+    const test::TempDir chosen;
+    const auto folderFor = [this](const QString& planned) {
+        procedure::Plan saved = plan().value();
+        saved.backupFolder = planned;
+        return adoptPlan(saved, *registry, context->home).value().backupFolder;
+    };
+    EXPECT_TRUE(folderFor(chosen.path(text("anna/backups/practice"))).startsWith(context->home));
+    EXPECT_EQ(folderFor(chosen.path(text("backups/practice"))),
+              chosen.path(text("backups/practice")));
 }
 
 TEST_F(PlanStart, ADefinitionStaysAcceptedUntilItExecutesSomethingElse)
