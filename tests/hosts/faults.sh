@@ -123,6 +123,39 @@ case_power_cut_in_work() {
   expect_unharmed
 }
 
+# The colleague has another home, cluster name and order of hosts, and has never verified the package.
+case_colleague_runs_plan_through_power_cut() {
+  local hash host wanted
+  start_etcd
+  cp "$deb" .
+  deb=$PWD/${deb##*/}
+  prepare_upgrade
+  hash=$(ctl_json change-request plan.yaml --ticket CHG-7 -o request.pdf | jq -r .planHash)
+  mv "$deb" moved.deb
+  home=$folder/colleague
+  refused cluster-unknown upgrade --plan plan.yaml --yes
+  hosts='3 2 1' connect etcd --name etcd-prod
+  refused cannot-read upgrade --plan plan.yaml --yes
+  hold install
+  ctl_start upgrade --plan plan.yaml --package moved.deb --ticket CHG-7 --yes
+  await_event install
+  host=$(events install)
+  release install "$(grep -vx "$host" <<<"$hosts")"
+  lab off "$host"
+  sleep 30 # longer than a host may be silent
+  lab on "$host"
+  exits 1 ctl_wait
+  expect_output "Plan hash: $hash"
+  await_healthy
+  ctl run retry
+  expect_equal "homes with a backup" "$(find console colleague -path '*/backups/*' -type f | cut -d / -f 1 | uniq)" colleague
+  ctl run report --report report
+  exits 3 ctl verify report/evidence.zip # unsigned
+  jq -e --arg node "host-$host" '[.incidents[] | select(.kind == "node")] | length == 1 and .[0].node == $node and .[0].durationMs > 10000' report/report.json
+  pdftotext -l 1 -layout report/report.pdf - | tee "$output"
+  for wanted in Succeeded 'Ticket +CHG-7' "Incident +host-$host .* [0-9]+ s from" "$hash"; do expect_output "$wanted"; done
+}
+
 case_power_cut_of_bystander() {
   local first bystander
   start_upgrade

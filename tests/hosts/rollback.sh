@@ -44,6 +44,7 @@ expect_rolled_back() { # hosts in order, or "offline"
   ctl run report "$upgrade" --report "report-$upgrade"
   expect_equal "the results in the report" "$(jq -r '.result, .linkedRuns[-1].result' "report-$upgrade/report.json" | xargs)" 'failed succeeded'
   expect_equal "the report's headlines" "$(sed -n 's/.*class="result [a-z]*"><p><b>\([^<]*\).*/\1/p' "report-$upgrade/report.html" | xargs)" 'Rolled back Succeeded'
+  ! grep 'without its cleanup' "report-$upgrade/report.html" || fail "the report mistakes the rollback for a forced end"
   exits 3 ctl verify "report-$upgrade/evidence.zip" # unsigned
   expect_output "$upgrade, failed"
   refused nothing-to-roll-back run rollback --yes
