@@ -3,10 +3,10 @@
 
 #include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
-#include "core/platform/PollRest.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
 #include "core/service/run/ClientWatch.h"
+#include "core/service/run/Pace.h"
 #include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"
 
@@ -20,13 +20,6 @@ namespace {
 constexpr Millis kLeaseLifeMin = Seconds(1);
 /// How long a run that is ended at once waits for the release of its lease.
 constexpr Millis kHurriedRelease = Seconds(2);
-
-/// A step that needs fresh answers does not wait for this.
-Millis pauseAfterPoll(const procedure::Plan& plan, Millis took)
-{
-    return std::max(run::observeInterval(plan),
-                    plan.cluster.rules.empty() ? Millis(0) : platform::restAfterPoll(took));
-}
 
 Error notOffered(run::RunCommand command)
 {
@@ -261,6 +254,7 @@ bool Runner::feed(run::EventBody body)
     }
     startEffects(transition.effects);
     scheduleWake();
+    schedulePolls();
     if (!takeWish()) {
         report();
     }
@@ -397,10 +391,30 @@ void Runner::start(const run::effect::LookNow&)
     }
 }
 
+void Runner::schedulePolls()
+{
+    for (std::size_t index = 0; index < m_polls.size(); ++index) {
+        NodePoll& poll = m_polls[index];
+        if (!poll.answeredAt) {
+            continue;
+        }
+        const TimePoint due = nextPollAt(m_plan, m_state, poll.record, *poll.answeredAt);
+        if (std::exchange(poll.dueAt, due) == due) {
+            continue;
+        }
+        later(std::max(Millis(0), due - m_clock.now()), [this, index, round = ++poll.round] {
+            if (m_polls[index].round == round && !run::isEnded(m_state.phase)) {
+                ask(index);
+            }
+        });
+    }
+}
+
 void Runner::ask(std::size_t index)
 {
     NodePoll& poll = m_polls[index];
     ++poll.round;
+    poll.answeredAt = poll.dueAt = std::nullopt;
     poll.asking = true;
     poll.askAgain = false;
     whenAnswered(m_platform.observe(poll.record.id, m_stop.get_token()),
@@ -428,11 +442,8 @@ void Runner::answered(std::size_t index, TimePoint askedAt, Result<Observation> 
     if (poll.askAgain) {
         ask(index);
     } else {
-        later(pauseAfterPoll(m_plan, m_clock.now() - askedAt), [this, index, round = poll.round] {
-            if (m_polls[index].round == round && !run::isEnded(m_state.phase)) {
-                ask(index);
-            }
-        });
+        poll.answeredAt = m_clock.now();
+        schedulePolls();
     }
     feed(run::event::Observed{snapshot()});
 }
@@ -463,7 +474,7 @@ void Runner::start(const run::effect::Perform& effect)
 
 void Runner::start(const run::effect::Follow& effect)
 {
-    later(effect.after, [this, effect] {
+    later(pauseBeforeFollowing(m_plan, m_state, effect.after, m_clock.now()), [this, effect] {
         whenAnswered(m_platform.follow(effect.target, effect.operation, m_stop.get_token()),
                      [this, serial = effect.serial](Result<OperationStatus> answer) {
                          feed(run::event::Followed{serial, std::move(answer)});

@@ -85,7 +85,9 @@ private:
         NodeRecord record;
         bool asking = false;
         bool askAgain = false;
-        int round = 0; ///< polls scheduled in an older round are ignored
+        int round = 0;                         ///< polls scheduled in an older round are ignored
+        std::optional<TimePoint> answeredAt{}; ///< set between two polls
+        std::optional<TimePoint> dueAt{};
     };
 
     /// A command deferred while the run is being resumed.
@@ -112,6 +114,7 @@ private:
     void start(const run::effect::AcquireLease& effect);
     void start(const run::effect::RenewLease& effect);
     void start(const run::effect::ReleaseLease& effect);
+    void schedulePolls();
     void ask(std::size_t index);
     void answered(std::size_t index, TimePoint askedAt, Result<Observation> answer);
     void acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked);

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/Pace.h"
+
+#include "core/platform/PollRest.h"
+#include "core/run/detail/Progress.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+// Source: docs/limits.md.
+constexpr Millis kEagerPause{200};
+constexpr Millis kEagerPeriod = Seconds(3);
+constexpr Millis kUndisturbedPause = Seconds(2);
+constexpr Millis kFollowPauseMin{50};
+constexpr int kFollowsPerAge = 20;
+
+/// The run waits for work on a host, and has taken nothing out of service.
+bool worksUndisturbed(const run::RunState& state)
+{
+    using run::Stage;
+    return !state.nodeOut && state.nodesDown.empty()
+           && (state.stage == Stage::Preflight || state.stage == Stage::Compare
+               || state.stage == Stage::Follow);
+}
+
+} // namespace
+
+TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
+                     const NodeRecord& node, TimePoint answeredAt)
+{
+    const procedure::Plan& plan = run::planOf(made, state);
+    if (plan.cluster.rules.empty()) {
+        return answeredAt + run::observeInterval(plan);
+    }
+    const TimePoint askedAt = node.attemptedAt.value_or(answeredAt);
+    const TimePoint usual =
+        answeredAt
+        + std::max(run::observeInterval(plan), platform::restAfterPoll(answeredAt - askedAt));
+    if (state.phase == run::RunPhase::Paused || state.live.overlay || !node.isReachable()) {
+        return usual;
+    }
+    if (worksUndisturbed(state) && !run::detail::isHandingOver(plan, state, answeredAt)) {
+        return std::max(usual, answeredAt + kUndisturbedPause);
+    }
+    if (state.stage != run::Stage::WaitBack && state.stage != run::Stage::WaitReady) {
+        return usual;
+    }
+    const std::optional<TimePoint>& greenSince = state.live.memory.back.greenSince;
+    if (!greenSince) {
+        return answeredAt - state.stageSince < kEagerPeriod ? answeredAt + kEagerPause : usual;
+    }
+    const TimePoint stableAt = *greenSince + std::max(plan.stabilisation, plan.greenInterval);
+    const bool isAwaited =
+        run::detail::stepAt(plan, state.current).node.value_or(node.id) == node.id;
+    return isAwaited && askedAt < stableAt ? std::min(usual, stableAt) : usual;
+}
+
+Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state, Millis usual,
+                            TimePoint now)
+{
+    // Each request to a host that is not connected would be another login.
+    const bool isConnected =
+        state.live.snapshot
+        && std::ranges::all_of(state.live.snapshot->nodes, [](const NodeRecord& node) {
+               return node.isReachable() || node.cannotBeAsked();
+           });
+    if (plan.cluster.rules.empty() || !isConnected) {
+        return usual;
+    }
+    return std::min(usual,
+                    std::max(kFollowPauseMin, Millis(now - state.stageSince) / kFollowsPerAge));
+}
+
+} // namespace quorate::service

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/run/Machine.h"
+
+namespace quorate::service {
+
+/// When a run next polls a node that last responded or failed at `answeredAt`. A step that needs
+/// fresh responses does not wait for this.
+[[nodiscard]] TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
+                                   const NodeRecord& node, TimePoint answeredAt);
+
+/// The pause before a run asks about its operation again; at most `usual`.
+[[nodiscard]] Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state,
+                                          Millis usual, TimePoint now);
+
+} // namespace quorate::service
