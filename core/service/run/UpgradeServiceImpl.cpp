@@ -134,6 +134,9 @@ std::map<QString, systems::DefinitionPtr> addDefinitions(const QString& home,
 {
     std::map<QString, systems::DefinitionPtr> definitions;
     for (const auto& [id, folder] : systems::definitionFolders(home)) {
+        if (!library.onlySystem.isEmpty() && id != library.onlySystem) {
+            continue;
+        }
         const auto definition = systems::readDefinition(folder);
         if (!definition) {
             library.errors.push_back(definition.error());
@@ -149,9 +152,12 @@ std::map<QString, systems::DefinitionPtr> addDefinitions(const QString& home,
 
 } // namespace
 
-ProcedureLibrary readProcedures(const Context& context)
+ProcedureLibrary readProcedures(const Context& context, const QString& systemId)
 {
-    ProcedureLibrary library;
+    // The operator's own files may use any system, and their IDs must be unique among all.
+    const bool hasOwnFiles = !QDir(context.home + QStringLiteral("/procedures")).isEmpty()
+                             || !QDir(context.home + QStringLiteral("/systems")).isEmpty();
+    ProcedureLibrary library{.onlySystem = hasOwnFiles ? QString() : systemId};
     if (auto shipped = procedure::loadProcedures({})) {
         library.procedures = *std::move(shipped);
     } else {
@@ -179,12 +185,22 @@ ProcedureLibrary readProcedures(const Context& context)
     return library;
 }
 
-const ProcedureLibrary& UpgradeServiceImpl::library() const
+const ProcedureLibrary& UpgradeServiceImpl::library(const QString& system) const
 {
     if (!m_library) {
+        m_library = readProcedures(m_context, system);
+    } else if (!m_library->onlySystem.isEmpty() && m_library->onlySystem != system) {
         m_library = readProcedures(m_context);
     }
     return *m_library;
+}
+
+/// Another system's procedure must be refused as such, and not as unknown.
+const ProcedureLibrary& UpgradeServiceImpl::libraryFor(ClusterService& cluster,
+                                                       const ProcedureId& wanted) const
+{
+    const ProcedureLibrary& own = library(cluster.status()->identity.system.id);
+    return wanted.isEmpty() || own.find(wanted) != nullptr ? own : library();
 }
 
 const procedure::Procedure* ProcedureLibrary::find(const ProcedureId& id) const
@@ -211,7 +227,7 @@ std::vector<procedure::Procedure> UpgradeServiceImpl::procedures(SystemKind syst
 {
     std::vector<procedure::Procedure> list;
     std::ranges::copy_if(
-        library().procedures, std::back_inserter(list),
+        library(system.id).procedures, std::back_inserter(list),
         [system](const procedure::Procedure& each) { return each.system == system; });
     return list;
 }
@@ -272,7 +288,7 @@ Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest
                       [this, cluster](bool) { return refreshSharers(m_context, *cluster); })
             : cluster->refresh();
     return andThen(fresh, [this, cluster, request](const StatusPtr&) {
-        return preflight(m_context, library(), *cluster, request);
+        return preflight(m_context, libraryFor(*cluster, request.procedure), *cluster, request);
     });
 }
 
@@ -291,11 +307,13 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
         ClusterService* service = m_registry.service(request.cluster);
         if (!status || !service) {
             out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));
-        } else if (const auto plan = planNow(m_context, library(), *service, request);
+        } else if (const auto plan = planNow(m_context, libraryFor(*service, request.procedure),
+                                             *service, request);
                    !plan || request.saved) {
             out.resolve(plan);
         } else {
-            const auto pinned = withUpdates(m_context, library(), *service, request, *plan);
+            const auto pinned = withUpdates(m_context, libraryFor(*service, request.procedure),
+                                            *service, request, *plan);
             deliver(andThen(pinned,
                             [this, service](const procedure::Plan& whole) {
                                 return withWayBack(m_context, *service, whole);
@@ -321,7 +339,8 @@ Async<std::vector<procedure::Method>> UpgradeServiceImpl::compare(const PlanRequ
         if (!status || !cluster) {
             out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));
         } else {
-            out.resolve(compareNow(m_context, library(), *cluster, request));
+            out.resolve(
+                compareNow(m_context, libraryFor(*cluster, request.procedure), *cluster, request));
         }
     });
     return out.future();

@@ -16,12 +16,15 @@ struct ProcedureLibrary {
     std::vector<Error> errors{};            ///< from files that were skipped
     std::map<ProcedureId, Error> refused{}; ///< its id is ambiguous, or its system unfinished
     std::map<ProcedureId, Error> invalid{}; ///< by the id that the file was meant to have
+    QString onlySystem{};                   ///< if set, the other definitions were not read
 
     [[nodiscard]] const procedure::Procedure* find(const ProcedureId& id) const;
     /// The procedure, or why nothing can be planned with it.
     [[nodiscard]] Result<const procedure::Procedure*> usable(const ProcedureId& id) const;
 };
-[[nodiscard]] ProcedureLibrary readProcedures(const Context& context);
+/// Reading all definitions is slow, so with `systemId` the others are left out if they cannot
+/// matter.
+[[nodiscard]] ProcedureLibrary readProcedures(const Context& context, const QString& systemId = {});
 
 class UpgradeServiceImpl final : public UpgradeService {
     Q_OBJECT
@@ -55,7 +58,9 @@ public:
 
 private:
     /// Loaded on first use: most command-line calls and GUI startup need no procedures.
-    [[nodiscard]] const ProcedureLibrary& library() const;
+    [[nodiscard]] const ProcedureLibrary& library(const QString& system = {}) const;
+    [[nodiscard]] const ProcedureLibrary& libraryFor(ClusterService& cluster,
+                                                     const ProcedureId& wanted) const;
     [[nodiscard]] Result<ClusterService*> serviceOf(const ClusterId& id);
 
     Context& m_context;
