@@ -198,8 +198,9 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     return;
                 }
                 // After the checks, which explain a silent node better.
-                const auto plan = judgePlanNow(m_context, readProcedures(m_context), *service,
-                                               request.plan, package);
+                const auto plan = judgePlanNow(
+                    m_context, readProcedures(m_context, service->status()->identity.system.id),
+                    *service, request.plan, package);
                 if (!plan) {
                     out.resolve(fail(plan.error()));
                     return;
