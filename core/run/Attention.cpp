@@ -17,6 +17,9 @@ constexpr Wording kWordings[] = {
      QT_TRANSLATE_NOOP(
          "Text",
          "Resume the run. Quorate first checks every node to find out what was completed.")},
+    {"handed-over",
+     QT_TRANSLATE_NOOP("Text", "The run has been handed over and is waiting for a colleague"),
+     QT_TRANSLATE_NOOP("Text", "Ask a colleague to take it over, or resume it to take it back.")},
     {"start-held", QT_TRANSLATE_NOOP("Text", "The scheduled run is on hold"),
      QT_TRANSLATE_NOOP("Text", "Resume the run and keep Quorate running, or cancel the run.")},
     {"start-missed", "",

@@ -10,10 +10,11 @@
 namespace quorate::run {
 namespace {
 
-constexpr std::array kCommands{
-    RunCommand::Resume,         RunCommand::Pause,    RunCommand::Cancel,
-    RunCommand::RetryStep,      RunCommand::SkipStep, RunCommand::ConfirmDone,
-    RunCommand::ConfirmNotDone, RunCommand::Override, RunCommand::CancelNow};
+constexpr std::array kCommands{RunCommand::Resume,         RunCommand::Pause,
+                               RunCommand::Cancel,         RunCommand::RetryStep,
+                               RunCommand::SkipStep,       RunCommand::ConfirmDone,
+                               RunCommand::ConfirmNotDone, RunCommand::Override,
+                               RunCommand::CancelNow,      RunCommand::HandOver};
 constexpr std::array<std::pair<procedure::CheckOutcome, const char*>, 4> kCheckOutcomes{
     {{procedure::CheckOutcome::Unknown, "unknown"},
      {procedure::CheckOutcome::Passed, "passed"},
@@ -175,6 +176,52 @@ Memory memoryFrom(JsonReader& in)
     return memory;
 }
 
+QJsonObject inheritanceJson(const Inheritance& inherited)
+{
+    const auto entry = [](const StepId& step, const Text& text) {
+        QJsonObject object{{QStringLiteral("step"), step.value}};
+        putText(object, "text", text);
+        return object;
+    };
+    QJsonArray values;
+    for (const auto& [step, value] : inherited.values) {
+        values.append(entry(step, value));
+    }
+    QJsonArray results;
+    for (const auto& [step, result] : inherited.results) {
+        results.append(entry(step, result));
+    }
+    QJsonArray notes;
+    for (const Text& note : inherited.lineage.notes) {
+        notes.append(entry({}, note));
+    }
+    return {{QStringLiteral("origin"), inherited.lineage.origin.value},
+            {QStringLiteral("epoch"), inherited.lineage.epoch},
+            {QStringLiteral("run"), inherited.lineage.previous.value},
+            {QStringLiteral("by"), inherited.lineage.previousBy},
+            {QStringLiteral("checkpoint"), inherited.checkpoint},
+            {QStringLiteral("values"), values},
+            {QStringLiteral("results"), results},
+            {QStringLiteral("notes"), notes}};
+}
+
+Inheritance inheritanceFrom(JsonReader& in)
+{
+    Inheritance inherited{
+        {RunId{in.string("origin")}, in.integer("epoch"), RunId{in.string("run")}, in.string("by")},
+        in.optionalObject("checkpoint").value_or(QJsonObject())};
+    for (JsonReader& value : in.objects("values")) {
+        inherited.values[StepId{value.string("step")}] = value.string("text");
+    }
+    for (JsonReader& result : in.objects("results")) {
+        inherited.results[StepId{result.string("step")}] = textIn(result, "text");
+    }
+    for (JsonReader& note : in.objects("notes")) {
+        inherited.lineage.notes.append(textIn(note, "text"));
+    }
+    return inherited;
+}
+
 QJsonObject startedJson(const event::Started& started)
 {
     QJsonArray accepted;
@@ -190,6 +237,9 @@ QJsonObject startedJson(const event::Started& started)
     }
     if (!started.knownWarnings.isEmpty()) {
         object[QStringLiteral("knownWarnings")] = QJsonArray::fromStringList(started.knownWarnings);
+    }
+    if (started.inherited) {
+        object[QStringLiteral("inherited")] = inheritanceJson(*started.inherited);
     }
     if (started.inspects) {
         object[QStringLiteral("inspects")] = true;
@@ -281,6 +331,11 @@ event::Started startedFrom(JsonReader& in)
     started.overrides = in.strings("overrides");
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());
+    if (in.has("inherited")) {
+        JsonReader inherited = in.object("inherited");
+        started.inherited = inheritanceFrom(inherited);
+        in.absorb(inherited);
+    }
     return started;
 }
 

@@ -24,6 +24,15 @@ enum class EngineVersion {
     Current = Verifies
 };
 
+/// What a run that takes over begins with.
+struct Inheritance {
+    Lineage lineage{};
+    QJsonObject checkpoint{};           ///< Checkpoint.h
+    std::map<StepId, QString> values{}; ///< captured again from the jobs on the hosts
+    std::map<StepId, Text> results{};   ///< what has become of each backup
+    bool operator==(const Inheritance&) const = default;
+};
+
 /// What can happen to a run. Responses carry the `serial` of the requesting effect, so that late
 /// ones can be recognised.
 namespace event {
@@ -36,6 +45,7 @@ struct Started {
     bool inspects = false;       ///< the driver answers effect::Inspect
     QStringList overrides{};     ///< IDs of checks
     QStringList knownWarnings{}; ///< IDs of the checks that warned when the run was scheduled
+    std::optional<Inheritance> inherited{};
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.

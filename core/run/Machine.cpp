@@ -40,7 +40,7 @@ const procedure::Plan& planOf(const procedure::Plan& made, const RunState& state
 RunState initialState(const procedure::Plan& plan, const RunId& id)
 {
     RunState state;
-    state.id = id;
+    state.id = state.lineage.origin = id;
     state.steps.resize(plan.steps.size());
     for (const procedure::ObligationSpec& spec : plan.obligations) {
         ObligationView obligation{spec.id, spec.title, {}, {}, {}, {}};
@@ -109,7 +109,9 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.engine == right.engine && left.nodesDown == right.nodesDown
            && left.values == right.values && left.windowWaivedUntil == right.windowWaivedUntil
            && left.conditionWaived == right.conditionWaived && left.watch == right.watch
-           && left.schedule == right.schedule && left.probe == right.probe;
+           && left.schedule == right.schedule && left.probe == right.probe
+           && left.lineage == right.lineage && left.isHandedOver == right.isHandedOver
+           && left.jobKeys == right.jobKeys;
 }
 
 } // namespace quorate::run

@@ -161,6 +161,7 @@ struct RunState {
     /// The plan with the remaining nodes reordered after a leader change; null: original order.
     std::shared_ptr<const procedure::Plan> rearranged;
     std::vector<NodeId> postponed; ///< nodes deferred because they were leader on their turn
+    std::vector<int> postponedAt;  ///< the step that was current each time
     Stage stage = Stage::Idle;
     Stage stageBefore = Stage::Idle; ///< saved while the lease is (re)acquired
     bool lookAllAfterLease = false;
@@ -191,6 +192,9 @@ struct RunState {
     int windowWaivedUntil = -1;       ///< a person let the steps up to this one overrun the window
     bool conditionWaived = false; ///< a person wants the current step although a fact is missing
     std::optional<Schedule> schedule;
+    Lineage lineage;
+    bool isHandedOver = false;
+    std::map<StepId, QString> jobKeys; ///< of the jobs that have yielded a value or a backup
     Watch watch;
     ProbeRecord probe;
 

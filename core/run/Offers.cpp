@@ -436,7 +436,7 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     }
     if (state.live.overlay) {
         offers.push_back({RunCommand::Resume, Text::tr("Resume"), state.live.overlay->next});
-        if (state.live.overlay->code == QLatin1String("interrupted")) {
+        if (state.live.overlay->code != QLatin1String("journal-failed")) {
             if (state.stage == Stage::Ask) {
                 offers.push_back(confirmOffer(plan, state));
             }
@@ -476,6 +476,7 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     case RunPhase::Scheduled:
     case RunPhase::Succeeded:
     case RunPhase::Failed:
+    case RunPhase::TakenOver:
     case RunPhase::Cancelled: break;
     }
     return offers;

@@ -19,6 +19,7 @@ QString toString(RunPhase phase)
     case RunPhase::Succeeded: return QStringLiteral("succeeded");
     case RunPhase::Failed: return QStringLiteral("failed");
     case RunPhase::Cancelled: return QStringLiteral("cancelled");
+    case RunPhase::TakenOver: return QStringLiteral("taken-over");
     }
     return {};
 }
@@ -36,14 +37,15 @@ Text displayName(RunPhase phase)
     case RunPhase::Succeeded: return Text::tr("Succeeded");
     case RunPhase::Failed: return Text::tr("Failed");
     case RunPhase::Cancelled: return Text::tr("Cancelled");
+    case RunPhase::TakenOver: return Text::tr("Taken over");
     }
     return {};
 }
 
 bool isEnded(RunPhase phase)
 {
-    return phase == RunPhase::Succeeded || phase == RunPhase::Failed
-           || phase == RunPhase::Cancelled;
+    return phase == RunPhase::Succeeded || phase == RunPhase::Failed || phase == RunPhase::Cancelled
+           || phase == RunPhase::TakenOver;
 }
 
 QString startTimeText(TimePoint at)
@@ -91,6 +93,7 @@ QString toString(RunCommand command)
     case RunCommand::ConfirmNotDone: return QStringLiteral("confirm-not-done");
     case RunCommand::Override: return QStringLiteral("override");
     case RunCommand::CancelNow: return QStringLiteral("cancel-now");
+    case RunCommand::HandOver: return QStringLiteral("hand-over");
     }
     return {};
 }
@@ -104,11 +107,17 @@ bool answersStep(RunCommand command)
     case RunCommand::Override:
     case RunCommand::ConfirmNotDone: return true;
     case RunCommand::CancelNow:
+    case RunCommand::HandOver:
     case RunCommand::Resume:
     case RunCommand::Pause:
     case RunCommand::Cancel: return false;
     }
     return false;
+}
+
+bool needsNoLease(RunCommand command)
+{
+    return command == RunCommand::CancelNow || command == RunCommand::HandOver;
 }
 
 bool Attention::isFailure() const
@@ -145,6 +154,7 @@ Text RunSummary::result() const
                                                     : displayName(RunPhase::Ready);
     }
     return isDamaged                                      ? Text::tr("Damaged")
+           : isHandedOver                                 ? Text::tr("Handed over")
            : isRolledBack                                 ? Text::tr("Rolled back")
            : !rolledBackBy.value.isEmpty()                ? Text::tr("Rollback not finished")
            : phase == RunPhase::Succeeded && isUnverified ? Text::tr("Finished, not verified")

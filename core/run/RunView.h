@@ -18,6 +18,7 @@ enum class RunPhase {
     Succeeded,
     Failed, ///< ended by a person after a problem, or incomplete because a person skipped steps
     Cancelled,
+    TakenOver, ///< a colleague's run continues it
 };
 QString toString(RunPhase phase);
 Text displayName(RunPhase phase); ///< "Running"
@@ -91,11 +92,13 @@ enum class RunCommand {
     SkipStep,
     ConfirmDone,
     ConfirmNotDone,
-    Override, ///< comes with the ID of a check
-    CancelNow ///< ends the run without contacting a node; accepted even where it is not offered
+    Override,  ///< comes with the ID of a check
+    CancelNow, ///< ends the run without contacting a node; accepted even where it is not offered
+    HandOver   ///< stops coordinating, so that a colleague can take over; never among the offers
 };
 QString toString(RunCommand command);
-bool answersStep(RunCommand command); ///< true if only valid for the step it was meant for
+bool answersStep(RunCommand command);  ///< true if only valid for the step it was meant for
+bool needsNoLease(RunCommand command); ///< so an interrupted run takes it without resuming
 struct CommandOffer {
     RunCommand command = RunCommand::Resume;
     Text title;                                 ///< "Pause before node-1"
@@ -154,6 +157,16 @@ struct OverrideView {
     bool operator==(const OverrideView&) const = default;
 };
 
+/// The place of a run in a chain of take-overs.
+struct Lineage {
+    RunId origin{}; ///< the first run, whose idempotency keys they all use
+    qint64 epoch = 1;
+    RunId previous{}; ///< empty in the first run
+    QString previousBy{};
+    TextList notes{}; ///< about the take-over: what was accepted, and what was lost
+    bool operator==(const Lineage&) const = default;
+};
+
 /// What lists and reminders show of a run. Stored once the run has ended.
 struct RunSummary {
     RunId id;
@@ -180,6 +193,7 @@ struct RunSummary {
     QStringList repairs{};     ///< as in the plan
     /// Set until a scheduled run begins or ends, even while it is paused. It holds nothing yet.
     std::optional<TimePoint> scheduledFor{};
+    bool isHandedOver = false; ///< and not yet taken over
     /// Succeeded, and `repairs` names this cleanup task of an earlier run.
     [[nodiscard]] bool hasRepaired(const ObligationView& task) const;
     /// Succeeded, but its version was not verified, or quorum may have been lost on the way.
@@ -219,6 +233,7 @@ struct RunView : RunSummary {
     std::vector<OverrideView> overrides{};
     std::vector<NodeId> nodesSilent{}; ///< out for this run, but no step explains their silence
     ProbeRecord probe{};
+    Lineage lineage{};
     bool operator==(const RunView&) const = default;
 };
 /// When the run's planned outage began, if it did.

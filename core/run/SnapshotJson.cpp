@@ -510,7 +510,8 @@ Result<RunSummary> summaryFromJson(const QJsonObject& object)
     summary.startedAt = in.optionalTime("startedAt");
     summary.endedAt = in.optionalTime("endedAt");
     summary.nodeOut = optionalId<NodeId>(in, "nodeOut");
-    for (const RunPhase phase : {RunPhase::Succeeded, RunPhase::Failed, RunPhase::Cancelled}) {
+    for (const RunPhase phase :
+         {RunPhase::Succeeded, RunPhase::Failed, RunPhase::Cancelled, RunPhase::TakenOver}) {
         if (toString(phase) == in.string("phase")) {
             summary.phase = phase;
         }

@@ -367,6 +367,7 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
                                "Finished: %n node upgraded to %1", plan.order.size()))
             .arg(plan.targetVersion.toString());
     case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
+    case RunPhase::TakenOver: return state.cause;
     case RunPhase::Cancelled: return Text::join({phase, leftBehind(plan, state)}, ". ");
     }
     return {};
@@ -436,6 +437,8 @@ void addGuidance(const Plan& plan, const RunState& state, RunView& view)
     view.overrides = state.watch.overrides;
     view.nodesSilent = state.watch.silent;
     view.probe = state.probe;
+    view.lineage = state.lineage;
+    view.isHandedOver = state.isHandedOver && !isEnded(state.phase);
     view.window = plan.window;
     view.waitsUntil = state.stage == Stage::Window ? plan.window.earliestStart : std::nullopt;
     if (state.schedule) {
@@ -472,7 +475,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         plan.purpose == procedure::Purpose::Maintenance && plan.installs() && !plan.isDowngrade();
     view.undo = plan.undo;
     addChoices(plan, view);
-    view.cause = state.cause;
+    view.cause = state.phase == RunPhase::TakenOver ? Text() : state.cause;
     view.isUnverified = detail::isVersionUnverified(plan);
     view.nodeOut = stillOut(state);
     view.isNodeOverdue = state.isNodeOverdue;

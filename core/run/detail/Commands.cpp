@@ -61,7 +61,7 @@ Result<void> checkOverride(const std::vector<CommandOffer>& offers, const QStrin
 Result<void> checkCommand(const std::vector<CommandOffer>& offers, RunCommand command,
                           const std::optional<QString>& value)
 {
-    if (command == RunCommand::CancelNow) {
+    if (needsNoLease(command)) {
         return {};
     }
     if (command == RunCommand::Override) {
@@ -82,6 +82,7 @@ bool Commands::takeUp()
         return false;
     }
     m_state.live.overlay.reset();
+    m_state.isHandedOver = false;
     m_state.live.memory = {};
     m_state.live.progress.reset();
     if (m_state.phase == RunPhase::Paused) {
@@ -96,9 +97,46 @@ bool Commands::takeUp()
     return true;
 }
 
+void Commands::letGo()
+{
+    const bool waits = m_state.phase == RunPhase::Paused && m_state.attention;
+    m_state.live.overlay = waits
+                               ? *m_state.attention
+                               : attentionFor(m_plan, m_state,
+                                              m_state.isHandedOver ? QStringLiteral("handed-over")
+                                                                   : QStringLiteral("interrupted"),
+                                              {});
+}
+
+bool Commands::giveWay(const Error& refusal)
+{
+    if (m_state.phase == RunPhase::Ready || isEnded(m_state.phase)) {
+        return false;
+    }
+    if (refusal.requestId.isEmpty()) { // discarded, so nobody inherits the cleanup
+        endNow(false);
+    } else {
+        if (m_state.current >= 0 && !m_flow.progress().endedAt
+            && m_flow.progress().state != StepState::Failed) {
+            m_flow.finishStep(StepState::Skipped,
+                              Text::tr("Left to run %1").arg(refusal.requestId));
+        }
+        m_state.lease = LeaseState::None;
+        m_flow.finish(RunPhase::TakenOver);
+        std::erase_if(m_state.obligations, std::mem_fn(&ObligationView::isOpen));
+        m_state.live.overlay.reset();
+        m_state.attention.reset();
+        m_state.nodeOut.reset();
+        m_state.nodesDown.clear();
+    }
+    m_state.lineage.notes.append(refusal.message);
+    m_state.cause = refusal.message;
+    return true;
+}
+
 bool Commands::obey(const event::Commanded& commanded)
 {
-    if (m_state.live.overlay && commanded.command != RunCommand::CancelNow) {
+    if (m_state.live.overlay && !needsNoLease(commanded.command)) {
         return false; // no coordinator: the run needs a Resumed event first
     }
     if (m_state.phase == RunPhase::Ready || isEnded(m_state.phase)
@@ -114,6 +152,10 @@ bool Commands::obey(const event::Commanded& commanded)
         break;
     case RunCommand::Cancel: cancelCommanded(); break;
     case RunCommand::CancelNow: endNow(commanded.value == event::kReplaced); break;
+    case RunCommand::HandOver:
+        m_state.isHandedOver = true;
+        letGo();
+        break;
     case RunCommand::Override: {
         const bool isOfHost = m_state.stage == Stage::Preflight || m_state.stage == Stage::Compare;
         m_state.watch.overrides.push_back(

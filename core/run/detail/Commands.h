@@ -19,6 +19,9 @@ public:
 
     bool takeUp(); ///< resumes after an interruption; false: the run is not in progress
     bool obey(const event::Commanded& commanded); ///< false: the command is not offered
+    void letGo();                                 ///< shows the run as having no coordinator
+    /// Ends a run that the hosts refuse with kTakenOver.
+    bool giveWay(const Error& refusal);
 
 private:
     void resumeCommanded();

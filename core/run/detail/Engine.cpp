@@ -3,6 +3,8 @@
 
 #include "core/base/Refusal.h"
 #include "core/base/Text.h"
+#include "core/domain/RunRecord.h"
+#include "core/run/Checkpoint.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Commands.h"
@@ -73,10 +75,18 @@ bool Engine::handle(const event::Started& started)
     if (m_state.phase != RunPhase::Ready) {
         return false;
     }
-    m_state.id = started.run;
+    m_state.id = m_state.lineage.origin = started.run;
+    m_state.acceptedWarnings = started.acceptedWarnings;
+    if (started.inherited) {
+        auto state =
+            inheritedState(m_flow.planAsMade(), started.run, *started.inherited, m_flow.now());
+        if (!state) {
+            return false;
+        }
+        m_state = *std::move(state);
+    }
     m_state.startedBy = started.startedBy;
     m_state.engine = started.engine;
-    m_state.acceptedWarnings = started.acceptedWarnings;
     m_state.watch.inspects = started.inspects;
     for (const QString& check : started.overrides) {
         if (isOverridable(check)) {
@@ -85,6 +95,9 @@ bool Engine::handle(const event::Started& started)
         }
     }
     m_state.startedAt = m_flow.now();
+    if (started.inherited) {
+        return Commands(m_flow).takeUp();
+    }
     if (ScheduledStart(m_flow).defers(started)) {
         return true;
     }
@@ -141,6 +154,9 @@ bool Engine::handle(const event::Observed& observed)
 
 bool Engine::handle(const event::Performed& performed)
 {
+    if (!performed.answer && performed.answer.error().code == kTakenOver) {
+        return Commands(m_flow).giveWay(performed.answer.error());
+    }
     if (!isWaitedFor(performed.serial, Stage::Sent)) {
         return false;
     }
@@ -307,6 +323,9 @@ bool Engine::handle(const event::Sampled& sampled)
 
 bool Engine::handle(const event::LeaseAnswered& answered)
 {
+    if (!answered.expiresAt && answered.expiresAt.error().code == kTakenOver) {
+        return Commands(m_flow).giveWay(answered.expiresAt.error());
+    }
     if (isEnded(m_state.phase) || m_state.live.overlay) {
         return false;
     }
@@ -373,9 +392,7 @@ bool Engine::handle(const event::Interrupted&)
     if (m_state.phase == RunPhase::Ready || isEnded(m_state.phase)) {
         return false;
     }
-    const bool waits = m_state.phase == RunPhase::Paused && m_state.attention;
-    m_state.live.overlay = waits ? *m_state.attention
-                                 : attentionFor(m_plan, m_state, QStringLiteral("interrupted"), {});
+    Commands(m_flow).letGo();
     return true;
 }
 

@@ -468,6 +468,9 @@ void Flow::capture(const QString& output)
         // A postponed node repeats its turn, and would then read what this run has set.
         m_state.values.try_emplace(step().id, *value);
     }
+    if (value || takesBackup(step())) {
+        m_state.jobKeys.try_emplace(step().id, keyOf(m_state, step()));
+    }
 }
 
 void Flow::operationSucceeded(const Text& text)

@@ -90,17 +90,18 @@ void keepNoReturnInPlace(const Plan& before, Plan& after)
 
 } // namespace
 
-void letOthersGoFirst(Flow& flow)
+int postponeTurn(const Plan& made, RunState& state)
 {
-    RunState& state = flow.state();
-    const NodeId node = *flow.step().node;
+    const Plan& before = planOf(made, state);
+    const NodeId node = *stepAt(before, state.current).node;
+    state.postponedAt.push_back(state.current);
     state.postponed.push_back(node);
     state.watch.hosts.erase(node);
-    const int middle = nextNodesStep(flow.plan(), state.current, node);
+    const int middle = nextNodesStep(before, state.current, node);
     const int first =
-        std::min(state.current, afterOnOne(flow.plan(), state.engine,
-                                           firstOfTurn(flow.plan(), state.current, node), middle));
-    const int last = endOfTurns(flow.planAsMade(), state.current);
+        std::min(state.current, afterOnOne(before, state.engine,
+                                           firstOfTurn(before, state.current, node), middle));
+    const int last = endOfTurns(made, state.current);
     if (middle < last) {
         const auto rotate = [&](auto& steps) {
             std::rotate(steps.begin() + first, steps.begin() + middle, steps.begin() + last);
@@ -109,15 +110,21 @@ void letOthersGoFirst(Flow& flow)
         state.steps[static_cast<std::size_t>(first)].result =
             Text::tr("Postponed: %1 is now the leader, so the other nodes go first")
                 .arg(node.value);
-        auto plan = std::make_shared<Plan>(flow.plan());
+        auto plan = std::make_shared<Plan>(before);
         rotate(plan->steps);
         rotate(state.steps);
-        keepNoReturnInPlace(flow.plan(), *plan);
+        keepNoReturnInPlace(before, *plan);
         std::erase(plan->order, node);
         plan->order.push_back(node);
-        state.rearranged = std::move(plan); // flow.plan() is the old one until the next event
+        state.rearranged = std::move(plan);
     }
-    flow.enterStep(first);
+    return first;
+}
+
+void letOthersGoFirst(Flow& flow)
+{
+    // flow.plan() is the old one until the next event.
+    flow.enterStep(postponeTurn(flow.planAsMade(), flow.state()));
 }
 
 } // namespace quorate::run::detail

@@ -8,5 +8,7 @@ namespace quorate::run::detail {
 /// Moves the current node, which has become the leader, to the end of the order. This happens at
 /// most once per node, so a cluster that keeps electing the next node cannot stall a run forever.
 void letOthersGoFirst(Flow& flow);
+/// The reordering alone. Returns the step at which the run continues.
+int postponeTurn(const procedure::Plan& made, RunState& state);
 
 } // namespace quorate::run::detail

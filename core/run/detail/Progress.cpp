@@ -511,7 +511,7 @@ QString keyOf(const RunState& state, const PlanStep& step)
     const bool isRepeated = commandIn(step.act) != nullptr && step.repeatable && step.node
                             && std::ranges::count(state.postponed, *step.node) > 0;
     return (isRepeated ? QStringLiteral("%1/%2/%3-again") : QStringLiteral("%1/%2/%3"))
-        .arg(state.id.value, step.id.value, QString::number(state.generation));
+        .arg(state.lineage.origin.value, step.id.value, QString::number(state.generation));
 }
 
 QString placeOf(const Plan& plan, const PlanStep& step)

@@ -154,6 +154,9 @@ bool ScheduledStart::obey(const event::Commanded& commanded)
             || !checkCommand(offersOf(m_flow.plan(), m_state), command, commanded.value))) {
         return false;
     }
+    if (command == RunCommand::HandOver) {
+        return false;
+    }
     if (command == RunCommand::Pause) {
         stop("start-held", {});
     } else if (command == RunCommand::Cancel || command == RunCommand::CancelNow) {

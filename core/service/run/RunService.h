@@ -10,9 +10,14 @@
 #include <functional>
 #include <memory>
 
+namespace quorate::run {
+struct Inheritance;
+}
+
 namespace quorate::service {
 
 struct Admission;
+class TakeOvers;
 
 using RunSummaryPtr = std::shared_ptr<const run::RunSummary>;
 using RunViewPtr = std::shared_ptr<const run::RunView>;
@@ -29,6 +34,7 @@ struct StartRequest {
     std::function<void(const Admission&)> onAdmitted{}; ///< called just before the run begins
     QStringList overrides{};     ///< the checks that the operator overrides by name
     QStringList knownWarnings{}; ///< set by the admission; see run::event::Started
+    std::shared_ptr<const run::Inheritance> inherited{}; ///< set by TakeOvers
 };
 
 /// The runs of all clusters; they continue regardless of the windows. Lives on the GUI thread.
@@ -78,6 +84,14 @@ public:
     /// can resume it. For an ended run, resolves once it holds nothing on the cluster. Precondition
     /// "not-waiting" if the run is busy or not driven by this process.
     [[nodiscard]] virtual Async<bool> leave(RunId id) = 0;
+    [[nodiscard]] virtual bool isDrivenHere(const RunId& /*id*/) const { return true; }
+    /// Whether the run has begun and not ended, and its hosts keep a record of it.
+    [[nodiscard]] virtual bool canHandOver(const RunId& /*id*/) const { return false; }
+    /// Stops coordinating at once; a job that is running goes on. Resolves when the hosts show that
+    /// a colleague can take over. Resume takes the run back.
+    [[nodiscard]] virtual Async<bool> handOver(const RunId& /*id*/) { return ready<bool>(false); }
+    /// Continues colleagues' runs (team/TakeOvers.h). Null where there can be none.
+    [[nodiscard]] virtual TakeOvers* takeOvers() { return nullptr; }
     /// Records that the operator restored an ended run's open obligations by hand; its view then
     /// shows them as closed. Errors: Precondition "not-ended", "nothing-open"; NotFound
     /// "run-unknown".

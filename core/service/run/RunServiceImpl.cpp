@@ -62,6 +62,7 @@ Text doneText(run::RunCommand command, const std::optional<run::Attention>& answ
     case run::RunCommand::Pause: return Text::tr("pause requested");
     case run::RunCommand::Cancel: return Text::tr("cancelled");
     case run::RunCommand::CancelNow: return Text::tr("ended without cleanup");
+    case run::RunCommand::HandOver: return Text::tr("handed over");
     case run::RunCommand::Override: return Text::tr("check overridden");
     case run::RunCommand::RetryStep: return Text::tr("retried");
     case run::RunCommand::SkipStep: return Text::tr("skipped");

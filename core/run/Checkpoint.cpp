@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/Checkpoint.h"
+
+#include "core/base/Json.h"
+#include "core/run/detail/Captured.h"
+#include "core/run/detail/Order.h"
+
+#include <algorithm>
+#include <functional>
+#include <span>
+
+namespace quorate::run {
+namespace {
+
+/// The only stop that the new coordinator would not arrive at by itself.
+constexpr QLatin1String kServiceInterrupted("service-interrupted");
+constexpr qint64 kCheckpointCountMax = 1'000'000'000; ///< leaves room to count on
+
+/// A new coordinator checks everything again, so all that matters is whether the step has been
+/// sent.
+Stage coarseStage(const RunState& state)
+{
+    const bool isMidway = state.stage == Stage::Lease || state.stage == Stage::LookAll;
+    const Stage stage = isMidway ? state.stageBefore : state.stage;
+    if (state.current < 0 || stage == Stage::Idle || detail::isBetweenSteps(stage)) {
+        return Stage::Between;
+    }
+    const auto sent = {Stage::Sent, Stage::Follow, Stage::Probe, Stage::RetryPause,
+                       Stage::Ask,  Stage::Value,  Stage::Verify};
+    return std::ranges::count(sent, stage) > 0 ? Stage::Sent : Stage::Look;
+}
+
+/// Omits what is empty, zero or false.
+QJsonObject sparseObject(std::initializer_list<std::pair<const char*, QJsonValue>> fields)
+{
+    QJsonObject object;
+    for (const auto& [key, value] : fields) {
+        if (value.toBool() || value.toInteger() != 0 || !value.toString().isEmpty()
+            || !value.toArray().isEmpty()) {
+            object[QLatin1String(key)] = value;
+        }
+    }
+    return object;
+}
+
+template <typename Range, typename Convert>
+QJsonArray arrayFrom(const Range& items, Convert convert)
+{
+    QJsonArray array;
+    for (const auto& item : items) {
+        array.append(std::invoke(convert, item));
+    }
+    return array;
+}
+
+QString isoOrEmpty(const std::optional<TimePoint>& time) { return time ? toIso(*time) : QString(); }
+
+QJsonObject stepCheckpoint(const StepProgress& step)
+{
+    return sparseObject({{"state", toString(step.state)},
+                         {"attempts", step.attempts},
+                         {"startedAt", isoOrEmpty(step.startedAt)},
+                         {"endedAt", isoOrEmpty(step.endedAt)},
+                         {"onTarget", step.onTarget},
+                         {"leftOut", step.leftOut}});
+}
+
+QJsonObject hostCheckpoint(const procedure::Plan& plan, const Watch& watch, const NodeId& node)
+{
+    QJsonArray toRepair;
+    for (const InspectionView& seen : watch.inspections) {
+        for (const procedure::CheckResult& check : seen.checks) {
+            if (seen.node == node && check.blocks() && plan.policy.repairs.contains(check.id)) {
+                toRepair.append(check.id);
+            }
+        }
+    }
+    const HostWatch& host = watch.hosts.at(node);
+    QJsonObject object = sparseObject({{"node", node.value},
+                                       {"disturbedAt", host.disturbedAt + 1},
+                                       {"deferred", host.isDeferred},
+                                       {"toRepair", toRepair}});
+    if (host.inventory) {
+        object[u"inventory"] = QJsonArray::fromStringList(*host.inventory);
+    }
+    return object;
+}
+
+class CheckpointReader {
+public:
+    CheckpointReader(const procedure::Plan& made, const RunId& id, const Inheritance& inherited,
+                     TimePoint now)
+        : m_made(made)
+        , m_inherited(inherited)
+        , m_now(now)
+        , m_in(inherited.checkpoint, QStringLiteral("checkpoint"))
+        , m_state(initialState(made, id))
+    {}
+
+    [[nodiscard]] Result<RunState> read()
+    {
+        m_state.lineage = m_inherited.lineage;
+        m_state.values = m_inherited.values;
+        require(m_in.integer("engine") == qint64(EngineVersion::Current), "engine");
+        each("postponed", &CheckpointReader::readPostponement);
+        m_state.current = -1;
+        each("steps", &CheckpointReader::readStep);
+        each("cleanup", &CheckpointReader::readCleanup);
+        each("hosts", &CheckpointReader::readHost);
+        readPosition();
+        readNodes();
+        readPhase();
+        for (const QString& key : m_in.strings("jobs")) {
+            const StepId step{key.section(u'/', 1, 1)};
+            require(key.startsWith(m_state.lineage.origin.value + u'/')
+                        && std::ranges::count(m_made.steps, step, &procedure::PlanStep::id) == 1,
+                    "jobs");
+            m_state.jobKeys[step] = key;
+        }
+        return m_in.finish(m_state);
+    }
+
+private:
+    [[nodiscard]] const procedure::Plan& plan() const { return planOf(m_made, m_state); }
+
+    bool require(bool fits, const char* key)
+    {
+        if (!fits) {
+            m_in.reject(key, Text::tr("a value that fits the plan and this version of Quorate"));
+        }
+        return fits;
+    }
+
+    void each(const char* key, void (CheckpointReader::*readItem)(JsonReader&))
+    {
+        for (JsonReader& item : m_in.objects(key)) {
+            (this->*readItem)(item);
+            m_in.absorb(item);
+        }
+    }
+
+    int count(JsonReader& in, const char* key, qint64 max = kCheckpointCountMax)
+    {
+        const qint64 number = in.optionalInteger(key).value_or(0);
+        return require(number >= 0 && number <= max, key) ? int(number) : 0;
+    }
+
+    /// The other computer's clock may be ahead.
+    std::optional<TimePoint> time(JsonReader& in, const char* key) const
+    {
+        return std::min(in.optionalTime(key), std::optional(m_now));
+    }
+
+    NodeId node(const QString& name, const char* key)
+    {
+        require(m_made.sourceVersions.contains(NodeId{name}), key);
+        return NodeId{name};
+    }
+
+    /// Each is repeated here, so that a checkpoint cannot put the steps in any other order.
+    void readPostponement(JsonReader& in)
+    {
+        m_state.current = count(in, "step", std::ssize(m_made.steps)) - 1;
+        const procedure::PlanStep* step =
+            m_state.current >= 0 ? &detail::stepAt(plan(), m_state.current) : nullptr;
+        if (require(step != nullptr && step->node && step->span == procedure::Span::None
+                        && !m_made.order.empty()
+                        && (step->kind == procedure::StepKind::Gate || detail::takesAway(*step))
+                        && std::ranges::count(m_state.postponed, *step->node) == 0,
+                    "postponed")) {
+            detail::postponeTurn(m_made, m_state);
+        }
+    }
+
+    void readStep(JsonReader& in)
+    {
+        if (!require(m_state.current + 1 < std::ssize(m_state.steps), "steps")) {
+            return;
+        }
+        StepProgress& step = m_state.steps[std::size_t(++m_state.current)];
+        for (const StepState state : {StepState::Running, StepState::Waiting, StepState::Done,
+                                      StepState::Skipped, StepState::Failed}) {
+            step.state = toString(state) == in.string("state") ? state : step.state;
+        }
+        step.attempts = count(in, "attempts");
+        step.startedAt = time(in, "startedAt");
+        step.endedAt = time(in, "endedAt");
+        step.onTarget = in.booleanOr("onTarget", false);
+        step.leftOut = in.booleanOr("leftOut", false);
+        require(step.state != StepState::Planned && step.startedAt
+                    && (step.endedAt || step.state != StepState::Done),
+                "steps");
+        const auto result = m_inherited.results.find(detail::stepAt(plan(), m_state.current).id);
+        step.result = result != m_inherited.results.end() ? result->second
+                      : step.endedAt                      ? Text::tr("Before the take-over")
+                                                          : Text();
+    }
+
+    void readCleanup(JsonReader& in)
+    {
+        const auto task =
+            std::ranges::find(m_state.obligations, in.string("id"), &ObligationView::id);
+        if (require(task != m_state.obligations.end(), "cleanup")) {
+            task->openedAt = time(in, "openedAt");
+            task->closedAt = time(in, "closedAt");
+            for (int index = 0; index <= m_state.current; ++index) {
+                if (detail::stepAt(plan(), index).opensObligation == task->id) {
+                    task->title = detail::withValues(plan(), m_state, index, task->title);
+                }
+            }
+        }
+    }
+
+    void readHost(JsonReader& in)
+    {
+        InspectionView before{.node = node(in.string("node"), "hosts"), .at = m_now};
+        m_state.watch.hosts[before.node] = {
+            .inventory =
+                in.has("inventory") ? std::optional(in.strings("inventory")) : std::nullopt,
+            .disturbedAt = count(in, "disturbedAt", m_state.current + 1) - 1,
+            .isDeferred = in.booleanOr("deferred", false)};
+        for (const QString& id : in.strings("toRepair")) {
+            require(m_made.policy.repairs.contains(id), "hosts");
+            before.checks.push_back({id,
+                                     id,
+                                     Severity::Error,
+                                     procedure::CheckOutcome::Failed,
+                                     before.node,
+                                     Text::tr("The check failed before the take-over"),
+                                     {}});
+        }
+        if (!before.checks.empty()) {
+            m_state.watch.inspections.push_back(before);
+        }
+    }
+
+    void readPosition()
+    {
+        const QString stage = m_in.string("stage");
+        m_state.stage = Stage::Between;
+        m_state.limitFrom = m_now;
+        if (stage == toString(Stage::Between) || !require(m_state.current >= 0, "stage")) {
+            return;
+        }
+        const procedure::PlanStep& step = detail::stepAt(plan(), m_state.current);
+        m_state.tries = count(m_in, "tries");
+        m_state.generation = count(m_in, "generation");
+        m_state.newKey = m_in.booleanOr("newKey", false);
+        m_state.stage = Stage::Look;
+        if (stage != toString(Stage::Look)
+            && require(stage == toString(Stage::Sent) && step.act, "stage")) {
+            m_state.stage = step.kind == procedure::StepKind::Manual ? Stage::Ask : Stage::Probe;
+        }
+        if (m_in.booleanOr("accepted", false)) {
+            m_state.operation = OperationId{detail::keyOf(m_state, step)};
+        }
+        // Nobody has asked to retry this failure. Its job tells the cause again.
+        if (StepProgress& progress = m_state.steps[std::size_t(m_state.current)];
+            m_state.stage == Stage::Probe && progress.state == StepState::Failed
+            && m_state.tries > 0) {
+            progress.state = StepState::Running;
+            m_state.newKey = false;
+        }
+    }
+
+    void readNodes()
+    {
+        if (const auto out = m_in.optionalString("nodeOut")) {
+            m_state.nodeOut = node(*out, "nodeOut");
+        }
+        for (const QString& name : m_in.strings("nodesDown")) {
+            m_state.nodesDown.push_back(node(name, "nodesDown"));
+        }
+        require(m_state.current >= 0 || (!m_state.nodeOut && m_state.nodesDown.empty()), "steps");
+        for (const QString& name : m_in.strings("leftAlone")) {
+            m_state.watch.leftAlone.push_back(node(name, "leftAlone"));
+        }
+        for (JsonReader& gate : m_in.objects("gates")) {
+            m_state.bootIdAtGate[node(gate.string("node"), "gates")] = gate.stringOr("boot", {});
+        }
+        m_state.installedInHold = m_in.booleanOr("installed", false);
+        m_state.bootIdBeforeReboot = m_in.stringOr("bootBefore", {});
+    }
+
+    void readPhase()
+    {
+        const QStringList warnings = m_in.strings("warnings");
+        m_state.acceptedWarnings.assign(warnings.begin(), warnings.end());
+        m_state.watch.isPastNoReturn = m_in.booleanOr("pastNoReturn", false);
+        m_state.watch.interruption = Millis(count(m_in, "interruption"));
+        m_state.problem = m_in.booleanOr("failed", false);
+        m_state.phase = m_state.returnTo =
+            m_in.booleanOr("cancelling", false) ? RunPhase::Cancelling : RunPhase::Running;
+        if (m_in.booleanOr("interrupted", false) && require(m_state.current >= 0, "interrupted")
+            && !m_in.error()) {
+            m_state.phase = RunPhase::Paused;
+            m_state.attention = detail::attentionFor(plan(), m_state, kServiceInterrupted, {});
+        }
+    }
+
+    const procedure::Plan& m_made;
+    const Inheritance& m_inherited;
+    TimePoint m_now;
+    JsonReader m_in;
+    RunState m_state;
+};
+
+} // namespace
+
+QJsonObject checkpointOf(const procedure::Plan& plan, const RunState& state)
+{
+    const auto postponement = [](int index) { return sparseObject({{"step", index + 1}}); };
+    const auto cleanup = [](const ObligationView& task) {
+        return sparseObject({{"id", task.id},
+                             {"openedAt", isoOrEmpty(task.openedAt)},
+                             {"closedAt", isoOrEmpty(task.closedAt)}});
+    };
+    const auto gate = [](const auto& entry) {
+        return sparseObject({{"node", entry.first.value}, {"boot", entry.second}});
+    };
+    const auto host = [&](const auto& entry) {
+        return hostCheckpoint(plan, state.watch, entry.first);
+    };
+    return sparseObject(
+        {{"engine", int(state.engine)},
+         {"postponed", arrayFrom(state.postponedAt, postponement)},
+         {"steps",
+          arrayFrom(std::span(state.steps.data(), std::size_t(state.current) + 1), stepCheckpoint)},
+         {"stage", toString(coarseStage(state))},
+         {"tries", state.tries},
+         {"generation", state.generation},
+         {"newKey", state.newKey},
+         {"accepted", state.operation.has_value()},
+         {"jobs", arrayFrom(state.jobKeys, [](const auto& entry) { return entry.second; })},
+         {"cleanup", arrayFrom(state.obligations, cleanup)},
+         {"nodeOut", state.nodeOut.value_or(NodeId{}).value},
+         {"nodesDown", arrayFrom(state.nodesDown, &NodeId::value)},
+         {"leftAlone", arrayFrom(state.watch.leftAlone, &NodeId::value)},
+         {"installed", state.installedInHold},
+         {"bootBefore", state.bootIdBeforeReboot},
+         {"gates", arrayFrom(state.bootIdAtGate, gate)},
+         {"hosts", arrayFrom(state.watch.hosts, host)},
+         {"warnings", arrayFrom(state.acceptedWarnings, std::identity())},
+         {"overrides", arrayFrom(state.watch.overrides, &OverrideView::check)},
+         {"pastNoReturn", state.watch.isPastNoReturn},
+         {"interruption", qint64(state.watch.interruption.count())},
+         {"interrupted", state.attention && state.attention->code == kServiceInterrupted},
+         {"failed", state.problem},
+         {"cancelling",
+          state.phase == RunPhase::Cancelling || state.returnTo == RunPhase::Cancelling}});
+}
+
+Result<RunState> inheritedState(const procedure::Plan& plan, const RunId& id,
+                                const Inheritance& inherited, TimePoint now)
+{
+    return CheckpointReader(plan, id, inherited, now).read();
+}
+
+QStringList overridesIn(const QJsonObject& checkpoint)
+{
+    QStringList checks = JsonReader(checkpoint).strings("overrides");
+    checks.removeDuplicates();
+    return checks;
+}
+
+} // namespace quorate::run
