@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The runner alone, for its tests and for programs without the rest.
 quorate_library(NAME runner
-  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Runner.cpp
+  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Pace.cpp run/Runner.cpp
   LINKS quorate::run quorate::procedure quorate::platform Qt6::Network)
 quorate_library(NAME service
   SOURCES cluster/Account.cpp alert/ActivityFeed.cpp change/ActWords.cpp alert/AlertCommand.cpp alert/AlertNews.cpp alert/Alerts.cpp alert/Attention.cpp change/ClusterActs.cpp cluster/ClusterLink.cpp cluster/ClusterRegistry.h cluster/ClusterRegistryImpl.cpp cluster/ClusterService.h cluster/ClusterServiceImpl.cpp cluster/ConfirmedVoters.cpp cluster/ConnectFlow.cpp cluster/Doors.cpp cluster/Environments.cpp cluster/KeptPassword.cpp cluster/KnownClusters.cpp cluster/NodeChanges.cpp alert/NodeNeeds.cpp cluster/NodePolls.cpp run/PlanNow.cpp alert/PoolWatch.cpp cluster/PlatformHandle.cpp Pool.h run/ReportGlue.cpp run/RunService.cpp
-    run/Estimates.cpp cluster/Inspect.cpp cluster/CheckVerdict.cpp run/Preflight.cpp change/ActChecks.cpp run/LeftLeases.cpp run/RunForwarding.cpp run/RunServiceImpl.cpp run/RunAdmission.cpp run/Admission.cpp run/Rollback.cpp run/StoppedRun.cpp run/WayBack.cpp run/Pace.cpp run/Patching.cpp run/RunBook.cpp Services.cpp cluster/StatusWords.cpp alert/Timeline.cpp alert/Outage.cpp alert/Webhook.cpp alert/StoredWebhook.cpp cluster/TrustChange.cpp run/UpgradeService.h
+    run/Estimates.cpp cluster/Inspect.cpp cluster/CheckVerdict.cpp run/Preflight.cpp change/ActChecks.cpp run/LeftLeases.cpp run/RunForwarding.cpp run/RunServiceImpl.cpp run/RunAdmission.cpp run/Admission.cpp run/Rollback.cpp run/StoppedRun.cpp run/WayBack.cpp run/Patching.cpp run/RunBook.cpp Services.cpp cluster/StatusWords.cpp alert/Timeline.cpp alert/Outage.cpp alert/Webhook.cpp alert/StoredWebhook.cpp cluster/TrustChange.cpp run/UpgradeService.h
     run/UpgradeServiceImpl.cpp Context.cpp SupportBundle.cpp UsageRecorder.cpp
     certificate/BoardLook.cpp certificate/ByHand.cpp alert/CertificateNeeds.cpp certificate/CertificateService.h certificate/CertificateServiceImpl.cpp certificate/ExchangeChange.cpp certificate/ExchangeRestore.cpp certificate/ExchangeService.cpp certificate/ExchangeService.h certificate/ExchangeServiceImpl.cpp certificate/ServerTrust.cpp certificate/SigningRequests.cpp certificate/SiteWatch.cpp
     change/BackupChanges.cpp change/ChangeRun.cpp change/ChangeErrors.cpp change/ChangeWords.cpp change/StepEntries.cpp change/LastBackups.cpp change/MemberChanges.cpp change/HostMemberChanges.cpp change/ProductChanges.cpp change/ServiceChanges.cpp change/ReplicationChanges.cpp certificate/WebServerFront.cpp cluster/Systems.cpp run/VendorPackages.cpp
