@@ -198,7 +198,7 @@ doc::Document changeRequest(const Plan& plan, TimePoint now)
              {u"Rollback"_qs, plan.undo.english()},
              {u"Plan digest"_qs, hash, true},
              {u"Planned"_qs,
-              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The run report shows the same digest (the plan's SHA-256 hash)."_qs
+              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The digest is the SHA-256 hash of the plan; compare it with the one in the run report."_qs
                   .arg(detail::timeText(plan.plannedAt))}},
             true});
     detail::addRunbook(out, plan);

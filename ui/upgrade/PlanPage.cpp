@@ -5,6 +5,7 @@
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/ChangeRequest.h"
+#include "core/service/team/SavedPlan.h"
 #include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
@@ -293,11 +294,14 @@ void PlanPage::refresh()
         {tr("User impact"), plan->userImpact.translated(), TextStyle::Body,
          plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
         {tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
-    if (m_controller.isSavedPlan()) {
+    if (const auto& saved = m_controller.savedPlan()) {
         facts.push_back(
-            {tr("Saved plan"), tr("Created on %1 for %2. It still fits this cluster.")
-                                   .arg(dateTimeText(plan->plannedAt),
-                                        plan->plannedFor.value_or(plan->cluster).name)});
+            {tr("Saved plan"),
+             sentences(
+                 {tr("Created on %1 for %2. It still fits this cluster.")
+                      .arg(dateTimeText(plan->plannedAt),
+                           plan->plannedFor.value_or(plan->cluster).name),
+                  service::rewordingNotice(*saved, procedure::planHash(*plan)).translated()})});
     }
     if (const QString options = optionsText(m_controller); !options.isEmpty()) {
         facts.insert(facts.begin() + 1, KeyValueItem{tr("Options"), options});

@@ -89,6 +89,7 @@ public:
     }
     [[nodiscard]] const service::Admission& admission() const { return m_admission; }
     [[nodiscard]] bool isSavedPlan() const { return m_preset.saved.has_value(); }
+    [[nodiscard]] const std::optional<procedure::Plan>& savedPlan() const { return m_preset.saved; }
     [[nodiscard]] const QString& ticket() const { return m_preset.ticket; }
     void setTicket(const QString& typed);
     void setPausesAtNoReturn(bool pauses); ///< proposed in production

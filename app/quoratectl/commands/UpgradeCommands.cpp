@@ -46,8 +46,16 @@ void startPlan(Session& session, const procedure::Plan& plan)
     if (auto* cluster = session.services().clusters().service(plan.cluster.id)) {
         cluster->setForeground(false); // the run has polls of its own
     }
-    session.whenReady<RunId>(session.services().runs().start(startRequestOf(session, plan)),
-                             [&session](const RunId& id) { followRun(session, id, From::Start); });
+    session.whenReady<RunId>(
+        session.services().runs().start(startRequestOf(session, plan)),
+        [&session, plan](const RunId& id) {
+            const service::RunViewPtr view = session.services().runs().view(id);
+            if (const Text notice = view ? service::rewordingNotice(plan, view->planHash) : Text();
+                !notice.isEmpty()) {
+                printError(Text::tr("Note: %1").arg(notice));
+            }
+            followRun(session, id, From::Start);
+        });
 }
 
 void startAdopted(Session& session, Result<procedure::Plan> plan)

@@ -168,6 +168,15 @@ Result<void> checkReportedId(const procedure::Plan& plan, ClusterService& cluste
                          "restored, create a new plan"));
 }
 
+Text rewordingNotice(const procedure::Plan& saved, const QString& hash)
+{
+    const QString approved = procedure::planHash(saved);
+    return approved == hash ? Text()
+                            : Text::tr("The procedure's instructions have been reworded. The steps "
+                                       "are the same, but the run has the hash %1 instead of %2.")
+                                  .arg(hash, approved);
+}
+
 QStringList pathsOf(const procedure::PlanPackage& package)
 {
     QStringList paths;

@@ -23,6 +23,9 @@ namespace quorate::service {
 /// The same host names may lead to other hosts on another computer. Fails with "other-cluster".
 [[nodiscard]] Result<void> checkReportedId(const procedure::Plan& plan, ClusterService& cluster);
 
+/// Explains why `saved` runs with another hash (see procedure::judgePlan); empty if it does not.
+[[nodiscard]] Text rewordingNotice(const procedure::Plan& saved, const QString& hash);
+
 [[nodiscard]] QStringList pathsOf(const procedure::PlanPackage& package);
 /// Points a plan at files that were moved. A file that is not among `paths` is expected next to the
 /// first of them; a package's only file may also have been renamed.

@@ -2,6 +2,6 @@
 quorate_test(NAME ui_window LABEL ui GUI SHARDS 2 TIMEOUT 600
   SOURCES ActivityTest.cpp AlertsTest.cpp ByKeyboardTest.cpp ConnectTest.cpp DiscoverTest.cpp EnvironmentTest.cpp GateRefusalTest.cpp HomeTest.cpp KeyboardTest.cpp KubeconfigTest.cpp KubernetesTest.cpp LanguageTest.cpp
     MaintenanceWizardTest.cpp MembersTest.cpp NodeChoiceTest.cpp PanesTest.cpp ProgramTest.cpp RunPageTest.cpp ServicesTest.cpp WizardTest.cpp
-    ProductsTest.cpp RestoreTest.cpp RollbackTest.cpp RunRecoveryTest.cpp ShellTest.cpp SshHostsTest.cpp SupportTest.cpp TasksTest.cpp UpdatesTest.cpp
+    ProductsTest.cpp RestoreTest.cpp RollbackTest.cpp RunRecoveryTest.cpp SavedPlanTest.cpp ShellTest.cpp SshHostsTest.cpp SupportTest.cpp TasksTest.cpp UpdatesTest.cpp
   LINKS quorate::program quorate::ui_shell quorate::fixtures quorate::transport_support Qt6::Test
   PROGRAMS quorate-helper)

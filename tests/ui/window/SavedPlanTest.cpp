@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/window/WindowFixture.h"
+
+#include "core/base/PlainFile.h"
+#include "core/service/team/SavedPlan.h"
+#include "tests/fixtures/FailedUpgrade.h"
+#include "tests/support/TempDir.h"
+#include "ui/shell/Links.h"
+#include "ui/upgrade/MethodChoice.h"
+#include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
+
+namespace quorate::ui {
+namespace {
+
+class OpenedPlan : public WindowFixture {
+protected:
+    void SetUp() override
+    {
+        plan.cluster.name = u"theirs"_qs;
+        plan.package->sha256 = QByteArray(32, 'p');
+        plan.package->path = u"/nowhere/etcd.deb"_qs;
+        plan.package->files = {{u"etcd.deb"_qs, plan.package->path, 1, plan.package->sha256}};
+        open(upgrade.status());
+    }
+    void openPlan()
+    {
+        window->links().openFile(folder.write(u"plan.yaml"_qs, procedure::toYaml(plan)));
+    }
+    UpgradeController& wizard() { return window->upgradePane().wizard()->controller(); }
+    bool showsPlan()
+    {
+        return test::waitUntil([this] { return wizard().simulation().has_value(); });
+    }
+
+    test::TempDir folder;
+    fixtures::FailedUpgrade upgrade{upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs};
+    procedure::Plan plan = upgrade.plan;
+};
+
+TEST_F(OpenedPlan, KeepsItsHashAndGivesItsTicketToTheChangeRequest)
+{
+    const QString package = folder.write(u"etcd.deb"_qs, "p");
+    openPlan();
+    ASSERT_TRUE(dialogs.errors.empty()) << dialogs.errors.front().message.english().toStdString();
+    ASSERT_TRUE(showsPlan());
+    EXPECT_TRUE(runs.started.empty());
+    EXPECT_EQ(wizard().plan()->cluster.name, upgrade.plan.cluster.name);
+    EXPECT_EQ(wizard().plan()->package->path, package);
+    test::drainEvents();
+    EXPECT_FALSE(find<QWidget>("planSummary")->visibleRegion().isEmpty());
+    EXPECT_FALSE(find<QWidget>("pauseAtNoReturnCheck")->isEnabled());
+    find<QLineEdit>("ticketEdit")->setText(u" CHG-7 "_qs);
+    dialogs.fileAnswers = {folder.path(u"request.html"_qs), folder.path(u"again.yaml"_qs)};
+    ASSERT_TRUE(press("changeRequestButton") && press("savePlanButton"));
+    const QByteArray page = readPlainFile(folder.path(u"request.html"_qs), 1'000'000).value();
+    EXPECT_TRUE(page.contains("Change request CHG-7<"));
+    EXPECT_TRUE(page.contains(procedure::planHash(plan).toLatin1()));
+    EXPECT_EQ(service::readPlan(folder.path(u"again.yaml"_qs)).value().ticket, u"CHG-7"_qs);
+}
+
+TEST_F(OpenedPlan, AsksForAPackageThatIsElsewhere)
+{
+    openPlan();
+    ASSERT_NE(window->upgradePane().wizard(), nullptr);
+    test::drainEvents();
+    EXPECT_EQ(wizard().page(), UpgradeController::Page::Package);
+    EXPECT_TRUE(wizard().problem().value().message.english().contains(u"etcd.deb was not found"));
+    wizard().choosePackage(folder.write(u"renamed.deb"_qs, "p"));
+    advanceToPlan(wizard());
+    ASSERT_TRUE(showsPlan());
+    EXPECT_EQ(procedure::planHash(*wizard().plan()), procedure::planHash(plan));
+}
+
+TEST_F(OpenedPlan, OfAnUnknownClusterNamesItsHosts)
+{
+    plan.cluster.id = ClusterId{u"other"_qs};
+    openPlan();
+    EXPECT_EQ(window->upgradePane().wizard(), nullptr);
+    EXPECT_TRUE(dialogs.errors.at(0).cure.english().contains(u"kv-1, kv-2, kv-3"));
+}
+
+} // namespace
+} // namespace quorate::ui
