@@ -166,6 +166,18 @@ bool repairsUnknownNode(Flow& flow)
            && flow.plan().policy.repairs.contains(kCannotAsk);
 }
 
+/// A definition's action has ended before the step was reached, so every poll since then counts.
+void beginWait(Flow& flow, Stage stage)
+{
+    RunState& state = flow.state();
+    const TimePoint reachedAt = state.stageSince;
+    flow.enterStage(stage);
+    if (state.engine >= EngineVersion::Verifies && !flow.plan().cluster.rules.empty()) {
+        state.stageSince = reachedAt;
+    }
+    flow.progress().state = StepState::Waiting;
+}
+
 } // namespace
 
 /// The answer from the step's node if it was requested after this stage began, otherwise null.
@@ -188,13 +200,11 @@ void StepStart::judgeLook()
     case StepKind::Checks: judgeChecks(); return;
     case StepKind::Gate: judgeGate(); return;
     case StepKind::WaitBack:
-        m_flow.enterStage(Stage::WaitBack);
-        m_flow.progress().state = StepState::Waiting;
+        beginWait(m_flow, Stage::WaitBack);
         Waits(m_flow).judgeWaitBack();
         return;
     case StepKind::WaitAllReady:
-        m_flow.enterStage(Stage::WaitReady);
-        m_flow.progress().state = StepState::Waiting;
+        beginWait(m_flow, Stage::WaitReady);
         Waits(m_flow).judgeWaitReady();
         return;
     case StepKind::Act:
