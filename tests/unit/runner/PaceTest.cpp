@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/Pace.h"
+
+#include "tests/support/Test.h"
+#include "tests/unit/run/RunPlans.h"
+
+namespace quorate::service {
+namespace {
+
+class Pace : public testing::Test {
+protected:
+    void reach(const char* title)
+    {
+        m_bench.plan.stabilisation = Seconds(20);
+        m_bench.start();
+        m_bench.stepTo(QLatin1String(title));
+    }
+
+    void followJob(const char* title)
+    {
+        reach(title);
+        m_bench.lookOn();
+        m_bench.feed(
+            run::event::Performed{m_bench.state.serial, OperationId{m_bench.acts.back().key}});
+    }
+
+    /// After a poll of the step's node that has just ended.
+    [[nodiscard]] qint64 pauseMs(Millis took) const
+    {
+        NodeRecord node = *m_bench.snapshot()->node(*m_bench.current().node);
+        node.attemptedAt = m_bench.now - took;
+        return Millis(nextPollAt(m_bench.plan, m_bench.state, node, m_bench.now) - m_bench.now)
+            .count();
+    }
+
+    [[nodiscard]] qint64 followMs(Millis age) const
+    {
+        return pauseBeforeFollowing(m_bench.plan, m_bench.state, Millis(500),
+                                    m_bench.state.stageSince + age)
+            .count();
+    }
+
+    test::RunBench m_bench{test::primaryPlan(3)};
+};
+
+TEST_F(Pace, StabilisationCountsFromAPollThatBeganWithTheStep)
+{
+    reach("Wait");
+    const SnapshotPtr asked = m_bench.snapshot();
+    m_bench.wait(Millis(100));
+    m_bench.feed(run::event::Observed{asked});
+    EXPECT_TRUE(m_bench.state.live.memory.back.greenSince);
+}
+
+TEST_F(Pace, APollThatBeganEarlierDoesNotCount)
+{
+    reach("Wait");
+    m_bench.wait(Millis(-1));
+    const SnapshotPtr asked = m_bench.snapshot();
+    m_bench.wait(Millis(100));
+    m_bench.feed(run::event::Observed{asked});
+    EXPECT_FALSE(m_bench.state.live.memory.back.greenSince);
+}
+
+TEST_F(Pace, ANodeIsPolledWhenItsStabilisationEnds)
+{
+    reach("Wait");
+    m_bench.look();
+    EXPECT_EQ(pauseMs(Seconds(1)), 3000);
+    m_bench.wait(Millis(19'900));
+    EXPECT_EQ(pauseMs(Seconds(1)), 100);
+}
+
+TEST_F(Pace, ANodeThatStaysAwayIsPolledEagerlyOnlyAtFirst)
+{
+    reach("Wait");
+    m_bench.node(3).state = NodeState::NotReady;
+    m_bench.look();
+    EXPECT_EQ(pauseMs(Seconds(1)), 200);
+    m_bench.wait(Seconds(5));
+    EXPECT_EQ(pauseMs(Seconds(1)), 3000);
+}
+
+TEST_F(Pace, PollsSlowDownWhileEveryNodeIsInService)
+{
+    followJob("Backup");
+    EXPECT_EQ(pauseMs(Millis(10)), 2000);
+}
+
+TEST_F(Pace, PollsKeepTheirPaceWhileANodeIsOut)
+{
+    followJob("Install");
+    EXPECT_EQ(pauseMs(Millis(10)), 500);
+}
+
+TEST_F(Pace, OnlyAYoungJobOnAConnectedHostIsFollowedClosely)
+{
+    followJob("Install");
+    EXPECT_EQ(followMs(Millis(0)), 50);
+    EXPECT_EQ(followMs(Seconds(60)), 500);
+    m_bench.node(3).answers = false;
+    m_bench.look();
+    EXPECT_EQ(followMs(Millis(0)), 500);
+}
+
+} // namespace
+} // namespace quorate::service
