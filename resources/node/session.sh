@@ -74,6 +74,8 @@ q_probe_take() { # NAME [last]
 }
 
 q_facts() { # MARKER
+  printf '\n%s:.runs\n' "$1"
+  q_runs
   printf '\n%s:.machine\n%s' "$1" "${q_machine-}"
   printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"
   for q_dir in "$QUORATE_DIR"/packages/*; do
@@ -107,6 +109,7 @@ q_pulse_unit() {
 q_pulse() { # UNIT…
   printf '%s\n' "$q_boot" "$q_cgroups"/system.slice/*.s[ec]*e # every service and scope that runs
   for q_unit; do q_pulse_unit "$q_unit"; done 2>/dev/null
+  q_pulse_runs
 }
 
 # ---- The lease. It expires by the node's uptime, so no two clocks have to agree.
@@ -122,12 +125,16 @@ q_print_lease() { # WORD
   printf '%s %s %s\n%s\n%s\n' "$1" $((q_now - q_since)) $((q_until - q_now)) "$q_owner" "$q_note"
 }
 
+q_lock() { # until the calling subshell ends
+  [ -z "${q_is_locked-}" ] || return 0
+  { [ -d "$q_lease_dir" ] || mkdir -p "$q_lease_dir"; } && exec 9>"$q_lease_dir/lease.lock" || return
+  q_is_locked=yes
+  ! command -v flock >/dev/null || flock 9 || :
+}
+
 # read | take OWNER NOTE SECONDS | verify OWNER NOTE SECONDS | release OWNER
 q_lease() (
-  if [ "$1" != read ]; then
-    mkdir -p "$q_lease_dir" && exec 9>"$q_lease_dir/lease.lock" || exit
-    ! command -v flock >/dev/null || flock 9
-  fi
+  [ "$1" = read ] || q_lock || exit
   q_read_lease
   if [ "$q_until" -gt "$q_now" ] && [ "$q_owner" != "${2-}" ]; then
     q_print_lease held
@@ -193,7 +200,7 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
     systemd-run --quiet --collect --unit="quorate-$1" --property=KillMode=process --property=IgnoreSIGPIPE=no \
       /bin/sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}"
   else
-    $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}" >/dev/null 2>&1 8>&- &
+    $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}" >/dev/null 2>&1 8>&- 9>&- &
   fi
   q_until=$(($(date +%s) + 10))
   until [ -L "$q_job/claim" ]; do

@@ -100,6 +100,8 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
                 body.contains('.') && std::isfinite(load) ? std::optional(load) : std::nullopt;
         } else if (name == QLatin1String(".pulse")) {
             poll.pulse = body;
+        } else if (name == QLatin1String(".runs")) {
+            poll.runs = body;
         } else if (name == QLatin1String(".cost")) {
             poll.cost = processorTime(body);
         } else if (name == QLatin1String(".disk")) {

@@ -30,6 +30,7 @@ struct PollOutput {
     QString machine{};  ///< a hash of the machine ID
     QByteArray pulse{}; ///< the output of q_pulse
     Millis cost{0};     ///< processor time on the host
+    QByteArray runs{};  ///< the output of q_runs
 };
 
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).

@@ -17,6 +17,7 @@
 #include "core/platform/described/Staging.h"
 #include "core/platform/described/Substitution.h"
 #include "core/platform/described/WebClient.h"
+#include "core/platform/described/record/HostRecords.h"
 #include "core/system/Tasks.h"
 
 namespace quorate::platform::described {
@@ -178,6 +179,9 @@ public:
             && (!definition.logs.isEmpty() || !definition.properties.source.isEmpty())) {
             return static_cast<Properties*>(&m_services);
         }
+        if (type == typeid(RunRecords) && m_hosts.keepsShell() && !m_hosts.problem()) {
+            return static_cast<RunRecords*>(&m_records);
+        }
         if (type == typeid(CertificateFiles) && m_hosts.keepsShell()) {
             return static_cast<CertificateFiles*>(&m_certificateFiles);
         }
@@ -282,7 +286,10 @@ private:
     }
 
     Hosts m_hosts;
-    Poller m_poller{m_hosts};
+    HostLeases m_leases{m_hosts};
+    KnownRecords m_known{m_hosts, m_leases};
+    HostRecords m_records{m_hosts, m_leases, m_known};
+    Poller m_poller{m_hosts, m_known};
     HostServices m_services{m_hosts, m_poller};
     HostCertificates m_certificates{m_hosts};
     HostCertificateFiles m_certificateFiles{m_hosts};
@@ -291,7 +298,6 @@ private:
     HostLists m_lists{m_hosts};
     Inspector m_inspector{m_hosts};
     MemberQueries m_members{m_hosts};
-    HostLeases m_leases{m_hosts};
     Jobs m_jobs{m_hosts, m_leases};
     DirectActions m_direct{m_hosts};
     std::map<QString, Action> m_actions;

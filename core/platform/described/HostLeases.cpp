@@ -3,10 +3,11 @@
 
 #include "core/base/ShellQuote.h"
 #include "core/base/VisibleText.h"
+#include "core/platform/described/record/Stamps.h"
+#include "core/platform/feature/RunRecords.h"
 #include "core/ssh/Diagnosis.h"
 
 namespace quorate::platform::described {
-namespace {
 
 Error heldBy(const Lease& lease, TimePoint now)
 {
@@ -17,7 +18,11 @@ Error heldBy(const Lease& lease, TimePoint now)
                          .arg(toDurationText(lease.expiresAt - now)));
 }
 
-} // namespace
+QByteArray HostLeases::fenceCommand(const QString& key) const
+{
+    const auto epoch = m_epochs.find(RunId{key.section(u'/', 0, 0)});
+    return epoch == m_epochs.end() ? QByteArray(":") : "q_fence " + epochArguments(epoch->second);
+}
 
 QByteArray HostLeases::command(const char* verb, const QString& owner) const
 {
@@ -48,7 +53,7 @@ std::optional<Error> HostLeases::refusalIn(const QByteArray& output) const
             Text::tr("Repeat the action"));
     }
     const auto lease = leaseIn(output);
-    return lease ? std::optional(heldBy(*lease, m_hosts.now())) : std::nullopt;
+    return lease ? std::optional(heldBy(*lease, m_hosts.now())) : fenceIn(output);
 }
 
 Async<std::optional<Lease>> HostLeases::onEveryNode(const QByteArray& script)
@@ -61,6 +66,11 @@ Async<std::optional<Lease>> HostLeases::onEveryNode(const QByteArray& script)
     return m_hosts.thenAll<std::optional<Lease>>(
         std::move(outputs),
         [this](const std::vector<Result<ssh::Output>>& results) -> Result<std::optional<Lease>> {
+            for (const Result<ssh::Output>& result : results) {
+                if (const auto fence = result ? fenceIn(result->text) : std::nullopt) {
+                    return fail(*fence);
+                }
+            }
             bool anyDone = false;
             for (const Result<ssh::Output>& result : results) {
                 if (const auto lease = result ? leaseIn(result->text) : std::nullopt) {
@@ -84,8 +94,14 @@ Async<std::optional<Lease>> HostLeases::onEveryNode(const QByteArray& script)
 
 Async<Lease> HostLeases::renew(const QString& owner)
 {
+    QByteArray script = command("take", owner);
+    for (const auto& [origin, epoch] : m_epochs) {
+        if (isLeaseOf(owner, epoch.run)) {
+            script.prepend(fenceCommand(origin.value) + " && ");
+        }
+    }
     return andThen(
-        onEveryNode(command("take", owner)),
+        onEveryNode(script),
         [this, owner, at = m_hosts.now()](const std::optional<Lease>& other) -> Result<Lease> {
             if (other) {
                 return fail(heldBy(*other, m_hosts.now()));

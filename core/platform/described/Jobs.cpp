@@ -195,9 +195,10 @@ Async<OperationId> Jobs::launch(const NodeId& node, const act::Command& command,
     // Nothing can be checked on a host that is shutting down.
     const bool reboots = command.restarts == act::Command::Restarts::Host;
     const QByteArray script =
-        guard + " && q_start " + shellQuote(plainName(key)) + ' ' + shellQuote(nodeScript("job.sh"))
-        + ' ' + shellQuote(variablesScript(node, command, key)) + ' ' + shellQuote(command.run.text)
-        + ' ' + shellQuote(reboots ? QString() : command.check.text) + ' ' + environment;
+        m_leases.fenceCommand(key) + " && " + guard + " && q_start " + shellQuote(plainName(key))
+        + ' ' + shellQuote(nodeScript("job.sh")) + ' '
+        + shellQuote(variablesScript(node, command, key)) + ' ' + shellQuote(command.run.text) + ' '
+        + shellQuote(reboots ? QString() : command.check.text) + ' ' + environment;
     const Logged logged{.as = QStringLiteral("start job %1: %2 (check: %3)")
                                   .arg(key, systems::unlinked(command.run.text).first,
                                        systems::unlinked(command.check.text).first),

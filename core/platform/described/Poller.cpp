@@ -71,6 +71,9 @@ void Poller::startPoll(const NodeId& node)
 {
     m_waiting[node].current = std::exchange(m_waiting[node].next, {});
     deliver(trial(node), &m_jq, [this, node](const Result<Trial>& result) {
+        if (!result) {
+            m_records.lose(node);
+        }
         const auto callers = std::exchange(m_waiting[node].current, {});
         if (!m_waiting[node].next.empty()) {
             startPoll(node);
@@ -139,6 +142,10 @@ Async<Trial> Poller::poll(const NodeId& node)
         static_cast<void>(m_jq.compile()); // while ssh logs in; an error shows when it runs
     }
     const Async<QString> address = m_hosts.address(node);
+    collected = andThen(collected, [this, node](const PollOutput& poll) {
+        return andThen(m_records.note(node, poll.runs),
+                       [poll](bool) { return Result<PollOutput>(poll); });
+    });
     auto polled = andThen(collected, [this, node, usesJq](const PollOutput& poll) {
         return andThen(inputFor(node, poll), [this, node, usesJq, poll,
                                               at = m_hosts.now()](const QJsonObject& answers) {

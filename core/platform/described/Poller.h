@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/described/Observer.h"
+#include "core/platform/described/record/KnownRecords.h"
 #include "core/platform/feature/Pulses.h"
 #include "core/platform/feature/Trials.h"
 #include "core/system/Jq.h"
@@ -11,8 +12,9 @@ namespace quorate::platform::described {
 /// Polls a node: collects its answers, and has jq judge them.
 class Poller final : public Trials, public Pulses {
 public:
-    explicit Poller(Hosts& hosts)
+    Poller(Hosts& hosts, KnownRecords& records)
         : m_hosts(hosts)
+        , m_records(records)
         , m_jq(hosts.definition())
         , m_observer(hosts)
     {
@@ -46,6 +48,7 @@ private:
     [[nodiscard]] Async<QJsonObject> inputFor(const NodeId& node, const PollOutput& poll);
 
     Hosts& m_hosts;
+    KnownRecords& m_records;
     systems::Jq m_jq;
     Observer m_observer; ///< if the definition has `observe`
     std::map<NodeId, Waiting> m_waiting;

@@ -14,6 +14,25 @@ struct StoredRun {
     Text problem{};                   ///< why the newest record cannot be read
 };
 
+/// What a coordinator is told about this higher epoch. `requestId` is the run that continues.
+[[nodiscard]] inline Error takenOverError(const Epoch& epoch)
+{
+    Error error = makeError(
+        ErrorKind::Conflict, kTakenOver,
+        epoch.run.isEmpty()
+            ? Text::tr("The run was discarded by %1").arg(epoch.by)
+            : Text::tr("The run was taken over by %1 (run %2)").arg(epoch.by, epoch.run.value),
+        Text::tr("Contact that operator before you change the cluster"));
+    error.requestId = epoch.run.value;
+    return error;
+}
+
+/// Whether that owner of a lease is this run (see run::leaseOwner).
+[[nodiscard]] inline bool isLeaseOf(const QString& owner, const RunId& run)
+{
+    return owner.split(QLatin1String(", ")).contains(QLatin1String("run ") + run.value);
+}
+
 /// Optional interface of a Platform: keeps the records and epochs of runs on the hosts. A host that
 /// has a higher epoch answers records, lease requests and jobs with the Conflict error kTakenOver.
 class RunRecords {

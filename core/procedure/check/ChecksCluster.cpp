@@ -171,6 +171,10 @@ bool isCordonedByOthers(const CheckInput& in, const NodeRecord& node)
 Findings checkForeignWork(const CheckInput& in)
 {
     Findings out;
+    for (const OtherWork& work : in.snapshot.otherWork) {
+        out.push_back({work.blocks ? CheckOutcome::Failed : CheckOutcome::NotVerified, std::nullopt,
+                       work.text, work.cure});
+    }
     for (const NodeRecord& node : in.snapshot.nodes) {
         if (isCordonedByOthers(in, node)) {
             out.push_back(failed(Text::tr("%1 is cordoned").arg(in.nameOf(node.id)), node.id));

@@ -6,6 +6,7 @@
 #include "core/quorum/Service.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/Environments.h"
+#include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
 #include <iterator>
@@ -121,6 +122,20 @@ public:
                     Text::tr("No other run can start on this cluster until you abandon this one"));
             need.action = Text::tr("Show run");
             need.target = QStringLiteral("upgrade");
+        }
+    }
+    void addOtherRuns()
+    {
+        for (const OtherRunPtr& other : m_status.otherRuns) {
+            if (other->needsPerson()) {
+                Need& need =
+                    add(Need::Kind::Run,
+                        QStringLiteral("other-run/%1/%2")
+                            .arg(other->id().value, toString(other->state)),
+                        other->headline(), Text::sentences({other->record.cause, other->advice()}));
+                need.action = Text::tr("Open run");
+                need.target = QStringLiteral("run:") + other->id().value;
+            }
         }
     }
     void addQuorum()
@@ -317,14 +332,19 @@ bool isPlannedTrouble(const ClusterService& service, const RunService& runs, Tim
     const RunViewPtr view = active ? runs.view(*active) : nullptr;
     const bool isWorking =
         view != nullptr && (!view->attention || view->attention->code == u"manual");
-    if (isWorking && !view->nodesDown.empty()) {
+    const OtherRunPtr other = otherRunUnderWay(*status);
+    const bool isOutByOther = other && !other->nodesOut().empty();
+    if ((isWorking && !view->nodesDown.empty())
+        || (isOutByOther && (other->record.isOutage || status->snapshot->nodes.size() == 1))) {
         return true;
     }
-    const bool handsOver = isWorking && mayBeHandover(*view, now);
+    const bool handsOver = (isWorking && mayBeHandover(*view, now))
+                           || (other && other->state == OtherRun::State::Running
+                               && std::chrono::abs(now - other->record.updatedAt) < kHandoverEcho);
     if (isLost) {
         return handsOver && !assessment.leader && ownerRule(status->identity.rules) != nullptr;
     }
-    const bool isNodeOut = (isWorking && view->nodeOut)
+    const bool isNodeOut = isOutByOther || (isWorking && view->nodeOut)
                            || std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
                                   return !act.ended && takesVoterAway(act.act);
                               });
@@ -384,6 +404,7 @@ std::vector<Need> Attention::found() const
                                        || isPlannedTrouble(*service, m_runs, m_clock.now()));
         of.addQuorum();
         of.addRuns(m_runs);
+        of.addOtherRuns();
         of.addCutShort(service->cutShort());
         of.addAccess(m_clock);
         of.addObligations(runs);

@@ -4,6 +4,7 @@
 #include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/IncidentStates.h"
+#include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
 
@@ -136,6 +137,12 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     if (view != nullptr) {
         for (const NodeId& node : view->nodesSilent) {
             dropOrder({id, node});
+        }
+    }
+    if (const OtherRunPtr other = otherRunUnderWay(*service.status());
+        other && !other->record.isOutage) {
+        for (const NodeId& node : other->nodesOut()) {
+            order({id, node}, shortTitle(other->record.title), true);
         }
     }
     // Orders are not stored. After a restart, an ended run's outage must not stay planned forever.

@@ -13,6 +13,7 @@
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/shared/SharedChecks.h"
+#include "core/service/team/OtherRuns.h"
 #include "core/system/Library.h"
 
 #include <QPointer>
@@ -194,6 +195,9 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
                          Text::tr("A run on this cluster has not finished"), cureOfRun(node, act));
     }
+    if (auto refusal = otherRunRefusal(*status(), otherRunOf(*status()))) {
+        return refusal;
+    }
     if (takesVoterAway(act) && std::ranges::any_of(m_acts, [](const ChangeRun* other) {
             return other->step().leaving.has_value();
         })) {
@@ -306,6 +310,11 @@ std::optional<Error> ClusterActs::changeRefusal(const Change& change) const
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
                          Text::tr("A run on this cluster has not finished"),
                          Text::tr("Wait for the run to finish, or cancel it"));
+    }
+    const OtherRunPtr other = otherRunOf(*status());
+    if (auto refusal = otherRunRefusal(*status(), other);
+        refusal && !(change.isHarmless && other->needsPerson())) {
+        return refusal;
     }
     if (isAtWork()) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),

@@ -174,6 +174,12 @@ public:
         Q_UNUSED(names)
         return fail(cancelledError());
     }
+    /// Ends a colleague's run for good, without cleanup, and locks out its coordinator. Conflict
+    /// "lease-held" while that run holds the lease.
+    [[nodiscard]] virtual Async<StatusPtr> discardRun(const OtherRun& /*other*/)
+    {
+        return ready<StatusPtr>(fail(cancelledError()));
+    }
     /// Changes where the lease is kept. Errors: Validation "bad-namespace"; Precondition
     /// "run-active", "act-active" or "lease-held" while the lease may be held in the current
     /// namespace; any error from reading the lease there.

@@ -200,6 +200,7 @@ void ClusterServiceImpl::publish()
     status->asksEtcd = m_link.account().etcd != nullptr && !m_link.etcdError();
     status->etcdError = m_link.etcdError();
     status->lease = m_lease && m_lease->expiresAt > now ? m_lease : std::nullopt;
+    m_others.addTo(*status);
     keepHistory(*status);
     status->history = m_history;
     m_status = std::move(status);
@@ -345,7 +346,9 @@ void ClusterServiceImpl::readLease()
     if (!m_link.platform().capabilities().lease || m_status->nodesReachable == 0) {
         return;
     }
-    if (!m_link.isForeground() && !m_status->lease
+    const bool isPolled =
+        m_link.platform().offered<platform::RunRecords>() && m_acts.cutShort().empty();
+    if ((isPolled || (!m_link.isForeground() && !m_status->lease))
         && m_context.store.acts()
                .openActs(m_link.profile().id)
                .value_or(std::vector<store::OpenAct>())
@@ -360,6 +363,24 @@ void ClusterServiceImpl::readLease()
                     publishSoon();
                 }
             });
+}
+
+Async<StatusPtr> ClusterServiceImpl::discardRun(const OtherRun& other)
+{
+    if (m_link.profile().readOnly) {
+        return ready<StatusPtr>(fail(readOnlyError()));
+    }
+    const Epoch nobody{other.highest.origin, other.highest.number + 1, {}, m_context.actor()};
+    const auto raised = platform::askOffered<platform::RunRecords>(
+        m_link.platform(),
+        [&nobody](platform::RunRecords& of) { return of.raiseEpoch(nobody, {}); });
+    return andThen(raised, [this, what = other.headline()](const platform::StoredRun&) {
+        const auto noted = m_context.store.log().addActivity(
+            m_context.actor(), m_link.profile().id, QStringLiteral("run"),
+            Text::tr("Run discarded: %1").arg(what));
+        publish();
+        return noted.map([this] { return m_status; });
+    });
 }
 
 Async<bool> ClusterServiceImpl::setLeaseNamespace(QString nameSpace)

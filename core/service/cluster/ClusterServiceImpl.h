@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/change/ClusterActs.h"
+#include "core/service/team/OtherRunWatch.h"
 
 #include <QTimer>
 
@@ -68,6 +69,7 @@ public:
     {
         return recordVoters(m_context, *m_status->snapshot, names);
     }
+    [[nodiscard]] Async<StatusPtr> discardRun(const OtherRun& other) override;
     [[nodiscard]] Async<bool> setLeaseNamespace(QString nameSpace) override;
     [[nodiscard]] Async<bool> signIn(QString user, Secret password, bool remember) override;
 
@@ -105,6 +107,7 @@ private:
     QTimer m_leaseTimer;
     // Declared last so they are destroyed first: the callbacks this triggers may read the status.
     ClusterLink m_link;
+    OtherRunWatch m_others{m_context, m_link.platform()};
     ClusterActs m_acts;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/recovery/Remedies.h"
 
+#include "core/service/team/OtherRuns.h"
 #include "core/system/Definition.h"
 
 #include <algorithm>
@@ -108,12 +109,13 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
         return std::ranges::none_of(remedy.when.isEmpty() ? QStringList(kWhenDown) : remedy.when,
                                     [&](const QString& id) { return troubles.contains(id); });
     });
-    if (remedies.empty()) { // loading the procedures takes time
+    const OtherRunPtr other = otherRunUnderWay(*status);
+    if (remedies.empty() || (other && !other->needsPerson())) { // loading the procedures takes time
         return {};
     }
     const auto procedures = upgrades.procedures(status->identity.system);
     std::vector<WayOut> ways;
-    if (runs.activeRun(status->identity.id)) {
+    if (runs.activeRun(status->identity.id) || other) {
         ways.push_back({Text::tr("Go to the stopped run first"),
                         Text::tr("The Upgrade tab and \"quoratectl run show\" give its cause and "
                                  "the next steps, such as a retry or a rollback.")});

@@ -9,6 +9,7 @@
 #include "core/service/run/Pace.h"
 #include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"
+#include "core/service/team/RunPublisher.h"
 
 #include <QPointer>
 
@@ -60,6 +61,9 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     };
     m_clients = std::make_unique<ClientWatch>(
         ClientWatch::Options{m_platform, m_clock, m_scheduler, m_plan, m_state, journalSamples});
+    m_publisher = std::make_unique<RunPublisher>(
+        RunPublisher::Options{m_platform, m_clock, m_plan, m_state, m_planHash, m_home,
+                              std::bind_front(&Runner::onPublished, this)});
     for (NodeRecord& node : options.nodes.empty() ? plannedNodes(m_plan) : options.nodes) {
         m_polls.push_back(NodePoll{.record = std::move(node)});
     }
@@ -208,6 +212,7 @@ Async<bool> Runner::giveLeaseBack()
     if (!m_platform.capabilities().lease) {
         return ready<bool>(false);
     }
+    m_publisher->flush();
     // The request has no stop token, so it goes out even if this object is destroyed. Only the
     // retries stop.
     return retry(
@@ -252,6 +257,7 @@ bool Runner::feed(run::EventBody body)
     if (!m_state.schedule) {
         m_clients->follow();
     }
+    m_publisher->follow(transition.record.has_value());
     startEffects(transition.effects);
     scheduleWake();
     schedulePolls();
@@ -296,7 +302,8 @@ void Runner::report()
 {
     const QPointer<Runner> alive(this);
     Q_EMIT changed();
-    if (alive && run::isEnded(m_state.phase) && !m_releasing && !m_endReported) {
+    if (alive && run::isEnded(m_state.phase) && !m_releasing && !m_publisher->isWriting()
+        && !m_endReported) {
         m_endReported = true;
         Q_EMIT ended();
     }
@@ -448,7 +455,33 @@ void Runner::answered(std::size_t index, TimePoint askedAt, Result<Observation> 
     feed(run::event::Observed{snapshot()});
 }
 
+void Runner::onPublished(const Result<bool>& written)
+{
+    if (run::isEnded(m_state.phase)) {
+        report();
+    } else if (!written) {
+        feed(run::event::LeaseAnswered{true, fail(written.error())});
+    }
+}
+
+/// The hosts learn of an action first, and may answer that the run has been taken over.
 void Runner::start(const run::effect::Perform& effect)
+{
+    const auto* command = std::get_if<act::Command>(&effect.act);
+    if (!m_publisher->isOffered() || (command != nullptr && command->run.isEmpty())) {
+        send(effect);
+        return;
+    }
+    whenAnswered(m_publisher->writeAhead(), [this, effect](const Result<bool>& written) {
+        if (!written) {
+            feed(run::event::Performed{effect.serial, fail(written.error())});
+        } else if (!run::isEnded(m_state.phase) && !m_state.live.overlay) {
+            send(effect);
+        }
+    });
+}
+
+void Runner::send(const run::effect::Perform& effect)
 {
     const auto report = [this, serial = effect.serial](Result<OperationId> answer) {
         feed(run::event::Performed{serial, std::move(answer)});
@@ -518,7 +551,10 @@ void Runner::start(const run::effect::AcquireLease& effect)
 {
     later(effect.after, [this, effect] {
         // A process that resumes a run has not fetched its permissions yet.
-        whenAnswered(m_platform.prepare(m_stop.get_token()),
+        const auto confirm = [publisher = QPointer(m_publisher.get())](bool) {
+            return publisher ? publisher->confirm() : ready<bool>(fail(cancelledError()));
+        };
+        whenAnswered(andThen(m_platform.prepare(m_stop.get_token()), confirm),
                      [this, effect](const Result<bool>& asked) { acquireLease(effect, asked); });
     });
 }

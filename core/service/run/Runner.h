@@ -15,6 +15,7 @@
 namespace quorate::service {
 
 class ClientWatch;
+class RunPublisher;
 
 /// Retries for releasing the lease while the cluster cannot respond. Our own choice: electing a
 /// leader takes a second or two (etcd: 1 s), and an exiting caller waits for this.
@@ -115,6 +116,8 @@ private:
     void start(const run::effect::RenewLease& effect);
     void start(const run::effect::ReleaseLease& effect);
     void schedulePolls();
+    void send(const run::effect::Perform& effect);
+    void onPublished(const Result<bool>& written);
     void ask(std::size_t index);
     void answered(std::size_t index, TimePoint askedAt, Result<Observation> answer);
     void acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked);
@@ -164,6 +167,7 @@ private:
     bool m_endReported = false;
     std::stop_source m_stop;
     std::unique_ptr<ClientWatch> m_clients;
+    std::unique_ptr<RunPublisher> m_publisher;
     std::shared_ptr<Runner*> m_self; ///< expires with the runner; scheduled work checks it first
 };
 

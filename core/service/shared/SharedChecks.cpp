@@ -6,6 +6,7 @@
 #include "core/procedure/plan/Duties.h"
 #include "core/service/cluster/HostSurvey.h"
 #include "core/service/shared/Sharers.h"
+#include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
 
@@ -44,6 +45,8 @@ CheckResult sharerCanSpareHost(const Context& context, const Sharer& sharer)
         why = Text::tr("That cluster is read-only. Allow changes to it first");
     } else if (context.hasActiveRun && context.hasActiveRun(status->identity.id)) {
         why = Text::tr("A run on that cluster has not finished. Wait for it, or cancel it");
+    } else if (const OtherRunPtr other = otherRunUnderWay(*status)) {
+        why = other->headline();
     } else if (status->assessment.voters == 1) { // no state of it would ever allow a reboot
         result.id = QStringLiteral("shared-host-outage");
     }

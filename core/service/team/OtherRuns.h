@@ -2,11 +2,10 @@
 #pragma once
 
 #include "core/platform/feature/RunRecords.h"
+#include "core/run/RunView.h"
 #include "core/service/cluster/ClusterService.h"
 
 namespace quorate::service {
-
-struct Context;
 
 /// A run of another installation of Quorate, as the cluster's hosts have recorded it.
 struct OtherRun : platform::StoredRun {
@@ -26,18 +25,38 @@ struct OtherRun : platform::StoredRun {
     [[nodiscard]] const RunId& id() const { return record.epoch.run; }
     /// Begun, and not ended.
     [[nodiscard]] bool isUnderWay() const { return state < State::Missed; }
-    [[nodiscard]] bool needsPerson() const;
+    [[nodiscard]] bool needsPerson() const
+    {
+        return state > State::Running && state < State::Scheduled;
+    }
+    /// The nodes that are out of service as planned, by our names. None once the run has stopped.
+    [[nodiscard]] std::vector<NodeId> nodesOut() const;
+    [[nodiscard]] bool isDiscarded() const { return highest.run.isEmpty(); }
     [[nodiscard]] NodeId ourName(const NodeId& theirs) const;
     [[nodiscard]] Text stateText() const; ///< "Running"
     [[nodiscard]] Text headline() const;  ///< who is doing what
     [[nodiscard]] Text detail() const;    ///< the step, the cause of a stop and pending cleanup
     [[nodiscard]] Text advice() const;
+    /// For a line next to the cluster's state; empty unless the run is under way.
+    [[nodiscard]] Text warning() const;
 };
 [[nodiscard]] QString toString(OtherRun::State state);
+[[nodiscard]] run::StepState stateOf(const RecordedStep& step);
+[[nodiscard]] OtherRun judgeRun(const platform::StoredRun& stored,
+                                const std::optional<platform::Lease>& lease, TimePoint now);
 
 /// The unfinished run that matters most; null if there is none.
 [[nodiscard]] OtherRunPtr otherRunOf(const ClusterStatus& status);
 /// Finds a run by its own ID or that of the run that it continues; null if there is none.
 [[nodiscard]] OtherRunPtr otherRunOf(const ClusterStatus& status, const RunId& id);
+
+/// The same as the first, but null unless that run is under way.
+[[nodiscard]] OtherRunPtr otherRunUnderWay(const ClusterStatus& status);
+/// Precondition "run-active" if such a run forbids changes. In an outage, only a moving one does.
+[[nodiscard]] std::optional<Error> otherRunRefusal(const ClusterStatus& status,
+                                                   const OtherRunPtr& other);
+
+/// What the operator must confirm before ClusterService::discardRun.
+[[nodiscard]] Text discardConsequence(const OtherRun& other);
 
 } // namespace quorate::service

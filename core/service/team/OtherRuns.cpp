@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/team/OtherRuns.h"
+
+#include "core/quorum/Service.h"
+#include "core/service/run/RunService.h"
+
+#include <array>
+
+namespace quorate::service {
+namespace {
+
+constexpr Millis kCoordinatorSilence = Seconds(90); ///< the lease is renewed every 60 s
+
+OtherRun::State stateOfOther(const OtherRun& other, TimePoint now)
+{
+    using State = OtherRun::State;
+    const RunRecord& record = other.record;
+    if (other.isDiscarded()) {
+        return State::Ended;
+    }
+    if (other.highest.number > record.epoch.number) { // a take-over has not written its record
+        return other.leaseUntil ? State::Running : State::Silent;
+    }
+    if (record.endedAt || !other.problem.isEmpty()) {
+        return record.endedAt ? State::Ended : State::Unreadable;
+    }
+    if (record.scheduledFor) {
+        const Millis grace = record.stopCode.isEmpty() ? 2 * run::kStartGrace : Millis(0);
+        return now > *record.scheduledFor + grace ? State::Missed : State::Scheduled;
+    }
+    if (record.isHandedOver || !record.stopCode.isEmpty()) {
+        return record.isHandedOver ? State::HandedOver : State::Stopped;
+    }
+    // A reboot clears a host's lease. Only then does the coordinator's clock matter.
+    const TimePoint heardAt =
+        other.leaseUntil ? *other.leaseUntil - platform::kLeaseLife : record.updatedAt;
+    return std::chrono::abs(now - heardAt) > kCoordinatorSilence ? State::Silent : State::Running;
+}
+
+Text pendingCleanupOf(const RunRecord& record)
+{
+    return record.cleanup.isEmpty()
+               ? Text()
+               : Text::tr("Pending cleanup: %1").arg(Text::join(record.cleanup, ", "));
+}
+
+} // namespace
+
+OtherRun judgeRun(const platform::StoredRun& stored, const std::optional<platform::Lease>& lease,
+                  TimePoint now)
+{
+    OtherRun other{stored};
+    if (lease && platform::isLeaseOf(lease->owner, stored.highest.run)) {
+        other.leaseUntil = lease->expiresAt;
+    }
+    other.state = stateOfOther(other, now);
+    return other;
+}
+
+NodeId OtherRun::ourName(const NodeId& theirs) const
+{
+    return names.contains(theirs) ? names.at(theirs) : theirs;
+}
+
+std::vector<NodeId> OtherRun::nodesOut() const
+{
+    std::vector<NodeId> nodes;
+    if (state == State::Running || (state == State::Stopped && record.stopCode == u"manual")) {
+        std::ranges::transform(record.nodesOut, std::back_inserter(nodes),
+                               [this](const NodeId& node) { return ourName(node); });
+    }
+    return nodes;
+}
+
+QString toString(OtherRun::State state)
+{
+    constexpr std::array kNames{"running",    "stopped", "handed-over", "silent",
+                                "unreadable", "missed",  "scheduled",   "ended"};
+    return QLatin1String(kNames.at(std::size_t(state)));
+}
+
+run::StepState stateOf(const RecordedStep& step)
+{
+    using run::StepState;
+    for (const StepState state : {StepState::Next, StepState::Running, StepState::Waiting,
+                                  StepState::Done, StepState::Skipped, StepState::Failed}) {
+        if (run::toString(state) == step.state) {
+            return state;
+        }
+    }
+    return StepState::Planned;
+}
+
+Text OtherRun::stateText() const
+{
+    using run::RunPhase;
+    switch (state) {
+    case State::Running: return run::displayName(RunPhase::Running);
+    case State::Stopped: return run::displayName(RunPhase::Paused);
+    case State::HandedOver: return Text::tr("Handed over");
+    case State::Silent: return Text::tr("No contact");
+    case State::Unreadable: return Text::tr("Unreadable");
+    case State::Missed: return Text::tr("Start missed");
+    case State::Scheduled: return run::displayName(RunPhase::Scheduled);
+    case State::Ended: break;
+    }
+    for (const RunPhase phase : {RunPhase::Succeeded, RunPhase::Failed, RunPhase::Cancelled}) {
+        if (run::toString(phase) == record.phase && !isDiscarded()) {
+            return run::displayName(phase);
+        }
+    }
+    return isDiscarded() ? Text::tr("Discarded") : Text::tr("Ended");
+}
+
+Text OtherRun::headline() const
+{
+    if (isDiscarded()) {
+        return Text::tr("Run %1 was discarded by %2").arg(id().value, highest.by);
+    }
+    if (!problem.isEmpty()) {
+        return Text::tr("The hosts have a record of run %1, but it cannot be read").arg(id().value);
+    }
+    const auto named = [this](const Text& sentence) {
+        return sentence.arg(highest.by, shortTitle(record.title),
+                            Text::join({Text::tr("run %1").arg(id().value), record.ticket}, ", "));
+    };
+    if (state != State::Ended && highest.number > record.epoch.number) {
+        return named(Text::tr("%1 has begun to take over \"%2\" (%3)"));
+    }
+    const QString due = run::startTimeText(record.scheduledFor.value_or(TimePoint()));
+    switch (state) {
+    case State::Running: return named(Text::tr("%1 is running \"%2\" (%3)"));
+    case State::Stopped: return named(Text::tr("\"%2\" by %1 has stopped (%3)"));
+    case State::HandedOver: return named(Text::tr("%1 has handed over \"%2\" (%3)"));
+    case State::Silent:
+        return named(Text::tr("%1 has lost contact with the cluster during \"%2\" (%3)"));
+    case State::Missed: return named(Text::tr("\"%2\" by %1 did not start at %4 (%3)")).arg(due);
+    case State::Scheduled: return named(Text::tr("%1 has scheduled \"%2\" for %4 (%3)")).arg(due);
+    case State::Unreadable:
+    case State::Ended: break;
+    }
+    return named(Text::tr("\"%2\" by %1 has ended (%3): %4")).arg(stateText());
+}
+
+Text OtherRun::detail() const
+{
+    Text position;
+    if (record.stepNumber > 0 && record.phase != run::toString(run::RunPhase::Succeeded)) {
+        const RecordedStep& step = record.steps[std::size_t(record.stepNumber) - 1];
+        position = Text::tr("Step %1 of %2: \"%3\" on %4")
+                       .arg(record.stepNumber, record.steps.size(), step.title,
+                            step.node.isEmpty() ? Text::tr("the cluster")
+                                                : Text(ourName(step.node).value));
+    }
+    return Text::sentences({problem, position, record.cause,
+                            state == State::Running ? Text() : pendingCleanupOf(record)});
+}
+
+Text OtherRun::advice() const
+{
+    switch (state) {
+    case State::Running: return Text::tr("Wait until that run has finished");
+    case State::Stopped:
+        return leaseUntil
+                   ? Text::tr("Ask %1 to continue the run, or to hand it over").arg(highest.by)
+                   : Text::tr("Ask %1 to continue the run, or take it over").arg(highest.by);
+    case State::HandedOver: return Text::tr("Take over the run to continue or cancel it");
+    case State::Silent:
+        return Text::
+            tr("The last step may still be running on its node. Contact %1, or take over the run")
+                .arg(highest.by);
+    case State::Unreadable:
+        return Text::tr(
+            "Find out who started it. If nobody is working on the cluster, discard the run");
+    case State::Missed:
+        return Text::tr("Contact %1, or discard the run and plan again").arg(highest.by);
+    case State::Scheduled: return Text::tr("Finish any other maintenance before then");
+    case State::Ended: break;
+    }
+    return {};
+}
+
+Text OtherRun::warning() const
+{
+    if (!isUnderWay()) {
+        return {};
+    }
+    if (record.isOutage) {
+        return Text::sentences(
+            {headline(), Text::tr("This run has stopped the service for a planned outage")});
+    }
+    const NodeId node = !record.nodesOut.empty() ? record.nodesOut.front()
+                        : record.stepNumber > 0
+                            ? record.steps[std::size_t(record.stepNumber) - 1].node
+                            : NodeId{};
+    const Text note =
+        node.isEmpty() ? Text::tr("Keep all nodes in service")
+        : state == State::Running
+            ? Text::tr("%1 may go offline at any time. Keep the other nodes in service")
+                  .arg(ourName(node).value)
+            : Text::tr("It was working on %1. Keep the other nodes in service")
+                  .arg(ourName(node).value);
+    return Text::sentences({headline(), note});
+}
+
+OtherRunPtr otherRunOf(const ClusterStatus& status)
+{
+    return status.otherRuns.empty() || status.otherRuns.front()->state == OtherRun::State::Ended
+               ? nullptr
+               : status.otherRuns.front();
+}
+
+OtherRunPtr otherRunOf(const ClusterStatus& status, const RunId& id)
+{
+    const auto found = std::ranges::find_if(status.otherRuns, [&id](const OtherRunPtr& other) {
+        return other->id() == id || other->record.epoch.origin == id;
+    });
+    return found == status.otherRuns.end() ? nullptr : *found;
+}
+
+OtherRunPtr otherRunUnderWay(const ClusterStatus& status)
+{
+    const OtherRunPtr other = otherRunOf(status);
+    return other && other->isUnderWay() ? other : nullptr;
+}
+
+std::optional<Error> otherRunRefusal(const ClusterStatus& status, const OtherRunPtr& other)
+{
+    const quorum::ClusterState state = overallState(status.assessment);
+    const bool isUp =
+        state == quorum::ClusterState::Quorate || state == quorum::ClusterState::AtRisk;
+    if (!other || !other->isUnderWay() || (!isUp && other->state != OtherRun::State::Running)) {
+        return std::nullopt;
+    }
+    return makeError(ErrorKind::Precondition, QStringLiteral("run-active"), other->headline(),
+                     other->advice());
+}
+
+Text discardConsequence(const OtherRun& other)
+{
+    return Text::sentences(
+        {other.headline(), Text::tr("Once it is discarded, nobody can continue this run"),
+         other.isUnderWay() ? Text::tr("Nothing is cleaned up, so inspect each node afterwards")
+                            : Text(),
+         pendingCleanupOf(other.record)});
+}
+
+} // namespace quorate::service
