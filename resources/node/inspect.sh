@@ -10,13 +10,14 @@ q_check() { # MARKER NAME SCRIPT
 
 # FOLDER. Waits a moment, then prints the answers or "pending FOLDER".
 q_inspected() {
-  for _ in 1 2 3 4 5; do
+  q_naps_left=20
+  while [ $((q_naps_left -= 1)) -ge 0 ]; do
     [ -d "$1" ] || return
     if [ -e "$1/answers" ]; then
       cat "$1/answers" && rm -f "$1/answers" && rmdir "$1"
       return
     fi
-    sleep 0.1 2>/dev/null || sleep 1
+    sleep 0.025 2>/dev/null || { sleep 1; break; }
   done
   printf 'pending %s' "$1"
 }

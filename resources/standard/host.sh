@@ -25,18 +25,39 @@ host_ports() (
     }'
 )
 
+# Prints the services and sockets that run, and the targets that are reached.
+running_units() (
+  listed=$(systemctl list-units --all --full --plain --no-legend --type=service,socket,target) || exit
+  printf '%s\n' "$listed" | awk '$1 !~ /\./ { sub(/[^ ]+/, "") } $4 ~ /^(running|listening|reload|active)/ { print $1 }'
+)
+
 # PORTS, as host_ports prints them. Prints "UNIT CLASS STATE" for each running service and socket. The class is boot (starts at
 # boot), manual (does not), or demand (comes and goes by itself). "Enabled" does not decide that; the dependencies do.
+# systemd searches the disk for each unit that it is asked about, so the others are fetched only if a class depends on them.
 host_units() (
+  wanted=$(running_units) || exit
+  goal=$(systemctl get-default) || true
+  units='' classes=''
+  while [ -n "$wanted" ]; do
+    # shellcheck disable=SC2086
+    units=$(set -f && printf '%s\n\n' "$units" && printf 'Asked=%s\n' $wanted &&
+      systemctl show --all -p Id,Names,LoadState,SubState,UnitFileState,FragmentPath,DropInPaths,BusName,RuntimeMaxUSec \
+        -p WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,ActiveEnterTimestampMonotonic -- $wanted) || exit
+    classes=$(classify_units "$1" "$units" "$goal")
+    wanted=$(printf '%s\n' "$classes" | sed -n 's/^? //p')
+  done
+  printf '%s\n' "$classes"
+)
+
+# PORTS PROPERTIES DEFAULT-TARGET. Prints the lines of host_units, and "? UNIT" for each unit that could change them.
+classify_units() (
   short_lived_seconds=600
-  units=$(systemctl show --all -p Id,Names,LoadState,SubState,UnitFileState,FragmentPath,DropInPaths,BusName,RuntimeMaxUSec \
-    -p WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,ActiveEnterTimestampMonotonic '*.service' '*.socket' '*.target') || exit
   {
     echo "$1" | sed 's/.* /Listens=/'
     printf 'Link=%s\n' /etc/systemd/system/*.target.*/* /lib/systemd/system/*.target.*/* /usr/lib/systemd/system/*.target.*/* \
       /run/systemd/generator*/*.target.*/* /usr/share/dbus-1/system-services/*
-    printf '%s\n\n' "$units"
-  } | awk -v goal="$(systemctl get-default)" -v own="${unit-}" -v now="$(cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
+    printf '%s\n\n' "$2"
+  } | awk -v goal="$3" -v own="${unit-}" -v now="$(cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
     function spread(kind,  more, id, n, by) {
       do {
         more = 0
@@ -46,6 +67,7 @@ host_units() (
     }
     /^Link=/ { sub(/.*\//, ""); linked[$0]; next }
     /^Listens=/ { listens[substr($0, 9)]; next }
+    /^Asked=/ { asked[substr($0, 7)]; next }
     NF { at = index($0, "="); p[substr($0, 1, at - 1)] = substr($0, at + 1); next }
     { id = p["Id"]; state[id] = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]; stays = state[id] !~ /^enabled/
       for (n = split(id " " p["Names"], names, " "); n; n--) {
@@ -65,6 +87,8 @@ host_units() (
       split("", p) }
     END {
       spread("boot")
+      for (id in parents) for (n = split(parents[id], names, " "); n && !(id in class); n--)
+        if (names[n] ~ /\.(service|socket|target)$/ && !(names[n] in asked)) { asked[names[n]]; print "?", names[n] }
       for (id in runs) if (id ~ /socket$/ && state[id] == "disabled") delete parents[id]
       for (id in called) if ((id in runs) && !(id in class)) class[id] = "demand"
       spread("demand")
@@ -87,8 +111,9 @@ host_mounts() (
 host_inventory() (
   has_systemd || not_verified "This host does not run systemd."
   lacking=$(need_tools ss findmnt 2>&1) || not_verified "$lacking"
-  ports=$(host_ports) && units=$(host_units "$ports") && mounts=$(host_mounts) || exit
-  printf '%s\n' "$units" "$ports" | awk -v all="${1-}" '$2 == "demand" && !all { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
+  ports=$(host_ports) && mounts=$(host_mounts) || exit
+  if [ $# = 0 ]; then units=$(host_units "$ports"); else units=$(running_units | grep -v '\.target$'); fi || exit
+  printf '%s\n' "$units" "$ports" | awk '$2 == "demand" { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
   echo "$mounts" | cut -d ' ' -f 2-
 )
 

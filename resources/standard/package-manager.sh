@@ -14,6 +14,7 @@ with_proxy() (
   login=$(sed 's/^[[:space:]]*\(export  *\)\{0,1\}//; s/=["'\'']\(.*\)["'\''].*/=\1/' /etc/environment 2>/dev/null
     timeout 10 sh -c '. /etc/profile >/dev/null; env' </dev/null 2>/dev/null) || true
   for name in http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY; do
+    case $login in *"$name="*) ;; *) continue ;; esac
     value=$(printenv "$name" || printf '%s\n' "$login" | value_of "$name")
     [ -z "$value" ] || export "$name=$value"
   done

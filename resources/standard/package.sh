@@ -78,6 +78,7 @@ package_check() (
 
 package_install() (
   package_supports "$installed_by" "$program" || exit
+  trial_forget
   case $installed_by in
     deb) apt_keep_holds apt_install_files ;;
     rpm) if have dnf; then dnf_run --disablerepo='*' --disableexcludes=all --disableplugin=versionlock install "$package_dir"/*.rpm

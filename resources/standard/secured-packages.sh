@@ -61,7 +61,7 @@ deb_repack() (
   tar -C / --no-recursion --verbatim-files-from -cf "$tree.tar" -T "$tree.list" && tar -C "$tree" -xpf "$tree.tar" && rm "$tree.tar" || exit
   awk '/^(locally )?diverted / { print last, $NF } { last = $0 }' "$tree.all" | while read -r path real; do
     [ ! -e "$real" ] || { mkdir -p "$tree${path%/*}" && cp -aT --remove-destination "$real" "$tree$path"; } || exit
-  done && dpkg-deb -Zgzip -z1 --build "$tree" . >/dev/null
+  done && dpkg-deb -Znone --build "$tree" . >/dev/null
 )
 
 # FILE… Fills $package_dir with those that are not installed completely, so that the others are left alone.

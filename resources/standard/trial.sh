@@ -36,21 +36,42 @@ trial_unpack() {
   esac
 }
 
+# BYTES. Succeeds if an unpacked copy can stay beside the staged package: there is plenty of room, and any user can run it there.
+trial_can_stay() (
+  spare_bytes=1000000000
+  [ -n "${package-}" ] && [ -f "${package_dir-}/.staged" ] && need_exec "$package_dir" && need_space "$package_dir" $(($1 + spare_bytes)) &&
+    ! path_chain "$package_dir" | tr '\n' '\0' | xargs -0 stat -Lc %A | grep '[-T]$' >/dev/null
+) 2>/dev/null
+
+trial_forget() { [ -z "${package_dir-}" ] || rm -rf "$package_dir"/.unpacked.*; }
+
+# Sets $trial to a folder whose subfolder tree has the contents of $files. Unpacking is most of a trial's work, and a host is checked
+# several times, so the copy of a staged package is used again until its files change or the host restarts.
+trial_tree() {
+  q_unpacked_ratio=8
+  q_kept=$({ cat /proc/sys/kernel/random/boot_id; echo "$files" | tr '\n' '\0' | xargs -0 stat -Lc '%i %s %z'; } | cksum)
+  q_kept=${package_dir-}/.unpacked.${q_kept%% *}
+  trial=$q_kept
+  [ ! -d "$q_kept" ] || return 0
+  q_bytes=$((q_unpacked_ratio * $(echo "$files" | tr '\n' '\0' | xargs -0 cat | wc -c)))
+  { trial_can_stay "$q_bytes" && q_made=$(mktemp -d "$q_kept.XXXXXX" 2>/dev/null); } || q_kept='' q_made=$(trial_folder "$q_bytes") || exit
+  trap 'rm -rf "$q_made"' EXIT
+  trap 'exit 143' HUP INT TERM
+  mkdir "$q_made/tree" || exit
+  echo "$files" | while read -r file; do trial_unpack "$file" "$q_made/tree" || exit; done || not_verified "The package could not be unpacked."
+  chmod -R ug-s,go-w,a+rX "$q_made/tree" && chmod 755 "$q_made" || exit
+  { [ -n "$q_kept" ] && mv -T "$q_made" "$q_kept" 2>/dev/null; } || trial=$q_made
+}
+
 # COMMAND… Runs it with $program set to the program that will run after the restart. If the new one is not at hand, the
 # installed one can still find a fault, but cannot prove that there is none.
 with_next_program() (
-  unpacked_ratio=8
   [ -n "${package-}${target_version-}" ] || { "$@"; exit; }
   if ! files=$(trial_files); then
     ("$@") || exit
     not_verified "Only the installed version was tested. The new one is not on this host yet, or cannot be unpacked."
   fi
-  trial=$(trial_folder $((unpacked_ratio * $(echo "$files" | tr '\n' '\0' | xargs -0 cat | wc -c)))) || exit
-  trap 'rm -rf "$trial"' EXIT
-  trap 'exit 143' HUP INT TERM
-  mkdir "$trial/tree" || exit
-  echo "$files" | while read -r file; do trial_unpack "$file" "$trial/tree" || exit; done || not_verified "The package could not be unpacked."
-  chmod -R ug-s,go-w,a+rX "$trial/tree" && chmod 755 "$trial" || exit
+  trial_tree
   next=$(find "$trial/tree" -type f -perm -100 \( -name "${program##*/}" -o -name "$(basename "$(readlink -f "$program")")" \) ! -path "$trial/tree/etc/*")
   [ "$installed_by" != pip ] || next=$program # its script only imports the module
   program=$(echo "$next" | grep -xF "$trial/tree$program" || echo "$next" | head -n 1 | grep .) || not_verified "The package does not contain ${program##*/}."

@@ -301,6 +301,14 @@ test_boot_services() {
   succeeds host_inventory
   says '^pool.service$' && says '^tcp/7002$'
 
+  # Through two units that no longer run.
+  (start_unit leaf 'ExecStart=sleep 600' '[Install]' WantedBy=multi-user.target)
+  (start_unit branch Type=oneshot ExecStart=true '[Unit]' Wants=leaf.service)
+  (start_unit trunk Type=oneshot ExecStart=true '[Unit]' Wants=branch.service '[Install]' WantedBy=multi-user.target)
+  refuses 'boot: leaf.service (disabled).$' check_boot_services
+  systemctl -q enable trunk
+  succeeds check_boot_services
+
   printf '[Socket]\nListenStream=127.0.0.1:7003\n[Install]\nWantedBy=sockets.target\n' >/etc/systemd/system/lazy.socket
   (start_unit lazy 'ExecStart=sleep 600' '[Unit]' Requires=lazy.socket '[Install]' WantedBy=multi-user.target)
   refuses 'boot: lazy.socket (disabled).$' check_boot_services
@@ -359,6 +367,16 @@ test_trial() {
   refuses 'Only the installed version' with_next_program eval '$program'
   make_deb new tool 2
   prints new with_next_program eval '$program'
+  # A staged package is unpacked once, and again if it changes.
+  touch new/.staged
+  prints "$(call with_next_program eval 'echo $program')" with_next_program eval 'echo $program'
+  sed -i s/new/newer/ tree/usr/bin/tool && make_deb new tool 2
+  prints newer with_next_program eval '$program'
+  succeeds trial_forget
+  chmod 700 new
+  prints newer with_next_program eval 'runuser -u admin $program'
+  equal "$(find new -name '.unpacked*')" ''
+  sed -i s/newer/new/ tree/usr/bin/tool
   installed_by=tarball package=$work/tool.tar
   tar -cf "$package" tree
   prints new with_next_program eval '$program'
