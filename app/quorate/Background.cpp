@@ -4,10 +4,13 @@
 #include "app/quorate/AlertSound.h"
 #include "app/quorate/DesktopNotice.h"
 #include "core/base/VisibleText.h"
+#include "ui/common/dialog/Dialogs.h"
 #include "ui/shell/MainWindow.h"
 
 #include <QApplication>
 #include <QEvent>
+#include <QPointer>
+#include <QSessionManager>
 #include <QTimer>
 
 namespace quorate::app {
@@ -23,18 +26,23 @@ Background::Background(ui::MainWindow& window, const ui::UiContext& context)
     , m_tray(context.theme.icon(ui::Glyph::Turning, ui::Tone::Accent))
 {
     QApplication::setQuitOnLastWindowClosed(true);
-    window.installEventFilter(this);
+    qApp->installEventFilter(this);
+#if QT_CONFIG(sessionmanager)
+    connect(qApp, &QGuiApplication::commitDataRequest, this, [this](QSessionManager& session) {
+        // macOS allows no interaction here, and sends QEvent::Quit next.
+        if (m_window.work().objectsToQuitting() && session.allowsInteraction()) {
+            session.cancel();
+            askBeforeQuitting();
+        }
+    });
+#endif
     connect(&m_tray, &QSystemTrayIcon::activated, this, &Background::showWindow);
     connect(&m_tray, &QSystemTrayIcon::messageClicked, this, &Background::showWindow);
     connect(&window, &ui::MainWindow::hiddenWhileRunning, this, &Background::goOn);
     connect(&context.runs, &service::RunService::runChanged, this, &Background::sayWhat);
     connect(&context.attention, &service::Attention::changed, this, &Background::sayWhat);
     connect(&window.work(), &ui::WorkWatch::quitWanted, this, &Background::finished);
-    connect(&window.work(), &ui::WorkWatch::workEnded, this, [this] {
-        if (m_isClosed) {
-            Q_EMIT finished();
-        }
-    });
+    connect(&window.work(), &ui::WorkWatch::workEnded, this, &Background::finishIfClosed);
     connect(&context.attention, &service::Attention::arose, this, [this](const auto& need) {
         if (m_context.alerts == nullptr) {
             tell(need);
@@ -58,26 +66,83 @@ void Background::showWindow()
     m_window.activateWindow();
 }
 
+/// The alert that announces the end of a run must leave first.
+void Background::finishIfClosed()
+{
+    const auto finish = [this](const Result<bool>&) {
+        if (m_isClosed && !m_window.work().objectsToQuitting()) {
+            Q_EMIT finished();
+        }
+    };
+    m_context.alerts != nullptr ? deliver(m_context.alerts->delivered(), this, finish)
+                                : finish(true);
+}
+
+void Background::askBeforeQuitting()
+{
+    showWindow();
+    m_window.work().quit();
+}
+
+QString Background::whatContinues() const
+{
+    return m_window.work().isRunUnderWay()    ? tr("The run continues in the background")
+           : m_window.work().isRunScheduled() ? tr("The scheduled run will start in the background")
+                                              : tr("The work continues in the background");
+}
+
 void Background::goOn()
 {
+    if (!m_window.work().objectsToQuitting()) {
+        return;
+    }
     m_isClosed = true;
     QApplication::setQuitOnLastWindowClosed(false);
     sayWhat();
-    const QString what = m_window.work().isRunUnderWay()
-                             ? tr("The run continues in the background")
-                             : tr("The work continues in the background");
     if (QSystemTrayIcon::isSystemTrayAvailable()) {
         m_tray.show();
-        notify(what, tr("To see it, click the tray icon or start Quorate again."));
-    } else if (QGuiApplication::platformName() != QLatin1String("offscreen")) {
+        notify(whatContinues(), tr("To see it, click the tray icon or start Quorate again."));
+    } else {
         m_window.showMinimized(); // there is no tray icon to restore a hidden window
-        notify(what, tr("The window was minimised. To see it, restore it or start Quorate again."));
     }
 }
 
-/// Detects when the user restores the minimized window.
+/// A desktop without a tray may have no notifications either, so the window itself explains.
+bool Background::takesOverClosing()
+{
+    if (!m_window.work().isAnythingUnderWay()) {
+        askBeforeQuitting(); // a stopped run makes no progress in the background
+        return true;
+    }
+    if (QSystemTrayIcon::isSystemTrayAvailable()) {
+        return false;
+    }
+    showWindow();
+    m_context.dialogs.showMessage(
+        {.title = whatContinues(),
+         .text = tr("The window will be minimised, and Quorate exits when the work has ended. To "
+                    "exit now, choose Cluster > Quit.")},
+        [self = QPointer(this)] {
+            if (self) {
+                self->goOn();
+            }
+        });
+    return true;
+}
+
 bool Background::eventFilter(QObject* watched, QEvent* event)
 {
+    if (watched == qApp && event->type() == QEvent::Quit && m_window.work().objectsToQuitting()) {
+        askBeforeQuitting();
+        event->ignore();
+        return true;
+    }
+    if (watched == &m_window && event->type() == QEvent::Close
+        && m_window.work().objectsToQuitting() && takesOverClosing()) {
+        event->ignore();
+        return true;
+    }
+    // The user restores the minimized window.
     if (watched == &m_window && event->type() == QEvent::WindowStateChange && m_isClosed
         && m_window.isVisible() && !m_window.isMinimized()) {
         m_isClosed = false;
@@ -154,9 +219,10 @@ void Background::sayWhat()
         return;
     }
     show(ui::Glyph::Turning, ui::Tone::Accent,
-         m_window.work().isRunUnderWay()   ? tr("Quorate: a run is in progress")
-         : m_window.work().isActUnderWay() ? tr("Quorate: an action is in progress")
-                                           : tr("Quorate: a run needs attention"));
+         m_window.work().isRunUnderWay()    ? tr("Quorate: a run is in progress")
+         : m_window.work().isActUnderWay()  ? tr("Quorate: an action is in progress")
+         : m_window.work().isRunScheduled() ? tr("Quorate: a run is scheduled")
+                                            : tr("Quorate: a run needs attention"));
 }
 
 } // namespace quorate::app

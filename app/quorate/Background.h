@@ -16,8 +16,8 @@ namespace quorate::app {
 
 /// Keeps the program running after its last window closes, until the work in progress ends. The
 /// tray icon or a second launch restores the window; without a tray it is only minimized. While the
-/// window is not in front, needs are shown as notifications. Main thread only. The constructor
-/// arguments must outlive this object.
+/// window is not in front, needs are shown as notifications. A logoff or the Dock's Quit gets the
+/// same question as the menu. Main thread only. The constructor arguments must outlive this object.
 class Background final : public QObject {
     Q_OBJECT
 
@@ -36,6 +36,10 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    [[nodiscard]] bool takesOverClosing();
+    [[nodiscard]] QString whatContinues() const;
+    void askBeforeQuitting();
+    void finishIfClosed();
     void goOn();
     void sayWhat();
     void alert(const service::Need& need, const service::AlertSettings& settings);

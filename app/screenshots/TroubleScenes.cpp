@@ -147,6 +147,15 @@ QWidget* notServing(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+QWidget* handOverQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
+    stage->runs.add(fixtures::runPausedWrongVersion());
+    stage->runs.handedOver.emplace();
+    stage->window->work().quit();
+    return stage->window->findChild<QDialog*>();
+}
+
 /// Quitting while a drain is under way.
 QWidget* quitQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
@@ -269,6 +278,7 @@ std::vector<Scene> troubleScenes()
         {QStringLiteral("run-voters-unknown"), unknownVoters},
         {QStringLiteral("overview-not-serving"), notServing},
         {QStringLiteral("quit-during-act"), quitQuestion},
+        {QStringLiteral("quit-during-stop"), handOverQuestion},
     };
 }
 

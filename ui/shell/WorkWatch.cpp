@@ -4,6 +4,8 @@
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/run/RunService.h"
 #include "ui/cluster/Practice.h"
+#include "ui/cluster/StateWords.h"
+#include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/upgrade/UpgradePane.h"
 
@@ -19,16 +21,58 @@ namespace {
 
 constexpr Millis kStopLimit = Seconds(6); ///< a stopped act releases its lease within 5 s
 
+bool isAtWork(const run::RunSummary& view)
+{
+    return view.phase == run::RunPhase::Running || view.phase == run::RunPhase::Resuming
+           || view.phase == run::RunPhase::Pausing || view.phase == run::RunPhase::Cancelling;
+}
+
+bool isHalfDone(const run::RunSummary& view)
+{
+    return isAtWork(view) || (view.phase == run::RunPhase::Paused && !view.scheduledFor);
+}
+
+bool startsLater(const run::RunSummary& view) { return view.phase == run::RunPhase::Scheduled; }
+
+std::vector<service::RunSummaryPtr> ownRuns(const service::RunService& runs,
+                                            bool (*fits)(const run::RunSummary&))
+{
+    auto own = runs.runs();
+    std::erase_if(own,
+                  [&](const auto& view) { return !fits(*view) || !runs.isDrivenHere(view->id); });
+    return own;
+}
+
 /// Nodes that a run has taken out of service and not yet brought back.
 QStringList nodesOut(const service::RunService& runs)
 {
     QStringList names;
-    for (const auto& view : runs.runs()) {
-        if (view->nodeOut && !run::isEnded(view->phase)) {
+    for (const auto& view : ownRuns(runs, isHalfDone)) {
+        if (view->nodeOut) {
             names.append(view->nodeOut->value);
         }
     }
     return names;
+}
+
+QList<RunId> runsToHandOver(const service::RunService& runs)
+{
+    QList<RunId> ids;
+    for (const auto& view : ownRuns(runs, isHalfDone)) {
+        if (runs.canHandOver(view->id)) {
+            ids.append(view->id);
+        }
+    }
+    return ids;
+}
+
+bool isLoggingOff()
+{
+#if QT_CONFIG(sessionmanager)
+    return qApp->isSavingSession();
+#else
+    return false;
+#endif
 }
 
 QStringList runningPracticeFolders(service::ClusterRegistry& clusters)
@@ -67,16 +111,11 @@ void WorkWatch::watchActs()
     }
 }
 
-bool WorkWatch::isRunUnderWay() const
-{
-    for (const auto& view : m_context.runs.runs()) {
-        if (view->phase == run::RunPhase::Running || view->phase == run::RunPhase::Resuming
-            || view->phase == run::RunPhase::Pausing || view->phase == run::RunPhase::Cancelling) {
-            return true;
-        }
-    }
-    return false;
-}
+bool WorkWatch::isRunUnderWay() const { return !ownRuns(m_context.runs, isAtWork).empty(); }
+
+bool WorkWatch::isRunScheduled() const { return !ownRuns(m_context.runs, startsLater).empty(); }
+
+bool WorkWatch::objectsToQuitting() const { return !m_quits && !reasonToStay().isEmpty(); }
 
 bool WorkWatch::isActUnderWay() const { return !actsUnderWay().empty(); }
 
@@ -116,7 +155,7 @@ void WorkWatch::onActChanged(const service::ActProgress& progress)
 
 void WorkWatch::tellWhenNothingIsUnderWay()
 {
-    if (!isAnythingUnderWay()) {
+    if (reasonToStay().isEmpty()) {
         Q_EMIT workEnded();
     }
 }
@@ -124,7 +163,7 @@ void WorkWatch::tellWhenNothingIsUnderWay()
 bool WorkWatch::asksAboutPractice()
 {
     const QStringList folders = runningPracticeFolders(m_context.clusters);
-    if (m_quits || folders.isEmpty() || isAnythingUnderWay() || qApp->isSavingSession()) {
+    if (m_quits || folders.isEmpty() || objectsToQuitting() || isLoggingOff()) {
         return false;
     }
     m_context.dialogs.choose(
@@ -161,21 +200,31 @@ void WorkWatch::stopPracticeAndQuit(QStringList folders)
                 }
             });
 }
-/// Asks first while anything is under way.
-void WorkWatch::quit()
+
+QString WorkWatch::reasonToStay() const
 {
-    if (asksAboutPractice()) {
-        return;
+    if (isRunUnderWay()) {
+        return isActUnderWay() ? tr("A run and an action are in progress")
+                               : tr("A run is in progress");
     }
-    if (!isAnythingUnderWay()) {
-        Q_EMIT quitWanted();
-        return;
-    }
-    const bool run = isRunUnderWay();
+    return isActUnderWay() ? tr("An action is in progress")
+           : !ownRuns(m_context.runs, isHalfDone).empty()
+               ? tr("A run is unfinished and waiting for you")
+           : isStaging()      ? tr("A package is being staged")
+           : isRunScheduled() ? tr("A run is scheduled")
+                              : QString();
+}
+
+QStringList WorkWatch::consequencesOfQuitting() const
+{
     const auto acts = actsUnderWay();
     const auto any = [&acts](auto what) { return std::ranges::any_of(acts, what); };
-    QStringList consequence{tr("Work already sent to a node continues there.")};
-    if (run) {
+    const bool isWorking = isRunUnderWay() || !acts.empty();
+    QStringList consequence;
+    if (isWorking) {
+        consequence << tr("Work already sent to a node continues there.");
+    }
+    if (!ownRuns(m_context.runs, isHalfDone).empty()) {
         consequence << tr(
             "At the next start, Quorate checks every node and offers to resume the run.");
         if (const QStringList out = nodesOut(m_context.runs); !out.isEmpty()) {
@@ -183,6 +232,13 @@ void WorkWatch::quit()
                                .arg(Text::list(out))
                                .translated();
         }
+    }
+    for (const auto& view : ownRuns(m_context.runs, startsLater)) {
+        consequence
+            << Text::tr("The run on %1, scheduled for %2, starts only if Quorate is running then.")
+                   .arg(clusterName(m_context.clusters, view->cluster),
+                        sensibleTimeText(*view->scheduledFor, m_context.clock.now()))
+                   .translated();
     }
     if (any([](const auto& act) { return act.canStop && !act.byHand; })) {
         consequence << tr("A drain stops where it is, and its node accepts no new work until you "
@@ -201,29 +257,58 @@ void WorkWatch::quit()
     if (!runningPracticeFolders(m_context.clusters).isEmpty()) {
         consequence << tr("Practice clusters keep running.");
     }
-    const bool act = !acts.empty();
-    if (!run && !act) {
-        confirmQuit(tr("A package is being staged"), consequence);
-        return;
+    if (isWorking || isRunScheduled()) {
+        consequence << tr("To let the work continue, close the window instead.");
     }
-    consequence << tr("To let the work continue, close the window instead.");
-    confirmQuit(run ? act ? tr("A run and an action are in progress") : tr("A run is in progress")
-                    : tr("An action is in progress"),
-                consequence);
+    return consequence;
 }
 
-void WorkWatch::confirmQuit(const QString& why, const QStringList& consequence)
+void WorkWatch::quit()
 {
-    m_context.dialogs.confirm({.title = why,
-                               .action = tr("Quit"),
-                               .decline = tr("Keep running"),
-                               .quorumSentence = {},
-                               .consequence = consequence.join(QLatin1Char(' '))},
-                              [this](bool yes) {
-                                  if (yes) {
-                                      stopActsAndQuit();
-                                  }
-                              });
+    if (m_isAsking || asksAboutPractice()) {
+        return;
+    }
+    if (!objectsToQuitting()) {
+        Q_EMIT quitWanted();
+        return;
+    }
+    Confirmation question{.title = reasonToStay(),
+                          .action = tr("Quit"),
+                          .decline = tr("Keep running"),
+                          .consequence = consequencesOfQuitting().join(QLatin1Char(' '))};
+    if (const qsizetype count = runsToHandOver(m_context.runs).size(); count > 0) {
+        question.consents = {
+            {QStringLiteral("hand-over"),
+             Text::tr("Hand over %n runs, so that a colleague can continue at once",
+                      "Hand over the run, so that a colleague can continue at once", count)
+                 .translated()}};
+    }
+    m_isAsking = true;
+    m_context.dialogs.askConfirmation(question, [this](bool yes, const QStringList& ticked) {
+        m_isAsking = false;
+        if (yes) {
+            handOverAndQuit(ticked.isEmpty() ? QList<RunId>() : runsToHandOver(m_context.runs));
+        }
+    });
+}
+
+/// Stays if a hand-over fails, because the user would leave believing that it has worked.
+void WorkWatch::handOverAndQuit(QList<RunId> runs)
+{
+    if (runs.isEmpty()) {
+        stopActsAndQuit();
+        return;
+    }
+    Q_EMIT message(tr("Handing over…"));
+    const RunId id = runs.takeFirst();
+    deliver(m_context.runs.handOver(id), this, [this, runs](const Result<bool>& done) {
+        if (done) {
+            handOverAndQuit(runs);
+        } else {
+            Q_EMIT message({});
+            m_context.dialogs.showError(done.error(), {});
+        }
+    });
 }
 
 /// Lets stoppable acts release their leases first. Otherwise other changes would be blocked until

@@ -15,13 +15,17 @@ class WorkWatch final : public QObject {
 public:
     WorkWatch(const UiContext& context, QWidget* window);
 
+    // Runs count only if this process drives them.
     [[nodiscard]] bool isRunUnderWay() const;
+    [[nodiscard]] bool isRunScheduled() const;
     [[nodiscard]] bool isActUnderWay() const;
     /// While true, the program keeps running without a window.
     [[nodiscard]] bool isAnythingUnderWay() const
     {
-        return isRunUnderWay() || isActUnderWay() || isStaging();
+        return isRunUnderWay() || isRunScheduled() || isActUnderWay() || isStaging();
     }
+    /// Quitting would abandon work or a stopped run, and the user has not agreed to that yet.
+    [[nodiscard]] bool objectsToQuitting() const;
     void tellWhenNothingIsUnderWay();
     void quit();
     /// If the program would leave a practice cluster running, asks what to do and returns true.
@@ -38,13 +42,16 @@ private:
     void watchActs();
     void onRunChanged(const RunId& id);
     void onActChanged(const service::ActProgress& progress);
-    void confirmQuit(const QString& why, const QStringList& consequence);
+    [[nodiscard]] QString reasonToStay() const; ///< empty if there is none
+    [[nodiscard]] QStringList consequencesOfQuitting() const;
+    void handOverAndQuit(QList<RunId> runs);
     void stopPracticeAndQuit(QStringList folders);
     void stopActsAndQuit();
     void quitWhenStopped();
 
     const UiContext& m_context;
     QWidget* m_window;
+    bool m_isAsking = false;
     bool m_quits = false; ///< quit once all stoppable acts have released their leases
 };
 

@@ -85,6 +85,81 @@ TEST_F(ProgramTest, ARunThatWaitsKeepsTheProgramAndSaysSo)
     EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: a run needs attention"));
 }
 
+TEST_F(ProgramTest, TheDocksQuitIsRefusedAndAskedAboutOnce)
+{
+    openWith(fixtures::runAtNodeTwo());
+    test::ValueSpy notified(background.get(), &app::Background::notified);
+    window->hide();
+    dialogs.immediate = false;
+    dialogs.confirmAnswers = {true};
+    for (int request = 0; request < 2; ++request) {
+        QEvent quit(QEvent::Quit);
+        QCoreApplication::sendEvent(qApp, &quit);
+        EXPECT_FALSE(quit.isAccepted());
+    }
+    EXPECT_TRUE(window->isVisible());
+    ASSERT_EQ(dialogs.confirmations.size(), 1U);
+    EXPECT_TRUE(dialogs.confirmations[0].consents.empty());
+    EXPECT_EQ(finished->count(), 0);
+    dialogs.answerNext();
+    EXPECT_EQ(finished->count(), 1);
+    EXPECT_TRUE(window->close());
+    EXPECT_TRUE(dialogs.messages.empty() && notified.count() == 0) << "the run does not continue";
+}
+
+TEST_F(ProgramTest, LeavingAStoppedRunOffersAHandOverAndWaitsForIt)
+{
+    openWith(fixtures::runPausedWrongVersion());
+    runs.handedOver.emplace().resolve(fail(cancelledError()));
+    dialogs.confirmAnswers = {true, true};
+    dialogs.consents = {u"hand-over"_qs};
+    EXPECT_FALSE(window->close());
+    EXPECT_EQ(dialogs.confirmations.at(0).consents.at(0).id, u"hand-over"_qs);
+    test::waitUntil([this] { return dialogs.errors.size() == 1; });
+    runs.handedOver.emplace();
+    find<QAction>("quitAction")->trigger();
+    test::drainEvents();
+    EXPECT_EQ(finished->count(), 0);
+    runs.handedOver->resolve(true);
+    finished->waitForCount(1);
+}
+
+TEST_F(ProgramTest, TheRunOfAnotherProcessIsNoReasonToAsk)
+{
+    runs.drivesHere = false;
+    openWith(fixtures::runAtNodeTwo());
+    find<QAction>("quitAction")->trigger();
+    EXPECT_TRUE(dialogs.confirmations.empty());
+    EXPECT_EQ(finished->count(), 1);
+}
+
+TEST_F(ProgramTest, AScheduledRunIsAskedAboutAndOutlastsTheWindow)
+{
+    auto view = fixtures::runAtNodeTwo();
+    view.phase = run::RunPhase::Scheduled;
+    view.scheduledFor = context->clock.now() + std::chrono::hours(4);
+    openWith(view);
+    dialogs.confirmAnswers = {false};
+    find<QAction>("quitAction")->trigger();
+    EXPECT_EQ(dialogs.confirmations.at(0).title, u"A run is scheduled"_qs);
+    EXPECT_TRUE(dialogs.confirmations.at(0).consequence.startsWith(u"The run on "));
+    window->close();
+    EXPECT_FALSE(QApplication::quitOnLastWindowClosed());
+    EXPECT_EQ(background->toolTip(), u"Quorate: a run is scheduled"_qs);
+}
+
+TEST_F(ProgramTest, WithoutATrayClosingExplainsAndThenMinimises)
+{
+    openWith(fixtures::runAtNodeTwo());
+    dialogs.immediate = false;
+    window->close();
+    EXPECT_EQ(dialogs.messages.at(0).title, u"The run continues in the background"_qs);
+    EXPECT_TRUE(window->isVisible() && !window->isMinimized());
+    dialogs.answerNext();
+    test::drainEvents();
+    EXPECT_TRUE(window->isVisible() && window->isMinimized());
+}
+
 /// On Kubernetes, where a drain can be stopped.
 TEST_F(ProgramTest, WhoQuitsStopsADrainAndWaitsUntilItsLeaseIsGivenBack)
 {
