@@ -10,7 +10,7 @@ namespace quorate::run::detail {
 /// header only in core/run, core/simulate and tests.
 struct Guards {
     bool gate = true;         ///< a node leaves only after a Yes
-    bool gateFresh = true;    ///< … based on observations made after the step was reached
+    bool gateFresh = true;    ///< … based on observations that were requested for it
     bool gateAgain = true;    ///< … asked again directly before each act that takes a voter away
     bool waitBack = true;     ///< the next node waits until this one is back
     bool versionCheck = true; ///< back means: on the target version

@@ -24,6 +24,15 @@ using procedure::StepKind;
 
 namespace {
 
+/// How old a poll may be for the next step to use it too. Source: docs/limits.md.
+constexpr Millis kSharedPollAgeMax = Seconds(2);
+
+/// A poll of a definition runs programs on every host, so it is not repeated without need.
+bool reusesPolls(Flow& flow)
+{
+    return flow.state().engine >= EngineVersion::Verifies && !flow.plan().cluster.rules.empty();
+}
+
 /// The verdict, unless the simulator has injected a defect.
 quorum::Verdict withDefects(const quorum::GateVerdict& verdict, const Guards& guards)
 {
@@ -172,7 +181,7 @@ void beginWait(Flow& flow, Stage stage)
     RunState& state = flow.state();
     const TimePoint reachedAt = state.stageSince;
     flow.enterStage(stage);
-    if (state.engine >= EngineVersion::Verifies && !flow.plan().cluster.rules.empty()) {
+    if (reusesPolls(flow)) {
         state.stageSince = reachedAt;
     }
     flow.progress().state = StepState::Waiting;
@@ -190,7 +199,24 @@ const Observation* StepStart::freshOwn() const
     return fresh ? &*record->last : nullptr;
 }
 
+bool sharesPoll(const RunState& state)
+{
+    return state.phase == RunPhase::Running && !state.live.overlay && state.stage == Stage::Look
+           && state.stageSince < state.limitFrom;
+}
+
 void StepStart::judgeLook()
+{
+    const int judged = m_state.current;
+    const TimePoint polledAt = m_state.stageSince;
+    judgeStep();
+    if (reusesPolls(m_flow) && m_state.phase == RunPhase::Running && m_state.stage == Stage::Look
+        && m_state.current > judged && m_flow.now() - polledAt < kSharedPollAgeMax) {
+        m_state.stageSince = polledAt;
+    }
+}
+
+void StepStart::judgeStep()
 {
     if (waitsForWindow() || pausesAtNoReturn() || leavesNodeAlone(m_flow)
         || !Conditions(m_flow, freshOwn()).areMet() || !mayBeginOutage()) {
@@ -563,6 +589,14 @@ void StepStart::prepareAct()
     }
     if (m_state.lease != LeaseState::Held || (expires && m_flow.now() >= *expires)) {
         m_flow.takeLease(Stage::Look, false);
+        return;
+    }
+    const auto isOlder = [this](const NodeRecord& node) {
+        return !node.address.isEmpty() && node.attemptedAt < m_state.limitFrom;
+    };
+    if (m_state.stageSince < m_state.limitFrom && reusesPolls(m_flow)
+        && std::ranges::any_of(m_state.live.snapshot->nodes, isOlder)) {
+        m_flow.lookIn(Stage::Look); // an action always gets a poll of its own
         return;
     }
     send();

@@ -5,6 +5,9 @@
 
 namespace quorate::run::detail {
 
+/// Whether the step uses the poll of the one before it, which has only checked or was skipped.
+[[nodiscard]] bool sharesPoll(const RunState& state);
+
 /// Decides from a fresh snapshot whether the current step may start: its condition, the checks, the
 /// gate and the lease. Every act of a run is sent from here.
 class StepStart {
@@ -16,6 +19,7 @@ public:
     void judgeLook();
 
 private:
+    void judgeStep();
     const Observation* freshOwn() const;
     bool waitsForWindow();
     bool fitsWindow();

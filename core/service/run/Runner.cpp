@@ -5,6 +5,7 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
+#include "core/run/detail/StepStart.h"
 #include "core/service/run/ClientWatch.h"
 #include "core/service/run/Pace.h"
 #include "core/service/run/PlannedNodes.h"
@@ -389,6 +390,10 @@ SnapshotPtr Runner::snapshot() const
 
 void Runner::start(const run::effect::LookNow&)
 {
+    if (run::detail::sharesPoll(m_state)) {
+        later(Millis(0), [this] { feed(run::event::Observed{snapshot()}); });
+        return;
+    }
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
         if (m_polls[index].asking) {
             m_polls[index].askAgain = true; // the request in flight is too old for this effect

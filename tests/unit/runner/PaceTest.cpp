@@ -43,6 +43,31 @@ protected:
     test::RunBench m_bench{test::primaryPlan(3)};
 };
 
+TEST_F(Pace, ChecksShareAPollButAnActionGetsItsOwn)
+{
+    reach("Gate");
+    const std::size_t sent = m_bench.acts.size();
+    const SnapshotPtr asked = m_bench.snapshot();
+    for (int times = 0; times < 5; ++times) {
+        m_bench.wait(Millis(100));
+        m_bench.feed(run::event::Observed{asked});
+    }
+    EXPECT_EQ(m_bench.current().title.english(), QStringLiteral("Install"));
+    EXPECT_EQ(m_bench.acts.size(), sent);
+    m_bench.look();
+    EXPECT_EQ(m_bench.acts.size(), sent + 1);
+}
+
+TEST_F(Pace, AnOldPollIsNotShared)
+{
+    reach("Gate");
+    const SnapshotPtr asked = m_bench.snapshot();
+    m_bench.wait(Seconds(2));
+    m_bench.feed(run::event::Observed{asked});
+    m_bench.feed(run::event::Observed{asked});
+    EXPECT_EQ(m_bench.current().title.english(), QStringLiteral("Switch"));
+}
+
 TEST_F(Pace, StabilisationCountsFromAPollThatBeganWithTheStep)
 {
     reach("Wait");
