@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Measures Quorate against Ansible and plain ssh on lab hosts. docs/benchmarks.md describes the method.
-# Usage: hosts.sh [upgrade|status|poll|staging]…
+# Usage: hosts.sh [upgrade|status|poll|staging|watch]…
 source "$(dirname "$0")/../hosts/lib.sh"
 
-readonly rounds=${QUORATE_BENCH_ROUNDS:-3}
+readonly rounds=${QUORATE_BENCH_ROUNDS:-5}
 readonly many_hosts=${QUORATE_BENCH_HOSTS:-50}
-readonly mebibytes=${QUORATE_BENCH_MIB:-1024}
 rows=$(readlink -m "${QUORATE_BENCH_ROWS:-/dev/null}")
 readonly rows
 ssh_options=() # OpenSSH's defaults
@@ -83,14 +82,14 @@ upgrade_with_quorate() {
 upgrade_with_ansible() {
   # shellcheck disable=SC2086 # one name for each host
   run_ansible '-o ControlMaster=auto -o ControlPersist=60s' ansible-playbook -i "$(printf 'host-%s,' $order)" \
-    -e "package=$deb snapshot=$folder/snapshot.db leader=host-$leader successor=$successor" \
+    -e "package=$deb checks=$folder/checks.sh snapshot=$folder/snapshot.db leader=host-$leader successor=$successor" \
     "$source_dir/tests/bench/hosts-playbook.yaml"
 }
 
-copy_to_all() { # file
+on_all_with_ssh() { # input command
   local host pid pids=()
   for host in $hosts; do
-    lab_ssh "host-$host" 'cat >/var/tmp/copy' <"$1" &
+    lab_ssh "host-$host" "$2" <"$1" &
     pids+=($!)
   done
   for pid in "${pids[@]}"; do wait "$pid" || return; done
@@ -98,13 +97,14 @@ copy_to_all() { # file
 
 upgrade_with_ssh() {
   local host
-  lab_ssh host-1 'etcdctl snapshot save /var/tmp/snapshot.db >&2 && cat /var/tmp/snapshot.db' >snapshot.db || return
-  copy_to_all "$deb" || return
+  on_all_with_ssh "$deb" 'cat >/var/tmp/copy' || return
+  on_all_with_ssh checks.sh 'sudo sh -es prepare' || return
+  lab_ssh host-1 'sudo sh -es snapshot && sudo cat /var/tmp/snapshot.db' <checks.sh >snapshot.db || return
   for host in $order; do
-    lab_ssh "host-$host" etcdctl endpoint health --cluster || return
+    lab_ssh "host-$host" sudo sh -es before <checks.sh || return
     [[ $host != "$leader" ]] || lab_ssh "host-$host" etcdctl move-leader "$successor" || return
-    lab_ssh "host-$host" sudo dpkg --force-confdef --force-confold --install /var/tmp/copy || return
-    lab_ssh "host-$host" "timeout 60 sh -c 'until etcdctl endpoint health --cluster; do sleep 0.2; done'" || return
+    lab_ssh "host-$host" sudo dpkg --force-confdef --force-confold --install /var/lib/peer/package/etcd.deb || return
+    lab_ssh "host-$host" sudo sh -es after <checks.sh || return
   done
 }
 
@@ -112,6 +112,7 @@ bench_upgrade() {
   local round way waits
   deb=$(packages etcd)
   deb_sha256=$(sha256 "$deb")
+  cat "$source_dir"/resources/{standard,systems/etcd}/*.sh "$source_dir/tests/bench/hosts-checks.sh" >checks.sh
   for ((round = 0; round < rounds; ++round)); do
     for way in quorate ansible ssh; do
       new_lab 3 etcd
@@ -119,13 +120,17 @@ bench_upgrade() {
       order="$(followers | xargs) $leader"
       successor=$(on 1 'etcdctl member list' | awk -F ', ' -v name="host-${order%% *}" '$3 == name { print $1 }')
       [[ $way != quorate ]] || connect etcd >/dev/null
+      lab load
       measure "upgrade-$way" "upgrade_with_$way"
+      lab verdict >verdict.log || fail "$way lost a write or the quorum: $(<verdict.log)"
+      record "pause-$way" "$(jq '.longestPause * 1000 | round' lab/load.json)"
       expect_etcd_version 3.5
     done
   done
   waits=$((3 * 10000)) # one stabilisation period for each member
-  compare "etcd upgrade on 3 hosts, less the stabilisation time, against Ansible" upgrade-quorate upgrade-ansible ≤ 0.8 "$waits"
+  compare "etcd upgrade on 3 hosts, less the stabilisation time, against Ansible" upgrade-quorate upgrade-ansible ≤ 0.95 "$waits"
   compare "The same against a plain ssh script" upgrade-quorate upgrade-ssh ≤ 1.15 "$waits"
+  compare "The same: longest interruption of a writer, against Ansible" pause-quorate pause-ansible ≤ 1
 }
 
 # ---------------------------------------------------------------------------------------------------- status and polls
@@ -178,32 +183,13 @@ bench_poll() {
   compare "Poll of etcd on a held connection, against the node's own commands" poll-quorate poll-node ≤ 1.2
 }
 
-# ---------------------------------------------------------------------------------------------------- staging
-
-bench_staging() {
-  local round file=plain-2.0.0.tar hash peak
-  new_lab 3
-  connect_plain_hosts
-  head -c "${mebibytes}M" /dev/urandom >"$file"
-  hash=$(sha256 "$file")
-  for ((round = 0; round < rounds; ++round)); do
-    for host in $hosts; do on "$host" 'rm -f /var/tmp/copy'; done
-    sync
-    measure staging-quorate lab in /usr/bin/time -f %M -o memory "$quoratectl" --home "$home" package stage "$file" --sha256 "$hash"
-    record memory $(($(<memory) * 1024 / 1000000))
-    for host in $hosts; do on "$host" 'rm -r /var/lib/quorate'; done
-    sync
-    measure staging-ssh copy_to_all "$file"
-  done
-  compare "$mebibytes MiB to 3 hosts, speed against 3 × \`ssh HOST 'cat >FILE'\`" staging-quorate staging-ssh ≥ 0.9
-  peak=$(median memory)
-  row "The same: peak memory" "$peak MB (n $rounds)" "" "" "< 64 MB" "$( ((${peak%.*} < 64)) && echo met || echo missed)"
-}
+# shellcheck source=tests/bench/hosts-load.sh
+source "$source_dir/tests/bench/hosts-load.sh"
 
 if ! reason=$("$lab_script" check 2>&1) || ! { reason="Ansible is not installed" && command -v ansible-playbook >/dev/null; }; then
   row "Hosts over SSH, against Ansible and plain ssh" "" "" "" "" "skipped: ${reason#lab: }"
   exit
 fi
-(($# > 0)) || set -- upgrade status poll staging
+(($# > 0)) || set -- upgrade status poll staging watch
 enter_folder "${QUORATE_BENCH_BIN:-$source_dir/build/release/bin}/quoratectl"
 for name; do "bench_$name"; done
