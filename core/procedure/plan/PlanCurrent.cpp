@@ -4,6 +4,7 @@
 #include "core/procedure/plan/PlanFields.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/PlannerJudge.h"
+#include "core/procedure/plan/RecordedPlan.h"
 #include "core/procedure/plan/Unroll.h"
 
 #include <QJsonArray>
@@ -247,7 +248,9 @@ void takeNames(Plan& now, const Plan& saved)
                });
 }
 
-void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& procedure)
+} // namespace
+
+void detail::takeChoices(PlanOptions& options, const Plan& plan, const Procedure& procedure)
 {
     options.policy.reserve = plan.policy.reserve;
     options.backupFolder = plan.backupFolder;
@@ -265,7 +268,18 @@ void takeChoices(PlanOptions& options, const Plan& plan, const Procedure& proced
     }
 }
 
-} // namespace
+void detail::takeIncidentals(Plan& now, const Plan& recorded)
+{
+    Wording(recorded, Origin::SameFile).applyTo(now);
+    if (now.procedureSha256 != recorded.procedureSha256) { // titles may differ, but no advice
+        Plan reworded = now;
+        Wording(recorded, Origin::OtherFile).applyTo(reworded);
+        now = withCurrentInstructions(std::move(reworded), now, Origin::OtherFile);
+    }
+    takeHistory(now, recorded);
+    takeNames(now, recorded);
+    now.warnings = recorded.warnings;
+}
 
 Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
                        const ClusterSnapshot& snapshot, const std::optional<Package>& package,
@@ -278,7 +292,7 @@ Result<Plan> judgePlan(const Plan& plan, const Procedure* procedure,
                 .arg(plan.procedure.value),
             Text::tr("Restore the procedure file, or create a new plan with another procedure"));
     }
-    takeChoices(options, plan, *procedure);
+    detail::takeChoices(options, plan, *procedure);
     auto now = detail::judgeWindow(plan.window, snapshot.takenAt).and_then([&] {
         return makePlan(*procedure, snapshot, package, options);
     });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/PlanFields.h"
+#include "core/procedure/plan/RecordedPlan.h"
 
 #include "core/procedure/Duration.h"
 #include "core/procedure/Words.h"
@@ -477,9 +478,7 @@ private:
     std::map<QString, QString> m_scripts;
 };
 
-} // namespace
-
-Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName)
+Result<Plan> parsePlan(const QByteArray& text, const QString& fileName, bool checksHash)
 {
     const QString code = word("bad-plan");
     const auto root = yaml::parse(text, fileName, code, kLimits);
@@ -493,7 +492,7 @@ Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName)
         return fail(*report.error);
     }
     const yaml::Node* hash = root->find(word("hash"));
-    if (hash == nullptr || hash->text != planHash(plan)) {
+    if (checksHash && (hash == nullptr || hash->text != planHash(plan))) {
         const int line = hash != nullptr ? hash->line : 1;
         const int column = hash != nullptr ? hash->column : 1;
         return fail(ErrorKind::Validation, word("plan-hash-mismatch"),
@@ -504,6 +503,18 @@ Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName)
                     Text::tr("Create a new plan. To change its steps, edit the procedure"));
     }
     return plan;
+}
+
+} // namespace
+
+Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName)
+{
+    return parsePlan(text, fileName, true);
+}
+
+Result<Plan> recordedPlanFrom(const QByteArray& text, const QString& fileName)
+{
+    return parsePlan(text, fileName, false);
 }
 
 } // namespace quorate::procedure

@@ -9,6 +9,7 @@
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlannerJudge.h"
+#include "core/procedure/plan/RecordedPlan.h"
 #include "core/procedure/plan/Scale.h"
 #include "core/procedure/plan/Unroll.h"
 
@@ -398,6 +399,39 @@ void adjustOrder(Plan& plan, const quorum::Assessment& assessment, const PlanOpt
 }
 
 } // namespace
+
+Result<Plan> detail::remakePlan(const Plan& recorded, const Procedure& procedure,
+                                const ClusterSnapshot& snapshot, PlanOptions options)
+{
+    takeChoices(options, recorded, procedure);
+    Plan plan = recorded;
+    copyHead(plan, procedure, snapshot, options);
+    if (plan.voters <= 1 && plan.purpose == Purpose::Maintenance) { // it would excuse an outage
+        plan.voters =
+            std::max(plan.voters, quorum::assess(snapshot, snapshot.takenAt, plan.policy).voters);
+    }
+    std::vector<PlanStep> own = std::exchange(plan.steps, {});
+    std::erase_if(own, [](const PlanStep& step) {
+        return commandIn(step.act) != nullptr && !commandIn(step.act)->cluster.isEmpty();
+    });
+    std::vector<NodeId> nodes;
+    for (const auto& [node, version] : plan.sourceVersions) {
+        nodes.push_back(node);
+        options.hosts[node].refusals.clear(); // half-done work may cause them
+    }
+    return parameterValues(procedure, options.parameters)
+        .and_then([&](const ParameterValues& values) {
+            return setStabilisation(plan, procedure, values).and_then([&] {
+                return unroll(plan, procedure,
+                              {snapshot, nodes, options.capabilities, values, options.variables,
+                               options.estimates, options.hosts, &own});
+            });
+        })
+        .map([&] {
+            markNoReturn(plan, procedure.noReturn);
+            return plan;
+        });
+}
 
 Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
                       const std::optional<Package>& package, const PlanOptions& options)

@@ -33,7 +33,7 @@ public:
         case BlockKind::EachNode: eachNode(block); return;
         case BlockKind::OnOneNode:
             if (!m_plan.order.empty()) {
-                inside(block, fullMember(), round);
+                inside(block, nextRecordedNode().value_or(fullMember()), round);
             }
             return;
         case BlockKind::Repeat:
@@ -55,6 +55,45 @@ private:
         return noted(chooseNodes(choice, m_plan, m_input.snapshot, m_input.parameters));
     }
 
+    [[nodiscard]] std::optional<NodeId> nextRecordedNode() const
+    {
+        const std::size_t next = m_plan.steps.size();
+        return m_input.recorded != nullptr && next < m_input.recorded->size()
+                   ? (*m_input.recorded)[next].node
+                   : std::nullopt;
+    }
+
+    /// If roles or facts choose the block's nodes, adds it for as long as the recorded plan does.
+    bool followsRecord(const Block& block, Span span)
+    {
+        using Which = NodeChoice::Which;
+        const NodeChoice& choice = block.nodes;
+        if (m_input.recorded == nullptr
+            || (choice.role.isEmpty() && choice.fact.isEmpty() && choice.which != Which::Leader
+                && choice.which != Which::Followers)) {
+            return false;
+        }
+        const int group = block.kind == BlockKind::EachNode ? m_groups + 1 : 0;
+        const auto fits = [group](const PlanStep& made, const PlanStep& recorded) {
+            return isSameWork(made, recorded) && made.title == recorded.title
+                   && recorded.group == group;
+        };
+        std::set<NodeId> seen;
+        for (auto node = nextRecordedNode(); node && seen.insert(*node).second;
+             node = nextRecordedNode()) {
+            const auto first = std::ssize(m_plan.steps);
+            const std::vector<ObligationSpec> tasks = m_plan.obligations;
+            within(span, block, node);
+            if (m_plan.steps.size() > m_input.recorded->size()
+                || !std::equal(m_plan.steps.begin() + first, m_plan.steps.end(),
+                               m_input.recorded->begin() + first, fits)) {
+                m_plan.steps.resize(std::size_t(first));
+                m_plan.obligations = tasks;
+            }
+        }
+        return true;
+    }
+
     std::vector<NodeId> noted(const Result<std::vector<NodeId>>& nodes)
     {
         if (!nodes && !m_error) {
@@ -74,8 +113,10 @@ private:
     {
         const std::size_t first = m_plan.steps.size();
         m_inEach = true;
-        for (const NodeId& node : noted(nodesOfEach(block, m_plan, m_input.snapshot))) {
-            inside(block, node, 1);
+        if (!followsRecord(block, m_span)) {
+            for (const NodeId& node : noted(nodesOfEach(block, m_plan, m_input.snapshot))) {
+                inside(block, node, 1);
+            }
         }
         m_inEach = false;
         const bool getsDuties = std::ranges::any_of(m_plan.steps, [this](const PlanStep& step) {
@@ -124,8 +165,11 @@ private:
     void onNodes(const Block& block)
     {
         m_inEach = true;
-        for (const NodeId& node : chosen(block.nodes)) {
-            within(m_span == Span::Outage ? Span::Outage : Span::Nodes, block, node);
+        if (const Span span = m_span == Span::Outage ? Span::Outage : Span::Nodes;
+            !followsRecord(block, span)) {
+            for (const NodeId& node : chosen(block.nodes)) {
+                within(span, block, node);
+            }
         }
         m_inEach = false;
     }
@@ -498,6 +542,14 @@ Result<void> judgeObligations(const Plan& plan)
 }
 
 } // namespace
+
+bool isSameWork(const PlanStep& left, const PlanStep& right)
+{
+    const auto actionOf = [](const PlanStep& step) {
+        return commandIn(step.act) != nullptr ? commandIn(step.act)->action : QString();
+    };
+    return left.kind == right.kind && left.node == right.node && actionOf(left) == actionOf(right);
+}
 
 bool standsInForAct(const PlanStep& step)
 {

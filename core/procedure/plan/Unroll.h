@@ -19,7 +19,13 @@ struct UnrollInput {
     const Variables& variables;
     const Estimates& estimates;
     const HostProfiles& hosts;
+    /// The steps of an earlier plan, without duties. They decide wherever the choice of nodes
+    /// depends on the state of the cluster.
+    const std::vector<PlanStep>* recorded = nullptr;
 };
+
+/// Whether both steps are of the same kind, for the same node, and name the same action.
+[[nodiscard]] bool isSameWork(const PlanStep& left, const PlanStep& right);
 
 /// Fills `plan.steps` and `plan.obligations` from the procedure's blocks. All other plan fields
 /// must already be set. Fails like chooseNodes.
