@@ -183,6 +183,7 @@ StateMark markOf(run::RunPhase phase)
     case Cancelling: return {Glyph::Stop, Tone::Warn, word};
     case Succeeded: return {Glyph::Check, Tone::Ok, word};
     case Failed: return {Glyph::Cross, Tone::Bad, word};
+    case TakenOver:
     case Cancelled: return {Glyph::Stop, Tone::Muted, word};
     }
     return {};
