@@ -5,6 +5,7 @@
 #include "core/domain/Figures.h"
 #include "core/quorum/Service.h"
 #include "core/run/InspectionText.h"
+#include "core/service/team/OtherRuns.h"
 
 namespace quorate::ctl {
 namespace {
@@ -187,7 +188,14 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
         disagreements.append(QJsonObject{{QStringLiteral("severity"), toString(one.severity)},
                                          {QStringLiteral("text"), one.text.english()}});
     }
+    QJsonArray otherRuns;
+    for (const service::OtherRunPtr& other : status.otherRuns) {
+        if (other->state != service::OtherRun::State::Ended) {
+            otherRuns.append(summaryOf(*other, status.identity));
+        }
+    }
     return {{QStringLiteral("cluster"), cluster},
+            {QStringLiteral("otherRuns"), otherRuns},
             {QStringLiteral("quorum"), quorum},
             {QStringLiteral("service"), serviceJson(assessment)},
             {QStringLiteral("nodes"), nodesJson(status, now)},
@@ -258,6 +266,17 @@ QJsonObject summaryOf(const run::RunSummary& view)
     if (!view.rolledBackBy.value.isEmpty()) {
         out[u"rolledBackBy"] = view.rolledBackBy.value;
     }
+    return out;
+}
+
+QJsonObject summaryOf(const service::OtherRun& other, const ClusterIdentity& cluster)
+{
+    QJsonObject out = summaryOf(other.view(cluster));
+    out[u"record"] = QJsonObject{{QStringLiteral("state"), toString(other.state)},
+                                 {QStringLiteral("origin"), other.highest.origin.value},
+                                 {QStringLiteral("epoch"), other.highest.number},
+                                 {QStringLiteral("ticket"), other.record.ticket},
+                                 {QStringLiteral("holdsLease"), other.leaseUntil.has_value()}};
     return out;
 }
 

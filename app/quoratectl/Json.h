@@ -18,7 +18,8 @@ QJsonArray nodesJson(const service::ClusterStatus& status, TimePoint now);
 QJsonObject toJson(const Package& package);
 QJsonObject toJson(const StagedPackage& package);
 QJsonObject toJson(const run::RunView& view);
-QJsonObject summaryOf(const run::RunSummary& view);            ///< without the steps
+QJsonObject summaryOf(const run::RunSummary& view); ///< without the steps
+QJsonObject summaryOf(const service::OtherRun& other, const ClusterIdentity& cluster);
 QJsonObject stepLine(const run::RunView& view, TimePoint now); ///< one line of `upgrade --json`
 
 } // namespace quorate::ctl

@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunChoice.h"
+#include "app/quoratectl/commands/team/OtherRunCommands.h"
 #include "core/run/Availability.h"
 #include "core/run/Machine.h"
 #include "core/service/run/Rollback.h"
@@ -100,7 +101,7 @@ void withAccess(Session& session, std::function<void()> next)
     }
 }
 
-void sayRuns(Session& session)
+void sayRuns(Session& session, const std::vector<FoundRun>& others)
 {
     QJsonArray list;
     std::vector<TextList> rows;
@@ -111,6 +112,14 @@ void sayRuns(Session& session)
              QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
              view->startedAt && !view->scheduledFor ? toIso(*view->startedAt) : QStringLiteral("-"),
              Text::join({view->title, view->quorumNotice}, " · ")});
+    }
+    for (const FoundRun& other : others) {
+        const run::RunView view = other.run->view(other.cluster->status()->identity);
+        list.append(summaryOf(*other.run, view.cluster));
+        rows.push_back({view.id.value, view.cluster.name, other.run->stateText(),
+                        QStringLiteral("%1/%2").arg(view.stepNumber).arg(view.stepCount),
+                        view.startedAt ? toIso(*view.startedAt) : QStringLiteral("-"),
+                        other.run->headline()});
     }
     for (const ClusterId& cluster : session.services().clusters().clusters()) {
         for (const RunId& id : session.services().runs().damagedRuns(cluster)) {
@@ -265,18 +274,32 @@ void giveCommand(Session& session, run::RunCommand command)
 
 void listRuns(Session& session)
 {
-    withAccess(session, [&session] { afterLeases(session, [&session] { sayRuns(session); }); });
+    withAccess(session, [&session] {
+        afterLeases(session, [&session] {
+            withOtherRuns(session, std::bind_front(sayRuns, std::ref(session)));
+        });
+    });
 }
 
 void showRun(Session& session)
 {
-    withAccess(session, [&session] { afterLeases(session, [&session] { sayRun(session); }); });
+    withAccess(session, [&session] {
+        afterLeases(session, [&session] {
+            withChosenRun(
+                session, [&session] { sayRun(session); },
+                std::bind_front(showOtherRun, std::ref(session)));
+        });
+    });
 }
 
 void giveWithAccess(Session& session, run::RunCommand command)
 {
     withAccess(session, [&session, command] {
-        afterLeases(session, [&session, command] { giveCommand(session, command); });
+        afterLeases(session, [&session, command] {
+            withChosenRun(
+                session, [&session, command] { giveCommand(session, command); },
+                std::bind_front(refuseOtherRun, std::ref(session)));
+        });
     });
 }
 

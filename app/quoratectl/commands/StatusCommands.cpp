@@ -9,6 +9,7 @@
 #include "core/platform/feature/Licences.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
+#include "core/service/team/OtherRuns.h"
 
 #include <QJsonDocument>
 
@@ -161,12 +162,27 @@ void printStatus(Session& session, const service::ClusterStatus& status,
         return;
     }
     const quorum::Sentence& sentence = status.assessment.sentence;
-    printHead(Text::sentences({sentence.head}), Text::layout(" %1").arg(sentence.rest));
+    const service::OtherRunPtr other = service::otherRunUnderWay(status);
+    const bool isWell = status.assessment.ready == status.assessment.voters
+                        && overallState(status.assessment) == quorum::ClusterState::Quorate;
+    printHead(Text::sentences({sentence.head}),
+              Text::layout(" %1").arg(
+                  other ? Text::sentences({other->warning(), isWell ? Text() : sentence.rest})
+                        : sentence.rest));
     print(Text::join({status.identity.name, displayName(status.identity.system),
                       verdictWord(status.assessment),
                       status.practice ? Text::tr("practice cluster") : Text()},
                      " · "));
     const auto printNote = [](const Text& note) { print(Text::layout("  %1").arg(note)); };
+    for (const OtherWork& work : status.snapshot->otherWork) {
+        printNote(Text::sentences(
+            {other && other->headline() == work.text ? other->detail() : work.text, work.cure}));
+    }
+    if (const auto active = session.services().runs().activeRun(status.identity.id)) {
+        const service::RunViewPtr view = session.services().runs().view(*active);
+        printNote(Text::tr("%1 (run %2): %3")
+                      .arg(service::shortTitle(view->title), active->value, view->sentence));
+    }
     for (const Text& reason : status.assessment.reasons) {
         if (reason != sentence.head) {
             printNote(reason);

@@ -16,10 +16,11 @@ bool isAboutCluster(const platform::StoredRun& stored, const ClusterSnapshot& sn
         }
     }
     const RunRecord& record = stored.record;
-    return !stored.problem.isEmpty()
-           || (record.system == snapshot.identity.system.id
-               && (keys.isEmpty() || record.clusterKey.isEmpty()
-                   || keys.contains(record.clusterKey)));
+    if (!stored.problem.isEmpty()) {
+        return !record.endedAt;
+    }
+    return record.system == snapshot.identity.system.id
+           && (keys.isEmpty() || record.clusterKey.isEmpty() || keys.contains(record.clusterKey));
 }
 
 } // namespace

@@ -37,6 +37,34 @@ OtherRun::State stateOfOther(const OtherRun& other, TimePoint now)
     return std::chrono::abs(now - heardAt) > kCoordinatorSilence ? State::Silent : State::Running;
 }
 
+run::StepState stateOfRecorded(const RecordedStep& step)
+{
+    using run::StepState;
+    for (const StepState state : {StepState::Next, StepState::Running, StepState::Waiting,
+                                  StepState::Done, StepState::Skipped, StepState::Failed}) {
+        if (run::toString(state) == step.state) {
+            return state;
+        }
+    }
+    return StepState::Planned;
+}
+
+run::RunPhase phaseOfOther(const OtherRun& other)
+{
+    using run::RunPhase;
+    if (other.needsPerson()) {
+        return RunPhase::Paused;
+    }
+    if (other.state != OtherRun::State::Ended) {
+        return other.isUnderWay() ? RunPhase::Running : RunPhase::Scheduled;
+    }
+    if (other.isDiscarded() || other.record.phase == run::toString(RunPhase::Cancelled)) {
+        return RunPhase::Cancelled;
+    }
+    return other.record.phase == run::toString(RunPhase::Succeeded) ? RunPhase::Succeeded
+                                                                    : RunPhase::Failed;
+}
+
 Text pendingCleanupOf(const RunRecord& record)
 {
     return record.cleanup.isEmpty()
@@ -79,37 +107,15 @@ QString toString(OtherRun::State state)
     return QLatin1String(kNames.at(std::size_t(state)));
 }
 
-run::StepState stateOf(const RecordedStep& step)
-{
-    using run::StepState;
-    for (const StepState state : {StepState::Next, StepState::Running, StepState::Waiting,
-                                  StepState::Done, StepState::Skipped, StepState::Failed}) {
-        if (run::toString(state) == step.state) {
-            return state;
-        }
-    }
-    return StepState::Planned;
-}
-
 Text OtherRun::stateText() const
 {
-    using run::RunPhase;
     switch (state) {
-    case State::Running: return run::displayName(RunPhase::Running);
-    case State::Stopped: return run::displayName(RunPhase::Paused);
     case State::HandedOver: return Text::tr("Handed over");
     case State::Silent: return Text::tr("No contact");
     case State::Unreadable: return Text::tr("Unreadable");
     case State::Missed: return Text::tr("Start missed");
-    case State::Scheduled: return run::displayName(RunPhase::Scheduled);
-    case State::Ended: break;
+    default: return isDiscarded() ? Text::tr("Discarded") : run::displayName(phaseOfOther(*this));
     }
-    for (const RunPhase phase : {RunPhase::Succeeded, RunPhase::Failed, RunPhase::Cancelled}) {
-        if (run::toString(phase) == record.phase && !isDiscarded()) {
-            return run::displayName(phase);
-        }
-    }
-    return isDiscarded() ? Text::tr("Discarded") : Text::tr("Ended");
 }
 
 Text OtherRun::headline() const
@@ -201,6 +207,43 @@ Text OtherRun::warning() const
             : Text::tr("It was working on %1. Keep the other nodes in service")
                   .arg(ourName(node).value);
     return Text::sentences({headline(), note});
+}
+
+run::RunView OtherRun::view(const ClusterIdentity& cluster) const
+{
+    run::RunView shown;
+    shown.id = id();
+    shown.cluster = cluster;
+    shown.title = record.title;
+    shown.planHash = record.planHash;
+    shown.startedBy = record.epoch.by;
+    shown.phase = phaseOfOther(*this);
+    shown.startedAt = record.scheduledFor ? std::nullopt : record.startedAt;
+    shown.scheduledFor = state == State::Ended ? std::nullopt : record.scheduledFor;
+    shown.endedAt = record.endedAt;
+    shown.stepNumber = record.stepNumber;
+    shown.stepCount = int(record.steps.size());
+    shown.sentence = Text::sentences({headline(), detail()});
+    if (needsPerson()) {
+        shown.attention = {record.stopCode.isEmpty() ? toString(state) : record.stopCode,
+                           record.cause.isEmpty() ? headline() : record.cause,
+                           {},
+                           Text::sentences({advice()}),
+                           {}};
+    }
+    for (const RecordedStep& recorded : record.steps) {
+        run::StepView& step = shown.steps.emplace_back();
+        step.id = StepId{QString::number(shown.steps.size()).rightJustified(4, u'0')};
+        step.title = recorded.title;
+        step.node = recorded.node.isEmpty() ? std::nullopt : std::optional(ourName(recorded.node));
+        step.state = stateOfRecorded(recorded);
+        step.startedAt = recorded.startedAt;
+        step.endedAt = recorded.endedAt;
+    }
+    for (const Text& task : record.cleanup) {
+        shown.obligations.push_back({.title = task, .openedAt = record.updatedAt});
+    }
+    return shown;
 }
 
 OtherRunPtr otherRunOf(const ClusterStatus& status)

@@ -39,9 +39,10 @@ struct OtherRun : platform::StoredRun {
     [[nodiscard]] Text advice() const;
     /// For a line next to the cluster's state; empty unless the run is under way.
     [[nodiscard]] Text warning() const;
+    /// In the form of a run of our own, without output and offers.
+    [[nodiscard]] run::RunView view(const ClusterIdentity& cluster) const;
 };
 [[nodiscard]] QString toString(OtherRun::State state);
-[[nodiscard]] run::StepState stateOf(const RecordedStep& step);
 [[nodiscard]] OtherRun judgeRun(const platform::StoredRun& stored,
                                 const std::optional<platform::Lease>& lease, TimePoint now);
 

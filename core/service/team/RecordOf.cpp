@@ -102,6 +102,9 @@ RunRecord recordOf(const procedure::Plan& plan, const run::RunState& state)
         record.stopCode = view.attention->code;
         record.cause = publicCause(plan, state, *view.attention);
     }
+    if (view.isDoubtful()) {
+        record.cause = view.result();
+    }
     for (const run::ObligationView& task : view.obligations) {
         if (task.isOpen()) {
             record.cleanup.append(publicTask(plan, task));
