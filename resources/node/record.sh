@@ -45,6 +45,11 @@ q_store_epoch() ( # EPOCH…
   sync "${q_file%/*}" "$QUORATE_DIR" 2>/dev/null || sync
 )
 
+q_can_store_epoch() { # ORIGIN
+  q_file=$QUORATE_DIR/runs/$1/trial
+  q_make_run_folder "$1" && echo "$1" >"$q_file" && rm -f "$q_file"
+}
+
 q_refuse_epoch() {
   printf 'fenced %s %s %s\n' "$q_epoch" "$q_epoch_run" "$q_epoch_by"
   return 1

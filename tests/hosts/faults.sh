@@ -233,9 +233,9 @@ case_two_consoles() {
   ctl_start upgrade --plan plan.yaml --yes
   await_event install
   home=$folder/second
-  exits 1 ctl upgrade --plan second.yaml --yes
-  expect_stop lease-held 'lease|coordinat'
-  refused gate-refused node reboot "host-$leader" --yes
+  refused checks-failed upgrade --plan second.yaml --yes
+  expect_output 'is running "Upgrade to 3.5'
+  refused run-active node reboot "host-$leader" --yes
   expect_equal "restarts by the second console" "$(events restart)" ""
   home=$first
   release install

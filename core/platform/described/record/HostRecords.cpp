@@ -27,9 +27,9 @@ Async<HostRecords::Round> HostRecords::askAll(const QByteArray& command)
                                                         QStringLiteral("epoch-unwritable"),
                                                         Text::join({id.value, said}, ": ")))));
         };
-        answers.push_back(andThen(m_hosts.run(node.id, command + " && q_runs", kRequestTimeout, {},
-                                              {.readsOnly = command == ":"}),
-                                  take));
+        answers.push_back(andThen(
+            m_hosts.run(node.id, command + " && q_runs", kRequestTimeout, {}, {.readsOnly = false}),
+            take));
     }
     return m_hosts.thenAll<Round>(
         std::move(answers), [this](const std::vector<Result<bool>>& results) {
@@ -192,17 +192,19 @@ Async<StoredRun> HostRecords::raiseEpoch(const Epoch& epoch,
                                          const std::vector<NodeId>& confirmedOff)
 {
     // Even one host with a higher epoch stops the coordinator, so nothing is stored in vain.
-    const auto raised = andThen(askAll(":"), [=, this](const Round& before) {
-        const auto lease = m_known.lease();
-        if (lease
-            && (!epoch.run.isEmpty()
-                || isLeaseOf(lease->owner, m_known.run(epoch.origin).highest.run))) {
-            return ready<Round>(fail(heldBy(*lease, m_hosts.now())));
-        }
-        const auto enough = checkMajority(before, epoch, confirmedOff);
-        return enough ? askAll("q_raise_epoch " + epochArguments(epoch))
-                      : ready<Round>(fail(enough.error()));
-    });
+    const auto raised =
+        andThen(askAll("q_can_store_epoch " + shellQuote(epoch.origin.value)),
+                [=, this](const Round& before) {
+                    const auto lease = m_known.lease();
+                    if (lease
+                        && (!epoch.run.isEmpty()
+                            || isLeaseOf(lease->owner, m_known.run(epoch.origin).highest.run))) {
+                        return ready<Round>(fail(heldBy(*lease, m_hosts.now())));
+                    }
+                    const auto enough = checkMajority(before, epoch, confirmedOff);
+                    return enough ? askAll("q_raise_epoch " + epochArguments(epoch))
+                                  : ready<Round>(fail(enough.error()));
+                });
     return andThen(raised, [=, this](const Round& round) {
         return checkMajority(round, epoch, confirmedOff).map([&] {
             return m_known.run(epoch.origin);
