@@ -235,7 +235,7 @@ case_two_consoles() {
   home=$folder/second
   refused checks-failed upgrade --plan second.yaml --yes
   expect_output 'is running "Upgrade to 3.5'
-  refused run-active node reboot "host-$leader" --yes
+  refused gate-refused node reboot "host-$leader" --yes
   expect_equal "restarts by the second console" "$(events restart)" ""
   home=$first
   release install

@@ -36,7 +36,8 @@ case_colleague() {
   colleague ctl run show
   expect_output "failed on host-$first: The command exited with status"
   colleague preflight_finds 'No other maintenance is in progress'
-  colleague refused run-active node reboot "host-$first" --yes
+  colleague refused gate-refused node reboot "host-$first" --yes
+  expect_output "has stopped .run $run"
   colleague ctl backup create --yes
   expect_equal "records with output" "$(on_each "$hosts" 'grep -rl hunter2 /var/lib/quorate/runs || true')" ''
   expect_equal "owners and modes" "$(on_each "$hosts" 'find /var/lib/quorate/runs -printf "%u:%m\n"' | sort -u | xargs)" 'root:600 root:700'
