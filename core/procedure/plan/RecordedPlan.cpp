@@ -103,7 +103,7 @@ void compareParameters(const Plan& recorded, const Procedure& procedure,
                        std::vector<Difference>& found)
 {
     static const QRegularExpression numbers(
-        QRegularExpression::anchoredPattern(QStringLiteral(R"(\d+|[0-9a-f ,]{16,})")));
+        QRegularExpression::anchoredPattern(QStringLiteral(R"(\d[\w:-]*|[0-9a-f ]{16,})")));
     static const QRegularExpression version(
         QRegularExpression::anchoredPattern(QStringLiteral(R"(v?\d[\w.+:~-]*)")));
     for (const ParameterSpec& spec : procedure.parameters) {

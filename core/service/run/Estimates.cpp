@@ -18,8 +18,8 @@ void addTimings(const procedure::Plan& plan, const run::RunState& state, Timings
 {
     for (std::size_t at = 0; at < plan.steps.size(); ++at) {
         const run::StepProgress& step = state.steps[at];
-        if (step.state == run::StepState::Done && step.attempts <= 1 && step.startedAt
-            && step.endedAt) {
+        if (step.state == run::StepState::Done && step.attempts <= 1
+            && step.startedAt >= state.startedAt && step.endedAt) {
             // The first step may have waited for the window to open.
             const TimePoint start =
                 std::max(*step.startedAt, plan.window.earliestStart.value_or(*step.startedAt));

@@ -193,4 +193,12 @@ Result<procedure::Plan> judgePlanNow(const Context& context, const ProcedureLibr
     });
 }
 
+Result<std::vector<procedure::Difference>>
+differencesNow(const Context& context, ClusterService& service, const procedure::Plan& recorded)
+{
+    const ProcedureLibrary library = readProcedures(context, recorded.cluster.system.id);
+    return procedure::differencesOf(recorded, library.usable(recorded.procedure).value_or(nullptr),
+                                    *service.status()->snapshot, optionsOf(context, service));
+}
+
 } // namespace quorate::service

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/plan/RecordedPlan.h"
 #include "core/service/run/UpgradeServiceImpl.h"
 
 namespace quorate::service {
@@ -26,5 +27,9 @@ namespace quorate::service {
 [[nodiscard]] Result<procedure::Plan>
 judgePlanNow(const Context& context, const ProcedureLibrary& library, ClusterService& service,
              const procedure::Plan& plan, const std::optional<Package>& package);
+
+/// procedure::differencesOf, with this computer's procedure and connection.
+[[nodiscard]] Result<std::vector<procedure::Difference>>
+differencesNow(const Context& context, ClusterService& service, const procedure::Plan& recorded);
 
 } // namespace quorate::service

@@ -159,6 +159,9 @@ Text aboutLatestUpgrade(const RunService& runs, const ClusterId& cluster)
 
 bool offersRollback(const UpgradeService& upgrades, const run::RunView& view)
 {
+    if (view.phase == run::RunPhase::TakenOver) {
+        return false;
+    }
     if (!view.rollsBack.value.isEmpty()) {
         return run::isEnded(view.phase) && view.phase != run::RunPhase::Succeeded;
     }
@@ -180,6 +183,10 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
         return refuseRollback(
             "no-rollback", Text::tr("The run cannot be read"),
             Text::tr("Plan the system's rollback procedure, or restore a backup"));
+    }
+    if (view->phase == run::RunPhase::TakenOver) {
+        return refuseRollback("no-rollback", view->sentence,
+                              Text::tr("Roll back that run instead"));
     }
     if (!run::isEnded(view->phase) && !view->attention) {
         return refuseRollback("run-active", Text::tr("Run %1 is still active").arg(id.value),
@@ -219,7 +226,7 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
 Text noReturnText(const run::RunView& view)
 {
     const auto step = std::ranges::find_if(view.steps, &run::StepView::isPointOfNoReturn);
-    if (step == view.steps.end() || view.isRolledBack) {
+    if (step == view.steps.end() || view.isRolledBack || view.phase == run::RunPhase::TakenOver) {
         return {};
     }
     const qsizetype number = step - view.steps.begin() + 1;

@@ -23,9 +23,6 @@
 
 namespace quorate::service {
 
-namespace {
-
-/// Backups are as private as the rest of the home folder.
 Result<void> makePrivateFolder(const QString& path)
 {
     if (path.isEmpty() || QDir(path).exists()) {
@@ -38,8 +35,6 @@ Result<void> makePrivateFolder(const QString& path)
     }
     return {};
 }
-
-} // namespace
 
 Result<void> RunAdmission::checkNoneActive(const ClusterId& cluster) const
 {

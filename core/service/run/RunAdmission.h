@@ -7,6 +7,9 @@
 
 namespace quorate::service {
 
+/// For backups, which are as private as the rest of the home folder.
+[[nodiscard]] Result<void> makePrivateFolder(const QString& path);
+
 /// Enforces the admission (Admission.h) when a run is started, with fresh checks. Also verifies the
 /// package, and that the plan still fits. Sends no act.
 class RunAdmission final : public QObject {

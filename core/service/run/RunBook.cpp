@@ -14,6 +14,7 @@
 #include <QDir>
 #include <QJsonDocument>
 #include <QSysInfo>
+#include <QUuid>
 
 #include <algorithm>
 
@@ -111,6 +112,12 @@ run::RunPhase outcomeOf(run::RunPhase last)
 }
 
 } // namespace
+
+RunId newRunId()
+{
+    constexpr int kDigits = 8; // enough to tell runs apart, short enough to type
+    return RunId{QUuid::createUuid().toString(QUuid::Id128).left(kDigits)};
+}
 
 Error unknownRun(const RunId& id)
 {

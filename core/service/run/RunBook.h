@@ -11,6 +11,7 @@
 
 namespace quorate::service {
 
+[[nodiscard]] RunId newRunId();
 [[nodiscard]] Error unknownRun(const RunId& id);
 /// The run's plan, with the sources of its texts.
 [[nodiscard]] Result<procedure::Plan> storedPlan(const store::RunRow& row);

@@ -47,6 +47,7 @@ Text obeyForwarded(Runner& runner, const store::RunCommandRow& wish, qint64 wish
     const QString name = wish.command.section(u'=', 0, 0);
     run::RunView view = runner.view();
     view.offers.push_back({run::RunCommand::CancelNow, {}, {}});
+    view.offers.push_back({run::RunCommand::HandOver, {}, {}});
     const auto offer = std::ranges::find(view.offers, name, [](const run::CommandOffer& each) {
         return run::toString(each.command);
     });

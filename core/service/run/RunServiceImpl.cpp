@@ -11,7 +11,6 @@
 
 #include <QFile>
 #include <QJsonDocument>
-#include <QUuid>
 
 #include <algorithm>
 
@@ -30,9 +29,6 @@ Error unreadableElsewhere(const RunId& id)
             .arg(id.value),
         Text::tr("Use that process, or close it first"));
 }
-
-constexpr int kRunIdDigits =
-    8; ///< enough to tell runs of one installation apart, short enough to type
 
 bool stagesPackage(const procedure::Plan& plan)
 {
@@ -79,6 +75,9 @@ Text activityLine(const run::RunView& view, const Text& what)
 
 Text startText(const run::RunView& view)
 {
+    if (!view.lineage.previous.isEmpty()) {
+        return Text::sentences(view.lineage.notes);
+    }
     return view.scheduledFor
                ? Text::tr("scheduled for %1").arg(run::startTimeText(*view.scheduledFor))
                : Text::tr("started");
@@ -111,11 +110,18 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
     , m_pool(pool)
     , m_journal(journal)
     , m_book(context, journal, *this, [this](const RunId& id) { return m_driven.contains(id); })
-    , m_admission(context, registry, pool, m_book, std::bind_front(&RunServiceImpl::begin, this),
-                  [this](const RunId& id) {
-                      return give(id, run::RunCommand::CancelNow, QString(run::event::kReplaced));
-                  })
+    , m_admission(
+          context, registry, pool, m_book,
+          [this](const StartRequest& request, std::optional<Package> package) {
+              return begin(newRunId(), request, std::move(package));
+          },
+          [this](const RunId& id) {
+              return give(id, run::RunCommand::CancelNow, QString(run::event::kReplaced));
+          })
     , m_leases(context, registry, m_book)
+    , m_takeOvers(context, [this](const RunId& id, const StartRequest& request) {
+        return begin(id, request, std::nullopt);
+    })
 {
     m_context.hasActiveRun = [this](const ClusterId& cluster) {
         return m_book.activeInStore(cluster).has_value();
@@ -140,6 +146,7 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
         static_cast<void>(m_leases.release());
         m_book.lookElsewhere();
     });
+    connect(&registry, &ClusterRegistry::statusChanged, this, &RunServiceImpl::endReplacedRuns);
     m_book.reload();
     m_elsewhere.start();
 }
@@ -187,7 +194,7 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
         return m_book.commandUnreadable(
             *entry, command == run::RunCommand::CancelNow ? run::RunCommand::Cancel : command);
     }
-    return takeOver(entry->row, command, value);
+    return takeUp(entry->row, command, value);
 }
 
 void RunServiceImpl::onRunnerChanged(const RunId& id)
@@ -229,6 +236,9 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
             qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
         }
     }
+    if (entry->view->isHandedOver && !driven->second.leaving) {
+        static_cast<void>(leave(id)); // handOver checks the result on the hosts
+    }
     Q_EMIT runDriven(before, RunViewPtr(entry->view)); // a copy: a slot may reload the entries
     Q_EMIT runChanged(id);
 }
@@ -242,17 +252,14 @@ void RunServiceImpl::onRunnerEnded(const RunId& id)
     if (!driven->second.runner->hasLeftLease()) {
         m_leases.markReleased(id);
     }
-    const std::vector<Resolver<bool>> left = std::move(driven->second.left);
     forget(id);
     Q_EMIT runsChanged();
-    for (const Resolver<bool>& waiting : left) {
-        waiting.resolve(true);
-    }
 }
 
-Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<Package> package)
+Result<RunId> RunServiceImpl::begin(const RunId& id, const StartRequest& request,
+                                    std::optional<Package> package)
 {
-    store::RunRow row{.id = RunId{QUuid::createUuid().toString(QUuid::Id128).left(kRunIdDigits)},
+    store::RunRow row{.id = id,
                       .cluster = request.plan.cluster.id,
                       .planYaml = procedure::toYaml(request.plan),
                       .planHash = procedure::planHash(request.plan),
@@ -272,8 +279,9 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
     Result<void> started = m_context.store.journal().createRun(row);
     m_book.entries().insert(m_book.entries().begin(), {row, {}});
     if (started) {
-        started = (*driven)->runner->start(request.acceptedWarnings, row.startedBy,
-                                           request.overrides, request.knownWarnings);
+        started =
+            (*driven)->runner->start(request.acceptedWarnings, row.startedBy, request.overrides,
+                                     request.knownWarnings, request.inherited.get());
     }
     if (!started) {
         m_driven.erase(row.id);
@@ -353,8 +361,8 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
     return &driven;
 }
 
-Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand command,
-                                      const std::optional<QString>& value)
+Result<void> RunServiceImpl::takeUp(const store::RunRow& row, run::RunCommand command,
+                                    const std::optional<QString>& value)
 {
     auto plan = storedPlan(row);
     if (!plan) {
@@ -362,8 +370,8 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
     }
     const RunViewPtr seen = view(row.id);
     const StepId step = seen ? run::currentStepId(*seen) : StepId{};
-    if (!stagesPackage(*plan) || !plan->package || command == run::RunCommand::CancelNow) {
-        return takeOverNow(row, *plan, std::nullopt, command, value, step);
+    if (!stagesPackage(*plan) || !plan->package || run::needsNoLease(command)) {
+        return takeUpNow(row, *plan, std::nullopt, command, value, step);
     }
     // Re-read the package first; later errors are reported through `commandFailed`.
     deliver(inspectPlanned(m_pool, m_context, m_registry, *plan->package, row.cluster), this,
@@ -372,7 +380,7 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
                 if (package && package->sha256 == plan.package->sha256) {
                     file = *std::move(package);
                 }
-                if (auto taken = takeOverNow(row, plan, std::move(file), command, value, step);
+                if (auto taken = takeUpNow(row, plan, std::move(file), command, value, step);
                     !taken) {
                     Q_EMIT commandFailed(row.id, taken.error());
                 }
@@ -380,9 +388,9 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
     return {};
 }
 
-Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedure::Plan& plan,
-                                         std::optional<Package> package, run::RunCommand command,
-                                         const std::optional<QString>& value, const StepId& step)
+Result<void> RunServiceImpl::takeUpNow(const store::RunRow& row, const procedure::Plan& plan,
+                                       std::optional<Package> package, run::RunCommand command,
+                                       const std::optional<QString>& value, const StepId& step)
 {
     auto driven = drive(row, plan, std::move(package));
     if (!driven) {
@@ -413,12 +421,19 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
 void RunServiceImpl::forget(const RunId& id)
 {
     const auto driven = m_driven.find(id);
+    if (driven == m_driven.end()) { // it ended while it was being released
+        return;
+    }
+    const std::vector<Resolver<bool>> left = std::move(driven->second.left);
     driven->second.runner->disconnect(this);
     driven->second.runner.release()->deleteLater();
     m_driven.erase(driven);
     QFile::remove(m_book.lockPath(id));
     if (m_driven.empty()) {
         m_commands.stop();
+    }
+    for (const Resolver<bool>& waiting : left) {
+        waiting.resolve(true);
     }
 }
 
@@ -431,6 +446,10 @@ Async<bool> RunServiceImpl::leave(RunId id)
             return ready<bool>(true);
         }
         return driven->second.left.emplace_back().future(); // its runner releases the lease
+    }
+    if (driven != m_driven.end() && driven->second.leaving
+        && driven->second.runner->state().isHandedOver) {
+        return driven->second.left.emplace_back().future();
     }
     if (driven == m_driven.end() || driven->second.leaving
         || !driven->second.runner->view().attention) {

@@ -3,6 +3,7 @@
 
 #include "core/service/run/LeftLeases.h"
 #include "core/service/run/RunAdmission.h"
+#include "core/service/team/TakeOvers.h"
 
 #include <QTimer>
 
@@ -51,6 +52,13 @@ public:
     }
     [[nodiscard]] Result<bool> withdraw(const RunId& id) override;
     [[nodiscard]] Async<bool> leave(RunId id) override;
+    [[nodiscard]] bool isDrivenHere(const RunId& id) const override
+    {
+        return m_driven.contains(id);
+    }
+    [[nodiscard]] bool canHandOver(const RunId& id) const override;
+    [[nodiscard]] Async<bool> handOver(const RunId& id) override;
+    [[nodiscard]] TakeOvers* takeOvers() override { return &m_takeOvers; }
     [[nodiscard]] Result<void> confirmRestored(const RunId& id) override
     {
         return m_book.confirmRestored(id);
@@ -89,16 +97,18 @@ private:
 
     [[nodiscard]] Result<void> give(const RunId& id, run::RunCommand command,
                                     const std::optional<QString>& value);
-    [[nodiscard]] Result<RunId> begin(const StartRequest& request, std::optional<Package> package);
+    [[nodiscard]] Result<RunId> begin(const RunId& id, const StartRequest& request,
+                                      std::optional<Package> package);
     [[nodiscard]] Result<Driven*> drive(const store::RunRow& row, procedure::Plan plan,
                                         std::optional<Package> package);
-    [[nodiscard]] Result<void> takeOver(const store::RunRow& row, run::RunCommand command,
-                                        const std::optional<QString>& value);
-    [[nodiscard]] Result<void> takeOverNow(const store::RunRow& row, const procedure::Plan& plan,
-                                           std::optional<Package> package, run::RunCommand command,
-                                           const std::optional<QString>& value, const StepId& step);
+    [[nodiscard]] Result<void> takeUp(const store::RunRow& row, run::RunCommand command,
+                                      const std::optional<QString>& value);
+    [[nodiscard]] Result<void> takeUpNow(const store::RunRow& row, const procedure::Plan& plan,
+                                         std::optional<Package> package, run::RunCommand command,
+                                         const std::optional<QString>& value, const StepId& step);
     void onRunnerChanged(const RunId& id);
     void onRunnerEnded(const RunId& id);
+    void endReplacedRuns(const ClusterId& cluster);
     void forget(const RunId& id);
     [[nodiscard]] Result<void> askElsewhere(const RunId& id, run::RunCommand command,
                                             const std::optional<QString>& value);
@@ -115,6 +125,7 @@ private:
     RunBook m_book;
     RunAdmission m_admission;
     LeftLeases m_leases;
+    TakeOvers m_takeOvers;
     QTimer m_commands;
     QTimer m_elsewhere;
 };

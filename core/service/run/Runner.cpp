@@ -77,7 +77,8 @@ Runner::~Runner()
 }
 
 Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const QString& startedBy,
-                           const QStringList& overrides, const QStringList& knownWarnings)
+                           const QStringList& overrides, const QStringList& knownWarnings,
+                           const run::Inheritance* inherited)
 {
     if (m_loaded || m_state.phase != run::RunPhase::Ready) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-started"),
@@ -91,7 +92,9 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
                                   .planHash = m_planHash,
                                   .inspects = m_inspect != nullptr,
                                   .overrides = overrides,
-                                  .knownWarnings = knownWarnings})) {
+                                  .knownWarnings = knownWarnings,
+                                  .inherited = inherited != nullptr ? std::optional(*inherited)
+                                                                    : std::nullopt})) {
         return fail(
             m_journalError.value_or(makeError(ErrorKind::Internal, QStringLiteral("not-started"),
                                               Text::tr("The run did not start"))));
@@ -154,7 +157,7 @@ Result<void> Runner::command(run::RunCommand command, const QString& by,
     }
     const bool endsNow = command == run::RunCommand::CancelNow;
     m_isHurried = endsNow && !value; // a run that replaces this one needs the lease
-    if (!endsNow && (m_state.live.overlay || m_old)) {
+    if (!run::needsNoLease(command) && (m_state.live.overlay || m_old)) {
         return takeUp(command, by, value);
     }
     m_journalError.reset();
@@ -465,7 +468,7 @@ void Runner::onPublished(const Result<bool>& written)
     if (run::isEnded(m_state.phase)) {
         report();
     } else if (!written) {
-        feed(run::event::LeaseAnswered{true, fail(written.error())});
+        giveWay(written.error());
     }
 }
 
@@ -566,7 +569,7 @@ void Runner::start(const run::effect::AcquireLease& effect)
 
 void Runner::acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked)
 {
-    if (run::isEnded(m_state.phase)) {
+    if (run::isEnded(m_state.phase) || m_state.isHandedOver) {
         return;
     }
     const platform::Capabilities able = m_platform.capabilities();

@@ -55,7 +55,8 @@ public:
     /// was sent.
     [[nodiscard]] Result<void> start(const std::vector<QString>& acceptedWarnings,
                                      const QString& startedBy, const QStringList& overrides = {},
-                                     const QStringList& knownWarnings = {});
+                                     const QStringList& knownWarnings = {},
+                                     const run::Inheritance* inherited = nullptr);
     /// Reads the journal and shows the run as having no driver, without contacting the cluster.
     /// Errors: Storage "journal-broken", "journal-of-another-plan"; NotFound "no-journal".
     [[nodiscard]] Result<void> load(run::ReplayCache* cache = nullptr);
@@ -67,6 +68,11 @@ public:
     /// same step for the same reason.
     [[nodiscard]] Result<void> command(run::RunCommand command, const QString& by,
                                        const std::optional<QString>& value = {});
+    /// Ends the run because the hosts have a higher epoch. False if that cannot be recorded.
+    bool giveWay(const Error& takenOver)
+    {
+        return feed(run::event::LeaseAnswered{true, fail(takenOver)});
+    }
     /// Releases the lease without ending the run, so that the driver can detach while the run waits
     /// for a person. No events may be fed afterwards.
     [[nodiscard]] Async<bool> giveLeaseBack();

@@ -15,4 +15,7 @@ using EndRun = std::function<Result<void>(const RunId&)>;
 [[nodiscard]] Async<bool> endRunReplacedBy(const RunBook& book, const procedure::Plan& plan,
                                            const EndRun& end);
 
+/// Resolves once no process drives the run, and fails after kTakenUpLimit.
+[[nodiscard]] Async<bool> whenReleased(const RunBook& book, const RunId& id);
+
 } // namespace quorate::service
