@@ -23,6 +23,7 @@ namespace quorate::ctl {
 [[nodiscard]] Commands planCommands();
 [[nodiscard]] Commands upgradeCommands();
 [[nodiscard]] Commands runCommands();
+[[nodiscard]] Commands takeOverCommands();
 [[nodiscard]] Commands otherRunCommands();
 [[nodiscard]] Commands evidenceCommands();
 [[nodiscard]] Commands taskCommands();

@@ -283,6 +283,9 @@ QJsonObject summaryOf(const service::OtherRun& other, const ClusterIdentity& clu
 QJsonObject toJson(const run::RunView& view)
 {
     QJsonObject object = summaryOf(view);
+    if (!view.lineage.previous.isEmpty()) {
+        object[u"continues"] = view.lineage.previous.value;
+    }
     QJsonArray steps;
     for (const run::StepView& step : view.steps) {
         steps.append(stepJson(step));

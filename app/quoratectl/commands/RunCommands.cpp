@@ -163,6 +163,11 @@ void sayRun(Session& session)
     }
     printHead(view->title);
     print(Text::join({view->id.value, view->result(), view->sentence, view->quorumNotice}, " · "));
+    for (const Text& note : view->lineage.notes) {
+        if (note != view->sentence) {
+            print(note);
+        }
+    }
     if (!view->probe.title.isEmpty()) {
         print(run::availabilityOf(*view, session.now()).sentence);
     }
