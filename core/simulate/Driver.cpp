@@ -46,11 +46,13 @@ bool hasBegunWith(const procedure::Plan& plan, int step, const NodeId& node)
 
 } // namespace
 
-Driver::Driver(const procedure::Plan& plan, const run::detail::Guards& guards, Scenario scenario)
+Driver::Driver(const procedure::Plan& plan, const run::detail::Guards& guards, Scenario scenario,
+               ModelCluster* cluster)
     : m_plan(plan)
     , m_guards(guards)
     , m_scenario(std::move(scenario))
-    , m_cluster(plan, plan.plannedAt, m_scenario.seed)
+    , m_cluster(cluster != nullptr ? *cluster
+                                   : m_ownCluster.emplace(plan, plan.plannedAt, m_scenario.seed))
     , m_state(run::initialState(plan, RunId{QStringLiteral("simulated")}))
     , m_replayed(m_state)
     , m_start(plan.plannedAt)
@@ -108,7 +110,7 @@ bool Driver::isOver() const
     return waits() && !m_away && m_commands >= m_scenario.commandsMax;
 }
 
-Outcome Driver::run()
+void Driver::start(std::optional<run::Inheritance> inherited)
 {
     m_pollNext = m_now;
     pollLater();
@@ -119,23 +121,34 @@ Outcome Driver::run()
     feed(run::event::Started{.run = m_state.id,
                              .startedBy = QStringLiteral("simulator"),
                              .acceptedWarnings = accepted,
-                             .inspects = m_cluster.hasDefinition()});
+                             .inspects = m_cluster.hasDefinition(),
+                             .inherited = std::move(inherited)});
+}
+
+Outcome Driver::run()
+{
+    start();
     for (; !isOver() && carryOn(); ++m_events) {
         m_neverEnds = m_events > kEventsMax;
     }
     return outcome();
 }
 
-/// Processes the next due item. Returns false if there is none.
-bool Driver::carryOn()
+Driver::Due Driver::nextDue()
 {
     while (!m_queue.empty() && m_queue.front().life != m_life) {
         pop();
     }
     constexpr Due kNever{TimePoint::max()};
     const Due queued = m_queue.empty() ? kNever : m_queue.front().due();
-    const Due next = std::min({queued, m_poll.value_or(kNever), m_wake.value_or(kNever)});
-    if (next == kNever) {
+    return std::min({queued, m_poll.value_or(kNever), m_wake.value_or(kNever)});
+}
+
+/// Processes the next due item. Returns false if there is none.
+bool Driver::carryOn()
+{
+    const Due next = nextDue();
+    if (next.at == TimePoint::max()) {
         return false;
     }
     m_now = std::max(m_now, next.at);
@@ -335,7 +348,8 @@ void Driver::startEffects(std::vector<run::Effect> effects)
                 m_violations.push_back(QStringLiteral("unjournalled"));
             }
             Result<OperationId> answer =
-                m_cluster.perform(perform->target, perform->act, perform->key, m_now);
+                m_refusal ? fail(*m_refusal)
+                          : m_cluster.perform(perform->target, perform->act, perform->key, m_now);
             const Millis delay = answer ? kLatency : kSilence;
             push({.at = m_now + delay,
                   .work = Work::Answer,
@@ -387,6 +401,8 @@ void Driver::ask(const run::Effect& effect)
         if (!m_cluster.anyAnswers()) {
             until = fail(ErrorKind::Timeout, QStringLiteral("no-answer"),
                          QStringLiteral("Nobody answers"));
+        } else if (m_refusal) {
+            until = fail(*m_refusal);
         }
         feed(run::event::LeaseAnswered{std::holds_alternative<run::effect::RenewLease>(effect),
                                        std::move(until)});

@@ -55,13 +55,16 @@ struct Outcome {
 /// no clock, no thread and no disk. Same scenario, same outcome.
 class Driver {
 public:
-    Driver(const procedure::Plan& plan, const run::detail::Guards& guards, Scenario scenario);
+    /// With `cluster`, it shares the model with another coordinator.
+    Driver(const procedure::Plan& plan, const run::detail::Guards& guards, Scenario scenario,
+           ModelCluster* cluster = nullptr);
     [[nodiscard]] Outcome run();
     /// What was journalled, when the scenario goes through JSON.
     [[nodiscard]] const std::vector<run::JournalRecord>& records();
 
 private:
     friend class Operator;
+    friend class TwoCoordinators; // tests/sim
 
     enum class Work { Answer, Ask, Look, Resume, Command, Confirm, Cancel };
     /// When an item is due. Ties are resolved in scheduling order.
@@ -85,6 +88,8 @@ private:
     void push(Item item);
     Item pop();
     void push(TimePoint at, Work work) { push(Item{.at = at, .work = work}); }
+    void start(std::optional<run::Inheritance> inherited = {});
+    [[nodiscard]] Due nextDue();
     bool carryOn();
     void handle(const Item& item);
     void feed(run::EventBody body);
@@ -112,7 +117,9 @@ private:
     const procedure::Plan& m_plan;
     const run::detail::Guards& m_guards;
     Scenario m_scenario;
-    ModelCluster m_cluster;
+    std::optional<ModelCluster> m_ownCluster;
+    ModelCluster& m_cluster;
+    std::optional<Error> m_refusal; ///< of actions and lease requests, by hosts with a higher epoch
     run::RunState m_state;
     run::RunState m_replayed;             ///< fed with the journalled events alone
     int m_recorded = 0;                   ///< number of events journalled

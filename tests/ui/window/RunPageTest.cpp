@@ -374,6 +374,24 @@ TEST_F(RunPageTest, TheStepsFitBesideACommandsOutput)
         find<QLabel>("stepDetail")->text().startsWith(run::currentStep(view)->result.english()));
 }
 
+TEST_F(RunPageTest, AFailedCommandsOutputIsInViewOnALaptop)
+{
+    run::RunView view = fixtures::runWithFailedCommand();
+    runs.add(view);
+    open(fixtures::proxyPair());
+    window->resize(1366, 768);
+    window->showRun(view.id);
+    const auto* output = find<QWidget>("stepOutputText");
+    EXPECT_TRUE(test::waitUntil([output] {
+        return output->visibleRegion().boundingRect() == output->rect() && output->width() > 900
+               && output->height() > 7 * output->fontMetrics().height();
+    }));
+    view.attention.reset();
+    runs.update(view);
+    EXPECT_TRUE(test::waitUntil([output] { return output->isVisible() && output->width() < 600; }));
+    EXPECT_EQ(find<TableView>("stepTable")->horizontalScrollBar()->maximum(), 0);
+}
+
 TEST_F(RunPageTest, TheTimelineMarksNoLeaderThatHasHadItsTurn)
 {
     run::RunView view = fixtures::runAtNodeTwo();
