@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/team/TakeOvers.h"
+#include "ui/context/UiContext.h"
+
+class QDialog;
+class QWidget;
+
+namespace quorate::ui {
+
+using StartTakeOver = std::function<Async<RunId>(const service::TakeOverRequest&)>;
+
+/// Stays open while the take-over waits for the lease. Closing it gives up.
+[[nodiscard]] QDialog* makeTakeOverDialog(const Theme& theme, const service::TakeOverOffer& offer,
+                                          const StartTakeOver& start, QWidget* parent);
+/// Examines a colleague's run, then opens that dialog.
+void openTakeOver(const UiContext& context, const ClusterId& cluster, const RunId& id,
+                  QWidget* parent);
+/// Asks before handing over one's own run.
+void askToHandOver(const UiContext& context, const RunId& id, QWidget* parent);
+
+} // namespace quorate::ui
