@@ -18,6 +18,7 @@
 #include "ui/upgrade/RunProgress.h"
 #include "ui/upgrade/RunWords.h"
 #include "ui/upgrade/SaveReport.h"
+#include "ui/upgrade/TakeOverDialog.h"
 
 #include <QApplication>
 #include <QHBoxLayout>
@@ -112,6 +113,11 @@ QWidget* RunPage::makeHead()
     row->setSpacing(theme.px(8));
     m_offerRow = new FlowLayout(theme.px(8));
     row->addLayout(m_offerRow, 1);
+    m_handOver = new QPushButton(tr("Hand over…"), head);
+    m_handOver->setObjectName(QStringLiteral("handOverButton"));
+    connect(m_handOver, &QPushButton::clicked, this,
+            [this] { askToHandOver(m_context, *m_run, this); });
+    row->addWidget(m_handOver, 0, Qt::AlignBottom);
     m_rollBack = new QPushButton(tr("Roll back…"), head);
     m_rollBack->setObjectName(QStringLiteral("rollBackRunButton"));
     m_rollBack->setToolTip(tr(
@@ -209,7 +215,8 @@ void RunPage::refresh()
     }
     m_title->setText(view->title.translated());
     const TimePoint now = m_context.clock.now();
-    QStringList meta{view->isDoubtful() ? view->result().translated() : markOf(view->phase).word};
+    QStringList meta{view->isDoubtful() || view->isHandedOver ? view->result().translated()
+                                                              : markOf(view->phase).word};
     if (view->scheduledFor) {
         meta = {scheduleText(*view, now).translated(), tr("Requested by %1").arg(view->startedBy)};
     } else if (view->startedAt) {
@@ -233,9 +240,11 @@ void RunPage::refresh()
                              ? QStringLiteral("primary")
                              : QString();
     setStyleProperty(*m_planAgain, "kind", kind);
-    m_planAgain->setVisible(hasStopped
-                            || (run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded
-                                && !isAnotherRunActive(m_context, *view)));
+    m_planAgain->setVisible(
+        hasStopped
+        || ((view->phase == run::RunPhase::Failed || view->phase == run::RunPhase::Cancelled)
+            && !isAnotherRunActive(m_context, *view)));
+    m_handOver->setVisible(!view->isHandedOver && m_context.runs.canHandOver(view->id));
     m_rollBack->setVisible(service::offersRollback(m_context.upgrades, *view)
                            && !isAnotherRunActive(m_context, *view));
     m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);
@@ -375,7 +384,10 @@ void RunPage::refreshSide(const run::RunView& view)
                                        : tr("Current step"));
     m_now->setText(localTimes(positionText(view), m_context.clock.now()));
     m_now->setVisible(!m_now->text().isEmpty());
-    m_noReturn->setText(service::noReturnText(view).translated());
+    TextList notes = view.lineage.notes;
+    notes.removeAll(view.sentence);
+    m_noReturn->setText(
+        Text::join({service::noReturnText(view), Text::sentences(notes)}, "\n").translated());
     m_noReturn->setToolTip(visibleText(view.undo.translated()));
     m_noReturn->setVisible(!m_noReturn->text().isEmpty());
     std::vector<KeyValueItem> items;

@@ -76,6 +76,7 @@ private:
     TextLabel* m_choicesTitle = nullptr;
     TextLabel* m_undo = nullptr;
     QPushButton* m_report = nullptr;
+    QPushButton* m_handOver = nullptr;
     QPushButton* m_rollBack = nullptr;
     TextLabel* m_noReturn = nullptr;
     QPushButton* m_planAgain = nullptr;

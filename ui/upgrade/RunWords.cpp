@@ -83,6 +83,10 @@ QString choicesText(const run::RunView& view, bool isAnotherActive)
         const bool hasStopped = view.attention && !stoppedBecause(view, "manual");
         return hasStopped ? Text::join(lines, "\n").translated() : QString();
     }
+    if (view.phase == run::RunPhase::TakenOver) {
+        return RunPage::tr(
+            "The new run does the remaining work and any cleanup. To follow it, click All runs.");
+    }
     if (std::ranges::any_of(view.obligations, &run::ObligationView::isOpen)) {
         return RunPage::tr(
             "Complete the pending cleanup tasks manually, then mark them as completed.");
