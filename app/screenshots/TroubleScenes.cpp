@@ -179,6 +179,15 @@ QWidget* scheduledUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+QWidget* colleaguesRun(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    fixtures::FixtureUpgradeService upgrades;
+    const fixtures::FailedUpgrade etcd(upgrades, u"etcd"_qs, u"3.4.23"_qs, u"3.5.16"_qs);
+    stage = std::make_unique<Stage>(theme, fleet(etcd.seenByColleague(true)));
+    stage->window->showPane(QStringLiteral("upgradePane"));
+    return stage->window.get();
+}
+
 QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     fixtures::FixtureUpgradeService upgrades;
@@ -271,6 +280,7 @@ std::vector<Scene> troubleScenes()
         {QStringLiteral("cleanup-empty"), noCleanup},
         {QStringLiteral("run-obligations-left"), obligationsOfRun},
         {QStringLiteral("run-failed-upgrade"), failedUpgrade},
+        {QStringLiteral("run-of-colleague"), colleaguesRun},
         {QStringLiteral("run-scheduled"), scheduledUpgrade},
         {QStringLiteral("wizard-rollback"), rollbackPlan},
         {QStringLiteral("run-restored"), restored},

@@ -4,6 +4,7 @@
 #include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
 #include "core/service/cluster/ConfirmedVoters.h"
+#include "core/service/team/OtherRuns.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/common/Format.h"
 
@@ -342,7 +343,11 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status, Tim
                              QObject::tr("Cannot query etcd directly: %1")
                                  .arg(status.etcdError->message.translated())));
     }
-    if (status.lease && !status.lease->ours) {
+    const service::OtherRunPtr other = service::otherRunUnderWay(status);
+    if (other && !other->needsPerson()) { // otherwise it is among the needs
+        items.push_back({QLatin1String("run:") + other->id().value, Glyph::Lock, Tone::Warn,
+                         other->headline().translated(), QObject::tr("Open run")});
+    } else if (status.lease && !status.lease->ours && !(other && other->leaseUntil)) {
         items.push_back(
             item("activity", {Glyph::Lock, Tone::Warn, {}},
                  QObject::tr("%1 holds the maintenance lease").arg(status.lease->owner)));

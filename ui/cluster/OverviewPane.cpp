@@ -7,6 +7,7 @@
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/certificate/ExchangeService.h"
 #include "core/service/change/ProductChanges.h"
+#include "core/service/team/OtherRuns.h"
 #include "ui/cluster/ActiveExchange.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
@@ -304,6 +305,13 @@ void OverviewPane::refreshWork()
             {tr("Run"), view->title.translated(), TextStyle::Body, Tone::Accent, Glyph::Turning});
         items.push_back({tr("Step"), tr("%1 of %2").arg(view->stepNumber).arg(view->steps.size())});
         items.push_back({tr("Status"), view->sentence.translated()});
+    }
+    if (const service::OtherRunPtr other = service::otherRunOf(*status)) {
+        items.push_back({tr("Run"),
+                         localTimes(other->headline().translated(), m_context.clock.now()),
+                         TextStyle::Body, other->needsPerson() ? Tone::Warn : Tone::Accent});
+        items.push_back({tr("Status"),
+                         dotted({other->stateText().translated(), other->detail().translated()})});
     }
     for (const auto& active : cluster()->activeActs()) {
         items.push_back({active.node.value,

@@ -3,6 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/alert/IncidentStates.h"
+#include "core/service/team/OtherRuns.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 
@@ -25,6 +26,9 @@ StateMark standing(const service::ClusterStatus& status)
     const int margin = status.assessment.margin;
     switch (overallState(status.assessment)) {
     case quorum::ClusterState::Quorate:
+        if (!service::otherWorkWarning(status).isEmpty()) {
+            return {Glyph::Triangle, Tone::Warn, QObject::tr("In maintenance")};
+        }
         mark.word = status.assessment.voters == 1
                         ? QObject::tr("Healthy (single node)")
                         : Text::tr("Healthy (tolerates %n failures)",
@@ -106,6 +110,10 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
                  QString::number(view->steps.size()));
     }
     QStringList acts;
+    const service::StatusPtr status = cluster.status();
+    for (const OtherWork& work : status->snapshot->otherWork) {
+        acts.append(localTimes(work.text.translated(), status->assessedAt));
+    }
     for (const auto& act : cluster.activeActs()) {
         acts.append(actTitleOn(act.act, act.node.value).translated());
     }

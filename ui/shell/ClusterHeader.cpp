@@ -2,6 +2,7 @@
 #include "ui/shell/ClusterHeader.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/service/team/OtherRuns.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Labels.h"
@@ -25,10 +26,21 @@ service::RunViewPtr runOfCluster(const service::RunService& runs,
     return active ? runs.view(*active) : nullptr;
 }
 
+void withdrawAllClear(quorum::Assessment& state, const Text& warning)
+{
+    const bool isWell = state.state == quorum::ClusterState::Quorate;
+    state.sentence.rest = Text::sentences(
+        {warning, isWell && state.ready == state.voters ? Text() : state.sentence.rest});
+    state.state = isWell ? quorum::ClusterState::AtRisk : state.state;
+}
+
 QuorumBannerText bannerWithRun(const service::RunService& runs, service::ClusterStatus status,
                                TimePoint now)
 {
     const service::RunViewPtr view = runOfCluster(runs, status);
+    if (const Text warning = service::otherWorkWarning(status); !warning.isEmpty()) {
+        withdrawAllClear(status.assessment, warning);
+    }
     if (view == nullptr) {
         return bannerOf(status, now);
     }
@@ -48,11 +60,7 @@ QuorumBannerText bannerWithRun(const service::RunService& runs, service::Cluster
                               ? Text::tr("A run has stopped on %1. Keep the other nodes in service")
                               : Text::tr("A run is working on %1, which may go offline at any "
                                          "time. Keep the other nodes in service");
-        const bool isWell = state.state == quorum::ClusterState::Quorate;
-        state.sentence.rest =
-            Text::sentences({note.arg(state.verdictOf(*taken)->name),
-                             isWell && state.ready == state.voters ? Text() : state.sentence.rest});
-        state.state = isWell ? quorum::ClusterState::AtRisk : state.state;
+        withdrawAllClear(state, note.arg(state.verdictOf(*taken)->name));
     }
     return bannerOf(status, now);
 }
@@ -156,7 +164,8 @@ void ClusterHeader::refresh()
                     : displayName(status->identity.system).translated(),
                 status->identity.address,
                 status->practice ? tr("simulated, %1× speed").arg(status->speed) : QString()}));
-    if (m_context.runs.activeRun(status->identity.id)) { // the room is kept when the run ends
+    if (m_context.runs.activeRun(status->identity.id)
+        || service::otherRunUnderWay(*status)) { // the room is kept when the run ends
         m_banner->reserveSecondLine(true);
     }
     m_banner->setText(bannerWithRun(m_context.runs, *status, m_context.clock.now()));

@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/quorum/Service.h"
 #include "core/service/alert/Attention.h"
+#include "core/service/team/OtherRuns.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/shell/CleanupPage.h"
@@ -201,7 +202,8 @@ void ClusterList::refreshItem(QListWidgetItem& item)
     }
     const auto status = service->status();
     const bool isInUse = overallState(status->assessment) == quorum::ClusterState::Quorate
-                         && voterTakenByRun(m_context.runs, *status);
+                         && (voterTakenByRun(m_context.runs, *status)
+                             || !service::otherWorkWarning(*status).isEmpty());
     const StateMark mark =
         isInUse ? StateMark{Glyph::Triangle, Tone::Warn, markOf(status->assessment).word}
                 : markOf(status->assessment);

@@ -3,6 +3,7 @@
 
 #include "core/base/VisibleText.h"
 #include "core/service/alert/ActivityFeed.h"
+#include "core/service/team/OtherRuns.h"
 #include "ui/certificates/CertificatesPane.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/dialog/Dialogs.h"
@@ -428,10 +429,16 @@ void MainWindow::showCleanupOf(const RunId& id)
 }
 void MainWindow::showRun(const RunId& id)
 {
-    if (const auto view = m_context.runs.view(id)) {
-        if (m_context.clusters.service(view->cluster.id) != nullptr
-            && m_current != view->cluster.id) {
-            showCluster(view->cluster.id);
+    const auto view = m_context.runs.view(id);
+    const std::vector<ClusterId> clusters = m_context.clusters.clusters();
+    const auto where = std::ranges::find_if(clusters, [&](const ClusterId& each) {
+        return view ? view->cluster.id == each
+                    : service::otherRunOf(*m_context.clusters.service(each)->status(), id)
+                          != nullptr;
+    });
+    if (view || where != clusters.end()) {
+        if (where != clusters.end() && m_current != *where) {
+            showCluster(*where);
         }
         showPane(QStringLiteral("upgradePane"));
         upgradePane().showRun(id);

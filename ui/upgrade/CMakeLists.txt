@@ -3,5 +3,5 @@ quorate_library(NAME ui_upgrade
   SOURCES GuidedStep.cpp MethodChoice.cpp MethodPage.cpp PhaseBoard.cpp PlanPage.cpp RunPage.cpp RunProgress.cpp RunWords.cpp StartPage.cpp
           UpgradeController.cpp UpgradePane.cpp
           UpgradeWizard.cpp SaveReport.cpp StepOutput.cpp VendorFilesPage.cpp WizardPages.cpp
-    Lanes.cpp AvailabilityStrip.cpp PlanFacts.cpp PreflightMessage.cpp TakeOverDialog.cpp
+    Lanes.cpp OtherRunPage.cpp AvailabilityStrip.cpp PlanFacts.cpp PreflightMessage.cpp TakeOverDialog.cpp
   LINKS quorate::ui_cluster quorate::ui_common quorate::service Qt6::Widgets)

@@ -15,6 +15,7 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
+#include "ui/upgrade/OtherRunPage.h"
 #include "ui/upgrade/PlanFacts.h"
 #include "ui/upgrade/PreflightMessage.h"
 
@@ -81,6 +82,23 @@ SnapshotTableModel<RunRowView>* makeModel(QObject* parent)
          .text = [](const Row& row) { return row.by; }});
     return new SnapshotTableModel<Row>(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
+}
+
+void addOtherRuns(std::vector<RunRowView>& rows, const service::ClusterStatus& status,
+                  TimePoint now)
+{
+    for (const service::OtherRunPtr& other : status.otherRuns) {
+        const run::RunView view = other->view(status.identity);
+        if (std::ranges::count(rows, view.id.value, &RunRowView::id) > 0) {
+            continue;
+        }
+        const auto older = std::ranges::find_if(rows, [&view](const RunRowView& row) {
+            return !view.startedAt || (row.startedAt && row.startedAt < view.startedAt);
+        });
+        rows.insert(older, {view.id.value, service::shortTitle(view.title).translated(),
+                            markOf(*other, view), view.startedAt, view.endedAt, view.startedBy,
+                            localTimes(view.sentence.translated(), now)});
+    }
 }
 
 } // namespace
@@ -302,6 +320,7 @@ void StartPage::refresh()
                             m_context.clock.now())});
         }
     }
+    addOtherRuns(rows, *status, m_context.clock.now());
     m_model->setRows(std::move(rows));
 }
 

@@ -5,6 +5,7 @@
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/MethodChoice.h"
+#include "ui/upgrade/OtherRunPage.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/StartPage.h"
 #include "ui/upgrade/UpgradeWizard.h"
@@ -57,7 +58,10 @@ UpgradeWizard* UpgradePane::wizard() const
     return kept != m_kept.end() ? kept->second.wizard : nullptr;
 }
 
-bool UpgradePane::isRunShown() const { return m_stack->currentWidget() == m_run; }
+bool UpgradePane::isRunShown() const
+{
+    return m_stack->currentWidget() == m_run || m_stack->currentWidget() == m_other;
+}
 
 bool UpgradePane::isStaging() const
 {
@@ -103,11 +107,31 @@ void UpgradePane::findRun()
     if (const auto active = m_context.runs.activeRun(shown());
         active && active != m_kept[shown()].left) {
         showRun(*active);
+    } else if (const auto other = service::otherRunUnderWay(*cluster()->status());
+               other && !active
+               && std::exchange(m_kept[shown()].otherSeen, other->id()) != other->id()) {
+        showOtherRun(other->id());
     }
+}
+
+void UpgradePane::showOtherRun(const RunId& id)
+{
+    if (m_other == nullptr) {
+        m_other = new OtherRunPage(m_context, m_stack);
+        m_stack->addWidget(m_other);
+        connect(m_other, &OtherRunPage::closed, this, &UpgradePane::showRuns);
+    }
+    m_kept[shown()].run.reset();
+    m_run->showRun(std::nullopt);
+    m_stack->setCurrentWidget(m_other);
+    m_other->showRun(cluster(), id);
 }
 
 void UpgradePane::refresh()
 {
+    if (m_stack->currentWidget() == m_other && !m_other->refresh()) {
+        m_stack->setCurrentWidget(m_start);
+    }
     if (m_stack->currentWidget() == m_run) {
         m_run->refresh();
     } else if (m_stack->currentWidget() == m_start) {
@@ -265,7 +289,9 @@ void UpgradePane::showRuns()
 void UpgradePane::showRun(const RunId& id)
 {
     if (m_context.runs.view(id) == nullptr) {
-        if (const auto problem = m_context.runs.problemOf(id)) {
+        if (cluster() != nullptr && service::otherRunOf(*cluster()->status(), id)) {
+            showOtherRun(id);
+        } else if (const auto problem = m_context.runs.problemOf(id)) {
             m_context.dialogs.showError(*problem, [] {});
         }
         return;

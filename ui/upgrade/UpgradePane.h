@@ -8,6 +8,7 @@
 
 namespace quorate::ui {
 
+class OtherRunPage;
 class PageStack;
 class RunPage;
 class StartPage;
@@ -48,9 +49,11 @@ private:
         UpgradeWizard* wizard = nullptr;
         std::optional<RunId> run{};
         std::optional<RunId> left{}; ///< the active run, if the user left it for the list of runs
+        RunId otherSeen{};           ///< the colleague's run that was last shown unasked
     };
     [[nodiscard]] ClusterId shown() const; ///< empty: none
     void findRun();
+    void showOtherRun(const RunId& id);
     void forgetGone();
     void startRollback();
     void openWizard(const std::optional<service::PlanRequest>& preset = {});
@@ -63,6 +66,7 @@ private:
     PageStack* m_stack = nullptr;
     StartPage* m_start = nullptr;
     RunPage* m_run = nullptr;
+    OtherRunPage* m_other = nullptr; ///< made on first use
     bool m_wasStaging = false;
 };
 

@@ -166,9 +166,9 @@ void printStatus(Session& session, const service::ClusterStatus& status,
     const bool isWell = status.assessment.ready == status.assessment.voters
                         && overallState(status.assessment) == quorum::ClusterState::Quorate;
     printHead(Text::sentences({sentence.head}),
-              Text::layout(" %1").arg(
-                  other ? Text::sentences({other->warning(), isWell ? Text() : sentence.rest})
-                        : sentence.rest));
+              Text::layout(" %1").arg(other ? Text::sentences({service::otherWorkWarning(status),
+                                                               isWell ? Text() : sentence.rest})
+                                            : sentence.rest));
     print(Text::join({status.identity.name, displayName(status.identity.system),
                       verdictWord(status.assessment),
                       status.practice ? Text::tr("practice cluster") : Text()},

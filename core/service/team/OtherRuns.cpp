@@ -186,29 +186,6 @@ Text OtherRun::advice() const
     return {};
 }
 
-Text OtherRun::warning() const
-{
-    if (!isUnderWay()) {
-        return {};
-    }
-    if (record.isOutage) {
-        return Text::sentences(
-            {headline(), Text::tr("This run has stopped the service for a planned outage")});
-    }
-    const NodeId node = !record.nodesOut.empty() ? record.nodesOut.front()
-                        : record.stepNumber > 0
-                            ? record.steps[std::size_t(record.stepNumber) - 1].node
-                            : NodeId{};
-    const Text note =
-        node.isEmpty() ? Text::tr("Keep all nodes in service")
-        : state == State::Running
-            ? Text::tr("%1 may go offline at any time. Keep the other nodes in service")
-                  .arg(ourName(node).value)
-            : Text::tr("It was working on %1. Keep the other nodes in service")
-                  .arg(ourName(node).value);
-    return Text::sentences({headline(), note});
-}
-
 run::RunView OtherRun::view(const ClusterIdentity& cluster) const
 {
     run::RunView shown;
@@ -265,6 +242,34 @@ OtherRunPtr otherRunUnderWay(const ClusterStatus& status)
 {
     const OtherRunPtr other = otherRunOf(status);
     return other && other->isUnderWay() ? other : nullptr;
+}
+
+Text otherWorkWarning(const ClusterStatus& status)
+{
+    const OtherRunPtr other = otherRunUnderWay(status);
+    if (!other) {
+        const auto work = std::ranges::find_if(status.snapshot->otherWork, &OtherWork::blocks);
+        return work == status.snapshot->otherWork.end()
+                   ? Text()
+                   : Text::sentences({work->text, Text::tr("Keep all nodes in service")});
+    }
+    const RunRecord& record = other->record;
+    if (record.isOutage) {
+        return Text::sentences(
+            {other->headline(), Text::tr("This run has stopped the service for a planned outage")});
+    }
+    const NodeId node = !record.nodesOut.empty() ? record.nodesOut.front()
+                        : record.stepNumber > 0
+                            ? record.steps[std::size_t(record.stepNumber) - 1].node
+                            : NodeId{};
+    const Text note =
+        node.isEmpty() ? Text::tr("Keep all nodes in service")
+        : other->state == OtherRun::State::Running
+            ? Text::tr("%1 may go offline at any time. Keep the other nodes in service")
+                  .arg(other->ourName(node).value)
+            : Text::tr("It was working on %1. Keep the other nodes in service")
+                  .arg(other->ourName(node).value);
+    return Text::sentences({other->headline(), note});
 }
 
 std::optional<Error> otherRunRefusal(const ClusterStatus& status, const OtherRunPtr& other)

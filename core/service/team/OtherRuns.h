@@ -37,8 +37,6 @@ struct OtherRun : platform::StoredRun {
     [[nodiscard]] Text headline() const;  ///< who is doing what
     [[nodiscard]] Text detail() const;    ///< the step, the cause of a stop and pending cleanup
     [[nodiscard]] Text advice() const;
-    /// For a line next to the cluster's state; empty unless the run is under way.
-    [[nodiscard]] Text warning() const;
     /// In the form of a run of our own, without output and offers.
     [[nodiscard]] run::RunView view(const ClusterIdentity& cluster) const;
 };
@@ -53,6 +51,8 @@ struct OtherRun : platform::StoredRun {
 
 /// The same as the first, but null unless that run is under way.
 [[nodiscard]] OtherRunPtr otherRunUnderWay(const ClusterStatus& status);
+/// For a line next to the cluster's state. Empty unless somebody else is working on it.
+[[nodiscard]] Text otherWorkWarning(const ClusterStatus& status);
 /// Precondition "run-active" if such a run forbids changes. In an outage, only a moving one does.
 [[nodiscard]] std::optional<Error> otherRunRefusal(const ClusterStatus& status,
                                                    const OtherRunPtr& other);
