@@ -153,7 +153,7 @@ enum class Down { None, One, All };
 
 Result<procedure::Plan> planOfSystem(const systems::Definition& system,
                                      const procedure::Procedure& each, std::optional<int> nodes,
-                                     Down down = Down::None)
+                                     Down down = Down::None, const OnPlanned& onPlanned = {})
 {
     const procedure::Requirements& needs = each.requirements;
     const int usual = system.rules.size() == 1 && ownerRule(system.rules) != nullptr ? 2 : 3;
@@ -215,19 +215,25 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
                      isBackup ? versions.first : versions.second},
         .sha256 = QByteArray(32, 'p'),
         .files = {{.name = QStringLiteral("package.deb")}}};
-    return procedure::makePlan(each, snapshot,
-                               each.needsPackage ? std::optional(package) : std::nullopt, options);
+    auto plan = procedure::makePlan(
+        each, snapshot, each.needsPackage ? std::optional(package) : std::nullopt, options);
+    if (plan && onPlanned) {
+        onPlanned(*plan, each, snapshot, options);
+    }
+    return plan;
 }
 
 } // namespace
 
-std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes)
+std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes, const OnPlanned& onPlanned)
 {
     std::vector<procedure::Plan> all;
     for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/no-home"))) {
         const systems::DefinitionPtr system = required(systems::readDefinition(folder));
         for (const Result<procedure::Procedure>& each : systems::readProcedures(*system)) {
-            if (const auto plan = planOfSystem(*system, required(each), nodes); plan || !nodes) {
+            if (const auto plan =
+                    planOfSystem(*system, required(each), nodes, Down::None, onPlanned);
+                plan || !nodes) {
                 all.push_back(forModel(required(plan)));
             }
         }

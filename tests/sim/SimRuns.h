@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/plan/Planner.h"
 #include "core/simulate/Scenarios.h"
 
 #include <map>
@@ -17,8 +18,11 @@ const std::vector<procedure::Plan>& simulatedPlans();
 /// owner is the only rule, unless it requires another number. Ends the program if one cannot be
 /// made.
 const std::vector<procedure::Plan>& systemPlans();
+using OnPlanned = std::function<void(const procedure::Plan&, const procedure::Procedure&,
+                                     const ClusterSnapshot&, const procedure::PlanOptions&)>;
 /// Those that can be planned for about this many nodes; nullopt: all, each for its usual number.
-std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes);
+std::vector<procedure::Plan> systemPlansFor(std::optional<int> nodes,
+                                            const OnPlanned& onPlanned = {});
 
 /// A shipped rollback with one node down, or a restore or recovery with all nodes down.
 procedure::Plan repairPlan(const QString& system, const QString& id);
