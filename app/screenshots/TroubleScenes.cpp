@@ -6,6 +6,7 @@
 #include "tests/fixtures/FailedUpgrade.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/upgrade/PreflightMessage.h"
+#include "ui/upgrade/TakeOverDialog.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
@@ -188,6 +189,22 @@ QWidget* colleaguesRun(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+QWidget* takeOverQuestion(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* window = colleaguesRun(stage, theme);
+    const service::TakeOverOffer offer{
+        .run = service::otherRunOf(*stage->clusters.at(0).status()),
+        .differences = {{Text::tr("\"%1\" on %2 differs")
+                             .arg(Text::fromData(u"Install the package"_qs), u"kv-2"_qs),
+                         {u"-       service: etcd"_qs, u"+       service: etcd-main"_qs}}},
+        .notices = {Text::tr("Quorate first waits about %1 for the lease to expire")
+                        .arg(toDurationText(Seconds(120)))}};
+    QDialog* dialog = ui::makeTakeOverDialog(theme, offer, {}, window);
+    dialog->setAttribute(Qt::WA_DontShowOnScreen);
+    dialog->show();
+    return dialog;
+}
+
 QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     fixtures::FixtureUpgradeService upgrades;
@@ -281,6 +298,7 @@ std::vector<Scene> troubleScenes()
         {QStringLiteral("run-obligations-left"), obligationsOfRun},
         {QStringLiteral("run-failed-upgrade"), failedUpgrade},
         {QStringLiteral("run-of-colleague"), colleaguesRun},
+        {QStringLiteral("take-over"), takeOverQuestion},
         {QStringLiteral("run-scheduled"), scheduledUpgrade},
         {QStringLiteral("wizard-rollback"), rollbackPlan},
         {QStringLiteral("run-restored"), restored},

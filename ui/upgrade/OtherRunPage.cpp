@@ -47,7 +47,7 @@ OtherRunPage::OtherRunPage(const UiContext& context, QWidget* parent)
             &OtherRunPage::closed);
     connect(m_discard, &QPushButton::clicked, this, &OtherRunPage::discard);
     connect(m_takeOver, &QPushButton::clicked, this, [this] {
-        openTakeOver(m_context, m_cluster->status()->identity.id, m_shown->id(), window());
+        openTakeOver(m_context, m_cluster->status()->identity.id, m_shown->id(), m_takeOver);
     });
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("otherRunNotice"));

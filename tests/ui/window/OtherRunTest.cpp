@@ -5,6 +5,10 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/home/HomeFacts.h"
+#include "ui/upgrade/TakeOverDialog.h"
+
+#include <QAbstractButton>
+#include <QDialog>
 
 namespace quorate::ui {
 namespace {
@@ -56,6 +60,35 @@ TEST_F(OtherRunTest, ThePageFollowsTheRunToItsStopAndSaysWhy)
     clusters->at(0).setStatus(etcd.status());
     test::drainEvents();
     EXPECT_FALSE(find<QWidget>("otherRunSteps")->isVisible());
+}
+
+TEST_F(OtherRunTest, TakingOverNeedsEachConsentAndClosingTheDialogGivesUp)
+{
+    open(etcd.seenByColleague(true));
+    const service::TakeOverOffer offer{.run = service::otherRunOf(*clusters->at(0).status()),
+                                       .differences = {{u"Install"_qs, {u"+ reboot"_qs}}},
+                                       .differencesId = u"plan-1"_qs,
+                                       .silentPeer = NodeId{u"kv-2"_qs}};
+    std::optional<service::TakeOverRequest> asked;
+    const Resolver<RunId> started;
+    QDialog* dialog = makeTakeOverDialog(
+        context->theme, offer,
+        [&](const service::TakeOverRequest& request) {
+            asked = request;
+            return started.future();
+        },
+        window.get());
+    dialog->open();
+    for (const char* name :
+         {"acceptButton", "acceptPlanCheck", "acceptButton", "peerOffCheck", "acceptButton"}) {
+        EXPECT_FALSE(asked) << name;
+        dialog->findChild<QAbstractButton*>(QLatin1String(name))->click();
+    }
+    ASSERT_TRUE(asked && offer.allows(*asked));
+    EXPECT_TRUE(dialog->isVisible());
+    EXPECT_FALSE(asked->stop.stop_requested());
+    dialog->reject();
+    EXPECT_TRUE(asked->stop.stop_requested());
 }
 
 } // namespace
