@@ -15,7 +15,7 @@ namespace {
 bool isUnplannedStop(const run::RunState& state)
 {
     static const QStringList planned{u"paused"_qs, u"point-of-no-return"_qs, u"not-done"_qs,
-                                     u"start-held"_qs};
+                                     u"start-held"_qs, u"handed-over"_qs};
     return state.attention && state.phase == run::RunPhase::Paused
            && !planned.contains(state.attention->code);
 }

@@ -203,6 +203,9 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
     if (!view.probe.title.isEmpty()) {
         out[QLatin1String("availability")] = run::availabilityJson(view, now);
     }
+    if (!view.lineage.previous.isEmpty()) {
+        out[u"continues"] = view.lineage.previous.value;
+    }
     if (!view.rollsBack.isEmpty()) {
         out[u"rollsBack"] = view.rollsBack.value;
     }

@@ -27,6 +27,7 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
                        view.result().english(),
                        view.sentence.english(),
                        {{u"Ticket"_qs, plan.ticket},
+                        {u"Take-over"_qs, Text::sentences(view.lineage.notes).english()},
                         {u"Cause"_qs, view.cause.english()},
                         {u"Warning"_qs, view.quorumNotice.english()}}};
     for (std::size_t at = 0; at < std::min(history.incidents.size(), kIncidentsInSummary); ++at) {
@@ -152,6 +153,7 @@ QString decisionSentence(const QString& command)
           {Pause, "The operator asked the run to pause."},
           {Cancel, "The operator asked to end the run."},
           {CancelNow, "The operator ended the run without its cleanup."},
+          {HandOver, "The operator handed the run over."},
           {Override, "The operator overrode a check."},
           {RetryStep, "The operator asked to retry the step."},
           {SkipStep, "The operator skipped the step or overrode its check."},
