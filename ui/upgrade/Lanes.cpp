@@ -97,6 +97,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& g
                             state,         detailOf(view, step, now)};
         if (step.startedAt) {
             segment.start = *step.startedAt;
+            data.start = std::min(data.start, segment.start); // it may precede a take-over
             segment.end = step.endedAt.value_or(state == SegmentState::Running
                                                     ? std::max(now, segment.start + step.expected)
                                                     : now);
