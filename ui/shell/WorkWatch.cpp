@@ -234,11 +234,11 @@ QStringList WorkWatch::consequencesOfQuitting() const
         }
     }
     for (const auto& view : ownRuns(m_context.runs, startsLater)) {
-        consequence
-            << Text::tr("The run on %1, scheduled for %2, starts only if Quorate is running then.")
-                   .arg(clusterName(m_context.clusters, view->cluster),
-                        sensibleTimeText(*view->scheduledFor, m_context.clock.now()))
-                   .translated();
+        consequence << Text::tr("The run on %1, scheduled for %2, is put on hold. It does not "
+                                "start unless you resume it.")
+                           .arg(clusterName(m_context.clusters, view->cluster),
+                                sensibleTimeText(*view->scheduledFor, m_context.clock.now()))
+                           .translated();
     }
     if (any([](const auto& act) { return act.canStop && !act.byHand; })) {
         consequence << tr("A drain stops where it is, and its node accepts no new work until you "
