@@ -68,8 +68,7 @@ case_first_wakes_up() {
   expect_equal "the colleague's snapshot" "$(sha256 colleague/backups/*/*.db)" "$snapshot"
   expect_equal "the link" "$(colleague run_json | jq -r .continues)" "$first_run"
   grep -q "continues run $first_run" report/report.html || fail "the report does not name the first run"
-  colleague ctl verify report/evidence.zip || true
-  expect_output intact
+  colleague exits 3 ctl verify report/evidence.zip # unsigned
   colleague refused run-unknown run take-over --yes
   expect_etcd_version 3.5
   expect_unharmed
