@@ -123,31 +123,24 @@ QString effectOnUsers(const Plan& plan)
 
 QString plannedChecks(const Plan& plan)
 {
-    TextList required;
-    TextList advisory;
+    QStringList lines{plan.checks.empty() ? u"The plan lists no checks."_qs
+                                          : u"To be checked when the run starts:"_qs};
     for (const procedure::CheckSpec& check : plan.checks) {
-        (check.severity == Severity::Error ? required : advisory).append(check.title);
+        lines << (check.severity == Severity::Error ? u"• %1"_qs : u"• %1 (advisory)"_qs)
+                     .arg(check.title.english());
     }
-    const auto has = [&plan](procedure::StepKind kind) {
-        return std::ranges::count(plan.steps, kind, &PlanStep::kind) > 0;
-    };
-    return linesOf(
-        {required.isEmpty()
-             ? u"The plan has no required checks."_qs
-             : u"Required for the run to start: %1"_qs.arg(Text::sentences(required).english()),
-         advisory.isEmpty() ? QString()
-                            : u"Advisory: %1"_qs.arg(Text::sentences(advisory).english()),
-         has(procedure::StepKind::WaitBack)
-             ? u"After its maintenance, a node must stay healthy for %1."_qs.arg(
-                 toDurationText(plan.stabilisation))
-             : QString()});
+    if (std::ranges::count(plan.steps, procedure::StepKind::WaitBack, &PlanStep::kind) > 0) {
+        lines << u"After its maintenance, a node must stay healthy for %1."_qs.arg(
+            toDurationText(plan.stabilisation));
+    }
+    return linesOf(lines);
 }
 
 QString pointOfNoReturn(const Plan& plan)
 {
     const PlanStep* step = procedure::noReturnStep(plan);
     if (step == nullptr) {
-        return u"The plan marks no step as irreversible. See Rollback for what can be undone."_qs;
+        return u"The plan marks none. That does not mean that every step can be undone; see Rollback."_qs;
     }
     const auto why =
         std::ranges::find(plan.warnings, procedure::kNoReturnNotice, &procedure::PlanWarning::id);
