@@ -132,10 +132,15 @@ Async<Trial> Poller::trial(NodeId node)
 
 Async<Trial> Poller::poll(const NodeId& node)
 {
-    Async<PollOutput> collected = collectAnswers(
-        m_hosts, node, m_hosts.definition()->answers, m_hosts.variables(node), kPollTimeout,
-        m_hosts.definition()->isSshOptional ? m_waiting[node].shellFailure : nullptr,
-        m_watched[node].command);
+    const Variables variables = m_hosts.variables(node);
+    if (const auto unit = variables.find(QStringLiteral("unit"));
+        unit != variables.end() && !m_watched.contains(node)) {
+        m_watched[node].command += ' ' + shellQuote(unit->second); // usually the only service
+    }
+    Async<PollOutput> collected =
+        collectAnswers(m_hosts, node, m_hosts.definition()->answers, variables, kPollTimeout,
+                       m_hosts.definition()->isSshOptional ? m_waiting[node].shellFailure : nullptr,
+                       m_watched[node].command);
     const bool usesJq =
         m_hosts.definition()->observe.isEmpty() || !m_hosts.definition()->jq.isEmpty();
     if (usesJq && !m_hosts.problem() && !std::exchange(m_isCompiled, true)) {

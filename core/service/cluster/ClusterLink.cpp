@@ -438,6 +438,10 @@ void ClusterLink::learnOwnId()
 /// need not wait.
 void ClusterLink::askRightsLater()
 {
+    if (m_platform.capabilities().definition) {
+        m_rightsKnown = true; // they are fixed, and `prepare` would only repeat the discovery
+        return;
+    }
     deliver(m_polls->pollAll(), this, [this](const Result<bool>&) {
         QTimer::singleShot(kRightsAfter, this, [this] {
             deliver(m_platform.prepare({}), this, [this](const Result<bool>& asked) {
