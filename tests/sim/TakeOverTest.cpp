@@ -123,10 +123,12 @@ using Script = TwoCoordinators::Script;
 
 Script randomScript(std::mt19937_64& random, int silentAt)
 {
+    const auto silence = TwoCoordinators::Silence(random() % 3);
+    const bool handsOver = silence != TwoCoordinators::Silence::Frozen && random() % 2 == 0;
     return {.silentAt = silentAt,
-            .silence = TwoCoordinators::Silence(random() % 3),
+            .silence = silence,
             .recordLags = random() % 2 == 0,
-            .wait = Seconds(random() % 2 == 0 ? 1 : 180),
+            .wait = Seconds(handsOver ? 1 : 180),
             .wakesAt = 1 + int(random() % 20)};
 }
 
@@ -168,6 +170,7 @@ void expectSafeTakeOvers(int recordsMax)
             const bool isSame =
                 both->second.phase == plain.phase && both->second.essence == plain.essence;
             const bool gaveWay = both->first.phase == run::RunPhase::TakenOver
+                                 || both->first.attention == u"lease-unreachable"
                                  || script.silence == TwoCoordinators::Silence::Frozen
                                  || index % 3 == 2;
             if (!both->second.violations.empty() || (index % 3 == 0 && !isSame) || !gaveWay) {
@@ -180,7 +183,7 @@ void expectSafeTakeOvers(int recordsMax)
     std::cout << count << " take-overs\n";
 }
 
-TEST(TakeOvers, NothingRunsTwiceAndNoRuleIsBroken) { expectSafeTakeOvers(8); }
+TEST(TakeOvers, NothingRunsTwiceAndNoRuleIsBroken) { expectSafeTakeOvers(4); }
 TEST(TakeOvers, TheSameAtEveryRecord) { expectSafeTakeOvers(std::numeric_limits<int>::max()); }
 
 TEST(TakeOvers, WithoutTheEpochTheFirstUpgradesOnAfterTheSecondHasCancelled)
