@@ -11,13 +11,14 @@ colleague() { home=$folder/colleague "$@"; }
 shorten_lease() { # hosts
   on_each "$1" "sed -i \"1s/[0-9]*\\\$/\$((\$(cut -d . -f 1 /proc/uptime) + $lease_left))/\" /run/quorate/lease"
 }
+has_started_or_driver_ended() { grep 'has started' driver.log || ! kill -0 "$driver"; }
 expect_epoch() { expect_equal "epochs" "$(on_each "$1" 'cut -d " " -f 1 /var/lib/quorate/epochs/*' | xargs)" "$2"; } # hosts numbers
 
 # Starts an upgrade and holds its first installation, on $first_host. The package is then lost.
 begin_upgrade() { # system package
   trace_install
   connect "$1" --name ours
-  colleague connect "$1" --name theirs
+  hosts=$(tac <<<"$hosts") colleague connect "$1" --name theirs
   cp "$2" .
   stage "${2##*/}"
   plan "$1-upgrade" --package "${2##*/}"
@@ -46,7 +47,7 @@ case_first_wakes_up() {
   rm -r "$home/backups" colleague/backups
   shorten_lease "$hosts"
   colleague ctl_start run take-over --yes --report report
-  await "the take-over" grep -E 'has started|^quoratectl:' driver.log
+  await "the take-over" has_started_or_driver_ended
   expect_epoch "$hosts" '2 2 2'
   release install "$first_host"
   await_event install 2
@@ -96,13 +97,13 @@ case_hand_over() {
   colleague ctl_start run take-over --yes
   await_event install 2
   ctl_kill
-  expect_output 'The backup .* is not on this computer'
+  expect_output 'The backup cannot be downloaded'
   exits 1 grep 'for the lease' "$output"
 
   note "a run without a driver is handed back, cancelled and rolled back"
   colleague ctl run hand-over
   ctl_start run take-over --yes
-  await "the take-over" grep -E 'has started|^quoratectl:' driver.log
+  await "the take-over" has_started_or_driver_ended
   ctl_kill
   expect_epoch "$hosts" '3 3 3'
   release install
@@ -165,7 +166,7 @@ case_pair_with_one_host_off() {
   colleague refused peer-not-confirmed run take-over --yes --off "host-$other"
   shorten_lease "$other"
   colleague ctl_start run take-over --yes --off "host-$first_host"
-  await "the take-over" grep -E 'has started|^quoratectl:' driver.log
+  await "the take-over" has_started_or_driver_ended
   expect_epoch "$other" 2
   lab on "$first_host"
   release install

@@ -214,7 +214,7 @@ Result<procedure::Plan> planOfSystem(const systems::Definition& system,
         .manifest = {isBackup ? QString(system.id + kBackupPackageSuffix) : system.id, each.system,
                      isBackup ? versions.first : versions.second},
         .sha256 = QByteArray(32, 'p'),
-        .files = {{.name = QStringLiteral("package.deb")}}};
+        .files = {{.name = QStringLiteral("package.deb"), .sha256 = QByteArray(32, 'p')}}};
     auto plan = procedure::makePlan(
         each, snapshot, each.needsPackage ? std::optional(package) : std::nullopt, options);
     if (plan && onPlanned) {

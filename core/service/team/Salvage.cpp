@@ -72,8 +72,8 @@ Async<QString> backupOfJob(ClusterService& cluster, const procedure::Plan& plan,
 Text backupWhereabouts(const Result<QString>& path, const NodeId& node, const QString& previousBy)
 {
     return path ? Text::tr("The backup was downloaded again from %1, to %2").arg(node.value, *path)
-                : Text::tr("The backup from %1 is not on this computer, so a restore needs the "
-                           "copy of %2. %3")
+                : Text::tr("The backup cannot be downloaded from %1: %3. To restore it, you need "
+                           "the copy that %2 saved")
                       .arg(node.value, previousBy, path.error().message);
 }
 
