@@ -22,7 +22,7 @@ case_colleague() {
   await_event restart
   run=$(run_json | jq -r .id) first=$(events restart)
   colleague ctl status
-  expect_output "is running .*run $run, CHG-7.*host-$first may go offline.*Keep the other nodes in service"
+  expect_output "@[^ ]+ is running .*run $run, CHG-7.*host-$first may go offline.*Keep the other nodes in service"
   colleague refused checks-failed upgrade --plan plan.yaml --yes
   expect_output "is running .*run $run"
   colleague refused not-offered run cancel
@@ -41,7 +41,7 @@ case_colleague() {
   colleague ctl backup create --yes
   expect_equal "records with output" "$(on_each "$hosts" 'grep -rl hunter2 /var/lib/quorate/runs || true')" ''
   expect_equal "owners and modes" "$(on_each "$hosts" 'find /var/lib/quorate/runs -printf "%u:%m\n"' | sort -u | xargs)" 'root:600 root:700'
-  on 1 "wc -c /var/lib/quorate/runs/$run/*; cp -a /var/lib/quorate/runs/$run /root/stale"
+  on_each "$hosts" "cp -a /var/lib/quorate/runs/$run /root/stale"
 
   note "followed to its end"
   on "$first" 'rm /run/fail'
@@ -57,6 +57,10 @@ case_colleague() {
   expect_output 'has ended.*Succeeded'
   on 1 "cp /root/stale/* /var/lib/quorate/runs/$run"
   expect_equal "runs after a host has missed the end" "$(other_runs)" ''
+  on_each "$hosts" "cp /root/stale/* /var/lib/quorate/runs/$run"
+  expect_equal "runs after all have missed it" "$(other_runs)" stopped
+  ctl status
+  expect_equal "runs after its owner has looked" "$(other_runs)" ''
 
   note "a coordinator that is gone"
   plan etcd-restart

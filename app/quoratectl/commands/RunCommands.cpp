@@ -114,6 +114,9 @@ void sayRuns(Session& session, const std::vector<FoundRun>& others)
              Text::join({view->title, view->quorumNotice}, " · ")});
     }
     for (const FoundRun& other : others) {
+        if (session.services().runs().view(other.run->id())) {
+            continue; // ours, but discarded or being taken over
+        }
         const run::RunView view = other.run->view(other.cluster->status()->identity);
         list.append(summaryOf(*other.run, view.cluster));
         rows.push_back({view.id.value, view.cluster.name, other.run->stateText(),

@@ -348,6 +348,7 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
                                                  .nodes = std::move(nodes),
                                                  .package = std::move(package),
                                                  .home = m_context.store.copyMark(),
+                                                 .computer = m_context.hostName,
                                                  .inspect = inspectorOf(m_context, *service, plan),
                                                  .admit = readmit},
                                  std::move(plan), row.id);

@@ -64,7 +64,7 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
         ClientWatch::Options{m_platform, m_clock, m_scheduler, m_plan, m_state, journalSamples});
     m_publisher = std::make_unique<RunPublisher>(
         RunPublisher::Options{m_platform, m_clock, m_plan, m_state, m_planHash, m_home,
-                              std::bind_front(&Runner::onPublished, this)});
+                              options.computer, std::bind_front(&Runner::onPublished, this)});
     for (NodeRecord& node : options.nodes.empty() ? plannedNodes(m_plan) : options.nodes) {
         m_polls.push_back(NodePoll{.record = std::move(node)});
     }

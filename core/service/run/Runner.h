@@ -45,6 +45,7 @@ public:
         std::vector<NodeRecord> nodes;  ///< id, name, address; empty: those of the plan
         std::optional<Package> package; ///< the verified file, for plans that stage it
         QString home{};                 ///< store::Store::copyMark
+        QString computer{};             ///< this computer's name, for colleagues
         Inspect inspect{};              ///< empty: the hosts cannot be inspected
         Admit admit{};                  ///< empty: a scheduled run cannot start
     };

@@ -21,6 +21,15 @@ RunPublisher::RunPublisher(Options options)
     connect(&m_soon, &QTimer::timeout, this, &RunPublisher::flush);
 }
 
+Epoch RunPublisher::epoch() const
+{
+    Epoch ours = epochOf(m_of.state);
+    if (!m_of.computer.isEmpty() && !ours.by.endsWith(u'@' + m_of.computer)) {
+        ours.by += u'@' + m_of.computer;
+    }
+    return ours;
+}
+
 bool RunPublisher::isOffered() const
 {
     return m_of.platform.offered<platform::RunRecords>().has_value();
@@ -53,6 +62,7 @@ Async<bool> RunPublisher::write(bool evenIfSame)
         return ready<bool>(false);
     }
     RunRecord record = recordOf(m_of.plan, m_of.state);
+    record.epoch = epoch();
     (*records)->actAs(record.epoch);
     const bool isLast = record.endedAt || record.isHandedOver;
     if ((m_isInDoubt && !isLast) || (record == m_sent && !evenIfSame)) {
@@ -89,8 +99,7 @@ Async<bool> RunPublisher::confirm()
     if (!records) {
         return ready<bool>(true);
     }
-    const Epoch epoch = epochOf(m_of.state);
-    (*records)->actAs(epoch);
+    (*records)->actAs(epoch());
     if (!m_sent && !m_of.state.schedule && m_of.state.startedAt >= m_createdAt) {
         return ready<bool>(true); // nobody knows of this run yet
     }
@@ -98,10 +107,11 @@ Async<bool> RunPublisher::confirm()
     const bool expectsLosses =
         m_of.plan.purpose != procedure::Purpose::Maintenance || !m_of.state.nodesDown.empty();
     const Resolver<bool> out;
-    deliver((*records)->confirm(epoch, expectsLosses), this, [this, out](const Result<bool>& sure) {
-        m_isInDoubt = !sure;
-        out.resolve(sure);
-    });
+    deliver((*records)->confirm(epoch(), expectsLosses), this,
+            [this, out](const Result<bool>& sure) {
+                m_isInDoubt = !sure;
+                out.resolve(sure);
+            });
     return out.future();
 }
 

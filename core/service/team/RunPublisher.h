@@ -21,6 +21,7 @@ public:
         const run::RunState& state;
         QString planHash{};
         QString home{};
+        QString computer{};
         /// Called after each write, with kTakenOver if a host has refused it.
         std::function<void(const Result<bool>&)> onWritten{};
     };
@@ -39,6 +40,7 @@ public:
     [[nodiscard]] Async<bool> confirm();
 
 private:
+    [[nodiscard]] Epoch epoch() const;
     [[nodiscard]] Async<bool> write(bool evenIfSame);
 
     Options m_of;
