@@ -368,7 +368,10 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
             .arg(plan.targetVersion.toString());
     case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
     case RunPhase::TakenOver: return state.cause;
-    case RunPhase::Cancelled: return Text::join({phase, leftBehind(plan, state)}, ". ");
+    case RunPhase::Cancelled: // a colleague may have discarded it
+        return Text::join({state.lineage.notes.contains(state.cause) ? state.cause : phase,
+                           leftBehind(plan, state)},
+                          ". ");
     }
     return {};
 }
