@@ -16,6 +16,8 @@ Glyph glyphOf(const service::Need& need)
 {
     using Kind = service::Need::Kind;
     switch (need.kind) {
+    case Kind::RunStarted:
+    case Kind::RunEnded:
     case Kind::Run: return Glyph::Pause;
     case Kind::Quorum: return Glyph::Cross;
     case Kind::Access: return Glyph::Lock;
