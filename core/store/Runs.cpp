@@ -96,18 +96,19 @@ Result<void> Runs::createRun(const RunRow& row)
         return placed;
     }
     QSqlDatabase connection = m_file.database();
-    // A single statement, because two processes may start a run at the same time.
+    // A single statement, because two processes may start a run at the same time. A cluster has
+    // room for one more unfinished run, whose outcome is "scheduled" until it ends.
     auto query = detail::execute(
         connection,
-        QStringLiteral(
-            "INSERT INTO runs (id, number, cluster, title, plan, plan_hash, started_by, "
-            "created_at, ended, outcome, plan_sources) "
-            "SELECT ?, (SELECT ifnull(max(number), 0) + 1 FROM runs), "
-            "?, ?, ?, ?, ?, ?, ?, ?, ? "
-            "WHERE ? OR NOT EXISTS (SELECT 1 FROM runs WHERE cluster = ? AND ended = 0)"),
+        QStringLiteral("INSERT INTO runs (id, number, cluster, title, plan, plan_hash, started_by, "
+                       "created_at, ended, outcome, plan_sources) "
+                       "SELECT ?, (SELECT ifnull(max(number), 0) + 1 FROM runs), "
+                       "?, ?, ?, ?, ?, ?, ?, ?, ? "
+                       "WHERE ? OR NOT EXISTS (SELECT 1 FROM runs WHERE cluster = ? AND ended = 0 "
+                       "AND (outcome IS 'scheduled') = (? IS 'scheduled'))"),
         {row.id.value, row.cluster.value, row.title, row.planYaml, row.planHash, row.startedBy,
          detail::toNumber(row.createdAt), row.ended, row.outcome, row.planSources, row.ended,
-         row.cluster.value});
+         row.cluster.value, row.outcome});
     if (!query) {
         return fail(std::move(query).error());
     }

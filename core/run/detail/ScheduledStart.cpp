@@ -133,7 +133,7 @@ void ScheduledStart::judge(const std::vector<procedure::CheckResult>& checks)
                                   && !excused.contains(result.id)
                                   && !m_state.schedule->knownWarnings.contains(result.id)
                                   && std::ranges::count(m_state.acceptedWarnings, result.id) == 0;
-        if (isNewWarning || stillBlocks(result, excused)) {
+        if (isNewWarning || result.blocks()) { // the admission has applied the overrides
             failed.push_back(result);
             lines.append(Text::join({result.text, result.cure}, ". "));
         }
@@ -142,7 +142,9 @@ void ScheduledStart::judge(const std::vector<procedure::CheckResult>& checks)
         m_flow.takeLease(Stage::Between, false);
     } else {
         stop("start-refused", Text::join(lines, "; "));
-        m_flow.offerOverrides(failed);
+        if (std::ranges::all_of(failed, isOverridable, &procedure::CheckResult::id)) {
+            m_flow.offerOverrides(failed);
+        }
     }
 }
 

@@ -268,6 +268,9 @@ Result<RunId> RunServiceImpl::begin(const RunId& id, const StartRequest& request
                       .createdAt = m_context.clock->now()};
     const run::RunView view =
         run::viewOf(request.plan, run::initialState(request.plan, row.id), row.createdAt);
+    if (row.createdAt < request.plan.window.earliestStart) {
+        row.outcome = run::toString(run::RunPhase::Scheduled); // leaves room for another run
+    }
     row.title = view.title.english();
     row.planSources =
         QJsonDocument(procedure::textSources(request.plan)).toJson(QJsonDocument::Compact);

@@ -360,7 +360,7 @@ TEST_F(ScheduledStart, AProcedureThatHasChangedStopsIt)
     writeProcedure(QByteArray(kProcedure).replace("service: web", "service: db"));
     pass(kWait);
     ASSERT_EQ(firstAlert(), text("Run needs attention"));
-    EXPECT_EQ(runs->view(scheduled)->attention->error.value().code, text("plan-outdated"));
+    EXPECT_EQ(runs->view(scheduled)->attention->error.value().code, text("procedure-changed"));
     EXPECT_FALSE(context->hasActiveRun(id));
 }
 
