@@ -57,6 +57,18 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
     return isAwaited && askedAt < stableAt ? std::min(usual, stableAt) : usual;
 }
 
+bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node)
+{
+    if (state.phase != run::RunPhase::Running || state.live.overlay
+        || state.stage != run::Stage::Look) {
+        return true;
+    }
+    const procedure::PlanStep& step = run::detail::stepAt(run::planOf(made, state), state.current);
+    const act::Command* command = commandIn(step.act);
+    return command == nullptr || command->handsOver || run::detail::takesAway(step)
+           || step.span != procedure::Span::None || step.node.value_or(node) == node;
+}
+
 Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state, Millis usual,
                             TimePoint now)
 {

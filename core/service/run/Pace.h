@@ -10,6 +10,10 @@ namespace quorate::service {
 [[nodiscard]] TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
                                    const NodeRecord& node, TimePoint answeredAt);
 
+/// Whether the step that has asked for fresh responses needs one from this node.
+[[nodiscard]] bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state,
+                                  const NodeId& node);
+
 /// The pause before a run asks about its operation again; at most `usual`.
 [[nodiscard]] Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state,
                                           Millis usual, TimePoint now);

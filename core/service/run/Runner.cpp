@@ -393,11 +393,17 @@ SnapshotPtr Runner::snapshot() const
 
 void Runner::start(const run::effect::LookNow&)
 {
-    if (run::detail::sharesPoll(m_state)) {
+    const bool sharesPoll = run::detail::sharesPoll(m_state);
+    if (sharesPoll) {
         later(Millis(0), [this] { feed(run::event::Observed{snapshot()}); });
-        return;
     }
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
+        if (const NodePoll& poll = m_polls[index];
+            poll.askedAt
+            && ((sharesPoll && *poll.askedAt >= m_state.stageSince)
+                || !needsFreshPoll(m_plan, m_state, poll.record.id))) {
+            continue;
+        }
         if (m_polls[index].asking) {
             m_polls[index].askAgain = true; // the request in flight is too old for this effect
         } else {
@@ -430,6 +436,7 @@ void Runner::ask(std::size_t index)
     NodePoll& poll = m_polls[index];
     ++poll.round;
     poll.answeredAt = poll.dueAt = std::nullopt;
+    poll.askedAt = m_clock.now();
     poll.asking = true;
     poll.askAgain = false;
     whenAnswered(m_platform.observe(poll.record.id, m_stop.get_token()),

@@ -93,7 +93,8 @@ private:
         NodeRecord record;
         bool asking = false;
         bool askAgain = false;
-        int round = 0;                         ///< polls scheduled in an older round are ignored
+        int round = 0; ///< polls scheduled in an older round are ignored
+        std::optional<TimePoint> askedAt{};
         std::optional<TimePoint> answeredAt{}; ///< set between two polls
         std::optional<TimePoint> dueAt{};
     };

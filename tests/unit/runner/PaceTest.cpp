@@ -58,6 +58,17 @@ TEST_F(Pace, ChecksShareAPollButAnActionGetsItsOwn)
     EXPECT_EQ(m_bench.acts.size(), sent + 1);
 }
 
+TEST_F(Pace, OtherHostsArePolledAfreshUnlessTheStepLeavesThemAlone)
+{
+    reach("Backup");
+    EXPECT_TRUE(needsFreshPoll(m_bench.plan, m_bench.state, *m_bench.current().node));
+    EXPECT_FALSE(needsFreshPoll(m_bench.plan, m_bench.state, m_bench.leader));
+    for (const char* title : {"Gate", "Switch", "Install", "Wait"}) {
+        m_bench.stepTo(QLatin1String(title));
+        EXPECT_TRUE(needsFreshPoll(m_bench.plan, m_bench.state, m_bench.leader)) << title;
+    }
+}
+
 TEST_F(Pace, AnOldPollIsNotShared)
 {
     reach("Gate");
