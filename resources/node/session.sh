@@ -226,7 +226,11 @@ q_status() {
   else
     echo "$q_since $q_state $q_result"
   fi
-  { tail -c "$2" "$q_job/output.previous"; tail -c "$2" "$q_job/output"; } 2>/dev/null | tail -c "$2"
+  if [ -e "$q_job/output.previous" ]; then
+    { tail -c "$2" "$q_job/output.previous"; tail -c "$2" "$q_job/output"; } 2>/dev/null | tail -c "$2"
+  else
+    tail -c "$2" "$q_job/output" 2>/dev/null || true
+  fi
 }
 
 # ---- Files. Each transfer has a connection of its own.
