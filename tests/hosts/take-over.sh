@@ -58,7 +58,7 @@ case_first_wakes_up() {
   sleeper=
   tee "$output" <sleeper.log
   expect_output 'was taken over by'
-  expect_phase taken-over
+  expect_equal "the first run" "$(ctl_json run show "$first_run" | jq -r .run.phase)" taken-over
   refused not-offered run resume "$first_run"
   refused no-rollback run rollback "$first_run" --yes
   release install
