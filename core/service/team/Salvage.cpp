@@ -103,7 +103,7 @@ Async<Salvage> salvage(ClusterService& cluster, const procedure::Plan& made,
         const bool hasKey = state.jobKeys.contains(step.id);
         if ((!hasKey && state.steps[at].state != run::StepState::Done)
             || (!isBackup && step.data.capture.isEmpty()) || found.values.contains(step.id)
-            || found.backups.contains(step.id)) {
+            || found.downloaded.contains(step.id)) {
             continue;
         }
         const NodeId node = step.node.value_or(plan->order.front());
@@ -119,6 +119,9 @@ Async<Salvage> salvage(ClusterService& cluster, const procedure::Plan& made,
              by = state.lineage.previousBy](const Result<QString>& answer) {
                 if (isBackup) {
                     gathered->backups[step.id] = backupWhereabouts(answer, node, by);
+                    if (answer) {
+                        gathered->downloaded.insert(step.id);
+                    }
                 } else if (const auto value =
                                run::detail::valueIn(*plan, step, answer.value_or(QString()))) {
                     gathered->values[step.id] = *value;

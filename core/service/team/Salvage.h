@@ -4,12 +4,15 @@
 #include "core/run/Machine.h"
 #include "core/service/cluster/ClusterService.h"
 
+#include <set>
+
 namespace quorate::service {
 
 /// What a record leaves out, and the previous coordinator's computer may have taken with it.
 struct Salvage {
     std::map<StepId, QString> values{};
     std::map<StepId, Text> backups{}; ///< where each one is now
+    std::set<StepId> downloaded{};
 };
 
 /// Adds what `found` lacks: it reads the captured values from the hosts' jobs, and downloads the
