@@ -10,13 +10,16 @@ namespace quorate {
 
 /// Renames a finished download to `path`, replacing the file there. A virus scanner briefly holds a
 /// file that was just closed, so this tries for 3 s. It blocks, but for less than a gap (ADR 12).
-template <typename File> // QTemporaryFile hides QFile::rename
-[[nodiscard]] bool moveIntoPlace(
-    File& file, const QString& path,
+[[nodiscard]] inline bool moveIntoPlace(
+    QFile& file, const QString& path,
     const std::function<void(unsigned long)>& pause = [](unsigned long ms) { QThread::msleep(ms); })
 {
     constexpr unsigned long kFirstPauseMs = 200;
     constexpr int kRetriesMax = 4;
+    // A QTemporaryFile may have no name until asked, and keeps its handle until it is given one.
+    const QString name = file.fileName();
+    file.close();
+    file.setFileName(name);
     for (int retries = 0;; ++retries) {
         QFile::remove(path);
         if (file.rename(path)) {

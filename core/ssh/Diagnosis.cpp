@@ -28,7 +28,8 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected, 
     // What ssh says when its proxy has ended would hide the proxy's own message.
     static const QRegularExpression aboutProxy(QStringLiteral(
         R"((kex_exchange_identification.*\s+)?Connection\s.*UNKNOWN\sport\s65535.*)"));
-    const QString last = lastLines(QString(messages).remove(aboutProxy));
+    const QString telling = QString(messages).remove(aboutProxy);
+    const QString last = lastLines(telling);
     if (wasConnected) {
         return makeError(ErrorKind::Transport, QStringLiteral("ssh-lost"),
                          Text::tr("The SSH connection to %1 was lost").arg(host),
@@ -76,7 +77,7 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected, 
     if (has(R"(configuration\soptions|Can't\sopen\suser\sconfig|Bad\sowner\sor\spermissions)")) {
         return makeError(
             ErrorKind::Validation, QStringLiteral("ssh-config"),
-            Text::tr("The SSH configuration cannot be used: %1").arg(lastLines(messages, 2)),
+            Text::tr("The SSH configuration cannot be used: %1").arg(lastLines(telling, 2)),
             has(R"(config\sfile\s\./)") // see avoidQuotingOfConfig
                 ? Text::tr("Rename the file: with ProxyJump, ssh cannot use a name with spaces")
                 : Text::tr("Correct the configuration file"));

@@ -93,7 +93,7 @@ TEST_F(SshProgram, ReachesJumpHostsFromAFolderWithSpaces)
     }
     EXPECT_THAT(
         failureOf(logIn(folder.write(u"my config"_qs, "Host a\nProxyJump outer,inner" + outer))),
-        testing::HasSubstr("Rename the file"));
+        testing::ContainsRegex("open user config.*Rename the file"));
 }
 
 TEST(SshDiagnosis, NamesTheLocalNetworkSettingOnlyWhereItCanBeTheCause)
