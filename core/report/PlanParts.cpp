@@ -54,22 +54,28 @@ public:
         for (const auto& [name, value] : values) {
             m_known += secretsIn(name + u'=' + value);
         }
-        m_known.removeIf([](const QString& each) { return each.size() < kSecretLengthMin; });
+    }
+
+    /// Call it first. It remembers what it hides, because messages quote the output of commands.
+    void hideInCode(doc::Facts& facts)
+    {
+        for (doc::Fact& fact : facts.items) {
+            if (fact.isCode) {
+                fact.value = withoutLiterals(fact.value);
+            }
+        }
+        m_known.removeDuplicates();
     }
 
     void operator()(QString& text) const
     {
         for (const QString& secret : m_known) {
-            text.replace(secret, kRedacted);
+            if (secret.size() >= kSecretLengthMin) {
+                text.replace(secret, kRedacted);
+            }
         }
     }
-    void operator()(doc::Fact& fact) const
-    {
-        (*this)(fact.value);
-        if (fact.isCode) {
-            fact.value = withoutLiterals(fact.value);
-        }
-    }
+    void operator()(doc::Fact& fact) const { (*this)(fact.value); }
     void operator()(doc::Heading& heading) const { (*this)(heading.text); }
     void operator()(doc::Paragraph& paragraph) const { (*this)(paragraph.text); }
     void operator()(doc::Bullets& bullets) const { std::ranges::for_each(bullets.items, *this); }
@@ -85,10 +91,10 @@ public:
 
 private:
     /// A reference such as `--password "$password"` stays, so that the command can be reviewed.
-    static QString withoutLiterals(const QString& code)
+    QString withoutLiterals(const QString& code)
     {
         static const QRegularExpression reference(
-            uR"(^\\?["']?(\$[a-zA-Z_{(]|\$\d\b(?!\$)|%s))"_qs);
+            uR"(^\\?["']?(\$[a-zA-Z_{(]|\$\d\b(?!\$)|%s|["']$))"_qs);
         if (QString hidden = redactedText(code);
             hidden == code || code.contains(u"PRIVATE KEY-----\n")) {
             return hidden;
@@ -97,6 +103,7 @@ private:
         for (QString& line : lines) {
             if (const QStringList found = secretsIn(line); found.filter(reference) != found) {
                 line = redactedText(line);
+                m_known += found;
             }
         }
         return lines.join(u'\n');
@@ -172,7 +179,12 @@ void ScriptListing::addFunctions(doc::Document& out) const
 
 void hideSecrets(doc::Document& document, const procedure::Plan& plan)
 {
-    const SecretFilter filter(plan);
+    SecretFilter filter(plan);
+    for (doc::Block& block : document.blocks) {
+        if (auto* facts = std::get_if<doc::Facts>(&block)) {
+            filter.hideInCode(*facts);
+        }
+    }
     for (doc::Block& block : document.blocks) {
         std::visit(filter, block);
     }

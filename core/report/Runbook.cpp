@@ -38,10 +38,12 @@ QString stepNotes(const procedure::PlanStep& step)
                  : step.takesVoterAway                ? u"Takes the node out of service"_qs
                                                       : QString());
     if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
-        QStringList lines{Text::sentences(notes).english(),
-                          u"Manual step: %1"_qs.arg(manual->instructions.english().trimmed()),
-                          step.guide.link, step.guide.lookFor.english(),
-                          manual->question.english()};
+        QStringList lines{
+            Text::sentences(notes).english(),
+            u"Manual step: %1"_qs.arg(manual->instructions.english().trimmed()), step.guide.link,
+            step.guide.lookFor.isEmpty() ? QString()
+                                         : u"Look for: %1"_qs.arg(step.guide.lookFor.english()),
+            manual->question.english()};
         lines.removeAll(QString());
         return lines.join(u'\n');
     }

@@ -11,7 +11,7 @@ namespace {
 using pdf::kGap;
 using pdf::kMargin;
 
-constexpr PdfFont kTitleFont{.size = 17, .isBold = true, .colour = pdf::kInk};
+constexpr PdfFont kTitleFont{.size = 15, .isBold = true, .colour = pdf::kInk};
 constexpr PdfFont kBodyFont{.size = 8.5, .colour = pdf::kInk};
 constexpr PdfFont kNameFont{.size = 8.5, .colour = pdf::kMuted};
 constexpr PdfFont kCellFont{.size = 7.5, .colour = pdf::kInk};
@@ -19,6 +19,7 @@ constexpr PdfFont kCodeFont{.size = 7, .colour = pdf::kInk, .isFixed = true};
 constexpr double kNameWidth = 104;
 constexpr double kPadding = 3;       ///< above and below a row
 constexpr double kKeptTogether = 70; ///< a taller row may be split between pages
+constexpr double kWidestShare = 1.7;
 constexpr qsizetype kTitleLinesMax = 3;
 
 constexpr PdfFont bold(PdfFont font)
@@ -220,7 +221,7 @@ private:
         return cell(text, left, m_pages.width(), font);
     }
 
-    /// Narrow columns get what they need, and the others share the rest.
+    /// Narrow columns get what they need, and the others share the rest. The widest gets more.
     [[nodiscard]] std::vector<double> widthsOf(const Table& table) const
     {
         std::vector<double> widths(std::size_t(table.heads.size()));
@@ -239,7 +240,8 @@ private:
         auto open = double(widths.size());
         double room = m_pages.width() - open * kGap;
         for (double& width : narrowFirst) {
-            width = std::min(width, room / open--);
+            --open;
+            width = std::min(width, open > 0 ? room / (open + kWidestShare) : room);
             room -= width;
         }
         for (double& width : widths) {

@@ -4,6 +4,8 @@
 
 #include "core/base/PlainFile.h"
 #include "core/report/ChangeRequest.h"
+#include "core/system/Definition.h"
+#include "core/system/Folders.h"
 #include "tests/support/ChildProcess.h"
 #include "tests/support/Environment.h"
 #include "tests/support/TempDir.h"
@@ -203,6 +205,51 @@ TEST_F(Pdf, TheFirstPageOfAChangeRequestHasAllThatABoardNeeds)
     }
 }
 
+/// Those of a shipped system that can be made for three healthy nodes.
+std::vector<procedure::Plan> shippedPlans(const QString& system)
+{
+    const auto definition = systems::readDefinition(u":/quorate/systems/"_qs + system).value();
+    std::vector<procedure::Plan> plans;
+    for (const auto& read : systems::readProcedures(*definition, nullptr, nullptr)) {
+        procedure::Procedure method = read.value();
+        method.paths.clear();
+        method.requirements = {};
+        ClusterSnapshot cluster = test::sampleSnapshot(SystemKind{system}, 3, test::kOld);
+        cluster.identity.platform = method.platform;
+        cluster.identity.rules = definition->rules;
+        cluster.identity.definitionSha256 = definition->sha256;
+        const auto package =
+            method.needsPackage
+                ? std::optional(test::samplePackage(method.system, test::kOld, test::kNew))
+                : std::nullopt;
+        procedure::PlanOptions options = test::sampleOptions();
+        options.variables = {
+            {u"scheme"_qs, u"https"_qs}, {u"port"_qs, u"443"_qs}, {u"context"_qs, u"mss"_qs}};
+        if (!method.targetFrom.isEmpty()) {
+            options.parameters[method.targetFrom] = test::kNew.toString();
+        }
+        if (const auto plan = procedure::makePlan(method, cluster, package, options)) {
+            plans.push_back(*plan);
+        }
+    }
+    return plans;
+}
+
+TEST_F(Pdf, TheSummaryOfAVendorsPlanFitsOnOnePageAndItsCommandsStayWhole)
+{
+    for (const QString& system :
+         u"ciphertrust key-manager mss-legacy mss-linux mss-vm pulse-secure"_qs.split(u' ')) {
+        SCOPED_TRACE(system.toStdString());
+        const std::vector<procedure::Plan> plans = shippedPlans(system);
+        const auto longest =
+            std::ranges::max_element(plans, {}, &procedure::Plan::expectedDuration);
+        ASSERT_NE(longest, plans.end());
+        const QStringList pages = pagesOf(changeRequest(*longest, {}));
+        EXPECT_TRUE(pages.at(1).startsWith(u"Runbook"));
+        EXPECT_TRUE(pages.filter(u"[redacted]").isEmpty());
+    }
+}
+
 TEST_F(Pdf, LongTextsAndCommandsLoseNothingAndLeaveTheDigestOnTheFirstPage)
 {
     procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
@@ -230,7 +277,7 @@ TEST(ChangeRequest, HidesPasswordsButNotReferencesToThem)
     procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
     auto& command = std::get<act::Command>(*plan.steps.front().act);
     plan.parameters[u"admin-password"_qs] = u"canary one"_qs;
-    plan.steps.back().title = u"Sign in with canary one"_qs;
+    plan.steps.back().title = u"Sign in with canary one or canary3"_qs;
     command.variables[u"endpoint"_qs] = u"https://root:canary2@db:2379"_qs;
     command.run.text = u"tool --password canary3\ntoken=$(cat /run/token)"_qs;
     const QString page = toHtml(changeRequest(plan, {}));
