@@ -153,10 +153,12 @@ Text OtherRun::detail() const
     Text position;
     if (record.stepNumber > 0 && record.phase != run::toString(run::RunPhase::Succeeded)) {
         const RecordedStep& step = record.steps[std::size_t(record.stepNumber) - 1];
-        position = Text::tr("Step %1 of %2: \"%3\" on %4")
-                       .arg(record.stepNumber, record.steps.size(), step.title,
-                            step.node.isEmpty() ? Text::tr("the cluster")
-                                                : Text(ourName(step.node).value));
+        const bool isInCause = record.cause.english().contains(step.title.english());
+        position = isInCause ? Text::tr("Step %1 of %2").arg(record.stepNumber, record.steps.size())
+                             : Text::tr("Step %1 of %2: \"%3\" on %4")
+                                   .arg(record.stepNumber, record.steps.size(), step.title,
+                                        step.node.isEmpty() ? Text::tr("the cluster")
+                                                            : Text(ourName(step.node).value));
     }
     return Text::sentences({problem, position, record.cause,
                             state == State::Running ? Text() : pendingCleanupOf(record)});
