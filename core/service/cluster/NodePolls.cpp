@@ -18,8 +18,8 @@ constexpr Millis kJoinMax{100};
 /// The response timeout is split into this many parts, to detect a stall of this process: the
 /// response may have arrived but not been read. Our own choice.
 constexpr int kLimitParts = 5;
-/// A poll's commands get 0.5% of a core. That leaves as much for sshd, the service and the pulses.
-constexpr int kIntervalPerCost = 200;
+/// A poll's commands get 0.4% of a core. The rest of 1% is for sshd, the service and the pulses.
+constexpr int kIntervalPerCost = 250;
 constexpr Millis kCalmIntervalMax = Seconds(60);
 /// For a node in trouble, or if a pulse would miss a stopped service. Two polls fit into 10 s.
 constexpr Millis kWaryIntervalMax = Seconds(6);

@@ -237,7 +237,7 @@ TEST_F(Polls, AreAsOftenAsTheyAreToBe)
     })) << "a busy machine makes some later, not all";
 }
 
-/// Two hosts whose polls cost 100 ms. Time passes only when a test says so.
+/// Two hosts whose polls cost 80 ms. Time passes only when a test says so.
 class RestingPolls : public testing::Test,
                      public fixtures::OfflinePlatform,
                      public platform::Pulses {
@@ -282,7 +282,7 @@ protected:
     std::map<NodeId, Result<platform::LifeSigns>> signs{{one, platform::LifeSigns{"7"}}};
     bool coversServices = true;
     bool isAtWork = false;
-    Millis cost{100};
+    Millis cost{80};
     int polled = 0;
     int pulses = 0;
     ManualClock clock;
