@@ -177,7 +177,7 @@ bench_poll() {
   for ((round = 0; round < rounds; ++round)); do
     ctl system try "$source_dir/resources/systems/etcd" host-1 --ssh-config lab/ssh_config --accept-system --repeat 31 >/dev/null
     record poll-quorate "$(grep -i median "$output" | grep -oE '[0-9.]+ ms' | tr -d ' ms')"
-    series[once]=$(lab run 1 bash -c "$(poll_script)")
+    series[once]=$(poll_script | lab run 1 bash)
     record poll-node "$(median once)"
   done
   compare "Poll of etcd on a held connection, against the node's own commands" poll-quorate poll-node ≤ 1.2
