@@ -335,7 +335,7 @@ procedures:
       - {from: ">=3.6.11 <3.8.0", to: ">=3.7.0 <3.8.0"}
     checks:
       - {id: versions-supported, cure: "Upgrade one minor version at a time: to 3.6 from 3.5.32 or later, and to 3.7 from 3.6.11 or later."}
-    undo: While at least one member runs the old minor version, Roll back… reinstalls it on the others.
+    undo: While at least one member runs the old minor version, a rollback reinstalls it on the others.
     no-return:
       change: minor
       at: last

@@ -136,7 +136,7 @@ actions:
 
 procedures:
   upgrade:
-    undo: Within a release series, Roll back… reinstalls the former packages, one node at a time.
+    undo: Within a release series, a rollback reinstalls the former packages, one node at a time.
     no-return:
       change: minor
       at: first
