@@ -41,7 +41,7 @@ case_colleague() {
   colleague ctl backup create --yes
   expect_equal "records with output" "$(on_each "$hosts" 'grep -rl hunter2 /var/lib/quorate/runs || true')" ''
   expect_equal "owners and modes" "$(on_each "$hosts" 'find /var/lib/quorate/runs -printf "%u:%m\n"' | sort -u | xargs)" 'root:600 root:700'
-  on_each "$hosts" "cp -a /var/lib/quorate/runs/$run /root/stale"
+  on_each "$hosts" "cp -a /var/lib/quorate/runs/$run /var/stale"
 
   note "followed to its end"
   on "$first" 'rm /run/fail'
@@ -55,9 +55,9 @@ case_colleague() {
   wait "$follower"
   tee "$output" <follow.log
   expect_output 'has ended.*Succeeded'
-  on 1 "cp /root/stale/* /var/lib/quorate/runs/$run"
+  on 1 "cp /var/stale/* /var/lib/quorate/runs/$run"
   expect_equal "runs after a host has missed the end" "$(other_runs)" ''
-  on_each "$hosts" "cp /root/stale/* /var/lib/quorate/runs/$run"
+  on_each "$hosts" "cp /var/stale/* /var/lib/quorate/runs/$run"
   expect_equal "runs after all have missed it" "$(other_runs)" stopped
   ctl status
   expect_equal "runs after its owner has looked" "$(other_runs)" ''

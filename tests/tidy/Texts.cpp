@@ -33,7 +33,7 @@ constexpr NoText kNoTexts[] = {
      R"(^set -[eu]$|\bq_main\b|^\[ -z |^# ssh )"}, // shell
     {"^core/platform/",
      R"(^ count=1 |\| (map|tonumber)|^not supported for learner$)"}, // dd, jq, etcd
-    {"^app/quoratectl/commands/", "^quoratectl (run confirm|task) |^cancel --now$"},
+    {"^app/quoratectl/commands/", "^quoratectl (run (confirm|discard)|task) |^cancel --now$"},
     {"^app/quoratectl/commands/recovery/", "^quoratectl [a-z]|^%1:? --"},
     {"^core/(domain/Updates|system/)", "^(ready held|file-name file-text|service key) "},
     {"^core/platform/described/", "^(sed -n|sh -ec|rm -rf|list_updates|/old-key) "}, // shell
@@ -77,6 +77,7 @@ constexpr NoText kNoTexts[] = {
     {"", "^(cut off|not ready|not serving|rule broken|out of reach|licence log|table of "
          "events|control plane)$"},
     {"^core/(run/Machine|service/run/Runner)", "^%1, (run|home) %2$"},
+    {"^core/service/team/OtherRunWatch", "^, home $"},
     {"^core/(certificate/X509|procedure/(Paths|load/LoaderSteps))",
      R"(^(\(no name\)|, one minor at a time|start-service stop-service)$)"},
     {"^core/(net/CurlError|run/EventJson)",
