@@ -137,7 +137,7 @@ TEST_F(ProgramTest, AScheduledRunIsAskedAboutAndOutlastsTheWindow)
 {
     auto view = fixtures::runAtNodeTwo();
     view.phase = run::RunPhase::Scheduled;
-    view.scheduledFor = context->clock.now() + std::chrono::hours(4);
+    view.scheduledFor = fixtures::sceneTime() + std::chrono::hours(4);
     openWith(view);
     dialogs.confirmAnswers = {false};
     find<QAction>("quitAction")->trigger();
