@@ -128,7 +128,7 @@ title: Compare the clock
 system: etcd
 needs-package: false
 source: {document: Test, section: Clock}
-versions: [{from: ">=3.0.0 <4.0.0"}]
+versions: [{from: ">=3.0.0 <4.0.0", to: ">=3.0.0 <4.0.0"}]
 users: {cut-off: false, impact: None.}
 stabilisation: 10 s
 undo: Nothing is changed.

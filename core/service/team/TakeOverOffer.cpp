@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/team/TakeOverOffer.h"
+
 #include "core/domain/FindStaged.h"
 #include "core/run/Checkpoint.h"
 #include "core/service/change/BackupChanges.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/PlanNow.h"
-#include "core/service/shared/Sharers.h"
 #include "core/service/team/SavedPlan.h"
-#include "core/service/team/TakeOvers.h"
-
-#include <QPointer>
 
 namespace quorate::service {
 namespace {
@@ -114,13 +112,14 @@ Result<void> TakeOverOffer::allows(const TakeOverRequest& request) const
     return {};
 }
 
-Result<OtherRunPtr> TakeOvers::candidate(const ClusterStatus& status, const RunId& id) const
+Result<OtherRunPtr> runToTakeOver(const Context& context, const ClusterStatus& status,
+                                  const RunId& id)
 {
     const OtherRunPtr other = id.isEmpty() ? otherRunOf(status) : otherRunOf(status, id);
     if (status.readOnly) {
         return fail(readOnlyError());
     }
-    if (m_context.hasActiveRun(status.identity.id)) {
+    if (context.hasActiveRun(status.identity.id)) {
         return fail(
             ErrorKind::Precondition, QStringLiteral("run-active"),
             Text::tr("You have an unfinished run of your own on %1").arg(status.identity.name),
@@ -145,8 +144,8 @@ Result<OtherRunPtr> TakeOvers::candidate(const ClusterStatus& status, const RunI
     return checkSameHostNames(*other).map([&other] { return OtherRunPtr(other); });
 }
 
-Result<TakeOverOffer> TakeOvers::offerFor(ClusterService& cluster, const OtherRunPtr& other,
-                                          const QByteArray& planText) const
+Result<TakeOverOffer> takeOverOffer(const Context& context, ClusterService& cluster,
+                                    const OtherRunPtr& other, const QByteArray& planText)
 {
     const auto plan =
         procedure::recordedPlanFrom(planText, QStringLiteral("plan.yaml"))
@@ -158,13 +157,13 @@ Result<TakeOverOffer> TakeOvers::offerFor(ClusterService& cluster, const OtherRu
                 return error;
             })
             .and_then([&](const procedure::Plan& read) {
-                return adoptPlan(read, cluster, m_context.home);
+                return adoptPlan(read, cluster, context.home);
             });
     if (!plan) {
         return fail(plan.error());
     }
-    TakeOverOffer offer{.run = other, .plan = withLocalPaths(*plan, m_context.home)};
-    const auto differences = differencesNow(m_context, cluster, offer.plan);
+    TakeOverOffer offer{.run = other, .plan = withLocalPaths(*plan, context.home)};
+    const auto differences = differencesNow(context, cluster, offer.plan);
     if (!differences) {
         return fail(differences.error());
     }
@@ -185,34 +184,8 @@ Result<TakeOverOffer> TakeOvers::offerFor(ClusterService& cluster, const OtherRu
             offer.silentPeer = node.id;
         }
     }
-    addTakeOverNotices(offer, *snapshot, m_context.clock->now());
+    addTakeOverNotices(offer, *snapshot, context.clock->now());
     return offer;
-}
-
-Async<TakeOverOffer> TakeOvers::examine(ClusterService& cluster, const RunId& id)
-{
-    const Resolver<TakeOverOffer> out;
-    deliver(refreshSharers(m_context, cluster), &cluster,
-            [self = QPointer(this), &cluster, id, out](const Result<StatusPtr>& status) {
-                const auto other = status.and_then([&](const StatusPtr& now) {
-                    return self ? self->candidate(*now, id) : fail(cancelledError());
-                });
-                if (!other) {
-                    out.resolve(fail(other.error()));
-                    return;
-                }
-                const auto read = [&other](platform::RunRecords& records) {
-                    return records.readPlan((*other)->highest.origin);
-                };
-                deliver(platform::askOffered<platform::RunRecords>(cluster.platform(), read),
-                        &cluster, [self, &cluster, other, out](const Result<QByteArray>& text) {
-                            out.resolve(text.and_then([&](const QByteArray& yaml) {
-                                return self ? self->offerFor(cluster, *other, yaml)
-                                            : fail(cancelledError());
-                            }));
-                        });
-            });
-    return out.future();
 }
 
 } // namespace quorate::service

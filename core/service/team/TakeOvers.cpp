@@ -6,6 +6,7 @@
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/run/RunAdmission.h"
 #include "core/service/run/UpgradeServiceImpl.h"
+#include "core/service/shared/Sharers.h"
 #include "core/service/team/Salvage.h"
 
 #include <QPointer>
@@ -111,7 +112,8 @@ private:
                             return;
                         }
                         after<StatusPtr>(m_cluster->refresh(), [this](const StatusPtr& status) {
-                            const auto other = m_owner.candidate(*status, m_epoch.origin);
+                            const auto other =
+                                runToTakeOver(m_owner.m_context, *status, m_epoch.origin);
                             other ? inherit((*other)->record, &Attempt::lockOut)
                                   : finish(fail(other.error()));
                         });
@@ -192,6 +194,32 @@ private:
     std::optional<TimePoint> m_leaseEnd;
     Resolver<RunId> m_out;
 };
+
+Async<TakeOverOffer> TakeOvers::examine(ClusterService& cluster, const RunId& id)
+{
+    const Resolver<TakeOverOffer> out;
+    deliver(refreshSharers(m_context, cluster), &cluster,
+            [self = QPointer(this), &cluster, id, out](const Result<StatusPtr>& status) {
+                const auto other = status.and_then([&](const StatusPtr& now) {
+                    return self ? runToTakeOver(self->m_context, *now, id) : fail(cancelledError());
+                });
+                if (!other) {
+                    out.resolve(fail(other.error()));
+                    return;
+                }
+                const auto read = [&other](platform::RunRecords& records) {
+                    return records.readPlan((*other)->highest.origin);
+                };
+                deliver(platform::askOffered<platform::RunRecords>(cluster.platform(), read),
+                        &cluster, [self, &cluster, other, out](const Result<QByteArray>& text) {
+                            out.resolve(text.and_then([&](const QByteArray& yaml) {
+                                return self ? takeOverOffer(self->m_context, cluster, *other, yaml)
+                                            : fail(cancelledError());
+                            }));
+                        });
+            });
+    return out.future();
+}
 
 Async<RunId> TakeOvers::start(const TakeOverOffer& offer, const TakeOverRequest& request)
 {
