@@ -152,10 +152,11 @@ Result<void> Alerts::useSettings(const AlertSettings& settings)
 
 void Alerts::announce(const RunViewPtr& before, const RunViewPtr& now)
 {
-    const std::optional<Need> need = runAlert(before.get(), *now);
+    std::optional<Need> need = runAlert(before.get(), *now);
     if (need
         && (m_attention == nullptr
             || (need->kind != Need::Kind::Run && now->window.earliestStart))) {
+        need->since = need->since.value_or(m_clock->now());
         tell(*need);
     }
 }
