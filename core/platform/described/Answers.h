@@ -41,7 +41,7 @@ struct PollOutput {
 
 /// Reads each object of a list that a jq program has returned.
 template <typename T, typename Read>
-Result<std::vector<T>> itemsOf(const QJsonValue& list, Read read)
+[[nodiscard]] Result<std::vector<T>> itemsOf(const QJsonValue& list, Read read)
 {
     if (!list.isArray()) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-list"),
