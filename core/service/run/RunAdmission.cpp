@@ -15,6 +15,7 @@
 #include "core/service/run/UpgradeServiceImpl.h"
 #include "core/service/shared/Sharers.h"
 #include "core/service/team/DueRun.h"
+#include "core/service/team/OtherRuns.h"
 
 #include <QDir>
 #include <QPointer>
@@ -22,6 +23,26 @@
 #include <algorithm>
 
 namespace quorate::service {
+namespace {
+
+std::optional<Error> refusalToStart(const procedure::Plan& plan, const ClusterStatus& status,
+                                    const platform::Platform& platform)
+{
+    if (status.readOnly) { // set by another process
+        return readOnlyError();
+    }
+    // A procedure that omits the check must respect a colleague's run all the same.
+    if (auto refusal = otherRunRefusal(status, otherRunOf(status));
+        refusal
+        && std::ranges::count(plan.checks, QStringLiteral("no-foreign-work"),
+                              &procedure::CheckSpec::id)
+               == 0) {
+        return refusal;
+    }
+    return platform::leaseRefusal(platform.capabilities());
+}
+
+} // namespace
 
 Result<void> makePrivateFolder(const QString& path)
 {
@@ -169,11 +190,7 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     out.resolve(fail(status.error()));
                     return;
                 }
-                if ((*status)->readOnly) { // set by another process
-                    out.resolve(fail(readOnlyError()));
-                    return;
-                }
-                if (auto refusal = platform::leaseRefusal(service->platform().capabilities())) {
+                if (auto refusal = refusalToStart(request.plan, **status, service->platform())) {
                     out.resolve(fail(*std::move(refusal)));
                     return;
                 }
@@ -203,7 +220,7 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                 StartRequest admitted = request;
                 admitted.plan = *plan;
                 deliver(inspectPlan(m_context, *service, *plan, checks), this,
-                        [this, admitted, package, out](const Result<CheckResults>& all) {
+                        [admitted, package, out](const Result<CheckResults>& all) {
                             out.resolve(all.map([&](const CheckResults& results) {
                                 return Examined{admitted.plan, package,
                                                 withExcused(results, admitted.overrides)};
