@@ -129,6 +129,8 @@ struct Plan {
     /// The cluster as the plan's author knew it, if it is known otherwise here. Its ID, name,
     /// environment and address are hashed instead of those of `cluster`.
     std::optional<ClusterIdentity> plannedFor{};
+    /// The window as planned, if `withStart` has narrowed it. It is hashed instead of `window`.
+    std::optional<Window> plannedWindow{};
 
     bool operator==(const Plan&) const = default;
     /// Whether nodes end up on `targetVersion`, from a package or from their own repositories.
@@ -149,6 +151,9 @@ struct Plan {
 /// Without surrounding space. Validation error "bad-ticket" unless it is one short line.
 [[nodiscard]] Result<QString> checkedTicket(const QString& typed);
 inline constexpr int kTicketMax = 200; ///< characters; docs/limits.md
+/// The plan with another earliest start and the same hash; nullopt restores the planned one.
+/// Validation error "bad-start" if it is before `now`, or the run would not fit the planned window.
+[[nodiscard]] Result<Plan> withStart(Plan plan, std::optional<TimePoint> start, TimePoint now);
 /// Also sets it in the steps. Does nothing to a plan that takes no backup.
 void setBackupFolder(Plan& plan, const QString& folder);
 

@@ -42,7 +42,8 @@ public:
         : m_file(file)
     {}
 
-    /// Precondition "run-active" while another run of the cluster has not ended.
+    /// Precondition "run-active" if the cluster has an unfinished run of the same kind. It may
+    /// have one whose outcome is "scheduled", and one other.
     [[nodiscard]] Result<void> createRun(const RunRow& row);
     [[nodiscard]] Result<void> endRun(const RunId& id, const QString& outcome);
     /// Records that the run's open obligations were restored by hand. The first record wins.
