@@ -1519,6 +1519,50 @@
         <source>Not loaded</source>
         <translation>Nicht geladen</translation>
     </message>
+    <message>
+        <source>Open run</source>
+        <translation>Lauf öffnen</translation>
+    </message>
+    <message>
+        <source>watching · last poll %1 ago</source>
+        <translation>überwacht · letzte Abfrage vor %1</translation>
+    </message>
+    <message>
+        <source>In maintenance</source>
+        <translation>In Wartung</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>Unterschiede</translation>
+    </message>
+    <message>
+        <source>Take over this run?</source>
+        <translation>Diesen Lauf übernehmen?</translation>
+    </message>
+    <message>
+        <source>Take over</source>
+        <translation>Übernehmen</translation>
+    </message>
+    <message>
+        <source>I have reviewed these differences and trust them</source>
+        <translation>Ich habe diese Unterschiede geprüft und vertraue ihnen</translation>
+    </message>
+    <message>
+        <source>I have verified that %1 is turned off</source>
+        <translation>Ich habe geprüft, dass %1 ausgeschaltet ist</translation>
+    </message>
+    <message>
+        <source>Hand over this run?</source>
+        <translation>Diesen Lauf übergeben?</translation>
+    </message>
+    <message>
+        <source>Hand over</source>
+        <translation>Übergeben</translation>
+    </message>
+    <message>
+        <source>A command that is running on a node finishes, but nothing else happens until a colleague takes over or you resume. A node that is out of service stays out.</source>
+        <translation>Ein Befehl, der auf einem Knoten läuft, wird zu Ende geführt. Danach geschieht nichts, bis jemand den Lauf übernimmt oder Sie ihn fortsetzen. Ein Knoten, der außer Betrieb ist, bleibt außer Betrieb.</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -8413,10 +8457,6 @@
         <translation>Die PDF-Datei konnte nicht erstellt werden (libharu-Fehler %1)</translation>
     </message>
     <message>
-        <source>Choose a shorter period, or export the report as CSV</source>
-        <translation>Wählen Sie einen kürzeren Zeitraum, oder exportieren Sie den Bericht als CSV</translation>
-    </message>
-    <message>
         <source>Yes</source>
         <translation>Ja</translation>
     </message>
@@ -11686,14 +11726,6 @@
         <translation>%1 hat nicht innerhalb von %2 geantwortet</translation>
     </message>
     <message>
-        <source>Quorate cannot start the ssh program</source>
-        <translation>Quorate kann das Programm ssh nicht starten</translation>
-    </message>
-    <message>
-        <source>Install the OpenSSH client</source>
-        <translation>Installieren Sie den OpenSSH-Client</translation>
-    </message>
-    <message>
         <source>sudo password for %1:</source>
         <translation>sudo-Passwort für %1:</translation>
     </message>
@@ -14320,10 +14352,6 @@
         <translation>Lauf %1: als manuell aufgeräumt markiert: %2</translation>
     </message>
     <message>
-        <source>The run starts when the maintenance window opens at %1.</source>
-        <translation>Der Lauf startet mit dem Beginn des Wartungsfensters (%1).</translation>
-    </message>
-    <message>
         <source>Expected result: %1</source>
         <translation>Erwartetes Ergebnis: %1</translation>
     </message>
@@ -14382,10 +14410,6 @@
     <message>
         <source>Mark a run&apos;s pending cleanup as done manually</source>
         <translation>Die Aufräumaufgaben eines Laufs als manuell erledigt markieren</translation>
-    </message>
-    <message>
-        <source>Write report.html, report.json and evidence.zip</source>
-        <translation>report.html, report.json und evidence.zip schreiben</translation>
     </message>
     <message>
         <source>KIND</source>
@@ -14642,10 +14666,6 @@
     <message>
         <source>upgrade needs --plan FILE, and --yes to confirm</source>
         <translation>upgrade benötigt --plan FILE und zur Bestätigung --yes</translation>
-    </message>
-    <message>
-        <source>The plan is for %1, not for %2</source>
-        <translation>Der Plan gilt für %1, nicht für %2</translation>
     </message>
     <message>
         <source>Create a plan for this cluster</source>
@@ -19517,10 +19537,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1 from the computer running Quorate</source>
         <translation>%1 vom Quorate-Computer aus</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>%1 von %2 aus</translation>
     </message>
     <message>
         <source>%1 were not served</source>
@@ -25175,6 +25191,810 @@ worker.ajp13_worker.secret=changeit</translation>
         <source>Replication lag</source>
         <translation>Replikationsrückstand</translation>
     </message>
+    <message>
+        <source>Check that the host is running, and that Quorate or your terminal is allowed under System Settings &gt; Privacy &amp; Security &gt; Local Network</source>
+        <translation>Prüfen Sie, ob der Host läuft und ob Quorate oder Ihr Terminal unter Systemeinstellungen &gt; Datenschutz &amp; Sicherheit &gt; Lokales Netzwerk zugelassen ist</translation>
+    </message>
+    <message>
+        <source>a run ID</source>
+        <translation>eine Lauf-ID</translation>
+    </message>
+    <message>
+        <source>It was written by a newer version of Quorate</source>
+        <translation>Er wurde von einer neueren Quorate-Version geschrieben</translation>
+    </message>
+    <message>
+        <source>Too few hosts respond to verify that nobody has taken over this run: %1</source>
+        <translation>Zu wenige Hosts antworten, um auszuschließen, dass jemand diesen Lauf übernommen hat: %1</translation>
+    </message>
+    <message>
+        <source>Restore the connection to those hosts, or end the run without cleanup</source>
+        <translation>Stellen Sie die Verbindung zu diesen Hosts wieder her oder beenden Sie den Lauf ohne Aufräumen</translation>
+    </message>
+    <message>
+        <source>No responding host has the plan of run %1</source>
+        <translation>Kein antwortender Host hat den Plan von Lauf %1</translation>
+    </message>
+    <message>
+        <source>Check the connection to the hosts, or discard the run and plan again</source>
+        <translation>Prüfen Sie die Verbindung zu den Hosts oder verwerfen Sie den Lauf und planen Sie neu</translation>
+    </message>
+    <message>
+        <source>%1 does not respond, so the previous coordinator may still be able to change it</source>
+        <translation>%1 antwortet nicht, daher kann der bisherige Koordinator ihn möglicherweise noch ändern</translation>
+    </message>
+    <message>
+        <source>Restore the connection to it, or turn it off and confirm that it is off</source>
+        <translation>Stellen Sie die Verbindung wieder her oder schalten Sie ihn aus und bestätigen Sie das</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 hosts can lock out the previous coordinator: %3</source>
+        <translation>Nur %1 von %2 Hosts können den bisherigen Koordinator aussperren: %3</translation>
+    </message>
+    <message>
+        <source>Repair those hosts, then try again</source>
+        <translation>Reparieren Sie diese Hosts und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>Its first line does not match its content</source>
+        <translation>Seine erste Zeile passt nicht zum Inhalt</translation>
+    </message>
+    <message>
+        <source>No host has a record of this run</source>
+        <translation>Kein Host hat einen Eintrag zu diesem Lauf</translation>
+    </message>
+    <message>
+        <source>The run was discarded by %1</source>
+        <translation>Der Lauf wurde von %1 verworfen</translation>
+    </message>
+    <message>
+        <source>The run was taken over by %1 (run %2)</source>
+        <translation>Der Lauf wurde von %1 übernommen (Lauf %2)</translation>
+    </message>
+    <message>
+        <source>Contact that operator before you change the cluster</source>
+        <translation>Wenden Sie sich an diese Person, bevor Sie den Cluster ändern</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; on %2 is added</source>
+        <translation>„%1“ auf %2 wurde hinzugefügt</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; on %2 is missing</source>
+        <translation>„%1“ auf %2 fehlt</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; on %2 differs</source>
+        <translation>„%1“ auf %2 weicht ab</translation>
+    </message>
+    <message>
+        <source>the cluster</source>
+        <translation>dem Cluster</translation>
+    </message>
+    <message>
+        <source>The parameter &quot;%1&quot; is passed to commands, and is not the default</source>
+        <translation>Der Parameter „%1“ wird an Befehle übergeben und hat nicht den Standardwert</translation>
+    </message>
+    <message>
+        <source>The plan on the hosts is damaged, or names a node that is not connected</source>
+        <translation>Der Plan auf den Hosts ist beschädigt oder nennt einen Knoten, der nicht verbunden ist</translation>
+    </message>
+    <message>
+        <source>Connect to every node, or discard the run and plan again</source>
+        <translation>Verbinden Sie alle Knoten oder verwerfen Sie den Lauf und planen Sie neu</translation>
+    </message>
+    <message>
+        <source>The procedure &quot;%1&quot; is not on this computer, so none of the plan is verified</source>
+        <translation>Das Verfahren „%1“ fehlt auf diesem Computer, daher ist der gesamte Plan ungeprüft</translation>
+    </message>
+    <message>
+        <source>The rules, checks or settings of the plan differ</source>
+        <translation>Die Regeln, Prüfungen oder Einstellungen des Plans weichen ab</translation>
+    </message>
+    <message>
+        <source>None of the plan is verified: %1</source>
+        <translation>Der gesamte Plan ist ungeprüft: %1</translation>
+    </message>
+    <message>
+        <source>A ticket must be one line of at most %1 visible characters</source>
+        <translation>Ein Ticket muss aus einer Zeile mit höchstens %1 sichtbaren Zeichen bestehen</translation>
+    </message>
+    <message>
+        <source>Enter its number, for example CHG-7</source>
+        <translation>Geben Sie seine Nummer ein, zum Beispiel CHG-7</translation>
+    </message>
+    <message>
+        <source>The file name %1 does not specify a format</source>
+        <translation>Der Dateiname %1 gibt kein Format an</translation>
+    </message>
+    <message>
+        <source>Use a name that ends in .pdf or .html</source>
+        <translation>Verwenden Sie einen Namen, der auf .pdf oder .html endet</translation>
+    </message>
+    <message>
+        <source>Save it in another format</source>
+        <translation>Speichern Sie in einem anderen Format</translation>
+    </message>
+    <message>
+        <source>The run has been handed over and is waiting for a colleague</source>
+        <translation>Der Lauf wurde übergeben und wartet auf die Übernahme</translation>
+    </message>
+    <message>
+        <source>Ask a colleague to take it over, or resume it to take it back.</source>
+        <translation>Bitten Sie jemanden, ihn zu übernehmen, oder setzen Sie ihn selbst fort.</translation>
+    </message>
+    <message>
+        <source>The scheduled run is on hold</source>
+        <translation>Der geplante Lauf ist zurückgestellt</translation>
+    </message>
+    <message>
+        <source>Resume the run and keep Quorate running, or cancel the run.</source>
+        <translation>Setzen Sie den Lauf fort und lassen Sie Quorate laufen, oder brechen Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>The run will not start by itself. Start it now, or cancel it and schedule a new one.</source>
+        <translation>Der Lauf startet nicht von selbst. Starten Sie ihn jetzt oder brechen Sie ihn ab und planen Sie einen neuen.</translation>
+    </message>
+    <message>
+        <source>The scheduled run did not start</source>
+        <translation>Der geplante Lauf wurde nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Fix the problem and start the run, or cancel it and plan again.</source>
+        <translation>Beheben Sie das Problem und starten Sie den Lauf, oder brechen Sie ihn ab und planen Sie neu.</translation>
+    </message>
+    <message>
+        <source>%1 from a test client on %2</source>
+        <translation>%1 eines Testclients auf %2</translation>
+    </message>
+    <message>
+        <source>a value that fits the plan and this version of Quorate</source>
+        <translation>ein Wert, der zum Plan und zu dieser Quorate-Version passt</translation>
+    </message>
+    <message>
+        <source>Before the take-over</source>
+        <translation>Vor der Übernahme</translation>
+    </message>
+    <message>
+        <source>The check failed before the take-over</source>
+        <translation>Die Prüfung ist vor der Übernahme fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Left to run %1</source>
+        <translation>Lauf %1 überlassen</translation>
+    </message>
+    <message>
+        <source>Quorate exited before the start at %1</source>
+        <translation>Quorate wurde vor dem Start (%1) beendet</translation>
+    </message>
+    <message>
+        <source>The scheduled start at %1 was missed: %2</source>
+        <translation>Der Starttermin %1 wurde verpasst: %2</translation>
+    </message>
+    <message>
+        <source>the run was on hold</source>
+        <translation>Der Lauf war zurückgestellt</translation>
+    </message>
+    <message>
+        <source>the checks did not finish</source>
+        <translation>Die Prüfungen wurden nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Quorate was not running, or its computer was asleep</source>
+        <translation>Quorate lief nicht, oder der Computer war im Ruhezustand</translation>
+    </message>
+    <message>
+        <source>The run starts at its scheduled time</source>
+        <translation>Der Lauf startet zum festgelegten Termin</translation>
+    </message>
+    <message>
+        <source>Start now</source>
+        <translation>Jetzt starten</translation>
+    </message>
+    <message>
+        <source>The checks run again, and the run starts if they pass</source>
+        <translation>Die Prüfungen werden wiederholt. Sind sie erfolgreich, startet der Lauf</translation>
+    </message>
+    <message>
+        <source>Put on hold</source>
+        <translation>Zurückstellen</translation>
+    </message>
+    <message>
+        <source>The run does not start unless you resume it</source>
+        <translation>Der Lauf startet nur, wenn Sie ihn fortsetzen</translation>
+    </message>
+    <message>
+        <source>The run will not start</source>
+        <translation>Der Lauf wird nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Scheduled</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Taken over</source>
+        <translation>Übernommen</translation>
+    </message>
+    <message>
+        <source>Scheduled for %1</source>
+        <translation>Geplant für %1</translation>
+    </message>
+    <message>
+        <source>Start missed</source>
+        <translation>Start verpasst</translation>
+    </message>
+    <message>
+        <source>Handed over</source>
+        <translation>Übergeben</translation>
+    </message>
+    <message>
+        <source>Waiting to start: %1</source>
+        <translation>Wartet auf den Start: %1</translation>
+    </message>
+    <message>
+        <source>Repeating the checks before the start</source>
+        <translation>Die Prüfungen werden vor dem Start wiederholt</translation>
+    </message>
+    <message>
+        <source>Start missed: %1</source>
+        <translation>Start verpasst: %1</translation>
+    </message>
+    <message>
+        <source>Run ended: %1</source>
+        <translation>Lauf beendet: %1</translation>
+    </message>
+    <message>
+        <source>Run started: %1</source>
+        <translation>Lauf gestartet: %1</translation>
+    </message>
+    <message>
+        <source>Run %1 by %2</source>
+        <translation>Lauf %1 von %2</translation>
+    </message>
+    <message>
+        <source>An action is in progress</source>
+        <translation>Eine Aktion läuft</translation>
+    </message>
+    <message>
+        <source>Run discarded: %1</source>
+        <translation>Lauf verworfen: %1</translation>
+    </message>
+    <message>
+        <source>Run %1 is already scheduled on this cluster, for %2</source>
+        <translation>Für diesen Cluster ist bereits Lauf %1 für %2 geplant</translation>
+    </message>
+    <message>
+        <source>Cancel that run first</source>
+        <translation>Brechen Sie zuerst diesen Lauf ab</translation>
+    </message>
+    <message>
+        <source>handed over</source>
+        <translation>übergeben</translation>
+    </message>
+    <message>
+        <source>scheduled for %1</source>
+        <translation>geplant für %1</translation>
+    </message>
+    <message>
+        <source>replaced by a rollback, restore or recovery</source>
+        <translation>durch ein Rollback oder eine Wiederherstellung ersetzt</translation>
+    </message>
+    <message>
+        <source>A run is in progress or scheduled</source>
+        <translation>Ein Lauf ist aktiv oder geplant</translation>
+    </message>
+    <message>
+        <source>Run %1 cannot be handed over</source>
+        <translation>Lauf %1 kann nicht übergeben werden</translation>
+    </message>
+    <message>
+        <source>This is possible only while a run is under way, on hosts that have a shell</source>
+        <translation>Das ist nur während eines Laufs und nur auf Hosts mit einer Shell möglich</translation>
+    </message>
+    <message>
+        <source>Run %1 has stopped, but no host has confirmed the hand-over</source>
+        <translation>Lauf %1 wurde angehalten, aber kein Host hat die Übergabe bestätigt</translation>
+    </message>
+    <message>
+        <source>Check the connection and try again. A colleague can also take over once the lease has expired</source>
+        <translation>Prüfen Sie die Verbindung und versuchen Sie es erneut. Eine Übernahme ist auch nach Ablauf der Wartungssperre möglich</translation>
+    </message>
+    <message>
+        <source>A package is being staged</source>
+        <translation>Ein Paket wird bereitgestellt</translation>
+    </message>
+    <message>
+        <source>%1 holds the maintenance lease (%2)</source>
+        <translation>%1 hält die Wartungssperre (%2)</translation>
+    </message>
+    <message>
+        <source>No contact</source>
+        <translation>Kein Kontakt</translation>
+    </message>
+    <message>
+        <source>Unreadable</source>
+        <translation>Nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Discarded</source>
+        <translation>Verworfen</translation>
+    </message>
+    <message>
+        <source>Run %1 was discarded by %2</source>
+        <translation>Lauf %1 wurde von %2 verworfen</translation>
+    </message>
+    <message>
+        <source>The hosts have a record of run %1, but it cannot be read</source>
+        <translation>Die Hosts haben einen Eintrag zu Lauf %1, der aber nicht lesbar ist</translation>
+    </message>
+    <message>
+        <source>%1 has begun to take over &quot;%2&quot; (%3)</source>
+        <translation>%1 hat begonnen, „%2“ zu übernehmen (%3)</translation>
+    </message>
+    <message>
+        <source>%1 is running &quot;%2&quot; (%3)</source>
+        <translation>%1 führt „%2“ aus (%3)</translation>
+    </message>
+    <message>
+        <source>&quot;%2&quot; by %1 has stopped (%3)</source>
+        <translation>„%2“ von %1 wurde angehalten (%3)</translation>
+    </message>
+    <message>
+        <source>%1 has handed over &quot;%2&quot; (%3)</source>
+        <translation>%1 hat „%2“ übergeben (%3)</translation>
+    </message>
+    <message>
+        <source>%1 has lost contact with the cluster during &quot;%2&quot; (%3)</source>
+        <translation>%1 hat während „%2“ den Kontakt zum Cluster verloren (%3)</translation>
+    </message>
+    <message>
+        <source>&quot;%2&quot; by %1 did not start at %4 (%3)</source>
+        <translation>„%2“ von %1 wurde zum Termin %4 nicht gestartet (%3)</translation>
+    </message>
+    <message>
+        <source>%1 has scheduled &quot;%2&quot; for %4 (%3)</source>
+        <translation>%1 hat „%2“ für %4 geplant (%3)</translation>
+    </message>
+    <message>
+        <source>&quot;%2&quot; by %1 has ended (%3): %4</source>
+        <translation>„%2“ von %1 ist beendet (%3): %4</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Schritt %1 von %2</translation>
+    </message>
+    <message>
+        <source>Wait until that run has finished</source>
+        <translation>Warten Sie, bis dieser Lauf beendet ist</translation>
+    </message>
+    <message>
+        <source>Ask %1 to continue the run, or to hand it over</source>
+        <translation>Bitten Sie %1, den Lauf fortzusetzen oder zu übergeben</translation>
+    </message>
+    <message>
+        <source>Ask %1 to continue the run, or take it over</source>
+        <translation>Bitten Sie %1, den Lauf fortzusetzen, oder übernehmen Sie ihn</translation>
+    </message>
+    <message>
+        <source>Take over the run to continue or cancel it</source>
+        <translation>Übernehmen Sie den Lauf, um ihn fortzusetzen oder abzubrechen</translation>
+    </message>
+    <message>
+        <source>The last step may still be running on its node. Contact %1, or take over the run</source>
+        <translation>Der letzte Schritt läuft möglicherweise noch auf seinem Knoten. Wenden Sie sich an %1 oder übernehmen Sie den Lauf</translation>
+    </message>
+    <message>
+        <source>Find out who started it. If nobody is working on the cluster, discard the run</source>
+        <translation>Klären Sie, wer ihn gestartet hat. Wenn niemand am Cluster arbeitet, verwerfen Sie den Lauf</translation>
+    </message>
+    <message>
+        <source>Contact %1, or discard the run and plan again</source>
+        <translation>Wenden Sie sich an %1 oder verwerfen Sie den Lauf und planen Sie neu</translation>
+    </message>
+    <message>
+        <source>Finish any other maintenance before then</source>
+        <translation>Schließen Sie andere Wartungsarbeiten vorher ab</translation>
+    </message>
+    <message>
+        <source>Keep all nodes in service</source>
+        <translation>Lassen Sie alle Knoten in Betrieb</translation>
+    </message>
+    <message>
+        <source>This run has stopped the service for a planned outage</source>
+        <translation>Dieser Lauf hat den Dienst für eine geplante Unterbrechung gestoppt</translation>
+    </message>
+    <message>
+        <source>%1 may go offline at any time. Keep the other nodes in service</source>
+        <translation>%1 kann jederzeit offline gehen. Lassen Sie die anderen Knoten in Betrieb</translation>
+    </message>
+    <message>
+        <source>It was working on %1. Keep the other nodes in service</source>
+        <translation>Zuletzt wurde %1 bearbeitet. Lassen Sie die anderen Knoten in Betrieb</translation>
+    </message>
+    <message>
+        <source>Once it is discarded, nobody can continue this run</source>
+        <translation>Einen verworfenen Lauf kann niemand fortsetzen</translation>
+    </message>
+    <message>
+        <source>Nothing is cleaned up, so inspect each node afterwards</source>
+        <translation>Es wird nichts aufgeräumt. Prüfen Sie danach jeden Knoten</translation>
+    </message>
+    <message>
+        <source>%1 holds the maintenance lease</source>
+        <translation>%1 hält die Wartungssperre</translation>
+    </message>
+    <message>
+        <source>The quorum check does not allow the next node to go offline</source>
+        <translation>Die Quorumprüfung lässt nicht zu, dass der nächste Knoten offline geht</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; did not pass</source>
+        <translation>„%1“ wurde nicht bestanden</translation>
+    </message>
+    <message>
+        <source>A task that is listed in the run&apos;s report</source>
+        <translation>Eine Aufgabe, die im Bericht des Laufs steht</translation>
+    </message>
+    <message>
+        <source>The host has no copy</source>
+        <translation>Der Host hat keine Kopie</translation>
+    </message>
+    <message>
+        <source>The backup was downloaded again from %1, to %2</source>
+        <translation>Die Sicherung wurde erneut von %1 nach %2 heruntergeladen</translation>
+    </message>
+    <message>
+        <source>The backup cannot be downloaded from %1: %3. To restore it, you need the copy that %2 saved</source>
+        <translation>Die Sicherung kann nicht von %1 heruntergeladen werden: %3. Zum Wiederherstellen benötigen Sie die Kopie von %2</translation>
+    </message>
+    <message>
+        <source>The run needs the result of &quot;%1&quot;, which cannot be read from %2</source>
+        <translation>Der Lauf benötigt das Ergebnis von „%1“, das nicht von %2 gelesen werden kann</translation>
+    </message>
+    <message>
+        <source>Restore the connection to that host, or discard the run and plan again</source>
+        <translation>Stellen Sie die Verbindung zu diesem Host wieder her oder verwerfen Sie den Lauf und planen Sie neu</translation>
+    </message>
+    <message>
+        <source>Connect to its nodes by the names that the plan uses (%1), or create a new plan</source>
+        <translation>Verbinden Sie die Knoten unter den Namen aus dem Plan (%1) oder erstellen Sie einen neuen Plan</translation>
+    </message>
+    <message>
+        <source>The plan is for %1 (%2), not for %3 (%4)</source>
+        <translation>Der Plan gilt für %1 (%2), nicht für %3 (%4)</translation>
+    </message>
+    <message>
+        <source>The plan is for the environment &quot;%1&quot;, but %2 is a production cluster</source>
+        <translation>Der Plan gilt für die Umgebung „%1“, aber %2 ist ein Produktionscluster</translation>
+    </message>
+    <message>
+        <source>The plan is for the cluster %1, which is not connected</source>
+        <translation>Der Plan gilt für den Cluster %1, der nicht verbunden ist</translation>
+    </message>
+    <message>
+        <source>The plan is for a cluster with the ID %1, but %2 reports %3</source>
+        <translation>Der Plan gilt für einen Cluster mit der ID %1, aber %2 meldet %3</translation>
+    </message>
+    <message>
+        <source>Check that these are the right hosts. If the cluster was rebuilt or restored, create a new plan</source>
+        <translation>Prüfen Sie, ob dies die richtigen Hosts sind. Wurde der Cluster neu aufgebaut oder wiederhergestellt, erstellen Sie einen neuen Plan</translation>
+    </message>
+    <message>
+        <source>The procedure&apos;s instructions have been reworded. The steps are the same, but the run has the hash %1 instead of %2.</source>
+        <translation>Die Anweisungen des Verfahrens wurden umformuliert. Die Schritte sind gleich, aber der Lauf hat den Hash %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s package file %1 was not found on this computer</source>
+        <translation>Die Paketdatei %1 des Plans wurde auf diesem Computer nicht gefunden</translation>
+    </message>
+    <message>
+        <source>%1 instead of %2</source>
+        <translation>%1 statt %2</translation>
+    </message>
+    <message>
+        <source>Run %1 uses other names for the hosts: %2</source>
+        <translation>Lauf %1 verwendet andere Namen für die Hosts: %2</translation>
+    </message>
+    <message>
+        <source>Connect with those names, adding them to your SSH configuration if necessary</source>
+        <translation>Verbinden Sie sich unter diesen Namen und ergänzen Sie sie bei Bedarf in Ihrer SSH-Konfiguration</translation>
+    </message>
+    <message>
+        <source>The run uses the package %1 that is staged on the hosts (SHA-256 %2)</source>
+        <translation>Der Lauf verwendet das auf den Hosts bereitgestellte Paket %1 (SHA-256 %2)</translation>
+    </message>
+    <message>
+        <source>%1 no longer has the package %2 (SHA-256 %3). The run will stop there until you stage it again</source>
+        <translation>Auf %1 fehlt inzwischen das Paket %2 (SHA-256 %3). Der Lauf hält dort an, bis Sie es erneut bereitstellen</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s commands and checks match the definition on this computer</source>
+        <translation>Die Befehle und Prüfungen des Plans entsprechen der Definition auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>%1 had overridden these checks, which now apply again: %2</source>
+        <translation>%1 hatte diese Prüfungen übergangen, die nun wieder gelten: %2</translation>
+    </message>
+    <message>
+        <source>Quorate first waits about %1 for the lease to expire</source>
+        <translation>Quorate wartet zunächst etwa %1, bis die Wartungssperre abläuft</translation>
+    </message>
+    <message>
+        <source>After the take-over, the hosts refuse all commands of run %1. Completed steps are not repeated</source>
+        <translation>Nach der Übernahme lehnen die Hosts alle Befehle von Lauf %1 ab. Abgeschlossene Schritte werden nicht wiederholt</translation>
+    </message>
+    <message>
+        <source>The plan on the hosts differs from the definition on this computer</source>
+        <translation>Der Plan auf den Hosts weicht von der Definition auf diesem Computer ab</translation>
+    </message>
+    <message>
+        <source>Review the differences with %1, and accept them only if you trust them</source>
+        <translation>Prüfen Sie die Unterschiede mit %1 und akzeptieren Sie sie nur, wenn Sie ihnen vertrauen</translation>
+    </message>
+    <message>
+        <source>You have an unfinished run of your own on %1</source>
+        <translation>Sie haben auf %1 selbst einen nicht abgeschlossenen Lauf</translation>
+    </message>
+    <message>
+        <source>No responding host of %1 has a record of an unfinished run</source>
+        <translation>Kein antwortender Host von %1 hat einen Eintrag zu einem nicht abgeschlossenen Lauf</translation>
+    </message>
+    <message>
+        <source>No responding host of %1 has a record of run %2</source>
+        <translation>Kein antwortender Host von %1 hat einen Eintrag zu Lauf %2</translation>
+    </message>
+    <message>
+        <source>Check the cluster&apos;s status and its list of runs</source>
+        <translation>Prüfen Sie den Status des Clusters und die Liste seiner Läufe</translation>
+    </message>
+    <message>
+        <source>A run that has not begun cannot be taken over. Discard it, and start or schedule your own</source>
+        <translation>Ein Lauf, der noch nicht begonnen hat, kann nicht übernommen werden. Verwerfen Sie ihn und starten oder planen Sie einen eigenen</translation>
+    </message>
+    <message>
+        <source>The plan on the hosts cannot be read: %1</source>
+        <translation>Der Plan auf den Hosts ist nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>Use the same version of Quorate as your colleague, or discard the run and plan again</source>
+        <translation>Verwenden Sie dieselbe Quorate-Version wie die andere Person oder verwerfen Sie den Lauf und planen Sie neu</translation>
+    </message>
+    <message>
+        <source>The plan was edited after the run began, so its digest has changed</source>
+        <translation>Der Plan wurde nach Beginn des Laufs bearbeitet, daher hat sich sein Hash geändert</translation>
+    </message>
+    <message>
+        <source>Looking for the run&apos;s backup on the hosts</source>
+        <translation>Die Sicherung des Laufs wird auf den Hosts gesucht</translation>
+    </message>
+    <message>
+        <source>Run %1 has ended or was taken over in the meantime</source>
+        <translation>Lauf %1 wurde inzwischen beendet oder übernommen</translation>
+    </message>
+    <message>
+        <source>The progress that the hosts have recorded cannot be used: %1</source>
+        <translation>Der auf den Hosts gespeicherte Fortschritt ist nicht verwendbar: %1</translation>
+    </message>
+    <message>
+        <source>Waiting %1 for the lease of %2 to expire</source>
+        <translation>Noch %1, bis die Wartungssperre von %2 abläuft</translation>
+    </message>
+    <message>
+        <source>%1 is still connected and has renewed the lease, so nothing was taken over</source>
+        <translation>%1 ist noch verbunden und hat die Wartungssperre verlängert, daher wurde nichts übernommen</translation>
+    </message>
+    <message>
+        <source>Ask that operator to hand over the run</source>
+        <translation>Bitten Sie diese Person, den Lauf zu übergeben</translation>
+    </message>
+    <message>
+        <source>This run continues run %1, which %2 took over from %3</source>
+        <translation>Dieser Lauf setzt Lauf %1 fort, den %2 von %3 übernommen hat</translation>
+    </message>
+    <message>
+        <source>%1 confirmed that %2 was off</source>
+        <translation>%1 hat bestätigt, dass %2 ausgeschaltet war</translation>
+    </message>
+    <message>
+        <source>%1 accepted a plan that differs from the local definition (%2)</source>
+        <translation>%1 hat einen Plan akzeptiert, der von der lokalen Definition abweicht (%2)</translation>
+    </message>
+    <message>
+        <source>Rename the file: with ProxyJump, ssh cannot use a name with spaces</source>
+        <translation>Benennen Sie die Datei um: Mit ProxyJump kann ssh keinen Namen mit Leerzeichen verwenden</translation>
+    </message>
+    <message>
+        <source>Quorate cannot start the SSH client &quot;%1&quot;</source>
+        <translation>Quorate kann den SSH-Client „%1“ nicht starten</translation>
+    </message>
+    <message>
+        <source>Install the OpenSSH client, or set QUORATE_SSH to its path</source>
+        <translation>Installieren Sie den OpenSSH-Client oder setzen Sie QUORATE_SSH auf seinen Pfad</translation>
+    </message>
+    <message>
+        <source>Signing in to %1 requires an answer, but the SSH client (%2) does not pass on the question</source>
+        <translation>Die Anmeldung bei %1 erfordert eine Antwort, aber der SSH-Client (%2) gibt die Frage nicht weiter</translation>
+    </message>
+    <message>
+        <source>Install OpenSSH 8.1 or later, or set QUORATE_SSH to the path of such a client</source>
+        <translation>Installieren Sie OpenSSH 8.1 oder neuer oder setzen Sie QUORATE_SSH auf den Pfad eines solchen Clients</translation>
+    </message>
+    <message>
+        <source>The run on %1, scheduled for %2, is put on hold. It does not start unless you resume it.</source>
+        <translation>Der für %2 geplante Lauf auf %1 wird zurückgestellt. Er startet nur, wenn Sie ihn fortsetzen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Hand over %n runs, so that a colleague can continue at once</source>
+        <comment>Hand over the run, so that a colleague can continue at once</comment>
+        <translation>
+            <numerusform>%n Lauf übergeben, damit jemand sofort weitermachen kann</numerusform>
+            <numerusform>%n Läufe übergeben, damit jemand sofort weitermachen kann</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No host responds, so this may be out of date</source>
+        <translation>Kein Host antwortet, daher ist dies möglicherweise veraltet</translation>
+    </message>
+    <message>
+        <source>The plan on the hosts (+) differs from the definition on this computer (-):</source>
+        <translation>Der Plan auf den Hosts (+) weicht von der Definition auf diesem Computer (-) ab:</translation>
+    </message>
+    <message>
+        <source>Taking over…</source>
+        <translation>Wird übernommen…</translation>
+    </message>
+    <message>
+        <source>Select your copy of it</source>
+        <translation>Wählen Sie Ihre Kopie aus</translation>
+    </message>
+    <message>
+        <source>change-request needs -o FILE</source>
+        <translation>change-request benötigt -o FILE</translation>
+    </message>
+    <message>
+        <source>%1: change request for the plan with hash %2</source>
+        <translation>%1: Änderungsantrag für den Plan mit dem Hash %2</translation>
+    </message>
+    <message>
+        <source>Write a plan&apos;s summary and runbook for a change board</source>
+        <translation>Zusammenfassung und Runbook eines Plans zur Genehmigung schreiben</translation>
+    </message>
+    <message>
+        <source>the .pdf or .html file to write</source>
+        <translation>die zu schreibende .pdf- oder .html-Datei</translation>
+    </message>
+    <message>
+        <source>the ticket of this change, for example CHG-7</source>
+        <translation>das Ticket dieser Änderung, zum Beispiel CHG-7</translation>
+    </message>
+    <message>
+        <source>The run starts when the maintenance window opens at %1. Keep Quorate running until then.</source>
+        <translation>Der Lauf startet mit Beginn des Wartungsfensters (%1). Lassen Sie Quorate bis dahin laufen.</translation>
+    </message>
+    <message>
+        <source>Write report.pdf, report.html, report.json and evidence.zip</source>
+        <translation>report.pdf, report.html, report.json und evidence.zip schreiben</translation>
+    </message>
+    <message>
+        <source>To follow it: quoratectl run follow %1</source>
+        <translation>Zum Verfolgen: quoratectl run follow %1</translation>
+    </message>
+    <message>
+        <source>To take it over: quoratectl run take-over %1</source>
+        <translation>Zum Übernehmen: quoratectl run take-over %1</translation>
+    </message>
+    <message>
+        <source>To discard it: quoratectl run discard %1</source>
+        <translation>Zum Verwerfen: quoratectl run discard %1</translation>
+    </message>
+    <message>
+        <source>No host responds. Waiting for the connection to return…</source>
+        <translation>Kein Host antwortet. Warten auf die Verbindung…</translation>
+    </message>
+    <message>
+        <source>The hosts no longer list run %1</source>
+        <translation>Die Hosts führen Lauf %1 nicht mehr auf</translation>
+    </message>
+    <message>
+        <source>Run %1 was discarded. Nothing was cleaned up on the nodes.</source>
+        <translation>Lauf %1 wurde verworfen. Auf den Knoten wurde nichts aufgeräumt.</translation>
+    </message>
+    <message>
+        <source>Run %1 is your own, so it cannot be discarded</source>
+        <translation>Lauf %1 ist Ihr eigener und kann daher nicht verworfen werden</translation>
+    </message>
+    <message>
+        <source>To end it, use quoratectl run cancel</source>
+        <translation>Beenden Sie ihn mit quoratectl run cancel</translation>
+    </message>
+    <message>
+        <source>%1 does not respond, so other operators&apos; runs on it are not known</source>
+        <translation>%1 antwortet nicht, daher sind dortige Läufe anderer Personen unbekannt</translation>
+    </message>
+    <message>
+        <source>Watch a run, also a colleague&apos;s, until it ends or stops</source>
+        <translation>Einen eigenen oder fremden Lauf verfolgen, bis er endet oder anhält</translation>
+    </message>
+    <message>
+        <source>End a colleague&apos;s abandoned run, without cleanup</source>
+        <translation>Einen verwaisten fremden Lauf ohne Aufräumen beenden</translation>
+    </message>
+    <message>
+        <source>confirm that nobody will continue the run</source>
+        <translation>bestätigen, dass niemand den Lauf fortsetzen wird</translation>
+    </message>
+    <message>
+        <source>Nothing was taken over</source>
+        <translation>Es wurde nichts übernommen</translation>
+    </message>
+    <message>
+        <source>To confirm, repeat the command with --yes</source>
+        <translation>Wiederholen Sie den Befehl zur Bestätigung mit --yes</translation>
+    </message>
+    <message>
+        <source>Run %1 has started. %2</source>
+        <translation>Lauf %1 wurde gestartet. %2</translation>
+    </message>
+    <message>
+        <source>Run %1 was handed over. It makes no progress until a colleague runs quoratectl run take-over, or you resume it.</source>
+        <translation>Lauf %1 wurde übergeben. Er ruht, bis jemand quoratectl run take-over ausführt oder Sie ihn fortsetzen.</translation>
+    </message>
+    <message>
+        <source>Continue a colleague&apos;s run, and follow it to its end</source>
+        <translation>Einen fremden Lauf fortsetzen und bis zum Ende verfolgen</translation>
+    </message>
+    <message>
+        <source>take over; without it, the run is only examined</source>
+        <translation>übernehmen; andernfalls wird der Lauf nur geprüft</translation>
+    </message>
+    <message>
+        <source>accept a plan that differs from the local definition</source>
+        <translation>einen Plan akzeptieren, der von der lokalen Definition abweicht</translation>
+    </message>
+    <message>
+        <source>confirm that this host of a pair is turned off</source>
+        <translation>bestätigen, dass dieser Host eines Paars ausgeschaltet ist</translation>
+    </message>
+    <message>
+        <source>Let a colleague take over a run at once</source>
+        <translation>Einen Lauf zur sofortigen Übernahme freigeben</translation>
+    </message>
+    <message>
+        <source>The run will stop at this warning. Fix its cause before the start, or schedule the run with --accept %1.</source>
+        <translation>Der Lauf wird bei dieser Warnung anhalten. Beheben Sie die Ursache vor dem Start oder planen Sie den Lauf mit --accept %1.</translation>
+    </message>
+    <message>
+        <source>Specify it with --package FILE, or put it next to the plan</source>
+        <translation>Geben Sie sie mit --package FILE an oder legen Sie sie neben den Plan</translation>
+    </message>
+    <message>
+        <source>Plan hash: %1</source>
+        <translation>Hash des Plans: %1</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s cluster, %1, is connected here as %2.</source>
+        <translation>Der Cluster des Plans, %1, ist hier als %2 verbunden.</translation>
+    </message>
+    <message>
+        <source>No alert command or webhook is configured</source>
+        <translation>Es ist weder ein Alarmbefehl noch ein Webhook eingerichtet</translation>
+    </message>
+    <message>
+        <source>Set QUORATE_ALERT_COMMAND or QUORATE_ALERT_WEBHOOK</source>
+        <translation>Setzen Sie QUORATE_ALERT_COMMAND oder QUORATE_ALERT_WEBHOOK</translation>
+    </message>
+    <message>
+        <source>Warning: alerts cannot be sent. %1</source>
+        <translation>Warnung: Alarme können nicht gesendet werden. %1</translation>
+    </message>
+    <message>
+        <source>The test alert was sent.</source>
+        <translation>Der Testalarm wurde gesendet.</translation>
+    </message>
+    <message>
+        <source>Send a test alert, as a run would</source>
+        <translation>Einen Testalarm wie bei einem Lauf senden</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -25218,10 +26038,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Klicken Sie auf das Symbol im Infobereich oder starten Sie Quorate erneut, um das Fenster anzuzeigen.</translation>
     </message>
     <message>
-        <source>The window was minimised. To see it, restore it or start Quorate again.</source>
-        <translation>Das Fenster wurde minimiert. Stellen Sie es wieder her oder starten Sie Quorate erneut.</translation>
-    </message>
-    <message>
         <source>Quorate: a run is in progress</source>
         <translation>Quorate: Ein Lauf ist aktiv</translation>
     </message>
@@ -25232,6 +26048,18 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Quorate: a run needs attention</source>
         <translation>Quorate: Handlungsbedarf bei einem Lauf</translation>
+    </message>
+    <message>
+        <source>The scheduled run will start in the background</source>
+        <translation>Der geplante Lauf startet im Hintergrund</translation>
+    </message>
+    <message>
+        <source>The window will be minimised, and Quorate exits when the work has ended. To exit now, choose Cluster &gt; Quit.</source>
+        <translation>Das Fenster wird minimiert, und Quorate beendet sich nach Abschluss der Arbeit. Um es jetzt zu beenden, wählen Sie Cluster &gt; Beenden.</translation>
+    </message>
+    <message>
+        <source>Quorate: a run is scheduled</source>
+        <translation>Quorate: Ein Lauf ist geplant</translation>
     </message>
 </context>
 <context>
@@ -27653,10 +28481,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>&amp;Über Quorate</translation>
     </message>
     <message>
-        <source>Open a cluster file, kubeconfig, package or certificate</source>
-        <translation>Clusterdatei, kubeconfig, Paket oder Zertifikat öffnen</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
     </message>
@@ -27667,6 +28491,14 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Edit connection…</source>
         <translation>Verbindung bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Open a cluster file, kubeconfig, plan, package or certificate</source>
+        <translation>Clusterdatei, Kubeconfig, Plan, Paket oder Zertifikat öffnen</translation>
+    </message>
+    <message>
+        <source>Plans (*.yaml)</source>
+        <translation>Pläne (*.yaml)</translation>
     </message>
 </context>
 <context>
@@ -28238,6 +29070,41 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
 </context>
 <context>
+    <name>quorate::ui::OtherRunPage</name>
+    <message>
+        <source>Take over…</source>
+        <translation>Übernehmen…</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Verwerfen…</translation>
+    </message>
+    <message>
+        <source>All runs</source>
+        <translation>Alle Läufe</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>Command output is not shared</source>
+        <translation>Befehlsausgaben werden nicht geteilt</translation>
+    </message>
+    <message>
+        <source>The steps are not known.</source>
+        <translation>Die Schritte sind nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Discard run %1?</source>
+        <translation>Lauf %1 verwerfen?</translation>
+    </message>
+    <message>
+        <source>Discard run</source>
+        <translation>Lauf verwerfen</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::OverviewPane</name>
     <message>
         <source>Nodes</source>
@@ -28354,6 +29221,10 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>No problems found on the nodes. This list does not cover services or products.</source>
         <translation>Auf den Knoten wurden keine Probleme gefunden. Dienste und Produkte sind in dieser Liste nicht berücksichtigt.</translation>
+    </message>
+    <message>
+        <source>Next run</source>
+        <translation>Nächster Lauf</translation>
     </message>
 </context>
 <context>
@@ -28712,6 +29583,38 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Options</source>
         <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>Ticket</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>Optional</translation>
+    </message>
+    <message>
+        <source>Save change request…</source>
+        <translation>Änderungsantrag speichern…</translation>
+    </message>
+    <message>
+        <source>A summary and runbook for a change board. Save the plan too, so that you can run it once it is approved</source>
+        <translation>Zusammenfassung und Runbook zur Genehmigung. Speichern Sie auch den Plan, damit Sie ihn danach ausführen können</translation>
+    </message>
+    <message>
+        <source>Save change request</source>
+        <translation>Änderungsantrag speichern</translation>
+    </message>
+    <message>
+        <source>PDF or HTML (*.pdf *.html)</source>
+        <translation>PDF oder HTML (*.pdf *.html)</translation>
+    </message>
+    <message>
+        <source>Saved plan</source>
+        <translation>Gespeicherter Plan</translation>
+    </message>
+    <message>
+        <source>Created on %1 for %2. It still fits this cluster.</source>
+        <translation>Erstellt am %1 für %2. Er passt noch zu diesem Cluster.</translation>
     </message>
 </context>
 <context>
@@ -29511,6 +30414,22 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Roll back: Shows a plan that returns the changed nodes to the former version.</source>
         <translation>Zurücksetzen: Zeigt einen Plan, der die geänderten Knoten auf die frühere Version zurücksetzt.</translation>
+    </message>
+    <message>
+        <source>Hand over…</source>
+        <translation>Übergeben…</translation>
+    </message>
+    <message>
+        <source>Requested by %1</source>
+        <translation>Angefordert von %1</translation>
+    </message>
+    <message>
+        <source>The new run does the remaining work and any cleanup. To follow it, click All runs.</source>
+        <translation>Der neue Lauf erledigt die restliche Arbeit und räumt auf. Um ihn zu verfolgen, klicken Sie auf „Alle Läufe“.</translation>
+    </message>
+    <message>
+        <source>The cluster is not locked until the start. Quorate then repeats the checks, and does not start if it finds a new problem.</source>
+        <translation>Der Cluster bleibt bis zum Start ungesperrt. Quorate wiederholt dann die Prüfungen und startet nicht, wenn es ein neues Problem findet.</translation>
     </message>
 </context>
 <context>
@@ -30425,6 +31344,14 @@ SHA-256 %4</translation>
         <source>This run cannot be rolled back</source>
         <translation>Dieser Lauf lässt sich nicht zurücksetzen</translation>
     </message>
+    <message>
+        <source>A package is being staged</source>
+        <translation>Ein Paket wird bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Wait for staging to finish or stop it, then open the plan again.</source>
+        <translation>Warten Sie das Ende der Bereitstellung ab oder stoppen Sie sie, und öffnen Sie den Plan dann erneut.</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::UpgradeWizard</name>
@@ -30496,6 +31423,10 @@ SHA-256 %4</translation>
     <message>
         <source>Start rollback</source>
         <translation>Rollback starten</translation>
+    </message>
+    <message>
+        <source>Schedule for %1</source>
+        <translation>Für %1 einplanen</translation>
     </message>
 </context>
 <context>
@@ -31079,6 +32010,18 @@ SHA-256 %4</translation>
     <message>
         <source>Keep running</source>
         <translation>Weiterlaufen lassen</translation>
+    </message>
+    <message>
+        <source>A run is unfinished and waiting for you</source>
+        <translation>Ein nicht abgeschlossener Lauf wartet auf Sie</translation>
+    </message>
+    <message>
+        <source>A run is scheduled</source>
+        <translation>Ein Lauf ist geplant</translation>
+    </message>
+    <message>
+        <source>Handing over…</source>
+        <translation>Wird übergeben…</translation>
     </message>
 </context>
 </TS>

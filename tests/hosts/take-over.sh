@@ -118,7 +118,7 @@ case_hand_over() {
 
 # The colleague lacks the procedure, and a value is not in the record.
 case_own_procedure() {
-  local value
+  local value differences
   start_lab 1 etcd
   mkdir -p "$home/procedures"
   cat >"$home/procedures/clock.yaml" <<'YAML'
@@ -150,7 +150,9 @@ YAML
   exits 1 ctl_wait
   colleague refused plan-differs run take-over --yes
   expect_output '^ +\+ +date -u'
-  colleague operate true run take-over --yes --accept "$(grep -o 'plan-[0-9a-f]\{20\}' "$output")"
+  differences=$(grep -o 'plan-[0-9a-f]\{20\}' "$output")
+  colleague refused run-active upgrade --plan plan.yaml --yes # although the procedure has no check for it
+  colleague operate true run take-over --yes --accept "$differences"
   expect_output "$value"
   expect_output 'accepted a plan that differs'
 }
