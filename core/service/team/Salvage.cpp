@@ -69,12 +69,12 @@ Async<QString> backupOfJob(ClusterService& cluster, const procedure::Plan& plan,
     });
 }
 
-Text backupWhereabouts(const Result<QString>& path, const NodeId& node, const QString& previousBy)
+Text backupWhereabouts(const Result<QString>& path, const NodeId& node)
 {
     return path ? Text::tr("The backup was downloaded again from %1, to %2").arg(node.value, *path)
-                : Text::tr("The backup cannot be downloaded from %1: %3. To restore it, you need "
-                           "the copy that %2 saved")
-                      .arg(node.value, previousBy, path.error().message);
+                : Text::tr("The backup cannot be downloaded from %1: %2. To restore it, you need "
+                           "the copy on the computer that made it")
+                      .arg(node.value, path.error().message);
 }
 
 bool isNeededFromAll(const procedure::Plan& plan, int current, const QString& value)
@@ -114,11 +114,9 @@ Async<Salvage> salvage(ClusterService& cluster, const procedure::Plan& made,
             : isBackup ? backupOfJob(cluster, *plan, node, state.jobKeys.at(step.id),
                                      state.steps[at].startedAt.value_or(plan->plannedAt), stop)
                        : outputOfJob(cluster, step, state.jobKeys.at(step.id)),
-            &cluster,
-            [=, current = state.current,
-             by = state.lineage.previousBy](const Result<QString>& answer) {
+            &cluster, [=, current = state.current](const Result<QString>& answer) {
                 if (isBackup) {
-                    gathered->backups[step.id] = backupWhereabouts(answer, node, by);
+                    gathered->backups[step.id] = backupWhereabouts(answer, node);
                     if (answer) {
                         gathered->downloaded.insert(step.id);
                     }
