@@ -38,6 +38,8 @@ case_overnight() {
   schedule_and_log_out
   await "the colleague to see the run" colleague_sees scheduled
   cat "$output"
+  colleague exits 2 ctl node reboot "host-$(followers | head -n 1)"
+  expect_output 'has scheduled'
   colleague ctl backup create --yes
   ctl backup create --yes
   leader=$(lab leader)

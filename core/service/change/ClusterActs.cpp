@@ -146,6 +146,11 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
     }
     preview.consequence =
         Text::join({preview.consequence, command, earlier}, command.isEmpty() ? " " : "\n");
+    if (const OtherRunPtr other = otherRunOf(*status());
+        other && other->state == OtherRun::State::Scheduled) {
+        preview.consequence = Text::join(
+            {Text::sentences({other->headline(), other->advice()}), preview.consequence}, "\n");
+    }
     preview.needsTypedName =
         countsAsProduction(m_link.profile().file.environment) && infoOf(act).isDestructive;
     if (const auto refusal = refusalBeforehand(node, act)) {
