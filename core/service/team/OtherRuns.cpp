@@ -264,9 +264,10 @@ Text otherWorkWarning(const ClusterStatus& status)
                         : record.stepNumber > 0
                             ? record.steps[std::size_t(record.stepNumber) - 1].node
                             : NodeId{};
+    const NodeRecord* host = status.snapshot->node(other->ourName(node));
     const Text note =
         node.isEmpty() ? Text::tr("Keep all nodes in service")
-        : other->state == OtherRun::State::Running
+        : other->state == OtherRun::State::Running && (host == nullptr || !host->error)
             ? Text::tr("%1 may go offline at any time. Keep the other nodes in service")
                   .arg(other->ourName(node).value)
             : Text::tr("It was working on %1. Keep the other nodes in service")

@@ -68,6 +68,11 @@ Text stagedPackageNotice(const procedure::Plan& plan, const ClusterSnapshot& sna
 void addTakeOverNotices(TakeOverOffer& offer, const ClusterSnapshot& snapshot, TimePoint now)
 {
     const OtherRun& other = *offer.run;
+    for (const NodeRecord& node : snapshot.nodes) {
+        if (node.error && !node.cannotBeAsked() && node.id != offer.silentPeer) {
+            offer.notices.append(Text::tr("%1 cannot be reached").arg(node.name));
+        }
+    }
     if (offer.differences.empty()) {
         offer.notices.append(
             Text::tr("The plan's commands and checks match the definition on this computer"));

@@ -16,6 +16,7 @@ namespace quorate::service {
 namespace {
 
 constexpr Millis kLeaseLookInterval = Seconds(2);
+constexpr int kLooksPerNotice = 5;
 /// A lease whose end moves by more than this has been renewed. Less may be a slow response.
 constexpr Millis kLeaseRenewedBy = Seconds(40);
 
@@ -72,7 +73,7 @@ private:
         const RunRecord& examined = m_offer.run->record;
         if (record.endedAt || record.epoch != examined.epoch
             || record.planHash != examined.planHash) {
-            return fail(ErrorKind::Conflict, QStringLiteral("run-changed"),
+            return fail(ErrorKind::Precondition, QStringLiteral("run-changed"),
                         Text::tr("Run %1 has ended or was taken over in the meantime")
                             .arg(examined.epoch.run.value),
                         Text::tr("Check the cluster's status and its list of runs"));
@@ -125,6 +126,8 @@ private:
         const QString holder = lease.owner.section(u',', 0, 0);
         if (!m_leaseEnd) {
             m_leaseEnd = std::max(std::optional(lease.expiresAt), m_offer.run->leaseUntil);
+        }
+        if (m_looks++ % kLooksPerNotice == 0 && *m_leaseEnd > m_owner.m_context.clock->now()) {
             m_request.onProgress(Text::tr("Waiting %1 for the lease of %2 to expire")
                                      .arg(toDurationText(std::chrono::ceil<Seconds>(
                                               *m_leaseEnd - m_owner.m_context.clock->now())),
@@ -132,7 +135,7 @@ private:
         }
         if (lease.expiresAt > *m_leaseEnd + kLeaseRenewedBy) {
             finish(fail(
-                ErrorKind::Conflict, QStringLiteral("lease-held"),
+                ErrorKind::Precondition, QStringLiteral("lease-held"),
                 Text::tr(
                     "%1 is still connected and has renewed the lease, so nothing was taken over")
                     .arg(holder),
@@ -192,6 +195,7 @@ private:
     run::Inheritance m_inherited;
     Salvage m_salvage;
     std::optional<TimePoint> m_leaseEnd;
+    int m_looks = 0;
     Resolver<RunId> m_out;
 };
 

@@ -75,6 +75,8 @@ void QuorumBanner::setText(const QuorumBannerText& given)
     const int widthBefore = std::exchange(m_ageWidth, ageWidthNow());
     if (sentenceChanged) {
         setSpokenText(this, sentence(), true);
+    }
+    if (sentenceChanged || (m_ageWidth > widthBefore && heightForWidth(width()) > height())) {
         updateGeometry();
     }
     setAccessibleDescription(m_text.age);
