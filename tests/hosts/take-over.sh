@@ -143,7 +143,7 @@ YAML
   connect etcd
   colleague connect etcd
   ctl plan --procedure clock -o plan.yaml
-  ctl_start upgrade --plan plan.yaml --yes
+  ctl_start upgrade --plan plan.yaml --yes --accept manual-steps
   await "the manual step" is_guided_or_driver_ended 1
   value=$(grep -m 1 '^It was 2' driver.log)
   ctl run hand-over
