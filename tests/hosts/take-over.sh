@@ -151,7 +151,7 @@ YAML
   colleague refused plan-differs run take-over --yes
   expect_output '^ +\+ +date -u'
   differences=$(grep -o 'plan-[0-9a-f]\{20\}' "$output")
-  colleague refused run-active upgrade --plan plan.yaml --yes # although the procedure has no check for it
+  colleague refused run-active upgrade --plan plan.yaml --yes --accept manual-steps # although the procedure has no check for it
   colleague operate true run take-over --yes --accept "$differences"
   expect_output "$value"
   expect_output 'accepted a plan that differs'
