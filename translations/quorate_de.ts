@@ -25344,8 +25344,8 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Beheben Sie das Problem und starten Sie den Lauf, oder brechen Sie ihn ab und planen Sie neu.</translation>
     </message>
     <message>
-        <source>%1 from a test client on %2</source>
-        <translation>%1 eines Testclients auf %2</translation>
+        <source>%1 from %2</source>
+        <translation>%1 von %2</translation>
     </message>
     <message>
         <source>a value that fits the plan and this version of Quorate</source>

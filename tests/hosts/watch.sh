@@ -60,7 +60,7 @@ expect_agreement() {
   release restart
   ctl_wait || expect_phase paused
   availability .spans | jq -c '.[]'
-  expect_output ' from a test client on host-.* were interrupted; the longest interruption was'
+  expect_output ' from host-.* were interrupted; the longest interruption was'
   lab verdict || true # the freeze has broken its rule
   probe=$(availability .longestInterruptionMs)
   writer=$(jq '.longestPause * 1000 | round' lab/load.json)

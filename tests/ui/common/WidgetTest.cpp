@@ -147,6 +147,24 @@ protected:
     }
 };
 
+TEST_F(Widgets, BannerGrowsWhenALongerAgeWrapsItsSentence)
+{
+    QWidget page;
+    auto* column = new QVBoxLayout(&page);
+    auto* banner = new QuorumBanner(theme, &page);
+    column->addWidget(banner);
+    column->addStretch(1);
+    QuorumBannerText words = samples::banner(false);
+    banner->setText(words);
+    page.resize(page.sizeHint().width(), 300);
+    page.show();
+    test::drainEvents();
+    const int before = banner->height();
+    words.age = QStringLiteral("watching · last poll 22 s ago");
+    banner->setText(words);
+    EXPECT_TRUE(test::waitUntil([&] { return banner->height() > before; }));
+}
+
 TEST_F(Widgets, BannerPaintsOnlyTheAgeThatHasGrown)
 {
     QuorumBanner banner(theme);
