@@ -77,6 +77,10 @@ bool isDoneByTask(const Act& act, const platform::Capabilities& able)
 /// The title of a failed quorum check.
 QString refusalTitle(const service::ActPreview& preview)
 {
+    if (preview.gate.verdict == quorum::Verdict::No
+        && preview.gate.reasons.empty()) { // something else forbids it, such as a run
+        return NodeActions::tr("%1: not possible now").arg(preview.title.translated());
+    }
     return (preview.gate.verdict == quorum::Verdict::No
                 ? NodeActions::tr("%1: quorum check failed")
                 : NodeActions::tr("%1: quorum check inconclusive"))

@@ -41,8 +41,8 @@ OtherRunPage::OtherRunPage(const UiContext& context, QWidget* parent)
         head->addWidget(button);
         return button;
     };
-    m_takeOver = addButton("otherRunTakeOver", tr("Take over…"));
     m_discard = addButton("otherRunDiscard", tr("Discard…"));
+    m_takeOver = addButton("otherRunTakeOver", tr("Take over…"));
     connect(addButton("otherRunClose", tr("All runs")), &QPushButton::clicked, this,
             &OtherRunPage::closed);
     connect(m_discard, &QPushButton::clicked, this, &OtherRunPage::discard);
