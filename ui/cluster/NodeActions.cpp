@@ -77,8 +77,11 @@ bool isDoneByTask(const Act& act, const platform::Capabilities& able)
 /// The title of a failed quorum check.
 QString refusalTitle(const service::ActPreview& preview)
 {
+    const auto hasPassed = [](const quorum::GateReason& rule) {
+        return rule.verdict == quorum::Verdict::Yes;
+    };
     if (preview.gate.verdict == quorum::Verdict::No
-        && preview.gate.reasons.empty()) { // something else forbids it, such as a run
+        && std::ranges::all_of(preview.gate.reasons, hasPassed)) {
         return NodeActions::tr("%1: not possible now").arg(preview.title.translated());
     }
     return (preview.gate.verdict == quorum::Verdict::No
