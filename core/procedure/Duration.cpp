@@ -48,4 +48,12 @@ QString durationText(Millis duration)
     return {};
 }
 
+Millis roundedUp(Millis estimate)
+{
+    if (estimate < std::chrono::minutes(2)) {
+        return std::chrono::ceil<Seconds>(estimate);
+    }
+    return std::chrono::ceil<std::chrono::minutes>(estimate);
+}
+
 } // namespace quorate::procedure

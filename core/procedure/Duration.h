@@ -13,5 +13,7 @@ inline constexpr Millis kDurationMax = std::chrono::hours(24 * 7);
 std::optional<Millis> durationFrom(const QString& text);
 /// Formats with the largest unit that divides exactly. The inverse of durationFrom.
 QString durationText(Millis duration);
+/// An estimate for toDurationText, which would round it down to whole minutes.
+[[nodiscard]] Millis roundedUp(Millis estimate);
 
 } // namespace quorate::procedure

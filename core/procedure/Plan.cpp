@@ -2,15 +2,23 @@
 #include "core/procedure/Plan.h"
 
 #include "core/base/VisibleText.h"
+#include "core/procedure/Duration.h"
 #include "core/procedure/Words.h"
 
 #include <QCryptographicHash>
+#include <QDateTime>
 #include <QJsonObject>
 
 #include <algorithm>
 
 namespace quorate::procedure {
 namespace {
+
+QString localTimeText(TimePoint at)
+{
+    return QDateTime::fromMSecsSinceEpoch(at.time_since_epoch().count())
+        .toString(u"yyyy-MM-dd HH:mm t");
+}
 
 /// Rounds after the first are only a fallback, so they add no expected time.
 Millis expectedOf(const PlanStep& step) { return step.round > 1 ? Millis(0) : step.expected; }
@@ -94,6 +102,41 @@ Result<QString> checkedTicket(const QString& typed)
             Text::tr("Enter its number, for example CHG-7"));
     }
     return ticket;
+}
+
+Result<Plan> withStart(Plan plan, std::optional<TimePoint> start, TimePoint now)
+{
+    const Window planned = plan.plannedWindow.value_or(plan.window);
+    plan.window = planned;
+    plan.plannedWindow.reset();
+    if (!start) {
+        return plan;
+    }
+    const auto refuse = [](const Text& message, const Text& cure) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-start"), message, cure);
+    };
+    if (*start < now) {
+        return refuse(Text::tr("The start time, %1, has passed").arg(localTimeText(*start)),
+                      Text::tr("Choose a later time"));
+    }
+    if (start == planned.earliestStart) { // even in a window that was approved as too short
+        return plan;
+    }
+    if (planned.earliestStart && *start < *planned.earliestStart) {
+        return refuse(Text::tr("The plan's maintenance window does not open until %1")
+                          .arg(localTimeText(*planned.earliestStart)),
+                      Text::tr("Choose a later time, or plan again with another window"));
+    }
+    if (planned.latestEnd && *start + plan.expectedDuration() >= *planned.latestEnd) {
+        return refuse(
+            Text::tr("The run takes about %1 and would not finish by the plan's latest end, %2")
+                .arg(toDurationText(roundedUp(plan.expectedDuration())),
+                     localTimeText(*planned.latestEnd)),
+            Text::tr("Choose an earlier time, or plan again with another window"));
+    }
+    plan.plannedWindow = planned;
+    plan.window.earliestStart = start;
+    return plan;
 }
 
 void setBackupFolder(Plan& plan, const QString& folder)

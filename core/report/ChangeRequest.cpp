@@ -2,6 +2,7 @@
 #include "core/report/ChangeRequest.h"
 
 #include "core/base/PlainFile.h"
+#include "core/procedure/Duration.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
@@ -95,17 +96,22 @@ QString windowTime(TimePoint at)
 
 QString whenItRuns(const Plan& plan, TimePoint now)
 {
-    const auto& [start, end] = plan.window;
+    const auto [start, end] = plan.plannedWindow.value_or(plan.window);
+    const auto scheduled = plan.plannedWindow ? plan.window.earliestStart : std::nullopt;
     const auto manual =
         std::ranges::count(plan.steps, procedure::StepKind::Manual, &PlanStep::kind);
     return linesOf(
-        {start ? u"Earliest start: %1."_qs.arg(windowTime(*start))
-               : u"The plan sets no start time."_qs,
+        {scheduled
+             ? u"Intended start: %1 (not covered by the digest)."_qs.arg(windowTime(*scheduled))
+             : QString(),
+         start ? u"Earliest start: %1."_qs.arg(windowTime(*start))
+               : u"The plan sets no earliest start."_qs,
          end ? u"Latest end: %1."_qs.arg(windowTime(*end)) : QString(),
          end && *end <= now ? u"This window has passed, so the plan can no longer be started."_qs
                             : QString(),
          u"Estimated duration: %1 for %2%3."_qs.arg(
-             toDurationText(plan.expectedDuration()), countOf(std::ssize(plan.steps), u"step"_qs),
+             toDurationText(procedure::roundedUp(plan.expectedDuration())),
+             countOf(std::ssize(plan.steps), u"step"_qs),
              manual > 0 ? u", of which the operator performs %1"_qs.arg(manual) : QString())});
 }
 
@@ -129,6 +135,10 @@ QString plannedChecks(const Plan& plan)
         lines << (check.severity == Severity::Error ? u"• %1"_qs : u"• %1 (advisory)"_qs)
                      .arg(check.title.english());
     }
+    if (!plan.checks.empty()) {
+        lines
+            << u"A check that this system cannot answer ends as \"Not verified\" and does not stop the run."_qs;
+    }
     if (std::ranges::count(plan.steps, procedure::StepKind::WaitBack, &PlanStep::kind) > 0) {
         lines << u"After its maintenance, a node must stay healthy for %1."_qs.arg(
             toDurationText(plan.stabilisation));
@@ -151,7 +161,19 @@ QString pointOfNoReturn(const Plan& plan)
                                : QString()});
 }
 
-QString risksOf(const Plan& plan)
+QString rollbackOf(const Plan& plan)
+{
+    const bool hasBackup =
+        !plan.backupFolder.isEmpty()
+        || std::ranges::count(plan.checks, u"snapshot-taken"_qs, &procedure::CheckSpec::id) > 0;
+    return linesOf(
+        {plan.undo.english(),
+         hasBackup
+             ? u"Restoring a backup or snapshot loses everything written since it was taken."_qs
+             : QString()});
+}
+
+QString risksOf(const Plan& plan, const TextList& notices)
 {
     std::vector<procedure::PlanWarning> warnings = plan.warnings;
     std::ranges::stable_sort(warnings, std::greater(), &procedure::PlanWarning::severity);
@@ -162,18 +184,22 @@ QString risksOf(const Plan& plan)
                          .arg(warning.text.english());
         }
     }
+    for (const Text& notice : notices) {
+        lines << Text::sentences({notice}).english();
+    }
     return linesOf(lines);
 }
 
 } // namespace
 
-doc::Document changeRequest(const Plan& plan, TimePoint now)
+doc::Document changeRequest(const Plan& plan, TimePoint now, const TextList& notices)
 {
     constexpr qsizetype kHashInFooter = 16;
     const ClusterIdentity cluster = plan.plannedFor.value_or(plan.cluster);
     const QString hash = procedure::planHash(plan);
     const QString title = u"Change request %1"_qs.arg(plan.ticket).trimmed();
-    QStringList about{displayName(cluster.system).english(), cluster.address};
+    QStringList about{displayName(cluster.system).english(),
+                      countOf(std::ssize(plan.sourceVersions), u"node"_qs)};
     if (cluster.environment != Environment::Untagged) {
         about.insert(1, toString(cluster.environment));
     }
@@ -181,17 +207,18 @@ doc::Document changeRequest(const Plan& plan, TimePoint now)
     out.add(
         doc::Heading{title, doc::Heading::Level::Title},
         doc::Facts{
-            {{u"Cluster"_qs, u"%1 (%2)"_qs.arg(cluster.name, about.join(u", "))},
+            {{u"Cluster"_qs, u"%1 (%2), reached through %3"_qs.arg(cluster.name, about.join(u", "),
+                                                                   cluster.address)},
              {u"What changes"_qs, whatChanges(plan)},
              {u"When"_qs, whenItRuns(plan, now)},
              {u"Effect on users"_qs, effectOnUsers(plan)},
-             {u"Risks"_qs, risksOf(plan)},
+             {u"Risks"_qs, risksOf(plan, notices)},
              {u"Checks"_qs, plannedChecks(plan)},
              {u"Point of no return"_qs, pointOfNoReturn(plan)},
-             {u"Rollback"_qs, plan.undo.english()},
+             {u"Rollback"_qs, rollbackOf(plan)},
              {u"Plan digest"_qs, hash, true},
              {u"Planned"_qs,
-              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The digest is the SHA-256 hash of the plan; compare it with the one in the run report."_qs
+              u"%1. This document describes the plan, not the current state of the cluster. Quorate refuses to start a plan that no longer fits. The digest covers what the plan does, and is not the checksum of its file. Compare it with the one in the run report."_qs
                   .arg(detail::timeText(plan.plannedAt))}},
             true});
     detail::addRunbook(out, plan);
@@ -199,18 +226,19 @@ doc::Document changeRequest(const Plan& plan, TimePoint now)
     return out;
 }
 
-Result<void> saveChangeRequest(const QString& path, const Plan& plan, TimePoint now)
+Result<void> saveChangeRequest(const QString& path, const Plan& plan, TimePoint now,
+                               const TextList& notices)
 {
     const QString format = QFileInfo(path).suffix().toLower();
     if (format == u"html" || format == u"htm") {
-        return savePlainFile(path, doc::toHtml(changeRequest(plan, now)).toUtf8());
+        return savePlainFile(path, doc::toHtml(changeRequest(plan, now, notices)).toUtf8());
     }
     if (format != u"pdf") {
         return fail(ErrorKind::Validation, u"unknown-format"_qs,
                     Text::tr("The file name %1 does not specify a format").arg(path),
                     Text::tr("Use a name that ends in .pdf or .html"));
     }
-    return doc::toPdf(changeRequest(plan, now)).and_then([&path](const QByteArray& bytes) {
+    return doc::toPdf(changeRequest(plan, now, notices)).and_then([&path](const QByteArray& bytes) {
         return savePlainFile(path, bytes);
     });
 }

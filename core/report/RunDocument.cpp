@@ -62,6 +62,8 @@ doc::Facts runFacts(const run::RunView& view, const procedure::Plan& plan, TimeP
                                 view.cluster.address)},
          {u"Name in the plan"_qs, plannedName == view.cluster.name ? QString() : plannedName},
          {u"Started by"_qs, view.startedBy},
+         {u"Scheduled for"_qs,
+          plan.plannedWindow ? timeText(plan.window.earliestStart) : QString()},
          {u"Started"_qs, timeText(view.startedAt)},
          {u"Finished"_qs, view.endedAt ? timeText(view.endedAt) : u"Not yet"_qs},
          {u"Duration"_qs, view.startedAt && view.endedAt

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/VisibleText.h"
+#include "core/procedure/Duration.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
@@ -11,7 +12,6 @@
 
 #include <QButtonGroup>
 #include <QCheckBox>
-#include <QDateTimeEdit>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QRadioButton>
@@ -52,7 +52,7 @@ QString comparisonText(const procedure::Method& method)
     if (method.duration) {
         traits.append((method.isMeasured ? MethodPage::tr("About %1, based on earlier runs")
                                          : MethodPage::tr("About %1"))
-                          .arg(durationText(*method.duration)));
+                          .arg(durationText(procedure::roundedUp(*method.duration))));
     }
     return dotted(traits);
 }
@@ -124,46 +124,6 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
                  &procedure::Window::latestEnd);
     m_column->addWidget(windowCard);
     m_column->addStretch(1);
-}
-
-void MethodPage::addWindowEnd(Card& card, const QString& title, const QString& name,
-                              std::optional<TimePoint> procedure::Window::*end)
-{
-    auto* check = new QCheckBox(title, &card);
-    check->setObjectName(name + QLatin1String("Check"));
-    const TimePoint suggested = std::chrono::ceil<std::chrono::hours>(m_context.clock.now())
-                                + std::chrono::hours(end == &procedure::Window::latestEnd ? 4 : 0);
-    auto* edit = new QDateTimeEdit(
-        QDateTime::fromMSecsSinceEpoch(suggested.time_since_epoch().count()), &card);
-    edit->setObjectName(name + QLatin1String("Edit"));
-    edit->setAccessibleName(title);
-    edit->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm"));
-    edit->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    edit->hide();
-    auto* row = new FlowLayout(theme().px(12));
-    row->addWidget(check);
-    row->addWidget(edit);
-    card.content()->addLayout(row);
-    const auto apply = [this, check, edit, end] {
-        edit->setVisible(check->isChecked());
-        procedure::Window chosen = m_controller.window();
-        chosen.*end = check->isChecked()
-                          ? std::optional(TimePoint(Millis(edit->dateTime().toMSecsSinceEpoch())))
-                          : std::nullopt;
-        m_controller.setWindow(chosen);
-    };
-    connect(&m_controller, &UpgradeController::changed, check, [this, check, edit, end] {
-        if (const auto at = m_controller.window().*end;
-            at && !check->isChecked()) { // from an earlier run
-            const QSignalBlocker quietCheck(check);
-            const QSignalBlocker quietEdit(edit);
-            check->setChecked(true);
-            edit->setDateTime(QDateTime::fromMSecsSinceEpoch(at->time_since_epoch().count()));
-            edit->show();
-        }
-    });
-    connect(check, &QCheckBox::toggled, this, apply);
-    connect(edit, &QDateTimeEdit::dateTimeChanged, this, apply);
 }
 
 void MethodPage::showNodes()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
+#include "core/procedure/Duration.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
@@ -56,7 +57,7 @@ private:
 /// What the operator needs to know before agreeing to a plan.
 QString planSummary(const procedure::Plan& plan, TimePoint now)
 {
-    const QString duration = durationText(plan.expectedDuration());
+    const QString duration = durationText(procedure::roundedUp(plan.expectedDuration()));
     QStringList parts;
     if (plan.installs()) {
         parts.append((plan.purpose == procedure::Purpose::Rollback
@@ -167,6 +168,9 @@ QWidget* PlanPage::makeDecisions()
 
 QWidget* PlanPage::toDo()
 {
+    if (!m_controller.startRefusal().isEmpty()) {
+        return m_start;
+    }
     for (const auto& warning : m_shownWarnings) {
         if (!m_controller.isAccepted(warning.id)) {
             return m_decisions->findChild<QCheckBox*>(QStringLiteral("accept-%1").arg(warning.id));
@@ -186,6 +190,11 @@ QWidget* PlanPage::makeFacts()
     m_pause->setToolTip(tr("The run waits there until you resume it, so that you can test first"));
     connect(m_pause, &QCheckBox::clicked, &m_controller, &UpgradeController::setPausesAtNoReturn);
     card->add(m_pause);
+    if (m_controller.isSavedPlan()) {
+        m_start = addWindowEnd(*card, tr("Schedule the start"), QStringLiteral("planStart"),
+                               &procedure::Window::earliestStart);
+        m_start->setToolTip(tr("In this computer's time zone. The plan hash stays the same"));
+    }
     m_simulation = new TextLabel(theme(), TextStyle::Body, {}, card);
     m_simulation->setObjectName(QStringLiteral("simulationLabel"));
     m_simulation->setWordWrap(true);
@@ -226,7 +235,8 @@ QLayout* PlanPage::makePapers(QWidget* parent)
                     .fileName = QStringLiteral("change-request.pdf"),
                     .filters = {tr("PDF or HTML (*.pdf *.html)")}},
                    [this](const QString& path, const procedure::Plan& plan) {
-                       return report::saveChangeRequest(path, plan, m_context.clock.now());
+                       return report::saveChangeRequest(path, plan, m_context.clock.now(),
+                                                        m_controller.admission().notices);
                    });
     });
     auto* row = new FlowLayout(theme().px(8));

@@ -204,6 +204,9 @@ void UpgradeController::preset(const service::PlanRequest& request)
     m_method = request.procedure;
     m_parameters = request.parameters;
     m_page = firstPage();
+    if (request.saved && request.saved->plannedWindow) {
+        m_window.earliestStart = request.saved->window.earliestStart;
+    }
     if (!request.saved) {
         compareMethods();
     } else if (request.saved->package) {
@@ -235,8 +238,20 @@ void UpgradeController::setPausesAtNoReturn(bool pauses)
 void UpgradeController::setWindow(const procedure::Window& window)
 {
     m_window = window;
-    dropFrom(Page::Checks);
+    isSavedPlan() ? applyStart() : dropFrom(Page::Checks);
     Q_EMIT changed();
+}
+
+/// No step changes, so the simulation and the accepted warnings stay valid.
+void UpgradeController::applyStart()
+{
+    if (!m_plan || !isSavedPlan()) {
+        return;
+    }
+    const TimePoint now = m_context.clock.now();
+    const auto later = procedure::withStart(*m_plan, m_window.earliestStart, now);
+    m_startRefusal = later ? Text() : Text::sentences({later.error().message, later.error().cure});
+    m_plan = later ? *later : *procedure::withStart(*m_plan, std::nullopt, now);
 }
 
 const procedure::Method* UpgradeController::comparisonOf(const ProcedureId& id) const
@@ -295,6 +310,9 @@ QString UpgradeController::whyNot() const
         }
         if (!m_admission.blockers.empty()) {
             return tr("This plan cannot be run.");
+        }
+        if (!m_startRefusal.isEmpty()) {
+            return m_startRefusal.translated();
         }
         for (const auto& warning : warnings()) {
             if (!isAccepted(warning.id)) {
@@ -460,6 +478,7 @@ void UpgradeController::makePlan()
                     return;
                 }
                 m_plan = *std::move(plan);
+                applyStart();
                 admit();
             });
 }

@@ -69,7 +69,10 @@ public:
     [[nodiscard]] const procedure::Method* comparisonOf(const ProcedureId& id) const;
     void compareMethods();
     [[nodiscard]] const procedure::Window& window() const { return m_window; }
+    /// A saved plan takes only the start, and keeps its hash.
     void setWindow(const procedure::Window& window);
+    /// Why the saved plan cannot start at that time; empty if it can.
+    [[nodiscard]] const Text& startRefusal() const { return m_startRefusal; }
     /// Leaves only the method, and the nodes, of this service::rollbackRequest. With a saved plan,
     /// leaves no choice that would change its hash.
     void preset(const service::PlanRequest& request);
@@ -124,6 +127,7 @@ private:
     void setBusy(bool busy);
     void dropFrom(Page page);
     void makePlan();
+    void applyStart();
     void admit();
     void enterStaging();
     void onStaged(Result<std::vector<StagedPackage>> outcome);
@@ -146,6 +150,7 @@ private:
     std::vector<procedure::Method> m_comparison;
     int m_comparisons = 0; ///< only the latest one counts
     procedure::Window m_window;
+    Text m_startRefusal;
     service::PlanRequest m_preset;
     bool m_pausesAtNoReturn = false;
     std::vector<procedure::CheckResult> m_checks;

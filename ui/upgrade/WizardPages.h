@@ -39,6 +39,9 @@ public:
 
 protected:
     [[nodiscard]] const Theme& theme() const { return m_context.theme; }
+    /// Returns the field for the time.
+    QWidget* addWindowEnd(Card& card, const QString& title, const QString& name,
+                          std::optional<TimePoint> procedure::Window::*end);
     const UiContext& m_context;
     UpgradeController& m_controller;
     QVBoxLayout* m_column = nullptr;
@@ -80,8 +83,6 @@ private:
     };
     void showNodes();
     void showParameters(const procedure::Procedure* method);
-    void addWindowEnd(Card& card, const QString& title, const QString& name,
-                      std::optional<TimePoint> procedure::Window::*end);
 
     std::map<ProcedureId, Row> m_rows;
     QButtonGroup* m_group = nullptr;
@@ -142,6 +143,7 @@ private:
     QVBoxLayout* m_warnings = nullptr;
     std::vector<service::Consent> m_shownWarnings;
     TextLabel* m_consentLabel = nullptr;
+    QWidget* m_start = nullptr; ///< only for a saved plan
     QCheckBox* m_pause = nullptr;
     QLineEdit* m_consent = nullptr;
     Card* m_decisions = nullptr;

@@ -4,6 +4,7 @@
 #include "app/quoratectl/commands/PlanFile.h"
 #include "app/quoratectl/commands/updates/UpdatesCommand.h"
 #include "core/base/PlainFile.h"
+#include "core/procedure/Duration.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/PlannedUpdates.h"
@@ -65,7 +66,8 @@ void writePlan(Session& session, const procedure::Plan& plan)
     } else {
         print(Text::tr("%1: %n steps, about %2, hash %3", "%1: %n step, about %2, hash %3",
                        plan.steps.size())
-                  .arg(path, toDurationText(plan.expectedDuration()), procedure::planHash(plan)));
+                  .arg(path, toDurationText(procedure::roundedUp(plan.expectedDuration())),
+                       procedure::planHash(plan)));
         printPlanWarnings(plan);
         printUpdates(procedure::plannedUpdates(plan));
     }
@@ -146,7 +148,8 @@ void showMethods(Session& session, const std::vector<procedure::Method>& methods
                         {QStringLiteral("durationMeasured"), each.isMeasured}});
         rows.push_back({each.id.value, word(fits), word(each.servesUsers), word(each.keepsCluster),
                         word(each.skipsVersions),
-                        each.duration ? toDurationText(*each.duration) : QStringLiteral("-")});
+                        each.duration ? toDurationText(procedure::roundedUp(*each.duration))
+                                      : QStringLiteral("-")});
         if (each.refusal) {
             reasons.append(Text::layout("%1: %2").arg(each.id.value, reason));
         }
@@ -263,12 +266,17 @@ const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan)
 
 Result<procedure::Plan> readPlan(const QString& path, const Arguments& arguments)
 {
-    return service::readPlan(path).and_then([&arguments](procedure::Plan plan) {
-        return ticketOf(arguments, plan.ticket).map([&plan](const QString& ticket) {
-            plan.ticket = ticket;
-            return std::move(plan);
-        });
-    });
+    auto plan = service::readPlan(path);
+    if (!plan) {
+        return plan;
+    }
+    const auto ticket = ticketOf(arguments, plan->ticket);
+    const auto start = windowEndOf(arguments, "--earliest-start");
+    if (!ticket || !start) {
+        return fail(ticket ? start.error() : ticket.error());
+    }
+    plan->ticket = *ticket;
+    return start->has_value() ? procedure::withStart(*plan, *start, SystemClock().now()) : plan;
 }
 
 namespace {
@@ -449,7 +457,8 @@ Commands planCommands()
          "PLAN",
          Text::tr("Write a plan's summary and runbook for a change board"),
          {{"-o", "FILE", Text::tr("the .pdf or .html file to write"), Value::OutputFile},
-          kTicketOption},
+          kTicketOption,
+          kStartOption},
          writeChangeRequest,
          Home::Unused},
         {"simulate",

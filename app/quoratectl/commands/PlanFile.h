@@ -8,8 +8,11 @@ namespace quorate::ctl {
 
 inline const OptionSpec kTicketOption{"--ticket", "ID",
                                       Text::tr("the ticket of this change, for example CHG-7")};
+inline const OptionSpec kStartOption{
+    "--earliest-start", "TIME",
+    Text::tr("when the run starts, within the plan's window; does not change the hash")};
 
-/// Reads a plan that `quoratectl plan` or the wizard wrote. --ticket replaces its ticket.
+/// Reads a plan that `quoratectl plan` or the wizard wrote, and applies the two options above.
 [[nodiscard]] Result<procedure::Plan> readPlan(const QString& path, const Arguments& arguments);
 
 /// The plan's check that the operator has taken snapshots; null if it has none.

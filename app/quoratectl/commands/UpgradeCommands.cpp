@@ -5,6 +5,7 @@
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "app/quoratectl/commands/RunChoice.h"
+#include "core/procedure/Duration.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/run/Rollback.h"
 #include "core/service/team/SavedPlan.h"
@@ -167,7 +168,8 @@ void confirmPlan(Session& session, const procedure::Plan& plan)
                       ? Text::tr("Rollback to %1").arg(plan.targetVersion.toString())
                       : plan.procedureTitle);
         print(Text::tr("Order: %1. Estimated duration: %2.")
-                  .arg(order.join(QStringLiteral(", ")), toDurationText(plan.expectedDuration())));
+                  .arg(order.join(QStringLiteral(", ")),
+                       toDurationText(procedure::roundedUp(plan.expectedDuration()))));
         print(plan.userImpact);
         printPlanWarnings(plan);
     }
@@ -218,6 +220,7 @@ Commands upgradeCommands()
          {{"--plan", "FILE", Text::tr("the plan file")},
           kPackageOption,
           kTicketOption,
+          kStartOption,
           {"--backup-folder", "DIR", Text::tr("the folder to download backups to")},
           kYesOption,
           kConfirmOption,

@@ -203,6 +203,7 @@ void takeHistory(Plan& now, const Plan& saved)
     now.definitionDigest = saved.definitionDigest;
     now.plannedAt = saved.plannedAt;
     now.window = saved.window;
+    now.plannedWindow = saved.plannedWindow;
     now.estimates = saved.estimates;
     visitPairs(now.steps, saved.steps, [&saved](PlanStep& step, const PlanStep& then) {
         if (!saved.estimates.empty() && then.expected <= step.limit) {

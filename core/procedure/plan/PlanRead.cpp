@@ -23,7 +23,8 @@ const QStringList& plan()
         "stabilisation green-interval "
         "speed users undo planned-at backup-folder warnings obligations checks steps "
         "earliest-start latest-end estimates values kinds unlisted-voters scripts "
-        "purpose repairs rolls-back pause-at-no-return ticket reported-id connected-as");
+        "purpose repairs rolls-back pause-at-no-return ticket reported-id connected-as "
+        "scheduled-for");
     return list;
 }
 const QStringList& procedure()
@@ -104,6 +105,7 @@ public:
                 break;
             }
         }
+        schedule(in);
         return std::move(m_plan);
     }
 
@@ -164,6 +166,20 @@ private:
                                  {word("id"), word("name"), word("environment"), word("address")});
             m_plan.plannedFor = m_plan.cluster;
             connection(here);
+        }
+    }
+
+    /// The hash does not protect this time, so it is checked against the window, which it does.
+    void schedule(yaml::MapReader& in)
+    {
+        const QString key = word("scheduled-for");
+        if (m_report.error || !in.has(key)) {
+            return;
+        }
+        if (auto later = withStart(m_plan, in.time(key), TimePoint())) {
+            m_plan = *std::move(later);
+        } else {
+            in.reject(key, later.error().message);
         }
     }
 

@@ -183,6 +183,9 @@ void writeUnhashed(Writer& out, const Plan& plan)
 {
     out.textUnlessEmpty("ticket", plan.ticket);
     out.textUnlessEmpty("reported-id", plan.reportedId);
+    if (plan.plannedWindow && plan.window.earliestStart) {
+        out.text("scheduled-for", toIso(*plan.window.earliestStart));
+    }
     if (plan.plannedFor) {
         out.open("connected-as");
         out.text("id", plan.cluster.id.value);
@@ -287,10 +290,9 @@ void writePurpose(Writer& out, const Plan& plan)
 
 void writeTiming(Writer& out, const Plan& plan)
 {
-    out.textUnlessEmpty("earliest-start",
-                        plan.window.earliestStart ? toIso(*plan.window.earliestStart) : QString());
-    out.textUnlessEmpty("latest-end",
-                        plan.window.latestEnd ? toIso(*plan.window.latestEnd) : QString());
+    const auto [start, end] = plan.plannedWindow.value_or(plan.window);
+    out.textUnlessEmpty("earliest-start", start ? toIso(*start) : QString());
+    out.textUnlessEmpty("latest-end", end ? toIso(*end) : QString());
     std::map<QString, QString> estimates;
     for (const auto& [step, time] : plan.estimates) {
         estimates[step] = durationText(time);

@@ -119,11 +119,7 @@ TEST_F(CtlWorkstation, staysAwakeForStagingActionsAndAScheduledRun)
     EXPECT_EQ(ctl.run({u"backup"_qs, u"create"_qs, u"--yes"_qs}).exitCode, 0)
         << ctl.heard().right(600).toStdString();
     const QString tonight = QDateTime::currentDateTimeUtc().addSecs(36'000).toString(Qt::ISODate);
-    ASSERT_EQ(ctl.run({u"plan"_qs, u"--procedure=mss-appliance"_qs, u"--package"_qs, package,
-                       u"--earliest-start"_qs, tonight, u"-o"_qs, plan})
-                  .exitCode,
-              0);
-    Followed upgrade(ctl, Ctl::upgradeArguments(plan));
+    Followed upgrade(ctl, Ctl::upgradeArguments(plan) << u"--earliest-start"_qs << tonight);
     upgrade.process().waitForOutput(QRegularExpression(uR"("scheduled")"_qs), Seconds(60));
     test::waitUntil([this] { return logind.granted.size() >= 3; });
     EXPECT_THAT(logind.granted.join(u' ').toStdString(),

@@ -10,6 +10,9 @@
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
+#include <QCheckBox>
+#include <QDateTimeEdit>
+
 namespace quorate::ui {
 namespace {
 
@@ -57,6 +60,36 @@ TEST_F(OpenedPlan, KeepsItsHashAndGivesItsTicketToTheChangeRequest)
     EXPECT_TRUE(page.contains("Change request CHG-7<"));
     EXPECT_TRUE(page.contains(procedure::planHash(plan).toLatin1()));
     EXPECT_EQ(service::readPlan(folder.path(u"again.yaml"_qs)).value().ticket, u"CHG-7"_qs);
+}
+
+TEST_F(OpenedPlan, IsScheduledWithinItsWindowAndKeepsItsHash)
+{
+    const TimePoint tonight =
+        std::chrono::ceil<std::chrono::hours>(clock.now()) + std::chrono::hours(5);
+    plan.window.latestEnd = tonight + std::chrono::hours(4);
+    plan.package.reset(); // the run then starts from the Plan page
+    openPlan();
+    ASSERT_TRUE(showsPlan());
+    for (const service::Consent& warning : wizard().warnings()) {
+        wizard().accept(warning.id, true);
+    }
+    const auto enter = [this](TimePoint at) {
+        find<QCheckBox>("planStartCheck")->setChecked(true);
+        find<QDateTimeEdit>("planStartEdit")
+            ->setDateTime(QDateTime::fromMSecsSinceEpoch(at.time_since_epoch().count()));
+    };
+    const auto* next = find<QAbstractButton>("wizardNextButton");
+    enter(*plan.window.latestEnd);
+    EXPECT_FALSE(next->isEnabled());
+    EXPECT_TRUE(wizard().whyNot().contains(u"would not finish"));
+    test::drainEvents();
+    find<QCheckBox>("planStartCheck")->setChecked(false);
+    EXPECT_EQ(next->text(), u"Start run"_qs);
+    enter(tonight);
+    EXPECT_TRUE(next->text().startsWith(u"Schedule for"));
+    ASSERT_TRUE(press("wizardNextButton"));
+    EXPECT_EQ(runs.started.at(0).plan.window.earliestStart, tonight);
+    EXPECT_EQ(procedure::planHash(runs.started.at(0).plan), procedure::planHash(plan));
 }
 
 TEST_F(OpenedPlan, AsksForAPackageThatIsElsewhere)

@@ -205,6 +205,23 @@ TEST_F(Pdf, TheFirstPageOfAChangeRequestHasAllThatABoardNeeds)
     }
 }
 
+TEST_F(Pdf, AChangeRequestUnderstatesNothing)
+{
+    procedure::Plan plan = releasedPlan(u"etcd-upgrade"_qs);
+    for (procedure::PlanStep& step : plan.steps) {
+        step.expected = {};
+    }
+    plan.steps.front().expected = Seconds(176);
+    plan = procedure::withStart(plan, plan.plannedAt, {}).value();
+    const QString notice = u"The configuration was not tested"_qs;
+    const QString page = pagesOf(changeRequest(plan, {}, {Text(notice)})).first();
+    for (const QString& text :
+         {notice, u"duration: 3 min"_qs, u"3 nodes), reached through"_qs, u"Intended start"_qs,
+          u"loses everything written"_qs, u"Not verified"_qs, u"not the checksum"_qs}) {
+        EXPECT_TRUE(page.contains(dense(text))) << text.toStdString();
+    }
+}
+
 /// Those of a shipped system that can be made for three healthy nodes.
 std::vector<procedure::Plan> shippedPlans(const QString& system)
 {

@@ -180,6 +180,32 @@ TEST_F(PlanStart, AColleaguesPlanKeepsItsHashUnderAnotherNameAndTicket)
     EXPECT_EQ(runs->planOf(run->id).value().ticket, theirs.ticket);
 }
 
+TEST_F(PlanStart, AStartTimeCanOnlyNarrowThePlannedWindow)
+{
+    procedure::Plan saved = plan().value();
+    const TimePoint now = clock->now();
+    EXPECT_FALSE(procedure::withStart(saved, now - Seconds(1), now));
+    const TimePoint first = now + std::chrono::hours(1);
+    const TimePoint last = first + std::chrono::hours(1);
+    saved.window = {first, last + saved.expectedDuration() + Seconds(1)};
+    procedure::Plan slower = saved;
+    slower.steps.front().expected += Seconds(2);
+    EXPECT_FALSE(procedure::withStart(slower, last, now));
+    const procedure::Plan later = procedure::withStart(saved, last, now).value();
+    EXPECT_TRUE(procedure::withStart(later, first, now).value() == saved);
+    for (const TimePoint outside : {first - Seconds(1), last + Seconds(1)}) {
+        EXPECT_FALSE(procedure::withStart(later, outside, now));
+        procedure::Plan edited = later;
+        edited.window.earliestStart = outside;
+        EXPECT_FALSE(procedure::planFromYaml(procedure::toYaml(edited), text("plan.yaml")));
+    }
+    ASSERT_EQ(startOf(later), text("started"));
+    restart();
+    const RunSummaryPtr run = runs->runs().front();
+    EXPECT_EQ(run->scheduledFor, last);
+    EXPECT_EQ(run->planHash, procedure::planHash(saved));
+}
+
 TEST_F(PlanStart, APlanForANamesakeIsRefused)
 {
     cluster.nodes.front().last->cluster.clusterKey = text("first");
@@ -309,8 +335,7 @@ protected:
                                  alerts.append(alert->title.english().section(u':', 0, 0));
                              }
                          });
-        tonight = plan().value();
-        tonight.window.earliestStart = clock->now() + kWait;
+        tonight = procedure::withStart(plan().value(), clock->now() + kWait, clock->now()).value();
         ASSERT_EQ(startOf(tonight), text("started"));
         scheduled = runs->runs().front()->id;
     }
