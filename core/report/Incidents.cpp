@@ -3,6 +3,7 @@
 
 #include "core/report/ReportText.h"
 #include "core/run/Availability.h"
+#include "core/run/Checkpoint.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Timing.h"
 
@@ -64,6 +65,33 @@ void addInterruptions(std::vector<Incident>& out, const run::RunView& view)
     }
 }
 
+/// What the checkpoint reveals about the time before a take-over.
+void addInherited(std::vector<Incident>& out, const procedure::Plan& plan,
+                  const run::RunState& state, const QJsonObject& checkpoint)
+{
+    const TimePoint start = state.startedAt.value_or(TimePoint{});
+    if (const auto since = fromIso(checkpoint[run::kAbandonedAt].toString())) {
+        out.push_back({u"interrupted"_qs,
+                       {},
+                       *since,
+                       std::max(start - *since, Millis(0)),
+                       true,
+                       u"%1 recorded no progress"_qs.arg(state.lineage.previousBy),
+                       u"The run was then taken over without a hand-over"_qs});
+    }
+    for (std::size_t index = 0; index < state.steps.size(); ++index) {
+        if (const run::StepProgress& step = state.steps[index];
+            step.attempts > 1 && step.startedAt) {
+            const procedure::PlanStep& planned = plan.steps[index];
+            out.push_back(
+                {u"stop"_qs, planned.node.value_or(NodeId{}), *step.startedAt,
+                 step.endedAt.value_or(start) - *step.startedAt, step.endedAt.has_value(),
+                 u"Step %1 (%2) was under way"_qs.arg(planned.id.value, planned.title.english()),
+                 u"It took %1 attempts before the take-over"_qs.arg(step.attempts)});
+        }
+    }
+}
+
 } // namespace
 
 Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool isOver) const
@@ -100,7 +128,19 @@ void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& hap
     }
     const bool isAtWork = state.phase == run::RunPhase::Running && state.stage != run::Stage::Ask
                           && state.stage != run::Stage::Window;
-    m_runningAt = isAtWork ? std::optional(happened.at) : std::nullopt;
+    // Samples from before a gap are journalled after it.
+    const auto* sampled = std::get_if<run::event::Sampled>(&happened.body);
+    const TimePoint awakeAt = sampled != nullptr && m_runningAt && !sampled->record.spans.empty()
+                                  ? std::max(*m_runningAt, sampled->record.spans.back().until)
+                                  : happened.at;
+    m_runningAt = isAtWork ? std::optional(awakeAt) : std::nullopt;
+    if (const auto* started = std::get_if<run::event::Started>(&happened.body);
+        started != nullptr && started->inherited) {
+        addInherited(m_ended, run::planOf(plan, state), state, started->inherited->checkpoint);
+        if (plan.purpose == procedure::Purpose::Maintenance) {
+            m_seenInService.insert(plan.order.begin(), plan.order.end());
+        }
+    }
     watchStops(state, happened.at);
     if (const SnapshotPtr& snapshot = state.live.snapshot) {
         m_observedAt = std::max(m_observedAt, snapshot->takenAt);
@@ -169,6 +209,26 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
     addInterruptions(all, view);
     std::ranges::stable_sort(all, {}, &Incident::from);
     return all;
+}
+
+run::RunView withUnwatchedVoters(run::RunView view, const std::vector<Incident>& incidents)
+{
+    std::vector<run::VotersPoint>& seen = view.votersSeen;
+    for (const Incident& gap : incidents) {
+        auto next = std::ranges::upper_bound(seen, gap.from, {}, &run::VotersPoint::at);
+        if (gap.kind != u"interrupted" || next == seen.begin()) {
+            continue;
+        }
+        run::VotersPoint point = *std::prev(next);
+        if (next != seen.end() || view.phase != run::RunPhase::TakenOver) { // it has polled again
+            point.at = gap.from + gap.duration;
+            next = seen.insert(next, point);
+        }
+        point.at = gap.from;
+        point.known = false;
+        seen.insert(next, point);
+    }
+    return view;
 }
 
 QString sentenceOf(const Incident& incident)

@@ -39,6 +39,10 @@ private:
     TimePoint m_observedAt;
 };
 
+/// Marks the number of voters as unknown while Quorate was interrupted.
+[[nodiscard]] run::RunView withUnwatchedVoters(run::RunView view,
+                                               const std::vector<Incident>& incidents);
+
 /// "host-3 was out of service for 2 min 16 s from 2026-11-21 10:04:05 UTC."
 [[nodiscard]] QString sentenceOf(const Incident& incident);
 

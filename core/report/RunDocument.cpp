@@ -17,6 +17,17 @@ constexpr std::size_t kIncidentsInSummary = 6; ///< docs/limits.md
 
 QString dashIfEmpty(const QString& text) { return text.isEmpty() ? u"–"_qs : text; }
 
+/// The journals of the runs before a take-over are on other computers.
+QString scopeOf(const run::RunView& view)
+{
+    if (view.lineage.previous.isEmpty() || view.steps.empty()) {
+        return {};
+    }
+    return u"The change began at %1 with run %2. The duration, availability and ready nodes below cover only the time since this run took over, at %3. The reports of the earlier runs may list further incidents."_qs
+        .arg(timeText(view.steps.front().startedAt), view.lineage.origin.value,
+             timeText(view.startedAt));
+}
+
 doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
                          const History& history)
 {
@@ -28,6 +39,7 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
                        view.sentence.english(),
                        {{u"Ticket"_qs, plan.ticket},
                         {u"Take-over"_qs, Text::sentences(view.lineage.notes).english()},
+                        {u"Scope"_qs, scopeOf(view)},
                         {u"Cause"_qs, view.cause.english()},
                         {u"Warning"_qs, view.quorumNotice.english()}}};
     for (std::size_t at = 0; at < std::min(history.incidents.size(), kIncidentsInSummary); ++at) {
@@ -279,7 +291,7 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
     out.add(doc::Heading{u"Versions"_qs}, versionsTable(detail::nodeLines(plan, history)));
     addPackages(out, packageChanges(view, plan));
     out.add(doc::Heading{countsVoters(plan.cluster.rules) ? u"Voters ready"_qs : u"Nodes ready"_qs},
-            detail::votersChart(view, now));
+            detail::votersChart(detail::withUnwatchedVoters(view, history.incidents), now));
     out.add(doc::Heading{u"Cleanup tasks"_qs}, cleanupTable(view));
     out.add(doc::Heading{u"Accepted warnings"_qs}, acceptedList(view, plan));
     out.add(doc::Heading{u"Operator interventions"_qs}, interventionsTable(history));

@@ -75,6 +75,9 @@ QString wordsOf(const run::RunView& view)
         if (!std::ranges::all_of(view.votersSeen, &run::VotersPoint::known)) {
             seen += QStringLiteral(" (excluding periods without data)");
         }
+        if (!view.lineage.previous.isEmpty()) {
+            seen += QStringLiteral(" since the take-over");
+        }
     }
     return (countsVoters(view.cluster.rules)
                 ? QStringLiteral("Ready voters during the run: %1. Quorum needs %2")

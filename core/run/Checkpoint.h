@@ -5,6 +5,9 @@
 
 namespace quorate::run {
 
+/// A take-over without a hand-over adds this key to the checkpoint: when it was last written.
+inline constexpr QLatin1String kAbandonedAt("abandonedAt");
+
 /// What another coordinator needs to continue the run. It has no messages, output or captured
 /// values, because it is stored on the hosts.
 [[nodiscard]] QJsonObject checkpointOf(const procedure::Plan& plan, const RunState& state);

@@ -80,6 +80,9 @@ private:
         }
         m_inherited = {{m_epoch.origin, m_epoch.number, record.epoch.run, record.epoch.by},
                        record.checkpoint};
+        if (!record.isHandedOver) {
+            m_inherited.checkpoint[run::kAbandonedAt] = toIso(record.updatedAt);
+        }
         return run::inheritedState(m_offer.plan, m_epoch.run, m_inherited,
                                    m_owner.m_context.clock->now())
             .map_error([](const Error& error) {

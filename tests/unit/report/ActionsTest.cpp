@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The report and the evidence of a run on a system with a definition.
 #include "core/report/Verdict.h"
+#include "core/run/Checkpoint.h"
 #include "core/run/Replay.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
@@ -153,6 +154,33 @@ TEST_F(RunIncidents, PlannedRestartsAndRebootsAreNone)
     finish();
     EXPECT_THAT(summary(), testing::HasSubstr("result succeeded"));
     EXPECT_TRUE(test::replayed(test::upgradedRun()).history.incidents.empty());
+}
+
+TEST_F(RunIncidents, AFreezeIsDatedFromItsStartAndLeavesTheVotersUnknown)
+{
+    const run::ProbeSpan last{bench.now - Seconds(1), bench.now};
+    bench.now += Seconds(218);
+    bench.feed(run::event::Sampled{{u"Reads"_qs, {last}}});
+    bench.feed(run::event::Resumed{u"ops"_qs});
+    EXPECT_THAT(summary(), testing::HasSubstr("recorded nothing for 218 s"));
+    EXPECT_TRUE(page().contains(u"excluding periods without data"));
+}
+
+TEST_F(RunIncidents, ARunThatTookOverSaysWhatItsFiguresLeaveOut)
+{
+    bench.state.steps.at(std::size_t(bench.state.current)).attempts = 2;
+    run::event::Started started{RunId{u"second"_qs}, u"ben"_qs, {}};
+    started.inherited = {{bench.state.id, 2, bench.state.id, u"anna"_qs},
+                         run::checkpointOf(bench.plan, bench.state)};
+    started.inherited->checkpoint[run::kAbandonedAt] = toIso(bench.now);
+    bench.now += Seconds(200);
+    bench.journal.clear();
+    bench.state = run::initialState(bench.plan, started.run);
+    bench.feed(started);
+    for (const char* said : {"only the time since this run took over",
+                             "anna recorded no progress for 200 s", "2 attempts"}) {
+        EXPECT_THAT(summary(), testing::HasSubstr(said));
+    }
 }
 
 TEST_F(RunIncidents, AStopLastsUntilARollbackReplacesTheRun)
