@@ -25644,10 +25644,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Die Sicherung wurde erneut von %1 nach %2 heruntergeladen</translation>
     </message>
     <message>
-        <source>The backup cannot be downloaded from %1: %3. To restore it, you need the copy that %2 saved</source>
-        <translation>Die Sicherung kann nicht von %1 heruntergeladen werden: %3. Zum Wiederherstellen benötigen Sie die Kopie von %2</translation>
-    </message>
-    <message>
         <source>The run needs the result of &quot;%1&quot;, which cannot be read from %2</source>
         <translation>Der Lauf benötigt das Ergebnis von „%1“, das nicht von %2 gelesen werden kann</translation>
     </message>
@@ -25994,6 +25990,38 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Send a test alert, as a run would</source>
         <translation>Einen Testalarm wie bei einem Lauf senden</translation>
+    </message>
+    <message>
+        <source>The start time, %1, has passed</source>
+        <translation>Die Startzeit %1 ist vorbei</translation>
+    </message>
+    <message>
+        <source>Choose a later time</source>
+        <translation>Wählen Sie eine spätere Zeit</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s maintenance window does not open until %1</source>
+        <translation>Das Wartungsfenster des Plans beginnt erst %1</translation>
+    </message>
+    <message>
+        <source>Choose a later time, or plan again with another window</source>
+        <translation>Wählen Sie eine spätere Zeit oder planen Sie mit einem anderen Wartungsfenster neu</translation>
+    </message>
+    <message>
+        <source>The run takes about %1 and would not finish by the plan&apos;s latest end, %2</source>
+        <translation>Der Lauf dauert etwa %1 und wäre bis zum spätesten Ende des Plans (%2) nicht fertig</translation>
+    </message>
+    <message>
+        <source>Choose an earlier time, or plan again with another window</source>
+        <translation>Wählen Sie eine frühere Zeit oder planen Sie mit einem anderen Wartungsfenster neu</translation>
+    </message>
+    <message>
+        <source>The backup cannot be downloaded from %1: %2. To restore it, you need the copy on the computer that made it</source>
+        <translation>Die Sicherung kann nicht von %1 heruntergeladen werden: %2. Zum Wiederherstellen benötigen Sie die Kopie auf dem Computer, der sie erstellt hat</translation>
+    </message>
+    <message>
+        <source>when the run starts, within the plan&apos;s window; does not change the hash</source>
+        <translation>Startzeit des Laufs im Wartungsfenster des Plans; ändert den Hash nicht</translation>
     </message>
 </context>
 <context>
@@ -28847,6 +28875,10 @@ worker.ajp13_worker.secret=changeit</translation>
         <source>%1: cancelled, because the selection has changed</source>
         <translation>%1: abgebrochen, weil sich die Auswahl geändert hat</translation>
     </message>
+    <message>
+        <source>%1: not possible now</source>
+        <translation>%1: derzeit nicht möglich</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::NodeDoorActions</name>
@@ -29615,6 +29647,14 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Created on %1 for %2. It still fits this cluster.</source>
         <translation>Erstellt am %1 für %2. Er passt noch zu diesem Cluster.</translation>
+    </message>
+    <message>
+        <source>Schedule the start</source>
+        <translation>Startzeit festlegen</translation>
+    </message>
+    <message>
+        <source>In this computer&apos;s time zone. The plan hash stays the same</source>
+        <translation>In der Zeitzone dieses Computers. Der Hash des Plans bleibt gleich</translation>
     </message>
 </context>
 <context>
