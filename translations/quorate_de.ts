@@ -20916,8 +20916,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Aktualisieren Sie jeweils nur um eine Nebenversion: auf 3.6 ab 3.5.32 und auf 3.7 ab 3.6.11.</translation>
     </message>
     <message>
-        <source>While at least one member runs the old minor version, Roll back… reinstalls it on the others.</source>
-        <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, installiert „Zurücksetzen…“ sie wieder auf den anderen.</translation>
+        <source>While at least one member runs the old minor version, a rollback reinstalls it on the others.</source>
+        <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, installiert das Zurücksetzen sie wieder auf den anderen.</translation>
     </message>
     <message>
         <source>Members that are running are left alone.</source>
@@ -21044,8 +21044,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Dump wiederherstellen</translation>
     </message>
     <message>
-        <source>Within a release series, Roll back… reinstalls the former packages, one node at a time.</source>
-        <translation>Innerhalb einer Versionsreihe installiert „Zurücksetzen…“ Knoten für Knoten wieder die früheren Pakete.</translation>
+        <source>Within a release series, a rollback reinstalls the former packages, one node at a time.</source>
+        <translation>Innerhalb einer Versionsreihe installiert das Zurücksetzen Knoten für Knoten wieder die früheren Pakete.</translation>
     </message>
     <message>
         <source>All nodes are stopped. The one with the most transactions forms a new cluster, and the others join it.</source>
@@ -26022,6 +26022,10 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>when the run starts, within the plan&apos;s window; does not change the hash</source>
         <translation>Startzeit des Laufs im Wartungsfenster des Plans; ändert den Hash nicht</translation>
+    </message>
+    <message>
+        <source>Started here. Run %1 has the result</source>
+        <translation>Hier gestartet. Das Ergebnis steht in Lauf %1</translation>
     </message>
 </context>
 <context>

@@ -96,6 +96,17 @@ void addInherited(std::vector<Incident>& out, const procedure::Plan& plan,
 
 Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool isOver) const
 {
+    if (isInherited) {
+        return {
+            u"node"_qs,
+            node,
+            from,
+            isOver ? end - from : Millis(0),
+            isOver,
+            u"%1 was already out of service or unreachable at the take-over, and stayed so"_qs.arg(
+                node.value),
+            u"The total time is not known"_qs};
+    }
     const Millis silent = silence + (end - silentSince.value_or(end));
     const bool wasOnlySilent = silent >= end - from; // it may have served all the time
     return {u"node"_qs,
@@ -137,9 +148,7 @@ void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& hap
     if (const auto* started = std::get_if<run::event::Started>(&happened.body);
         started != nullptr && started->inherited) {
         addInherited(m_ended, run::planOf(plan, state), state, started->inherited->checkpoint);
-        if (plan.purpose == procedure::Purpose::Maintenance) {
-            m_seenInService.insert(plan.order.begin(), plan.order.end());
-        }
+        m_inheritsAbsences = plan.purpose == procedure::Purpose::Maintenance;
     }
     watchStops(state, happened.at);
     if (const SnapshotPtr& snapshot = state.live.snapshot) {
@@ -162,11 +171,14 @@ void IncidentFinder::watchNode(const procedure::Plan& plan, const run::RunState&
         }
         return;
     }
-    if (!m_seenInService.contains(node.id) || (!node.last && !node.error)) {
+    const bool wasSeen = m_seenInService.contains(node.id);
+    if ((!wasSeen && !m_inheritsAbsences) || (!node.last && !node.error)) {
         return;
     }
     const TimePoint since = std::min(node.failingSince.value_or(at), at);
-    Absence& absence = m_absent.try_emplace(node.id, Absence{since}).first->second;
+    Absence& absence =
+        m_absent.try_emplace(node.id, Absence{.from = since, .isInherited = !wasSeen})
+            .first->second;
     if (node.isReachable()) {
         absence.silence += at - std::exchange(absence.silentSince, std::nullopt).value_or(at);
     } else if (!absence.silentSince) {
@@ -201,6 +213,13 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
     for (const auto& [node, absence] : m_absent) {
         if (absence.isUnplanned) {
             all.push_back(absence.until(node, m_observedAt, false));
+            if (view.endedAt) {
+                all.back().detail =
+                    Text::sentences({u"The run ended at %1 without seeing it return"_qs.arg(
+                                         timeText(view.endedAt)),
+                                     all.back().detail})
+                        .english();
+            }
         }
     }
     if (m_stop) {

@@ -24,6 +24,7 @@ private:
         Millis silence{0}; ///< before `silentSince`
         bool isUnplanned = false;
         bool wasUnwatched = false;
+        bool isInherited = false; ///< it began before the take-over
 
         [[nodiscard]] Incident until(const NodeId& node, TimePoint end, bool isOver) const;
     };
@@ -33,6 +34,7 @@ private:
 
     std::vector<Incident> m_ended;
     std::set<NodeId> m_seenInService;
+    bool m_inheritsAbsences = false;
     std::map<NodeId, Absence> m_absent;
     std::optional<Incident> m_stop;
     std::optional<TimePoint> m_runningAt; ///< the previous event, if the run was at work after it

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/LinkedRuns.h"
 
+#include "core/report/ReportText.h"
+
 #include <QJsonArray>
 
 #include <algorithm>
@@ -34,6 +36,21 @@ doc::Document linkedDocument(std::vector<ReportedRun> runs, TimePoint now)
     doc::Document all;
     for (const ReportedRun& each : runs) {
         doc::Document own = runDocument(each.view, each.plan, now, each.history);
+        const run::RunView& last = runs.back().view;
+        for (doc::Block& block : own.blocks) {
+            if (auto* banner = std::get_if<doc::Banner>(&block);
+                banner != nullptr && last.rollsBack == each.view.id) {
+                banner->remarks.insert(
+                    banner->remarks.begin(),
+                    {u"Rollback"_qs,
+                     Text::sentences(
+                         {last.sentence,
+                          last.endedAt ? u"It ended at %1"_qs.arg(detail::timeText(last.endedAt))
+                                       : QString(),
+                          u"The figures below end where the rollback began. Its own report follows in this document"_qs})
+                         .english()});
+            }
+        }
         all.title = all.title.isEmpty() ? own.title : all.title;
         std::ranges::move(own.blocks, std::back_inserter(all.blocks));
     }

@@ -34,14 +34,19 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
     // A success with a reservation is not shown in green.
     const bool isDoubtful =
         view.isDoubtful() || (view.phase == run::RunPhase::Succeeded && !history.incidents.empty());
-    doc::Banner banner{isDoubtful ? u"doubtful"_qs : run::toString(view.phase),
-                       view.result().english(),
-                       view.sentence.english(),
-                       {{u"Ticket"_qs, plan.ticket},
-                        {u"Take-over"_qs, Text::sentences(view.lineage.notes).english()},
-                        {u"Scope"_qs, scopeOf(view)},
-                        {u"Cause"_qs, view.cause.english()},
-                        {u"Warning"_qs, view.quorumNotice.english()}}};
+    doc::Banner banner{
+        isDoubtful ? u"doubtful"_qs : run::toString(view.phase),
+        view.result().english(),
+        view.sentence.english(),
+        {{u"Ticket"_qs, plan.ticket},
+         {u"Take-over"_qs, Text::sentences(view.lineage.notes).english()},
+         {u"Scope"_qs, scopeOf(view)},
+         {u"Outcome"_qs,
+          view.phase == run::RunPhase::TakenOver
+              ? u"See the report of the run that took over. This one ends when its computer learnt of the take-over."_qs
+              : QString()},
+         {u"Cause"_qs, view.cause.english()},
+         {u"Warning"_qs, view.quorumNotice.english()}}};
     for (std::size_t at = 0; at < std::min(history.incidents.size(), kIncidentsInSummary); ++at) {
         Incident incident = history.incidents[at];
         if (view.cause.english().contains(incident.detail)) {
@@ -110,10 +115,20 @@ void addAvailability(doc::Document& out, const run::Availability& shown)
     out.add(doc::Heading{u"Availability"_qs}, std::move(strip));
 }
 
-doc::Table versionsTable(const std::vector<detail::NodeLine>& nodes)
+/// The step was started here, and only the run that took over knows how it ended.
+bool isLeftToSuccessor(const run::RunView& view, const run::StepView& step)
+{
+    return view.phase == run::RunPhase::TakenOver && step.attempts > 0
+           && step.state == run::StepState::Skipped && step.endedAt == view.endedAt;
+}
+
+doc::Table versionsTable(const run::RunView& view, const std::vector<detail::NodeLine>& nodes)
 {
     doc::Table table{u"Node,Before,After,Last observed,"_qs.split(u',')};
     for (const detail::NodeLine& node : nodes) {
+        const bool isOutdated = std::ranges::any_of(view.steps, [&](const run::StepView& step) {
+            return step.node == node.id && isLeftToSuccessor(view, step);
+        });
         const auto shown = [&node](const QString& version) {
             return node.kind.isUpgraded ? version : u"-"_qs;
         };
@@ -121,7 +136,7 @@ doc::Table versionsTable(const std::vector<detail::NodeLine>& nodes)
             {{node.kind == NodeKind{} ? node.id.value
                                       : u"%1 (%2)"_qs.arg(node.id.value, node.kind.id),
               shown(node.before.toString()),
-              shown(node.after ? node.after->toString() : u"Not observed"_qs),
+              shown(node.after && !isOutdated ? node.after->toString() : u"Not observed"_qs),
               timeText(node.seenAt), node.isUpgraded ? QString() : u"Not part of this run"_qs}});
     }
     return table;
@@ -225,7 +240,9 @@ void addSteps(doc::Document& out, const run::RunView& view, TimePoint now)
             table.rows.push_back(
                 {{step.id.value, step.title.english(),
                   dashIfEmpty(step.node.value_or(NodeId{}).value),
-                  run::displayName(step.state).english(), timeText(step.startedAt),
+                  isLeftToSuccessor(view, step) ? u"Started"_qs
+                                                : run::displayName(step.state).english(),
+                  timeText(step.startedAt),
                   dashIfEmpty(step.startedAt
                                   ? toDurationText(step.endedAt.value_or(now) - *step.startedAt)
                                   : QString()),
@@ -288,7 +305,9 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
         out.add(doc::Heading{u"Incidents"_qs}, std::move(all));
     }
     addAvailability(out, run::availabilityOf(view, now));
-    out.add(doc::Heading{u"Versions"_qs}, versionsTable(detail::nodeLines(plan, history)));
+    out.add(doc::Heading{view.rolledBackBy.isEmpty() ? u"Versions"_qs
+                                                     : u"Versions before the rollback"_qs},
+            versionsTable(view, detail::nodeLines(plan, history)));
     addPackages(out, packageChanges(view, plan));
     out.add(doc::Heading{countsVoters(plan.cluster.rules) ? u"Voters ready"_qs : u"Nodes ready"_qs},
             detail::votersChart(detail::withUnwatchedVoters(view, history.incidents), now));

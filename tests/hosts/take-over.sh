@@ -84,14 +84,14 @@ case_hand_over() {
   release install
 
   note "the plan has been edited, and the host's copy of the backup is gone"
-  on_each "$hosts" "rm -f /var/lib/quorate/backups/*; cd /var/lib/quorate/runs/$first_run; cp plan.yaml /root
+  on_each "$hosts" "rm -f /var/lib/quorate/backups/*; cd /var/lib/quorate/runs/$first_run; cp plan.yaml /var/tmp
     sed -i 's/etcd_ctl snapshot save/echo edited \&\& &/' plan.yaml"
   colleague refused plan-differs run take-over --yes
   expect_output '^ +\+ .*echo edited'
   accept=$(grep -o 'plan-[0-9a-f]\{20\}' "$output")
   on_each "$hosts" "sed -i 's/echo edited/echo changed/' /var/lib/quorate/runs/*/plan.yaml"
   colleague refused plan-differs run take-over --yes --accept "$accept"
-  on_each "$hosts" "test ! -e /var/lib/quorate/epochs; cp /root/plan.yaml /var/lib/quorate/runs/$first_run"
+  on_each "$hosts" "test ! -e /var/lib/quorate/epochs; cp /var/tmp/plan.yaml /var/lib/quorate/runs/$first_run"
 
   hold install
   colleague ctl_start run take-over --yes

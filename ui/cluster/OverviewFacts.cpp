@@ -167,7 +167,8 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
                      QObject::tr("Package %1 is staged on %2 of %3 nodes")
                          .arg(id.value, QString::number(count), QString::number(reachable)),
                      QObject::tr("Stage…")));
-        } else if (count > 0 && count == reachable && status.assessment.unknown == 0) {
+        } else if (count > 0 && count == reachable && status.assessment.unknown == 0
+                   && status.snapshot->otherWork.empty()) {
             items.push_back(item("upgrade", {Glyph::Package, Tone::Accent, {}},
                                  QObject::tr("Package %1 is staged on all nodes").arg(id.value),
                                  QObject::tr("Upgrade…")));

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_upgrade
-  SOURCES GuidedStep.cpp MethodChoice.cpp MethodPage.cpp PhaseBoard.cpp PlanPage.cpp RunPage.cpp RunProgress.cpp RunWords.cpp StartPage.cpp WindowField.cpp
+  SOURCES GuidedStep.cpp MethodChoice.cpp MethodPage.cpp PhaseBoard.cpp PlanPage.cpp RunPage.cpp RunProgress.cpp RunWords.cpp StartPage.cpp
           UpgradeController.cpp UpgradePane.cpp
           UpgradeWizard.cpp SaveReport.cpp StepOutput.cpp VendorFilesPage.cpp WizardPages.cpp
     Lanes.cpp OtherRunPage.cpp AvailabilityStrip.cpp PlanFacts.cpp PreflightMessage.cpp TakeOverDialog.cpp

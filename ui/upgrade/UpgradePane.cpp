@@ -130,7 +130,8 @@ void UpgradePane::showOtherRun(const RunId& id)
 void UpgradePane::refresh()
 {
     if (m_stack->currentWidget() == m_other && !m_other->refresh()) {
-        m_stack->setCurrentWidget(m_start);
+        const auto takenOver = m_context.runs.activeRun(shown());
+        takenOver ? showRun(*takenOver) : m_stack->setCurrentWidget(m_start);
     }
     if (m_stack->currentWidget() == m_run) {
         m_run->refresh();

@@ -151,6 +151,21 @@ void sayRuns(Session& session, const std::vector<FoundRun>& others)
     session.end(kDone);
 }
 
+void printRunSteps(const run::RunView& view)
+{
+    std::vector<TextList> rows;
+    for (const run::StepView& step : view.steps) {
+        const bool isSaidAbove = view.attention && view.attention->error
+                                 && step.state == run::StepState::Failed && !step.endedAt;
+        rows.push_back({step.id.value, step.node ? step.node->value : QStringLiteral("-"),
+                        run::displayName(step.state), step.title,
+                        step.result.isEmpty() || isSaidAbove ? step.waitingFor : step.result});
+    }
+    printTable({Text::tr("STEP"), Text::tr("NODE"), Text::tr("STATE"), Text::tr("TITLE"),
+                Text::tr("RESULT")},
+               rows);
+}
+
 void sayRun(Session& session)
 {
     const auto view = chosenRunOrEnd(session);
@@ -186,17 +201,7 @@ void sayRun(Session& session)
             print(Text::tr("Pending cleanup: %1").arg(title));
         }
     }
-    std::vector<TextList> rows;
-    for (const run::StepView& step : view->steps) {
-        const bool isSaidAbove = view->attention && view->attention->error
-                                 && step.state == run::StepState::Failed && !step.endedAt;
-        rows.push_back({step.id.value, step.node ? step.node->value : QStringLiteral("-"),
-                        run::displayName(step.state), step.title,
-                        step.result.isEmpty() || isSaidAbove ? step.waitingFor : step.result});
-    }
-    printTable({Text::tr("STEP"), Text::tr("NODE"), Text::tr("STATE"), Text::tr("TITLE"),
-                Text::tr("RESULT")},
-               rows);
+    printRunSteps(*view);
     if (const run::StepView* step = run::currentStep(*view);
         step != nullptr && !step->output.isEmpty()) {
         JobLog().print(*view);

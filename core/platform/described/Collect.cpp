@@ -41,7 +41,8 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
     }
     if (!pulse.isEmpty()) {
         const QByteArray heading = R"(printf '\n%s:%s\n' )" + marker;
-        script = heading + " .pulse; " + pulse + '\n' + script + '\n' + heading + " .cost; times";
+        script =
+            heading + " .pulse; " + pulse + '\n' + script + '\n' + heading + R"( .cost; times)";
     }
     return andThen(hosts.runWith(node, QString::fromUtf8(script), variables, timeout, {},
                                  {commands.join(QLatin1String("; "))}),

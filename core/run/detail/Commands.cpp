@@ -119,7 +119,10 @@ bool Commands::giveWay(const Error& refusal)
         if (m_state.current >= 0 && !m_flow.progress().endedAt
             && m_flow.progress().state != StepState::Failed) {
             m_flow.finishStep(StepState::Skipped,
-                              Text::tr("Left to run %1").arg(refusal.requestId));
+                              (m_flow.progress().attempts > 0
+                                   ? Text::tr("Started here. Run %1 has the result")
+                                   : Text::tr("Left to run %1"))
+                                  .arg(refusal.requestId));
         }
         m_state.lease = LeaseState::None;
         m_flow.finish(RunPhase::TakenOver);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The report and the evidence of a run on a system with a definition.
+#include "core/report/LinkedRuns.h"
 #include "core/report/Verdict.h"
 #include "core/run/Checkpoint.h"
 #include "core/run/Replay.h"
@@ -177,10 +178,38 @@ TEST_F(RunIncidents, ARunThatTookOverSaysWhatItsFiguresLeaveOut)
     bench.journal.clear();
     bench.state = run::initialState(bench.plan, started.run);
     bench.feed(started);
-    for (const char* said : {"only the time since this run took over",
-                             "anna recorded no progress for 200 s", "2 attempts"}) {
+    bench.feed(run::event::LeaseAnswered{false, std::optional(bench.now + Seconds(180))});
+    cutPower(3, 40);
+    for (const char* said :
+         {"only the time since this run took over", "anna recorded no progress for 200 s",
+          "2 attempts", "node-3 was already out of service or unreachable at the take-over"}) {
         EXPECT_THAT(summary(), testing::HasSubstr(said));
     }
+}
+
+TEST_F(RunIncidents, ARunThatWasTakenOverDoesNotCallItsLastNodeUntouched)
+{
+    Error refusal = makeError(ErrorKind::Conflict, u"taken-over"_qs, {});
+    refusal.requestId = u"second"_qs;
+    bench.feed(run::event::LeaseAnswered{true, fail(refusal)});
+    EXPECT_TRUE(page().contains(u"Started here. Run second has the result"));
+    EXPECT_TRUE(page().contains(u"Not observed"));
+}
+
+TEST_F(RunIncidents, TheFirstPageSaysThatItsFiguresEndBeforeTheRollback)
+{
+    finish();
+    const Replayed run = test::replayed(recorded(bench));
+    std::vector<ReportedRun> both(2);
+    for (ReportedRun& each : both) {
+        each.view = run.view;
+        each.plan = bench.plan;
+    }
+    both[0].view.rolledBackBy = both[1].view.id = RunId{u"back"_qs};
+    both[1].view.rollsBack = run.view.id;
+    const QString html = toHtml(linkedDocument(both, bench.now));
+    EXPECT_EQ(html.count(u"end where the rollback began"), 1);
+    EXPECT_EQ(html.count(u"Versions before the rollback"), 1);
 }
 
 TEST_F(RunIncidents, AStopLastsUntilARollbackReplacesTheRun)

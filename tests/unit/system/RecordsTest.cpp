@@ -24,9 +24,9 @@ protected:
     {
         return outcome(of(open()).publish(record, plan, true));
     }
-    QString takeOver(const Epoch& epoch, const std::vector<NodeId>& off = {})
+    QString takeOver(const Epoch& epoch, const std::vector<NodeId>& confirmed = {})
     {
-        return outcome(of(open()).raiseEpoch(epoch, off));
+        return outcome(of(open()).raiseEpoch(epoch, confirmed));
     }
     std::unique_ptr<Platform> polled()
     {
