@@ -141,7 +141,13 @@ case_hardened_upgrade() {
 
 # Updates come through the proxy, and every host reboots.
 case_hardened_patch_os() {
+  local host
   start_hardened "$(update_of supervisor 99)"
+  # A service makes the hardened mounts, so only a boot shows that they come back.
+  for host in $hosts; do
+    lab off "$host"
+    lab on "$host"
+  done
   trace reboot systemctl reboot
   connect_typed
   typed plan --procedure etcd-patch-os --param stabilisation="10 s" -o plan.yaml
