@@ -39,10 +39,6 @@ expect_upgraded() {
   expect_unharmed
 }
 
-# Drops the console's packets, while the hosts still reach each other.
-cut_ssh() { on "$1" 'nft "add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c tcp dport 22 drop"'; }
-mend_ssh() { on "$1" 'nft flush ruleset'; }
-
 # The new console finds the job still running.
 case_kill_in_each_action() {
   start_upgrade snapshot install move-leader

@@ -48,6 +48,10 @@ start_lab() { # hosts [system [arguments…]]
 # Prints the hosts other than the leader.
 followers() { grep -vx "$(lab leader)" <<<"$hosts"; }
 
+# Drops the console's packets, while the hosts still reach each other.
+cut_ssh() { on "$1" 'nft "add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c tcp dport 22 drop"'; }
+mend_ssh() { on "$1" 'nft flush ruleset'; }
+
 # Makes a program record each call whose arguments match a pattern as an event, and wait while that event is held.
 # The record is the evidence, independent of Quorate, of what ran how often and in which order.
 trace() { # event program pattern
@@ -318,6 +322,14 @@ expect_unharmed() {
   lab verdict || fail "a write was lost or the availability rule was broken"
   (($(jq .mostDown "$folder/lab/load.json") <= ${1:-1})) || fail "too many hosts were down at the same time"
 }
+
+# After an outage, the availability rule is no longer of interest.
+expect_no_lost_write() {
+  lab verdict || true
+  jq -e '.acknowledged > 0 and .lost == 0' lab/load.json || fail "a write was lost"
+}
+
+members_agree() { on 1 'etcdctl endpoint hashkv --cluster -w json' | jq -e '[.[].HashKV | [.hash, .header.revision]] | length == 3 and (unique | length == 1)'; }
 
 expect_etcd_version() { # prefix [hosts]
   local host version

@@ -50,12 +50,6 @@ expect_rolled_back() { # hosts in order, or "offline"
   refused nothing-to-roll-back run rollback --yes
 }
 
-# After an outage, the availability rule is no longer of interest.
-expect_no_lost_write() {
-  lab verdict || true
-  jq -e '.acknowledged > 0 and .lost == 0' lab/load.json || fail "a write was lost"
-}
-
 start_etcd() {
   start_lab 3 etcd
   trace_install
@@ -63,8 +57,6 @@ start_etcd() {
   former=$(versions)
   lab load
 }
-
-members_agree() { on 1 'etcdctl endpoint hashkv --cluster -w json' | jq -e '[.[].HashKV | [.hash, .header.revision]] | length == 3 and (unique | length == 1)'; }
 
 # The second member does not start. Quorate is killed during its rollback, and the other member loses power during its own.
 case_etcd() {
