@@ -77,7 +77,13 @@ Wait notBack(const RunState& state, const quorum::BackReading& reading)
     if (reading.missing.isEmpty()) {
         return {};
     }
-    Wait wait{QString::number(reading.missing.size()), Text::join(reading.missing, "; ")};
+    TextList distinct; // each node reports a problem of the whole cluster
+    for (const Text& text : reading.missing) {
+        if (!distinct.contains(text)) {
+            distinct.append(text);
+        }
+    }
+    Wait wait{QString::number(reading.missing.size()), Text::join(distinct, "; ")};
     for (const NodeRecord& record : state.live.snapshot->nodes) {
         wait.code += u':';
         wait.code += record.isReachable() ? toString(record.last->self.state) : QString();
