@@ -45,6 +45,18 @@ Text whyNotServing(const NodeSelf& self)
                : self.service.servingReason;
 }
 
+void addNotInstalled(const Evidence& evidence, Problems& list)
+{
+    const auto lacksProduct = [](const Observation* answer) {
+        const auto fact = answer->self.facts.find(QStringLiteral("installed"));
+        return !saysReady(answer) && fact != answer->self.facts.end() && fact->second == u"false";
+    };
+    if (!isAnySilent(evidence) && std::ranges::all_of(evidence.fresh, lacksProduct)) {
+        list.push_back(
+            {kNotInstalled, {}, Text::tr("The product is not installed on any host"), true});
+    }
+}
+
 void addReported(const Evidence& evidence, Problems& list)
 {
     for (const Observation* answer : evidence.fresh) {
@@ -353,6 +365,7 @@ ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)
     Problems& list = verdict.problems;
     if (evidence.policy.judgesService && !evidence.fresh.empty()
         && evidence.inventoryConflicts.isEmpty()) {
+        addNotInstalled(evidence, list);
         addReported(evidence, list);
         if (hasDefinition(evidence)) {
             addOwners(evidence, a, list);

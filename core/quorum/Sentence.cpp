@@ -3,6 +3,7 @@
 
 #include "core/domain/ControlPlane.h"
 #include "core/quorum/Rules.h"
+#include "core/quorum/Service.h"
 
 #include <QSet>
 
@@ -200,6 +201,9 @@ Sentence countSentence(const Evidence& evidence, const Assessment& a, const Text
 Sentence makeSentence(const Evidence& evidence, const Assessment& a,
                       const std::vector<Judged>& judged, const std::vector<NodeId>& planned)
 {
+    if (isNotInstalled(a)) {
+        return {a.service.headline, Text::tr("Install it, or check the list of hosts.")};
+    }
     const Text out = whoIsOut(judged, planned);
     Sentence count = countSentence(evidence, a, out);
     if (a.service.headline.isEmpty()) {

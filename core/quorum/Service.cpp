@@ -29,8 +29,18 @@ ClusterState overallState(const Assessment& assessment)
     return assessment.service.problems.empty() ? assessment.state : ClusterState::Unknown;
 }
 
+bool isNotInstalled(const Assessment& assessment)
+{
+    return std::ranges::any_of(assessment.service.problems, [](const Problem& problem) {
+        return problem.id == kNotInstalled && problem.node.isEmpty();
+    });
+}
+
 Text verdictWord(const Assessment& assessment)
 {
+    if (isNotInstalled(assessment)) {
+        return Text::tr("Not installed");
+    }
     const ClusterState state = overallState(assessment);
     const bool isOfService = state != assessment.state || !assessment.service.headline.isEmpty();
     if (state == ClusterState::Lost && state != assessment.state) {
@@ -74,6 +84,7 @@ std::vector<Problem> openProblems(const Assessment& assessment, const Policy& po
     std::erase_if(open, [&](const Problem& problem) {
         const VoterVerdict* voter = assessment.verdictOf(problem.node);
         const bool followsFromDownNode = problem.id == kNotServing || problem.id == kNoOwner
+                                         || problem.id == kNotInstalled
                                          || (voter != nullptr && voter->state != VoterState::Ready);
         return problem.id == kNotReady || problem.id == kNodeError
                || policy.repairs.contains(problem.id) || (isStarting && followsFromDownNode)

@@ -13,11 +13,14 @@ inline constexpr QLatin1String kTwoOwners("two-owners");
 inline constexpr QLatin1String kDiverged("diverged");
 inline constexpr QLatin1String kNoSuccessor("no-successor");
 inline constexpr QLatin1String kNodeError("node-error");
+inline constexpr QLatin1String kNotInstalled("not-installed");
 
 [[nodiscard]] QString toString(ServiceLevel level); ///< "not-serving"
 
 /// The worse of quorum and service, for colours and exit codes. Lost: users are not served.
 [[nodiscard]] ClusterState overallState(const Assessment& assessment);
+/// No host has the product, so there is no quorum to lose and nothing to recover.
+[[nodiscard]] bool isNotInstalled(const Assessment& assessment);
 /// "Operational", "Degraded", "Not serving", "Quorum lost".
 [[nodiscard]] Text verdictWord(const Assessment& assessment);
 

@@ -68,6 +68,7 @@ case_linux_upgrade() {
   expect_output 'check the setting version-file'
   plan_installer
   operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ! grep -E '(No node is serving.*){2}' "$output" || fail "a reason is repeated"
   expect_upgraded install
 }
 
@@ -287,7 +288,8 @@ case_linux_install() {
   make_suitable 1
   make_suitable 2
   connect_new_hosts host-1 host-2
-  await_status 2 'not installed'
+  await_status 2 'Not installed'
+  ! grep -Ei 'quorum|revert' "$output" || fail "hosts without MSS were reported as a broken cluster"
   ctl cluster read-only off
   stage "$installer"
   ctl plan --procedure mss-linux-install --package "$installer" -o plan.yaml

@@ -87,7 +87,7 @@ Text lostQuorumText(const service::ClusterStatus& status, TimePoint now)
 {
     const auto lost = timeIn(quorum::ClusterState::Lost, status, now);
     const bool hasVoters = countsVoters(status.identity.rules);
-    if (!lost) {
+    if (!lost || isNotInstalled(status.assessment)) {
         return {};
     }
     if (status.assessment.state == quorum::ClusterState::Lost) {

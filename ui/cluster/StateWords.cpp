@@ -158,7 +158,8 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
         return isOfQuorum && status.assessment.service.headline.isEmpty() ? QObject::tr("at risk")
                                                                           : QObject::tr("degraded");
     case quorum::ClusterState::Lost:
-        return !isOfQuorum                       ? QObject::tr("not serving")
+        return isNotInstalled(status.assessment) ? QObject::tr("not installed")
+               : !isOfQuorum                     ? QObject::tr("not serving")
                : status.assessment.rules.empty() ? QObject::tr("quorum lost")
                                                  : QObject::tr("rule broken");
     case quorum::ClusterState::Unknown: break;

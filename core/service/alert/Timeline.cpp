@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Timeline.h"
 
+#include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/IncidentStates.h"
@@ -341,7 +342,9 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
 std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
 {
     if (const quorum::ServiceVerdict& service = status.assessment.service;
-        !service.headline.isEmpty() && status.assessment.state != quorum::ClusterState::Lost) {
+        !service.headline.isEmpty()
+        && (status.assessment.state != quorum::ClusterState::Lost
+            || isNotInstalled(status.assessment))) {
         return Seen{service.state == quorum::ServiceLevel::NotServing ? states::kNotServing
                                                                       : states::kDegraded,
                     service.headline};

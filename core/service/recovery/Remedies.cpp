@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/recovery/Remedies.h"
 
+#include "core/quorum/Service.h"
 #include "core/service/team/OtherRuns.h"
 #include "core/system/Definition.h"
 
@@ -15,6 +16,9 @@ constexpr QLatin1String kWhenDown("down");
 
 QStringList presentTroubles(const ClusterStatus& status)
 {
+    if (isNotInstalled(status.assessment)) {
+        return {};
+    }
     const quorum::ServiceVerdict& verdict = status.assessment.service;
     QStringList ids;
     for (const quorum::Problem& problem : verdict.problems) {

@@ -28,7 +28,8 @@ poll:
     | (.nodes.json.items? // []) as $nodes
     | ($nodes | map(select(.status.nodeInfo.bootID == $boot))[0]) as $self
     | ($self.status.conditions // [] | map(select(.type == "Ready"))[0]) as $ready
-    | (if .api.error // "" | startswith("MSS is not installed") then "MSS is not installed on this host."
+    | (.api.error // "" | startswith("MSS is not installed")) as $absent
+    | (if $absent then "MSS is not installed on this host."
        elif .api.ok | not then "Kubernetes is not ready on this node: \(.api | said)"
        elif .nodes.ok | not then "The list of nodes cannot be read: \(.nodes | said)"
        elif $self == null then "The node has not reported to its cluster since it booted."
@@ -40,6 +41,7 @@ poll:
     | {ready: ($reason == null),
        reason: $reason,
        version: (if .version.ok then .version.text else null end),
+       facts: (if $absent then {installed: false} else {} end),
        member: $self.metadata.uid,
        # The oldest node object is the same from every member, and differs between clusters.
        cluster: ($nodes | min_by([.metadata.creationTimestamp, .metadata.uid]) | .metadata.uid),

@@ -122,6 +122,19 @@ TEST_F(ServiceVerdicts, ReadyNodesThatServeNobodyAreAnOutage)
     EXPECT_TRUE(isGreen("b", false)) << "it is still drained";
 }
 
+TEST_F(ServiceVerdicts, HostsWithoutTheProductHaveNoQuorumToLose)
+{
+    const char* bare = "'ready': false, 'facts': {'installed': false}";
+    EXPECT_EQ(poll("majority", {bare, bare, bare}),
+              "not-serving: The product is not installed on any host");
+    EXPECT_EQ(verdictWord(verdict).english(), u"Not installed");
+    EXPECT_THAT(verdict.sentence.text().english().toStdString(), Not(HasSubstr("Quorum")));
+    for (const char* third : std::vector<const char*>{"", "'ready': false", nullptr}) {
+        poll("majority", {bare, bare, third});
+        EXPECT_FALSE(isNotInstalled(verdict));
+    }
+}
+
 TEST_F(ServiceVerdicts, TheOwnerDecides)
 {
     EXPECT_EQ(poll(kOwned, {"'leader': true, 'ready': false, 'reason': 'stopped'", ""}),
