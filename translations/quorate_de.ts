@@ -45,7 +45,7 @@
     </message>
     <message>
         <source>Completed steps were not rolled back.</source>
-        <translation>Abgeschlossene Schritte wurden nicht zurückgesetzt.</translation>
+        <translation>Abgeschlossene Schritte wurden nicht zurückgerollt.</translation>
     </message>
     <message>
         <source>Sign-in failed</source>
@@ -857,7 +857,7 @@
     </message>
     <message>
         <source>Not serving</source>
-        <translation>Dienst nicht verfügbar</translation>
+        <translation>Dienst ausgefallen</translation>
     </message>
     <message>
         <source>Unreachable, peers waiting</source>
@@ -985,7 +985,7 @@
     </message>
     <message>
         <source>Healthy (single node)</source>
-        <translation>Intakt (Einzelknoten)</translation>
+        <translation>Fehlerfrei (Einzelknoten)</translation>
     </message>
     <message>
         <source>Reconnect required</source>
@@ -4111,7 +4111,7 @@
     </message>
     <message>
         <source>The current key cannot be read from the nodes. Keep your own copy in case you need to roll back</source>
-        <translation>Der aktuelle Schlüssel kann nicht von den Knoten gelesen werden. Bewahren Sie eine eigene Kopie auf, falls Sie zurücksetzen müssen</translation>
+        <translation>Der aktuelle Schlüssel kann nicht von den Knoten gelesen werden. Bewahren Sie eine eigene Kopie auf, falls Sie zurückrollen müssen</translation>
     </message>
     <message>
         <source>If the current certificate is pinned, reconnect afterwards to accept the new one</source>
@@ -6287,11 +6287,11 @@
     </message>
     <message>
         <source>stops something during an outage, so it must open a cleanup task with &quot;opens&quot;</source>
-        <translation>stoppt etwas während einer Betriebsunterbrechung und muss daher mit „opens“ eine Aufräumaufgabe öffnen</translation>
+        <translation>stoppt etwas während einer Ausfallzeit und muss daher mit „opens“ eine Aufräumaufgabe öffnen</translation>
     </message>
     <message>
         <source>cannot pass during an outage; move it before the block</source>
-        <translation>kann während einer Betriebsunterbrechung nicht bestanden werden; verschieben Sie den Schritt vor den Block</translation>
+        <translation>kann während einer Ausfallzeit nicht bestanden werden; verschieben Sie den Schritt vor den Block</translation>
     </message>
     <message>
         <source>waits for one node before the others are started; move it to a later block</source>
@@ -6299,7 +6299,7 @@
     </message>
     <message>
         <source>must be the last step of the outage, outside on-nodes</source>
-        <translation>muss der letzte Schritt der Betriebsunterbrechung sein, außerhalb von on-nodes</translation>
+        <translation>muss der letzte Schritt der Ausfallzeit sein, außerhalb von on-nodes</translation>
     </message>
     <message>
         <source>waits while the cleanup task &quot;%1&quot; is still open</source>
@@ -6976,7 +6976,7 @@
     </message>
     <message>
         <source>This plan causes an outage. Nodes will be stopped without a quorum check, and all of them may be down at the same time.</source>
-        <translation>Dieser Plan verursacht eine Betriebsunterbrechung. Knoten werden ohne Quorumprüfung gestoppt und können alle gleichzeitig offline sein.</translation>
+        <translation>Dieser Plan verursacht eine Ausfallzeit. Knoten werden ohne Quorumprüfung gestoppt und können alle gleichzeitig offline sein.</translation>
     </message>
     <message>
         <source>This plan downgrades the cluster to %1.</source>
@@ -9903,11 +9903,11 @@
     </message>
     <message>
         <source>The alert command %1 failed: %2</source>
-        <translation>Der Benachrichtigungsbefehl %1 ist fehlgeschlagen: %2</translation>
+        <translation>Der Alarmbefehl %1 ist fehlgeschlagen: %2</translation>
     </message>
     <message>
         <source>Test the command in a terminal, then correct it in the alert settings</source>
-        <translation>Testen Sie den Befehl in einem Terminal und korrigieren Sie ihn dann in den Benachrichtigungseinstellungen</translation>
+        <translation>Testen Sie den Befehl in einem Terminal und korrigieren Sie ihn dann in den Alarmeinstellungen</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid HTTPS address</source>
@@ -9935,7 +9935,7 @@
     </message>
     <message>
         <source>Quorate test alert</source>
-        <translation>Testbenachrichtigung von Quorate</translation>
+        <translation>Testalarm von Quorate</translation>
     </message>
     <message>
         <source>This is only a test. No action is needed.</source>
@@ -9947,11 +9947,11 @@
     </message>
     <message>
         <source>An alert could not be sent</source>
-        <translation>Eine Benachrichtigung konnte nicht gesendet werden</translation>
+        <translation>Ein Alarm konnte nicht gesendet werden</translation>
     </message>
     <message>
         <source>Alert settings…</source>
-        <translation>Benachrichtigungen…</translation>
+        <translation>Alarme…</translation>
     </message>
     <message>
         <source>Its certificate was not issued by a trusted CA</source>
@@ -10315,7 +10315,7 @@
     </message>
     <message>
         <source>The previous certificate has already been restored. Another rollback would reinstall the withdrawn certificate (%1)</source>
-        <translation>Das vorherige Zertifikat wurde bereits wiederhergestellt. Erneutes Zurücksetzen würde das zurückgezogene Zertifikat (%1) wieder installieren</translation>
+        <translation>Das vorherige Zertifikat wurde bereits wiederhergestellt. Erneutes Rollback würde das zurückgezogene Zertifikat (%1) wieder installieren</translation>
     </message>
     <message>
         <source>No changes were made. To use that certificate again, install it from its files</source>
@@ -10379,7 +10379,7 @@
     </message>
     <message>
         <source>The current certificate and key cannot be backed up for rollback: %1</source>
-        <translation>Das aktuelle Zertifikat und sein Schlüssel können nicht für das Zurücksetzen gesichert werden: %1</translation>
+        <translation>Das aktuelle Zertifikat und sein Schlüssel können nicht für das Rollback gesichert werden: %1</translation>
     </message>
     <message>
         <source>No changes were made. Make the keychain available, or specify a backup folder</source>
@@ -10391,15 +10391,15 @@
     </message>
     <message>
         <source>Review the current state, then start the rollback again</source>
-        <translation>Prüfen Sie den aktuellen Zustand und starten Sie das Zurücksetzen erneut</translation>
+        <translation>Prüfen Sie den aktuellen Zustand und starten Sie das Rollback erneut</translation>
     </message>
     <message>
         <source>Cluster certificate rollback started: %1</source>
-        <translation>Zurücksetzen des Clusterzertifikats gestartet: %1</translation>
+        <translation>Rollback des Clusterzertifikats gestartet: %1</translation>
     </message>
     <message>
         <source>Rollback of the certificate %2 started: %1</source>
-        <translation>Zurücksetzen des Zertifikats %2 gestartet: %1</translation>
+        <translation>Rollback des Zertifikats %2 gestartet: %1</translation>
     </message>
     <message>
         <source>%1 serves a certificate for %2. Install a certificate that covers %1, or enter the name that the other servers use to reach it</source>
@@ -12381,16 +12381,16 @@
         <source>Degraded (tolerates %n failures)</source>
         <comment>Degraded (tolerates %n failure)</comment>
         <translation>
-            <numerusform>Eingeschränkt (toleriert %n Ausfall)</numerusform>
-            <numerusform>Eingeschränkt (toleriert %n Ausfälle)</numerusform>
+            <numerusform>Beeinträchtigt (toleriert %n Ausfall)</numerusform>
+            <numerusform>Beeinträchtigt (toleriert %n Ausfälle)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Healthy (tolerates %n failures)</source>
         <comment>Healthy (tolerates %n failure)</comment>
         <translation>
-            <numerusform>Intakt (toleriert %n Ausfall)</numerusform>
-            <numerusform>Intakt (toleriert %n Ausfälle)</numerusform>
+            <numerusform>Fehlerfrei (toleriert %n Ausfall)</numerusform>
+            <numerusform>Fehlerfrei (toleriert %n Ausfälle)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13271,7 +13271,7 @@
     </message>
     <message>
         <source>The rollback will install %1.</source>
-        <translation>Beim Zurücksetzen wird %1 installiert.</translation>
+        <translation>Beim Rollback wird %1 installiert.</translation>
     </message>
     <message>
         <source>Restore this certificate?</source>
@@ -15159,7 +15159,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>No rollback is needed until the first node has installed the package. After that, the only way to roll back is to restore the snapshot of every node. Never roll back a single node to an older version.</source>
-        <translation>Bis der erste Knoten das Paket installiert hat, ist kein Rollback nötig. Danach ist ein Rollback nur möglich, indem Sie die Snapshots aller Knoten wiederherstellen. Setzen Sie nie einen einzelnen Knoten auf eine ältere Version zurück.</translation>
+        <translation>Bis der erste Knoten das Paket installiert hat, ist kein Rollback nötig. Danach ist ein Rollback nur möglich, indem Sie die Snapshots aller Knoten wiederherstellen. Rollen Sie nie einen einzelnen Knoten auf eine ältere Version zurück.</translation>
     </message>
     <message>
         <source>SSH is running on a node</source>
@@ -15759,7 +15759,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Move the leadership to another member</source>
-        <translation>Führung an ein anderes Mitglied übergeben</translation>
+        <translation>Leader-Rolle an ein anderes Mitglied übergeben</translation>
     </message>
     <message>
         <source>Install operating system updates</source>
@@ -15775,7 +15775,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes.</source>
-        <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz.</translation>
+        <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Leader-Wechsel stocken Schreibzugriffe kurz.</translation>
     </message>
     <message>
         <source>A restart changes nothing that has to be undone.</source>
@@ -16807,7 +16807,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its serial console. Include disabled members, because the cluster refuses a member that runs a newer version.</source>
-        <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Setzen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt.</translation>
+        <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Rollen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt.</translation>
     </message>
     <message>
         <source>This method is for an active/active cluster. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
@@ -17277,8 +17277,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>%1 already run %2, so new snapshots cannot roll the cluster back</source>
         <comment>%1 already runs %2, so new snapshots cannot roll the cluster back</comment>
         <translation>
-            <numerusform>Auf %1 läuft bereits %2, daher lässt sich der Cluster mit neuen Snapshots nicht zurücksetzen</numerusform>
-            <numerusform>Auf %1 läuft bereits %2, daher lässt sich der Cluster mit neuen Snapshots nicht zurücksetzen</numerusform>
+            <numerusform>Auf %1 läuft bereits %2, daher lässt sich der Cluster mit neuen Snapshots nicht zurückrollen</numerusform>
+            <numerusform>Auf %1 läuft bereits %2, daher lässt sich der Cluster mit neuen Snapshots nicht zurückrollen</numerusform>
         </translation>
     </message>
     <message>
@@ -17401,7 +17401,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Completed steps were not rolled back</source>
-        <translation>Abgeschlossene Schritte wurden nicht zurückgesetzt</translation>
+        <translation>Abgeschlossene Schritte wurden nicht zurückgerollt</translation>
     </message>
     <message numerus="yes">
         <source>%1 will follow, one at a time</source>
@@ -17557,7 +17557,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Warning: you have not confirmed with --accept %1 that snapshots exist. Without them, this upgrade cannot be rolled back.</source>
-        <translation>Warnung: Sie haben nicht mit --accept %1 bestätigt, dass Snapshots vorhanden sind. Ohne sie lässt sich dieses Upgrade nicht zurücksetzen.</translation>
+        <translation>Warnung: Sie haben nicht mit --accept %1 bestätigt, dass Snapshots vorhanden sind. Ohne sie lässt sich dieses Upgrade nicht zurückrollen.</translation>
     </message>
     <message>
         <source>quoratectl [OPTIONS] %1 COMMAND …
@@ -17983,7 +17983,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Certificate rollback</source>
-        <translation>Zurücksetzen des Zertifikats</translation>
+        <translation>Rollback des Zertifikats</translation>
     </message>
     <message>
         <source>Certificate replacement</source>
@@ -18127,7 +18127,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Finished, not verified</source>
-        <translation>Beendet, nicht verifiziert</translation>
+        <translation>Abgeschlossen, nicht verifiziert</translation>
     </message>
     <message>
         <source>Verifying that the nodes run %1</source>
@@ -18135,7 +18135,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Finished, but the upgrade to %1 is not verified: the nodes do not report a version</source>
-        <translation>Beendet, aber das Upgrade auf %1 ist nicht verifiziert: Die Knoten melden keine Version</translation>
+        <translation>Abgeschlossen, aber das Upgrade auf %1 ist nicht verifiziert: Die Knoten melden keine Version</translation>
     </message>
     <message>
         <source>Waiting for the first response from %1…</source>
@@ -18876,7 +18876,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>drains the node, so it needs either a &quot;resume&quot; or a &quot;rejoin&quot; action, but not both</source>
-        <translation>leert den Knoten und braucht daher entweder eine Aktion „resume“ oder „rejoin“, aber nicht beide</translation>
+        <translation>evakuiert den Knoten und braucht daher entweder eine Aktion „resume“ oder „rejoin“, aber nicht beide</translation>
     </message>
     <message>
         <source>requires the action &quot;%1&quot;</source>
@@ -19120,7 +19120,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The node is drained, so it serves no clients</source>
-        <translation>Der Knoten ist geleert und bedient keine Clients</translation>
+        <translation>Der Knoten ist evakuiert und bedient keine Clients</translation>
     </message>
     <message>
         <source>Prepare the node</source>
@@ -19396,7 +19396,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The upgrade has passed its point of no return and cannot be rolled back</source>
-        <translation>Das Upgrade hat den Point of no Return überschritten und lässt sich nicht zurücksetzen</translation>
+        <translation>Das Upgrade hat den Point of no Return überschritten und lässt sich nicht zurückrollen</translation>
     </message>
     <message>
         <source>&quot;%1&quot; needs a backup</source>
@@ -19408,7 +19408,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Choose a newer package. To go back, roll back the run that upgraded the cluster</source>
-        <translation>Wählen Sie ein neueres Paket. Um zur alten Version zurückzukehren, setzen Sie den Upgrade-Lauf zurück</translation>
+        <translation>Wählen Sie ein neueres Paket. Um zur alten Version zurückzukehren, rollen Sie den Upgrade-Lauf zurück</translation>
     </message>
     <message>
         <source>The latest backup failed its test restore: %1</source>
@@ -19572,7 +19572,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>%1 is not healthy, so it was left as it is</source>
-        <translation>%1 ist nicht intakt und blieb daher unverändert</translation>
+        <translation>%1 ist nicht fehlerfrei und blieb daher unverändert</translation>
     </message>
     <message>
         <source>Not restarted because the installation failed</source>
@@ -19636,11 +19636,11 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>%1 is not healthy after its rollback</source>
-        <translation>%1 ist nach dem Rollback nicht intakt</translation>
+        <translation>%1 ist nach dem Rollback nicht fehlerfrei</translation>
     </message>
     <message>
         <source>&quot;%1&quot; on %2 cannot be rolled back</source>
-        <translation>„%1“ auf %2 lässt sich nicht zurücksetzen</translation>
+        <translation>„%1“ auf %2 lässt sich nicht zurückrollen</translation>
     </message>
     <message>
         <source>Not verified: %1</source>
@@ -19705,7 +19705,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Quorate will return %1 to service only if it is healthy. Otherwise that is left to you as a cleanup task</source>
-        <translation>Quorate nimmt %1 nur wieder in Betrieb, wenn der Knoten intakt ist. Andernfalls bleibt dies als Aufräumaufgabe für Sie offen</translation>
+        <translation>Quorate nimmt %1 nur wieder in Betrieb, wenn der Knoten fehlerfrei ist. Andernfalls bleibt dies als Aufräumaufgabe für Sie offen</translation>
     </message>
     <message>
         <source>%1 will not be restarted, because its installation failed</source>
@@ -19717,7 +19717,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The run passes the point of no return and can no longer be rolled back</source>
-        <translation>Der Lauf überschreitet den Point of no Return und lässt sich nicht mehr zurücksetzen</translation>
+        <translation>Der Lauf überschreitet den Point of no Return und lässt sich nicht mehr zurückrollen</translation>
     </message>
     <message>
         <source>Continue without %1</source>
@@ -19737,7 +19737,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Rolled back</source>
-        <translation>Zurückgesetzt</translation>
+        <translation>Zurückgerollt</translation>
     </message>
     <message>
         <source>Rollback not finished</source>
@@ -20113,11 +20113,11 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back that run instead</source>
-        <translation>Setzen Sie stattdessen jenen Lauf zurück</translation>
+        <translation>Rollen Sie stattdessen jenen Lauf zurück</translation>
     </message>
     <message>
         <source>Run %1 has already been rolled back</source>
-        <translation>Lauf %1 wurde bereits zurückgesetzt</translation>
+        <translation>Lauf %1 wurde bereits zurückgerollt</translation>
     </message>
     <message>
         <source>Plan the system&apos;s rollback procedure, or restore a backup</source>
@@ -20125,7 +20125,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Pause the run, then roll it back</source>
-        <translation>Halten Sie den Lauf an, und setzen Sie ihn dann zurück</translation>
+        <translation>Halten Sie den Lauf an, und rollen Sie ihn dann zurück</translation>
     </message>
     <message>
         <source>&quot;%1&quot; has no rollback procedure</source>
@@ -20157,7 +20157,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The upgrade was rolled back by run %1</source>
-        <translation>Das Upgrade wurde durch Lauf %1 zurückgesetzt</translation>
+        <translation>Das Upgrade wurde durch Lauf %1 zurückgerollt</translation>
     </message>
     <message>
         <source>The upgrade was abandoned, and its rollback (run %1) has not finished</source>
@@ -20417,7 +20417,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>To roll back: quoratectl run rollback %1</source>
-        <translation>Zum Zurücksetzen: quoratectl run rollback %1</translation>
+        <translation>Zum Rollback: quoratectl run rollback %1</translation>
     </message>
     <message>
         <source>To continue anyway: quoratectl run override %1 %2</source>
@@ -20433,7 +20433,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>pause before the first step that cannot be rolled back</source>
-        <translation>vor dem ersten Schritt anhalten, der sich nicht zurücksetzen lässt</translation>
+        <translation>vor dem ersten Schritt anhalten, der sich nicht zurückrollen lässt</translation>
     </message>
     <message>
         <source>--package, --param and --nodes need --procedure ID</source>
@@ -20493,7 +20493,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back an upgrade that has stopped or finished</source>
-        <translation>Ein gestopptes oder abgeschlossenes Upgrade zurücksetzen</translation>
+        <translation>Ein gestopptes oder abgeschlossenes Upgrade zurückrollen</translation>
     </message>
     <message>
         <source>the staged former package, if the vendor&apos;s procedure needs it</source>
@@ -20505,7 +20505,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>You can still upgrade. To be able to roll back, correct this first.</source>
-        <translation>Das Upgrade ist trotzdem möglich. Um es zurücksetzen zu können, beheben Sie dies zuerst.</translation>
+        <translation>Das Upgrade ist trotzdem möglich. Um es zurückrollen zu können, beheben Sie dies zuerst.</translation>
     </message>
     <message>
         <source>The former version is on the node</source>
@@ -20633,7 +20633,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The other members keep serving. The node loses its own data, and gets that of the healthy member.</source>
-        <translation>Die anderen Mitglieder bleiben verfügbar. Der Knoten verliert seine eigenen Daten und erhält die des intakten Mitglieds.</translation>
+        <translation>Die anderen Mitglieder bleiben verfügbar. Der Knoten verliert seine eigenen Daten und erhält die des fehlerfreien Mitglieds.</translation>
     </message>
     <message>
         <source>Once the node has joined, its former data exists only in the backup that this run took.</source>
@@ -20645,7 +20645,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The healthy member whose data it gets</source>
-        <translation>Das intakte Mitglied, dessen Daten er erhält</translation>
+        <translation>Das fehlerfreie Mitglied, dessen Daten er erhält</translation>
     </message>
     <message>
         <source>Cluster address or ID of an obsolete member to remove</source>
@@ -20917,7 +20917,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>While at least one member runs the old minor version, a rollback reinstalls it on the others.</source>
-        <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, installiert das Zurücksetzen sie wieder auf den anderen.</translation>
+        <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, installiert das Rollback sie wieder auf den anderen.</translation>
     </message>
     <message>
         <source>Members that are running are left alone.</source>
@@ -21045,7 +21045,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Within a release series, a rollback reinstalls the former packages, one node at a time.</source>
-        <translation>Innerhalb einer Versionsreihe installiert das Zurücksetzen Knoten für Knoten wieder die früheren Pakete.</translation>
+        <translation>Innerhalb einer Versionsreihe installiert das Rollback Knoten für Knoten wieder die früheren Pakete.</translation>
     </message>
     <message>
         <source>All nodes are stopped. The one with the most transactions forms a new cluster, and the others join it.</source>
@@ -21153,7 +21153,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The proxy keeps no data. The upgrade can be rolled back at any time.</source>
-        <translation>Der Proxy speichert keine Daten. Das Upgrade lässt sich jederzeit zurücksetzen.</translation>
+        <translation>Der Proxy speichert keine Daten. Das Upgrade lässt sich jederzeit zurückrollen.</translation>
     </message>
     <message>
         <source>There is enough space where the product is installed</source>
@@ -21189,7 +21189,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back the last upgrade</source>
-        <translation>Letztes Upgrade zurücksetzen</translation>
+        <translation>Letztes Upgrade zurückrollen</translation>
     </message>
     <message>
         <source>Restore Key Manager to its state before the upgrade (guided)</source>
@@ -21649,7 +21649,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>PostgreSQL&apos;s version and data do not change, so the upgrade can be rolled back at any time.</source>
-        <translation>Version und Daten von PostgreSQL ändern sich nicht; das Upgrade lässt sich daher jederzeit zurücksetzen.</translation>
+        <translation>Version und Daten von PostgreSQL ändern sich nicht; das Upgrade lässt sich daher jederzeit zurückrollen.</translation>
     </message>
     <message>
         <source>Apply pending PostgreSQL settings</source>
@@ -21689,7 +21689,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back Pulse Secure to its previous version (guided)</source>
-        <translation>Pulse Secure auf die vorherige Version zurücksetzen (angeleitet)</translation>
+        <translation>Pulse Secure auf die vorherige Version zurückrollen (angeleitet)</translation>
     </message>
     <message>
         <source>The upgraded members reboot together, which disconnects their users. Configuration changes made since the upgrade are lost.</source>
@@ -21697,7 +21697,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back the members to {target-version}</source>
-        <translation>Mitglieder auf {target-version} zurücksetzen</translation>
+        <translation>Mitglieder auf {target-version} zurückrollen</translation>
     </message>
     <message>
         <source>Check the version of every member, including disabled and removed ones. On each that is newer than {target-version}, start the rollback in the admin console under Maintenance &gt; System, or on the serial console if the admin console does not open. Do not wait between members, and leave alone any that is already rebooting or runs {target-version}. Do not choose a factory reset.</source>
@@ -21717,7 +21717,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Use this if a member does not catch up. It loses its own data, and gets that of a healthy member.</source>
-        <translation>Für ein Mitglied, das nicht aufholt. Es verliert seine eigenen Daten und erhält die eines intakten Mitglieds.</translation>
+        <translation>Für ein Mitglied, das nicht aufholt. Es verliert seine eigenen Daten und erhält die eines fehlerfreien Mitglieds.</translation>
     </message>
     <message>
         <source>Use this if a member will not return. Until then, the changes kept for it fill the disks of the others.</source>
@@ -21841,7 +21841,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Finished: rolled back to %1</source>
-        <translation>Abgeschlossen: auf %1 zurückgesetzt</translation>
+        <translation>Abgeschlossen: auf %1 zurückgerollt</translation>
     </message>
     <message>
         <source>%1 leads the cluster %2, so Quorate first hands over to another node</source>
@@ -21849,7 +21849,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>To roll back the latest upgrade, choose run %1</source>
-        <translation>Wählen Sie den Lauf %1, um das letzte Upgrade zurückzusetzen</translation>
+        <translation>Wählen Sie den Lauf %1, um das letzte Upgrade zurückzurollen</translation>
     </message>
     <message>
         <source>The configuration has not changed since the upgrade began</source>
@@ -21861,7 +21861,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back {system} with all nodes stopped</source>
-        <translation>{system} zurücksetzen, während alle Knoten gestoppt sind</translation>
+        <translation>{system} zurückrollen, während alle Knoten gestoppt sind</translation>
     </message>
     <message>
         <source>All nodes are stopped, go back to the former version, and are then started together.</source>
@@ -21929,7 +21929,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back Galera with all nodes stopped</source>
-        <translation>Galera zurücksetzen, während alle Knoten gestoppt sind</translation>
+        <translation>Galera zurückrollen, während alle Knoten gestoppt sind</translation>
     </message>
     <message>
         <source>All nodes are stopped, and the servers go back to the former version. The one with the most transactions forms a new cluster, and the others join it.</source>
@@ -22141,7 +22141,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The last replacement has already been rolled back</source>
-        <translation>Der letzte Austausch wurde bereits zurückgesetzt</translation>
+        <translation>Der letzte Austausch wurde bereits zurückgerollt</translation>
     </message>
     <message numerus="yes">
         <source>%n files differ from the certificate that is served</source>
@@ -22869,7 +22869,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Roll back an upgrade</source>
-        <translation>Upgrade zurücksetzen</translation>
+        <translation>Upgrade zurückrollen</translation>
     </message>
     <message>
         <source>Patch the operating system</source>
@@ -23225,7 +23225,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The old files stay on each host. Use Roll back… on the Certificates tab, or &quot;quoratectl cert rollback&quot;.</source>
-        <translation>Die alten Dateien bleiben auf jedem Host. Verwenden Sie „Zurücksetzen…“ unter „Zertifikate“ oder „quoratectl cert rollback“.</translation>
+        <translation>Die alten Dateien bleiben auf jedem Host. Verwenden Sie „Rollback…“ unter „Zertifikate“ oder „quoratectl cert rollback“.</translation>
     </message>
     <message>
         <source>ID of the uploaded certificates</source>
@@ -23289,11 +23289,11 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Reboot nodes gracefully (guided)</source>
-        <translation>Knoten geordnet neu starten (geführt)</translation>
+        <translation>Knoten geordnet neu starten (angeleitet)</translation>
     </message>
     <message>
         <source>Restore MSS from snapshots (guided)</source>
-        <translation>MSS aus Snapshots wiederherstellen (geführt)</translation>
+        <translation>MSS aus Snapshots wiederherstellen (angeleitet)</translation>
     </message>
     <message>
         <source>Restore all nodes</source>
@@ -23717,7 +23717,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Finish the upgrade or roll it back.</source>
-        <translation>Schließen Sie das Upgrade ab oder setzen Sie es zurück.</translation>
+        <translation>Schließen Sie das Upgrade ab oder rollen Sie es zurück.</translation>
     </message>
     <message>
         <source>Check the licence</source>
@@ -23733,7 +23733,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Restore Key Manager from a backup of the same version (guided)</source>
-        <translation>Key Manager aus einer Sicherung derselben Version wiederherstellen (geführt)</translation>
+        <translation>Key Manager aus einer Sicherung derselben Version wiederherstellen (angeleitet)</translation>
     </message>
     <message>
         <source>All servers are stopped together. Everything that Key Manager has recorded since the database backup is lost.</source>
@@ -24005,11 +24005,11 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Upgrade to 12.7 or 12.8 and form a cluster (guided)</source>
-        <translation>Auf 12.7 oder 12.8 aktualisieren und einen Cluster bilden (geführt)</translation>
+        <translation>Auf 12.7 oder 12.8 aktualisieren und einen Cluster bilden (angeleitet)</translation>
     </message>
     <message>
         <source>Until the first server is upgraded, mss-legacy-replicate enables replication again. After that, you can roll back only to backups or snapshots of your own.</source>
-        <translation>Bis der erste Server aktualisiert ist, schaltet mss-legacy-replicate die Replikation wieder ein. Danach können Sie nur auf eigene Sicherungen oder Snapshots zurücksetzen.</translation>
+        <translation>Bis der erste Server aktualisiert ist, schaltet mss-legacy-replicate die Replikation wieder ein. Danach können Sie nur auf eigene Sicherungen oder Snapshots zurückrollen.</translation>
     </message>
     <message>
         <source>Connect at least two servers, and name one of them in the setting master</source>
@@ -24073,7 +24073,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Reboot servers one at a time (guided)</source>
-        <translation>Server nacheinander neu starten (geführt)</translation>
+        <translation>Server nacheinander neu starten (angeleitet)</translation>
     </message>
     <message>
         <source>Take {node} out of the load balancer. Reboot it, or restart its MSS service if that is enough, and put it back once you can sign in. Quorate cannot see the restart itself.</source>
@@ -24097,7 +24097,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Restore the servers from snapshots or backups (guided)</source>
-        <translation>Server aus Snapshots oder Sicherungen wiederherstellen (geführt)</translation>
+        <translation>Server aus Snapshots oder Sicherungen wiederherstellen (angeleitet)</translation>
     </message>
     <message>
         <source>All servers are stopped together. Everything that has changed since the backups is lost.</source>
@@ -24489,7 +24489,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Install MSS on new hosts (guided)</source>
-        <translation>MSS auf neuen Hosts installieren (geführt)</translation>
+        <translation>MSS auf neuen Hosts installieren (angeleitet)</translation>
     </message>
     <message>
         <source>Users are not affected.</source>
@@ -24561,7 +24561,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Uninstall MSS from the last node (guided)</source>
-        <translation>MSS vom letzten Knoten deinstallieren (geführt)</translation>
+        <translation>MSS vom letzten Knoten deinstallieren (angeleitet)</translation>
     </message>
     <message>
         <source>MSS stops for good, and its data is lost.</source>
@@ -24681,7 +24681,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Scale the cluster after an update (guided)</source>
-        <translation>Cluster nach einem Update skalieren (geführt)</translation>
+        <translation>Cluster nach einem Update skalieren (angeleitet)</translation>
     </message>
     <message>
         <source>Compare the appliances</source>
@@ -24869,7 +24869,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>In the admin console of the new appliance, open System &gt; Clustering &gt; Join Cluster. Enter the cluster&apos;s name and password, and the internal address of a member.</source>
-        <translation>Öffnen Sie in der Admin-Konsole der neuen Appliance System &gt; Clustering &gt; Join Cluster. Geben Sie Namen und Passwort des Clusters und die interne Adresse eines Mitglieds ein.</translation>
+        <translation>Öffnen Sie in der Administrationskonsole der neuen Appliance System &gt; Clustering &gt; Join Cluster. Geben Sie Namen und Passwort des Clusters und die interne Adresse eines Mitglieds ein.</translation>
     </message>
     <message>
         <source>The new appliance loses its own configuration. It must be the same model, and must not run a newer version.</source>
@@ -24877,7 +24877,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>In the admin console of another member, open System &gt; Clustering, select {node}, and click Remove.</source>
-        <translation>Öffnen Sie in der Admin-Konsole eines anderen Mitglieds System &gt; Clustering, wählen Sie {node} und klicken Sie auf Remove.</translation>
+        <translation>Öffnen Sie in der Administrationskonsole eines anderen Mitglieds System &gt; Clustering, wählen Sie {node} und klicken Sie auf Remove.</translation>
     </message>
     <message>
         <source>Under System &gt; Clustering, select {node}, and click Disable.</source>
@@ -24885,7 +24885,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>In the admin console of a working member, open System &gt; Clustering, select {node}, and click Enable.</source>
-        <translation>Öffnen Sie in der Admin-Konsole eines funktionierenden Mitglieds System &gt; Clustering, wählen Sie {node} und klicken Sie auf Enable.</translation>
+        <translation>Öffnen Sie in der Administrationskonsole eines funktionierenden Mitglieds System &gt; Clustering, wählen Sie {node} und klicken Sie auf Enable.</translation>
     </message>
     <message>
         <source>If {node} is not listed there, click Add Members and add it. Then open System &gt; Clustering &gt; Join Cluster on {node}.</source>
@@ -25013,7 +25013,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Does the admin console show {target-version}?</source>
-        <translation>Zeigt die Admin-Konsole {target-version}?</translation>
+        <translation>Zeigt die Administrationskonsole {target-version}?</translation>
     </message>
     <message>
         <source>Wait until the cluster has upgraded {node}</source>
@@ -25025,11 +25025,11 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Downgrade or reset Pulse Secure and erase its data (guided)</source>
-        <translation>Downgrade oder Reset von Pulse Secure mit Löschung der Daten (geführt)</translation>
+        <translation>Downgrade oder Reset von Pulse Secure mit Löschung der Daten (angeleitet)</translation>
     </message>
     <message>
         <source>Every member loses its configuration, accounts and network settings, and a FIPS appliance also its keys and certificates. To return to the previous version, roll back instead.</source>
-        <translation>Jedes Mitglied verliert Konfiguration, Konten und Netzwerkeinstellungen, eine FIPS-Appliance auch Schlüssel und Zertifikate. Um zur vorherigen Version zurückzukehren, setzen Sie stattdessen das Upgrade zurück.</translation>
+        <translation>Jedes Mitglied verliert Konfiguration, Konten und Netzwerkeinstellungen, eine FIPS-Appliance auch Schlüssel und Zertifikate. Um zur vorherigen Version zurückzukehren, rollen Sie stattdessen das Upgrade zurück.</translation>
     </message>
     <message>
         <source>Install the present version again, and import the configuration that you exported in the first step.</source>
@@ -25065,7 +25065,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Import a saved Pulse Secure configuration (guided)</source>
-        <translation>Gespeicherte Konfiguration von Pulse Secure importieren (geführt)</translation>
+        <translation>Gespeicherte Konfiguration von Pulse Secure importieren (angeleitet)</translation>
     </message>
     <message>
         <source>The services restart on every member. Settings and local accounts that were changed since the export are lost.</source>
@@ -25125,7 +25125,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Nothing has to be undone until the installation starts. After that, roll back in the admin console or on the serial console.</source>
-        <translation>Bis zum Beginn der Installation ist nichts rückgängig zu machen. Danach setzen Sie in der Admin-Konsole oder an der seriellen Konsole zurück.</translation>
+        <translation>Bis zum Beginn der Installation ist nichts rückgängig zu machen. Danach rollen Sie in der Administrationskonsole oder an der seriellen Konsole zurück.</translation>
     </message>
     <message>
         <source>Confirm that {node} is not in a cluster</source>
@@ -25601,7 +25601,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>This run has stopped the service for a planned outage</source>
-        <translation>Dieser Lauf hat den Dienst für eine geplante Unterbrechung gestoppt</translation>
+        <translation>Dieser Lauf hat den Dienst für eine geplante Ausfallzeit gestoppt</translation>
     </message>
     <message>
         <source>%1 may go offline at any time. Keep the other nodes in service</source>
@@ -26567,7 +26567,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Roll back…</source>
-        <translation>Zurücksetzen…</translation>
+        <translation>Rollback…</translation>
     </message>
     <message>
         <source>Replace certificate…</source>
@@ -26715,7 +26715,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>A certificate rollback is in progress on %1.</source>
-        <translation>Auf %1 wird gerade das Zertifikat zurückgesetzt.</translation>
+        <translation>Auf %1 wird gerade das Zertifikat zurückgerollt.</translation>
     </message>
     <message>
         <source>A certificate replacement is in progress on %1.</source>
@@ -27314,7 +27314,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Roll back…</source>
-        <translation>Zurücksetzen…</translation>
+        <translation>Rollback…</translation>
     </message>
     <message>
         <source>Stop monitoring</source>
@@ -27354,7 +27354,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Installation takes a few minutes. The current certificate and key are saved for rollback.</source>
-        <translation>Die Installation dauert einige Minuten. Das aktuelle Zertifikat und sein Schlüssel werden für das Zurücksetzen gesichert.</translation>
+        <translation>Die Installation dauert einige Minuten. Das aktuelle Zertifikat und sein Schlüssel werden für das Rollback gesichert.</translation>
     </message>
     <message>
         <source>Save files</source>
@@ -27386,7 +27386,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Roll back the certificate of %1</source>
-        <translation>Zertifikat von %1 zurücksetzen</translation>
+        <translation>Zertifikat von %1 zurückrollen</translation>
     </message>
     <message>
         <source>Restore previous certificate</source>
@@ -28651,7 +28651,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>No planned outage; clients may have to reconnect</source>
-        <translation>Kein geplanter Ausfall; Clients müssen sich eventuell neu verbinden</translation>
+        <translation>Keine geplante Ausfallzeit; Clients müssen sich eventuell neu verbinden</translation>
     </message>
     <message>
         <source>Users are disconnected</source>
@@ -29594,7 +29594,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>This plan rolls back to %1.</source>
-        <translation>Dieser Plan setzt auf %1 zurück.</translation>
+        <translation>Dieser Plan rollt auf %1 zurück.</translation>
     </message>
     <message>
         <source>Pause before the point of no return</source>
@@ -30445,7 +30445,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Roll back…</source>
-        <translation>Zurücksetzen…</translation>
+        <translation>Rollback…</translation>
     </message>
     <message>
         <source>Shows the plan for going back to the former version. Nothing changes until you start it</source>
@@ -30457,7 +30457,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>Roll back: Shows a plan that returns the changed nodes to the former version.</source>
-        <translation>Zurücksetzen: Zeigt einen Plan, der die geänderten Knoten auf die frühere Version zurücksetzt.</translation>
+        <translation>Rollback: Zeigt einen Plan, der die geänderten Knoten auf die frühere Version zurückrollt.</translation>
     </message>
     <message>
         <source>Hand over…</source>
@@ -30473,7 +30473,7 @@ worker.ajp13_worker.secret=changeit</translation>
     </message>
     <message>
         <source>The cluster is not locked until the start. Quorate then repeats the checks, and does not start if it finds a new problem.</source>
-        <translation>Der Cluster bleibt bis zum Start ungesperrt. Quorate wiederholt dann die Prüfungen und startet nicht, wenn es ein neues Problem findet.</translation>
+        <translation>Der Cluster wird erst beim Start gesperrt. Quorate wiederholt dann die Prüfungen und startet nicht, wenn es ein neues Problem findet.</translation>
     </message>
 </context>
 <context>
@@ -31386,7 +31386,7 @@ SHA-256 %4</translation>
     </message>
     <message>
         <source>This run cannot be rolled back</source>
-        <translation>Dieser Lauf lässt sich nicht zurücksetzen</translation>
+        <translation>Dieser Lauf lässt sich nicht zurückrollen</translation>
     </message>
     <message>
         <source>A package is being staged</source>
