@@ -9,10 +9,18 @@ endif()
 set(CPACK_PACKAGE_NAME quorate)
 set(CPACK_PACKAGE_VENDOR Quorate)
 set(CPACK_PACKAGE_DIRECTORY ${CMAKE_BINARY_DIR}/packages)
-set(CPACK_PACKAGE_DESCRIPTION "Quorate shows the health, products, certificates and licence use of clusters,
-and upgrades them node by node without costing them their quorum. It comes
-with a window, a command line and a practice cluster.")
+set(purpose "Quorate shows the health, products, certificates and licence use of clusters,
+and upgrades them node by node without costing them their quorum.")
+set(CPACK_PACKAGE_DESCRIPTION "${purpose}\nIt comes with a window, a command line and a practice cluster.")
 set(CPACK_STRIP_FILES ON)
+
+# The manual, with the schemas and examples that it refers to. Further arguments go to install().
+function(quorate_install_manual folder)
+  install(FILES ${CMAKE_SOURCE_DIR}/README.md DESTINATION ${folder} ${ARGN})
+  install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION ${folder} ${ARGN} PATTERN *.qrc EXCLUDE)
+  install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/procedures ${CMAKE_SOURCE_DIR}/resources/standard DESTINATION ${folder}/resources ${ARGN})
+  install(FILES ${CMAKE_SOURCE_DIR}/resources/systems/system.schema.json DESTINATION ${folder}/resources/systems ${ARGN})
+endfunction()
 
 if(WIN32)
   include(windows/Install.cmake)
@@ -22,8 +30,6 @@ else()
   include(linux/Install.cmake)
 endif()
 
-install(FILES ${CMAKE_SOURCE_DIR}/README.md DESTINATION ${manual_folder})
-install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION ${manual_folder} PATTERN *.qrc EXCLUDE)
 if(last_step)
   install(CODE "${last_step}")
 endif()

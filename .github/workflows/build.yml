@@ -28,7 +28,7 @@ jobs:
       - run: apt-get update && apt-get install -y git ca-certificates zstd && git config --global --add safe.directory '*'
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # the lint rules compare with an earlier commit
+          fetch-depth: 0 # the lint rules and the test of the deb need earlier commits
       - uses: actions/cache@v4
         with:
           path: ~/.cache
@@ -74,7 +74,7 @@ jobs:
         with:
           path: vcpkg-cache
           key: macos-${{ hashFiles('vcpkg.json', 'installer/macos/arm64-osx-quorate.cmake') }}
-      - run: brew install ninja jq autoconf autoconf-archive automake libtool font-dejavu
+      - run: brew install ninja jq autoconf autoconf-archive automake libtool font-dejavu poppler
       - name: Get the pinned vcpkg
         run: |
           git clone https://github.com/microsoft/vcpkg "$RUNNER_TEMP/vcpkg"
@@ -87,7 +87,8 @@ jobs:
         with:
           name: macos
           path: build/macos/packages/*.dmg
-      - run: ctest --test-dir build/macos -L unit -LE rare --output-on-failure
+      # With CI=true, the tests that need a Linux server would fail instead of being skipped.
+      - run: CI=false ctest --test-dir build/macos -L unit -LE rare --output-on-failure
 
   # On an older macOS, which also lacks the libraries of the build.
   macos-bundle:

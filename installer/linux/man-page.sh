@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Prints a compressed man page that holds the help of a program. Usage: man-page.sh PROGRAM VERSION
+# Prints a compressed man page that holds the help of a program. Usage: man-page.sh PROGRAM VERSION PACKAGE
 set -eu
 export LC_ALL=C.UTF-8 LANGUAGE=en
 name=${1##*/}
@@ -29,6 +29,6 @@ page=$(
       verbatim ".SS $command" "$name" $command --help
     done
   fi
-  printf '.SH "SEE ALSO"\nThe manual is in share/doc/quorate, and in the Help menu of\n.BR quorate (1).\n'
+  printf '.SH "SEE ALSO"\nThe manual is in share/doc/%s, and in the Help menu of\n.BR quorate (1).\n' "$3"
 )
 printf '%s\n' "$page" | gzip -9n

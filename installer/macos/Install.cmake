@@ -2,7 +2,7 @@
 # Quorate.app holds all programs. This file has never been run; see docs/install.md.
 set(QUORATE_SIGNING_IDENTITY "-" CACHE STRING "The identity for codesign; - signs for this computer only")
 set(contents quorate.app/Contents)
-set(manual_folder ${contents}/Resources/manual)
+quorate_install_manual(${contents}/Resources/manual)
 set(CPACK_GENERATOR DragNDrop)
 set(CPACK_STRIP_FILES OFF) # that would break the signature
 list(REMOVE_ITEM programs quorate)

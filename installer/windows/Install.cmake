@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One folder that holds everything. CPack makes the portable ZIP file from it, and quorate.nsi the installer.
-set(manual_folder manual)
+quorate_install_manual(manual)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/quorate.rc.in quorate.rc @ONLY)
 add_library(quorate_windows_resources OBJECT ${CMAKE_CURRENT_BINARY_DIR}/quorate.rc)
 set_target_properties(quorate_windows_resources PROPERTIES AUTOMOC OFF)

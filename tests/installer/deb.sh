@@ -1,57 +1,96 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Installs the deb in a bare Debian root. An ordinary user then upgrades a practice cluster in the window, and the package is
-# removed. Usage: deb.sh FILE.deb [FOLDER for the pictures]. It needs root.
+# In a bare Debian root, installs and uses the server package, then the desktop package in its place, and then the desktop package
+# over the last release. Usage: deb.sh FOLDER   It holds both debs, and gets the pictures. It needs root.
 set -euo pipefail
 
-deb=$(readlink -f "$1")
+here=$(dirname "$(readlink -f "$0")")
 work=$(mktemp -d)
-readonly deb work pictures=${2:-}
-readonly root=$work/root
+readonly here work packages=$1 root=$work/root release=04b68de4
+readonly desktop_packages='^(libx11|libxcb|libwayland|libgl1|libegl|libgtk|libqt[56]gui|fontconfig|fonts-|gnome-|kwallet)'
 trap 'rm -rf --one-file-system "$work"' EXIT
 chmod 755 "$work"
 fail() { echo "FAILED: $*" >&2; exit 1; }
 
-# Runs a script in the root, in namespaces of its own. All its processes end with it.
-inside() { # user script
-  unshare --net --pid --fork --mount --mount-proc="$root/proc" sh -ec '
-    ip link set lo up
-    mount --rbind /dev "$1/dev"
-    exec env -i HOME="$3" USER="$2" LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin chroot --userspec="$2:$2" "$1" bash -euc "cd; $4"
-  ' sh "$root" "$1" "$(awk -F : -v user="$1" '$1 == user { print $6 }' "$root/etc/passwd")" "$2"
+# Runs a command in the root, in namespaces of its own. All its processes end with it.
+in_root() {
+  # shellcheck disable=SC2016 # for the inner shell
+  unshare --pid --kill-child --mount --mount-proc="$root/proc" sh -ec '
+    mount --rbind /dev "$0/dev"
+    exec env -i LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin chroot "$0" "$@"' "$root" "$@"
+}
+apt_get() { in_root apt-get -qq "$@" >"$work/apt.log" 2>&1 || fail "apt-get $*: $(tail "$work/apt.log")"; }
+# Runs a function of deb-steps.sh as a new user of the same name, without a network.
+run_steps() {
+  in_root useradd -m "$1"
+  in_root unshare --net /tmp/deb-steps.sh start "$1" || fail "$1"
+}
+expect_in_pdf() { pdftotext "$1" - | grep -F "$2" >/dev/null || fail "${1##*/} lacks $2"; }
+
+check_server() {
+  # With all that apt recommends, except xauth. That comes with openssh-client, which a server has already.
+  apt_get install --simulate --install-recommends /tmp/quoratectl.deb xauth-
+  grep -q '^Inst libqt6core' "$work/apt.log" || fail "apt did not list what it would install"
+  ! sed -n 's/^Inst //p' "$work/apt.log" | grep -E "$desktop_packages" || fail "the server package brings parts of a desktop"
+  apt_get install --no-install-recommends /tmp/quoratectl.deb
+  run_steps server
+  expect_in_pdf "$root/home/server/report/report.pdf" 14.2.0
+  expect_in_pdf "$root/home/server/usage.pdf" Büro
 }
 
+check_desktop() {
+  local path
+  in_root dpkg -L quoratectl >"$work/files"
+  # Only the display is added. Whatever else the programs need must come from the package's dependencies.
+  apt_get install --no-install-recommends --autoremove /tmp/quorate.deb xvfb xauth
+  in_root dpkg -L quorate >>"$work/files"
+  run_steps desktop
+  cp -rT "$root/home/desktop/pictures" "$packages/pictures"
+  apt_get purge quorate
+  while read -r path; do
+    [[ ! -f $root$path ]] || fail "$path was left behind"
+  done <"$work/files"
+  [[ -s $root/home/desktop/.local/share/quorate/quorate.db ]] || fail "the user's data is gone"
+}
+
+# What must survive in an answer. Prose may change, and fields may be added.
+facts() {
+  jq -c 'paths(scalars != null) as $path | getpath($path) | select(type != "string" or test("^\\S+$")) | [$path, .]' "$1" | sort
+}
+
+check_update() {
+  local old answer
+  old=$("$here/released-deb.sh" "$release")
+  cp "$old" "$root/tmp/released.deb"
+  apt_get install --no-install-recommends /tmp/released.deb
+  apt_get install --no-install-recommends --download-only /tmp/quorate.deb
+  run_steps update
+  for answer in "$root"/home/update/before/*; do
+    facts "$answer" >"$work/facts"
+    [[ -s $work/facts ]] || fail "the release had no answer to: ${answer##*/}"
+    ! facts "${answer/\/before\///after/}" | comm -23 "$work/facts" - | grep . || fail "these values are gone from: ${answer##*/}"
+  done
+  expect_in_pdf "$root/home/update/finished/report.pdf" 14.2.0
+  expect_in_pdf "$root/home/update/resumed/report.pdf" 14.3.0
+}
+
+# shellcheck disable=SC2016 # apt's own variables
 apt-get indextargets --format '$(ORIGIN) deb $(REPO_URI) $(RELEASE) main' 'Created-By: Packages' | sed -n 's/^Debian //p' |
   sort -u >"$work/sources.list"
 apt-config dump | grep -i '^Acquire::https\?::' >"$work/proxy.conf" || true
-cp "$deb" "$work/quorate.deb"
-# Only the display is added. Whatever else the programs need must come from the package's dependencies.
-mmdebstrap --quiet --variant=apt --aptopt="$work/proxy.conf" --include=xvfb,xauth \
-  --customize-hook="copy-in $work/quorate.deb /tmp" \
-  --customize-hook='chroot "$1" apt-get install -qq --no-install-recommends /tmp/quorate.deb >/dev/null' \
+mmdebstrap --quiet --variant=apt --aptopt="$work/proxy.conf" --dpkgopt=force-unsafe-io --skip=cleanup/apt/lists --include=busybox \
   bookworm "$root" "$work/sources.list"
-chroot "$root" useradd -m -U quser
-chroot "$root" dpkg -L quorate >"$work/files"
+cp "$packages"/quorate_*.deb "$root/tmp/quorate.deb"
+cp "$packages"/quoratectl_*.deb "$root/tmp/quoratectl.deb"
+install "$here/deb-steps.sh" "$root/tmp"
 
-inside quser '
-  quorate-sandbox up --system mss --nodes 3 --dir cluster --speed 300
-  quorate-sandbox package --dir cluster --version 14.2.0 --size 1M -o new.qpkg
-  xvfb-run -s "-screen 0 1366x768x24" quorate cluster/cluster.json --package new.qpkg --demo-drive pictures --demo-look 300
-  test "$(quoratectl status | grep -c "node-.*14\.2\.0")" = 3
-  quoratectl system new mine
-  quoratectl system check .local/share/quorate/systems/mine # this needs quorate-helper
-  source /usr/share/bash-completion/completions/quoratectl
-  COMP_WORDS=(quoratectl cert li) COMP_CWORD=2
-  _quoratectl quoratectl
-  test "${COMPREPLY[*]}" = list
-  zcat /usr/share/man/man1/quoratectl.1.gz | grep -c "^\.SS cert list"
-  quorate-sandbox down --dir cluster
-' || fail "the installed programs did not work"
-[[ -z $pictures ]] || cp -r "$(find "$root" -xdev -type d -path '*/quser/pictures')" "$pictures"
-
-inside root 'dpkg --purge quorate'
-while read -r path; do
-  [[ ! -f $root$path ]] || fail "$path was left behind"
-done <"$work/files"
-inside quser 'test -s .local/share/quorate/quorate.db' || fail "the user's data is gone"
-echo passed
+check_server
+echo "passed: the server package"
+check_desktop
+echo "passed: the desktop package"
+if git -C "$here" cat-file -e "$release" 2>/dev/null; then
+  check_update
+  echo "passed: the update from $release"
+else
+  echo "skipped: the update from $release, because this checkout lacks that commit"
+fi

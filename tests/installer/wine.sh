@@ -50,7 +50,8 @@ check_unit() {
   # shellcheck disable=SC2013 # names have no spaces
   for name in $(awk '$2 == "unit" { print $1 }' "$build/generated/tests.txt"); do
     cp "$build/tests/$name.exe" "$installed"
-    QUORATE_SOURCE_DIR=Z:$here/../.. QUORATE_BINARY_DIR=Z:$build QUORATE_TEST_SLOWNESS=3 WINEQT_PLUGIN_PATH=Z:$build/files \
+    # With CI=true, the tests that need a Linux server would fail instead of being skipped.
+    CI=false QUORATE_SOURCE_DIR=Z:$here/../.. QUORATE_BINARY_DIR=Z:$build QUORATE_TEST_SLOWNESS=3 WINEQT_PLUGIN_PATH=Z:$build/files \
       timeout 600 wine "$name.exe" --gtest_filter="$filter" --gtest_color=no >"$results/$name.log" 2>&1 || failed+=("$name")
     rm "$installed/$name.exe"
   done
