@@ -4,6 +4,7 @@
 #include "core/os/Os.h"
 #include "core/secret/SplitStore.h"
 
+#include <QLibrary>
 #include <QTimer>
 
 #include <qt6keychain/keychain.h>
@@ -16,6 +17,12 @@ Error storageError(const char* code, const Text& message, const Text& cure)
     return makeError(ErrorKind::Storage, QString::fromLatin1(code), message, cure);
 }
 
+Error absentError(const Text& reason)
+{
+    return storageError("keychain-absent", Text::tr("No keychain is available: %1").arg(reason),
+                        Text::tr("Quorate will prompt for passwords each time"));
+}
+
 Error toError(const QKeychain::Job& job)
 {
     const QString reason = job.errorString().left(200);
@@ -24,9 +31,7 @@ Error toError(const QKeychain::Job& job)
         return makeError(ErrorKind::NotFound, QStringLiteral("secret-absent"),
                          Text::tr("The entry was not found in the keychain"));
     case QKeychain::NoBackendAvailable:
-    case QKeychain::NotImplemented:
-        return storageError("keychain-absent", Text::tr("No keychain is available: %1").arg(reason),
-                            Text::tr("Quorate will prompt for passwords each time"));
+    case QKeychain::NotImplemented: return absentError(reason);
     case QKeychain::AccessDenied:
     case QKeychain::AccessDeniedByUser:
         return storageError("keychain-locked", Text::tr("The keychain is locked: %1").arg(reason),
@@ -34,6 +39,10 @@ Error toError(const QKeychain::Job& job)
     case QKeychain::NoError:
     case QKeychain::CouldNotDeleteEntry:
     case QKeychain::OtherError: break;
+    }
+    // Without libsecret, QtKeychain reports only "Unknown error".
+    if (os::family() == os::Family::Linux && !QLibrary(QStringLiteral("secret-1"), 0).load()) {
+        return absentError(Text::tr("libsecret is not installed"));
     }
     return storageError(
         "keychain-failed", Text::tr("The keychain reported an error: %1").arg(reason),
