@@ -72,7 +72,10 @@ Result<Zone> Zone::called(const QString& name)
 {
     // In lower case, "utc+1" would be a POSIX rule, which means one hour behind UTC.
     const bool isOffset = name.startsWith(QLatin1String("UTC"), Qt::CaseInsensitive);
-    const QTimeZone zone((isOffset ? name.toUpper() : name).toUtf8());
+    QTimeZone zone((isOffset ? name.toUpper() : name).toUtf8());
+    if (!zone.isValid() && name == QLatin1String("Asia/Kolkata")) { // which imports suggest for IST
+        zone = QTimeZone(QByteArrayLiteral("Asia/Calcutta"));       // its only name on Windows
+    }
     if (!zone.isValid() || isMistakenForUtc(zone)) {
         return fail(ErrorKind::Validation, QStringLiteral("unknown-zone"),
                     Text::tr("The time zone \"%1\" is not known").arg(name),
