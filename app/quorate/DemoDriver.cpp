@@ -8,6 +8,7 @@
 #include "ui/upgrade/UpgradeWizard.h"
 
 #include <QCheckBox>
+#include <QCoreApplication>
 #include <QDir>
 #include <QLineEdit>
 #include <QPixmap>
@@ -57,6 +58,7 @@ void DemoDriver::picture(const QString& name)
                              .arg(m_options.folder)
                              .arg(++m_pictures, 2, 10, QLatin1Char('0'))
                              .arg(name);
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     if (window().grab().save(path)) {
         say(QStringLiteral("picture %1").arg(path));
     }

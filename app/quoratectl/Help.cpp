@@ -42,7 +42,8 @@ QString generalHelp()
     return text
            + Text::tr(
                  "\nExit codes: 0 success, 1 refused or failed, 2 usage error, 3 outcome unknown.\n"
-                 "For status: 0 healthy, 1 at risk, 2 quorum lost, 3 unknown or unreachable.\n"
+                 "For status: 0 healthy, 1 degraded or at risk, 2 not serving, 3 unknown or any "
+                 "error.\n"
                  "Run quoratectl COMMAND --help to see the options of a command.\n")
                  .translated();
 }

@@ -105,10 +105,10 @@ void SourcePage::addProduct()
 
 void SourcePage::addSource()
 {
-    const QString title = tr("Cluster file, kubeconfig file, or HTTPS address of one node");
+    const QString title = tr("Cluster file, kubeconfig file, or address of a practice node");
     addText(title, TextStyle::Strong);
-    m_source = makeField(title, QStringLiteral("sourceEdit"),
-                         tr("cluster.json, or gateway.example.com:9443"));
+    m_source =
+        makeField(title, QStringLiteral("sourceEdit"), tr("cluster.json, or localhost:9443"));
     auto* browse = new QPushButton(tr("Choose file…"), this);
     browse->setObjectName(QStringLiteral("browseButton"));
     auto* row = new QHBoxLayout;

@@ -249,8 +249,8 @@ Commands clusterCommands()
          inSession(removeCluster)},
         {"connect",
          "[FILE|ADDRESS|HOST...]",
-         Text::tr("Connect to a cluster and save it. Specify a cluster file, a node address or, "
-                  "with --system, SSH hosts as [KIND=][USER@]HOST[:PORT]"),
+         Text::tr("Connect to a cluster and save it. Give --system and the hosts, as "
+                  "[KIND=][USER@]HOST[:PORT], or a cluster file or a practice node's address"),
          {{"--environment", "NAME",
            Text::tr("the environment: production, staging, test or practice")},
           {"--voters", "NODE,...",
