@@ -269,10 +269,17 @@ expect_nothing_owed() { expect_equal "open obligations" "$(run_json | jq -c '[.o
 
 # ---------------------------------------------------------------------------------------------------- assertions
 
+steps_done() { grep -cs '^[0-9]*/[0-9]* .*: Done' "$folder/driver.log" || true; }
+
+# The wait is extended as long as a run in the background completes steps.
 await() { # what command…
-  local limit=$((SECONDS + patience))
+  local limit=$((SECONDS + patience)) steps_before
+  steps_before=$(steps_done)
   until "${@:2}" >"$folder/await.log" 2>&1; do
-    ((SECONDS < limit)) || fail "timed out waiting for $1: $(tail -n 5 "$folder/await.log")"
+    if ((SECONDS >= limit)); then
+      [[ $(steps_done) != "$steps_before" ]] || fail "timed out waiting for $1: $(tail -n 5 "$folder/await.log")"
+      limit=$((SECONDS + patience)) steps_before=$(steps_done)
+    fi
     sleep 0.3
   done
 }
