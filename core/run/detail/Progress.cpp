@@ -415,11 +415,12 @@ bool isInService(const RunState& state, const NodeId& node)
 Wait whyNoStatus(const RunState& state, const NodeId& node)
 {
     const NodeRecord* record = state.live.snapshot->node(node);
-    if (record != nullptr && record->cannotBeAsked()) {
+    // An earlier poll may have met the service in the middle of its restart.
+    if (record != nullptr && record->cannotBeAsked() && record->attemptedAt >= state.stageSince) {
         return {QLatin1String("unknown:") + node.value,
                 Text::layout("%1: %2").arg(node.value, record->error->message)};
     }
-    return record != nullptr && record->isReachable()
+    return record != nullptr && (record->isReachable() || record->cannotBeAsked())
                ? Wait{kRefreshing, Text::tr("Refreshing the status of %1").arg(node.value)}
                : Wait{QLatin1String("silent:") + node.value,
                       Text::tr("%1 has not responded").arg(node.value)};

@@ -79,6 +79,23 @@ TEST_F(Pace, AnOldPollIsNotShared)
     EXPECT_EQ(m_bench.current().title.english(), QStringLiteral("Switch"));
 }
 
+TEST_F(Pace, AWaitDoesNotQuoteAPollFromBeforeItBegan)
+{
+    reach("Wait");
+    const auto reasonAfterPollAt = [this](TimePoint askedAt) {
+        auto polled = std::make_shared<ClusterSnapshot>(*m_bench.snapshot());
+        const auto node =
+            std::ranges::find(polled->nodes, *m_bench.current().node, &NodeRecord::id);
+        node->error =
+            makeError(ErrorKind::Protocol, kCannotAsk, Text::layout("Check the endpoint"));
+        node->attemptedAt = askedAt;
+        m_bench.feed(run::event::Observed{polled});
+        return m_bench.state.live.memory.missing.english();
+    };
+    EXPECT_TRUE(reasonAfterPollAt(m_bench.state.stageSince - Seconds(1)).startsWith(u"Refreshing"));
+    EXPECT_TRUE(reasonAfterPollAt(m_bench.now).contains(u"Check the endpoint"));
+}
+
 TEST_F(Pace, StabilisationCountsFromAPollThatBeganWithTheStep)
 {
     reach("Wait");
