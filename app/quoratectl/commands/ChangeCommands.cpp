@@ -67,7 +67,7 @@ void followChange(Session& session, service::ClusterService& cluster)
                                                .arg(progress.done + 1)
                                                .arg(progress.steps)
                                                .arg(progress.step, progress.message);
-                         if (line != last && !progress.ended) {
+                         if (line != last && !progress.ended && !progress.message.isEmpty()) {
                              last = line;
                              print(line);
                          }
