@@ -56,6 +56,7 @@ start_key_manager() { # second-sshd|console-access [options of plan…]
 }
 
 expect_serving() { # version
+  ! grep 'ERROR (already started)' "$output" || fail "a running program was reported as an error"
   expect_vendor_order
   expect_nothing_owed
   expect_equal "Maximum processes" "$(sql "select value from settings where name = 'Maximum processes'")" 12
@@ -204,8 +205,9 @@ case_tasks() {
   echo licence 8.0.0 >licence.dat
   ctl product add licence.dat --yes
   expect_output restart-all
+  ! grep 'Step .*: $' "$output" || fail "a progress line is empty"
   ctl product licences
-  expect_output 'up to 8.0.0'
+  expect_output 'valid; License for versions up to 8.0.0'
   plan key-manager-restart-all
   ctl upgrade --plan plan.yaml --yes --accept={users-cut-off,outage}
   ctl status

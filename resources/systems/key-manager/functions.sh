@@ -15,6 +15,9 @@ programs_are() (
   supervisorctl status "$@" | awk -v states="^($states)\$" '{ print } $2 !~ states { bad = 1 } END { exit bad || !NR }'
 )
 
+# PROGRAM... One that supervisord has started by itself is no error. The caller checks the result.
+start_programs() { supervisorctl start "$@" 2>&1 | sed 's/ERROR (already started)/already running/' || true; }
+
 install_rpms() { yum -y install "$@" || die "If packages conflict, remove them, then retry."; }
 changed_files() { rpm --verify --nodeps sshmgr | sed -n 's|^..5[^/]*/|/|p'; }
 controller() { /opt/sshmgr/bin/ssh-mgr-controller "$@"; }

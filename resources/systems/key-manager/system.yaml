@@ -96,7 +96,7 @@ licences:
   jq: |
     (.text + .error) as $said
     | ($said | contains("No valid licenses found")) as $missing
-    | if $missing or .ok then [{name: "PrivX Key Manager", valid: ($missing | not), note: $said[:200]}]
+    | if $missing or .ok then [{name: "PrivX Key Manager", valid: ($missing | not), note: ([$said[:200] | splits("\n") | select(. != "")] | join("; "))}]
       else error("The licence check failed: \($said[:200])") end
 
 # The product logs to the syslog facility "user".
@@ -411,8 +411,7 @@ actions:
   # A missing licence must not stop the run here, because it is imported on a front end, and those start next.
   start-back-end:
     run: |
-      supervisorctl start backend: || true
-      supervisorctl start redis || true
+      start_programs backend: redis
       if lacks_licence; then
         echo licence-missing=yes
         exit 0
@@ -425,7 +424,7 @@ actions:
 
   start-front-end:
     run: |
-      for name in frontend: graphupdate redis; do supervisorctl start $name || true; done
+      start_programs frontend: graphupdate redis
       service nginx start
     check: "programs_are RUNNING frontend: graphupdate redis"
     takes-node-away: false
@@ -439,7 +438,7 @@ actions:
   start-licensed-back-end:
     run: |
       ! lacks_licence || exit 1
-      supervisorctl start backend: || true
+      start_programs backend:
     check: "programs_are RUNNING backend:"
     takes-node-away: false
     repeatable: true
@@ -469,10 +468,10 @@ actions:
       for _ in $(seq 60); do supervisorctl pid >/dev/null && break; sleep 0.5; done
       if has_group backend "$back_ends"; then
         service ssh-server-g3 start
-        supervisorctl start backend: redis || true
+        start_programs backend: redis
       fi
       if has_group frontend "$front_ends"; then
-        supervisorctl start frontend: graphupdate redis || true
+        start_programs frontend: graphupdate redis
         service nginx start
       fi
     check: programs_are RUNNING redis
