@@ -19,12 +19,16 @@ protected:
                         : ready<Attempts>(fail(ErrorKind::Transport, u"lost"_qs, u"Lost"_qs));
     }
     /// Disturbs the probe once a node is out. Returns the sentence as the journal has it.
-    std::string sentenceAfter(std::optional<bool> result, Millis duration)
+    std::string sentenceAfter(std::optional<bool> result, Millis duration, Millis gapBefore = {})
     {
         platform.probes = this;
         runner = make();
         EXPECT_TRUE(runner->start({}, u"op"_qs));
         drive(*runner, [this] { return runner->state().nodeOut && askedAt == time.clock.now(); });
+        if (gapBefore > Millis(0)) {
+            isServed.reset();
+            drive(*runner, [this, until = askedAt + gapBefore] { return askedAt >= until; });
+        }
         isServed = result;
         drive(*runner, [this, until = askedAt + duration] { return askedAt >= until; });
         isServed = true;
@@ -46,6 +50,13 @@ TEST_F(ProbedRun, ABriefInterruptionIsMeasured)
     EXPECT_THAT(sentenceAfter(false, Seconds(1)),
                 testing::MatchesRegex("Reads from node-.* were served throughout; "
                                       "the longest interruption was 1.. s."));
+}
+
+TEST_F(ProbedRun, AGapDoesNotDenyAnInterruption)
+{
+    EXPECT_THAT(sentenceAfter(false, Seconds(1), Seconds(10)),
+                testing::ContainsRegex(
+                    "were served; the longest interruption was 1.. s. There is no data"));
 }
 
 TEST_F(ProbedRun, ALostConnectionIsNoInterruption)
