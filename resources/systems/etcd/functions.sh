@@ -47,17 +47,22 @@ metrics() {
   done
 }
 
-# Started without its log, a member finds that the leader remembers more.
-has_lost_data() (
+# Prints "lost", or "unknown" and the path of the database. Started without its log, a member finds that the leader remembers more.
+examine_stopped() (
   etcd_read_disk
-  [ -z "$unsure" ] && { ! etcd_has_data || journalctl -q -o cat -n 40 -u "$unit" | grep -q 'Was the raft log corrupted'; }
+  [ -z "$unsure" ] || exit 0
+  if ! etcd_has_data || journalctl -q -o cat -n 40 -u "$unit" | grep -q 'Was the raft log corrupted'; then
+    echo lost
+  else
+    echo "unknown $data_dir/member/snap/db"
+  fi
 )
 
 # Writes the state of the $running member's data to the file $kept. A divergence stands until a comparison disproves it.
 examine_data() (
   hash_bytes_max=100000000 compare_seconds=10 now=''
   if [ "$running" = stopped ]; then
-    if has_lost_data; then now=lost; fi
+    now=$(examine_stopped) || true
   else
     bytes=$(etcd_field dbSizeInUse) || exit
     now=$([ "$bytes" -le "$hash_bytes_max" ] && etcd_read_process && etcd_compare "$compare_seconds") || true
@@ -65,7 +70,10 @@ examine_data() (
   [ "$state:$now" = diverged: ] || { echo "$running $uptime ${now:-unknown}" >"$kept.new" && mv "$kept.new" "$kept"; }
 )
 
-read_kept() { [ -e "$kept" ] && read -r of at state <"$kept" && [ "$of" = "$running" ] || state='' at=0; }
+# A result lapses with its process, or with the database of a stopped member.
+read_kept() {
+  [ -e "$kept" ] && read -r of at state database <"$kept" && [ "$of" = "$running" ] && [ -e "${database:-/}" ] || state='' at=0
+}
 
 # Prints "agrees", "diverged", "lost" or "unknown". Hashing reads the whole database, so a result is kept for a while. On a slow
 # host, the poll goes on and a later one gets the result.
