@@ -17,8 +17,12 @@ need_tools() {
 # PATH. Prints it, or the nearest folder above it that exists.
 existing_path() { if [ -e "$1" ]; then printf '%s\n' "$1"; else existing_path "$(dirname -- "$1")"; fi; }
 
-# PATH OPTION
-mounted_with() { findmnt -no OPTIONS -T "$(existing_path "$1")" | tail -n 1 | tr , '\n' | grep -x "$2" >/dev/null; }
+# PATH COLUMN. findmnt also lists mounts that another one hides, so this asks the kernel which one is in use.
+mount_field() (
+  at=$(existing_path "$1")
+  used=$(sed -n 's/^mnt_id:[[:space:]]*//p' /proc/self/fdinfo/0 2>/dev/null <"$at") || true
+  { findmnt -rnvo "ID,$2" | grep "^$used " || findmnt -rnvo "ID,$2" -T "$at"; } | sed -n '$s/^[0-9]* //p'
+)
 
 # FOLDER BYTES
 need_space() {
@@ -30,7 +34,9 @@ need_space() {
 # FOLDER
 need_exec() {
   have findmnt || not_verified "findmnt is not installed."
-  ! mounted_with "$1" noexec || die "$1 is on a file system that is mounted with noexec, so programs cannot run there."
+  case ,$(mount_field "$1" OPTIONS), in
+    *,noexec,*) die "$1 is on a file system that is mounted with noexec, so programs cannot run there." ;;
+  esac
 }
 
 # FILE… The first certificate in each has not expired. Empty names are skipped.
