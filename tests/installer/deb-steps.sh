@@ -9,7 +9,11 @@ readonly unsigned_evidence=3 # there is no keychain
 readonly upgrade=(quoratectl upgrade --plan plan.yaml --yes --accept users-cut-off --accept snapshot-taken)
 readonly days=(--from 2026-01-05 --to 2026-01-07)
 
-has() { grep -- "$1" >/dev/null; }
+has() { # pattern
+  local text
+  text=$(cat)
+  grep -q -- "$1" <<<"$text" || { tail <<<"$text" && false; }
+}
 expect_version() { test "$(quoratectl nodes | grep -c "node-.*$1")" = 3; }
 expect_intact() { quoratectl verify "$1/evidence.zip" || (($? == unsigned_evidence)); }
 in_window() { xvfb-run -s '-screen 0 1366x768x24' quorate "$@"; }
@@ -46,12 +50,12 @@ expect_accessories() { # package
 
 server() {
   fill_home
-  expect_intact report
+  expect_intact report | has 'No keychain is available'
   quoratectl meter report "${days[@]}" --pdf -o usage.pdf
-  LANGUAGE=de quoratectl status | has Knoten
+  LANG=de_DE.UTF-8 quoratectl status | has Übungscluster
   expect_accessories quoratectl
   # No SSH server runs here, and only the real client can find that out.
-  { quoratectl discover 127.0.0.1 2>&1 || true; } | grep -i refused
+  { quoratectl discover 127.0.0.1 2>&1 || true; } | has refused
 }
 
 desktop() {
