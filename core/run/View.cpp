@@ -3,6 +3,7 @@
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
+#include "core/run/detail/Timing.h"
 
 #include <algorithm>
 
@@ -53,7 +54,9 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
     case Stage::Probe:
         return withLastSeen({}, Text::tr("Checking whether the action was completed"));
     case Stage::RetryPause:
-        return state.retryAt ? Text::tr("Retrying in %1").arg(toDurationText(*state.retryAt - now))
+        return state.retryAt ? Text::join(
+                   {missing, Text::tr("Retrying in %1").arg(toDurationText(*state.retryAt - now))},
+                   ". ")
                              : Text();
     case Stage::WaitBack:
     case Stage::WaitReady:
@@ -130,8 +133,11 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         if (view.state != StepState::Failed) {
             view.result = state.stage == Stage::Verify ? Text() : view.result; // not proved yet
             view.waitingFor = waitingFor(plan, state, step, now);
-            // The Look stage is brief, and is retried until its limit.
-            view.heldUpBy = state.stage == Stage::Look ? Text() : state.live.memory.missing;
+            // The Look stage is usually too brief to mention, and a pause gives its own reason.
+            const bool isQuiet = state.stage == Stage::Look
+                                 && (state.phase == RunPhase::Paused
+                                     || now - state.stageSince < detail::kUnplannedSilence);
+            view.heldUpBy = isQuiet ? Text() : state.live.memory.missing;
         }
         view.limitAt = state.phase == RunPhase::Paused || state.stage == Stage::Window
                            ? std::nullopt
@@ -387,9 +393,13 @@ Text adviceOf(const Plan& plan, const RunState& state)
         lost.node != nullptr) {
         return Text::tr("%1 is not responding. %2").arg(lost.node->id.value, lost.advice);
     }
+    // The failed poll may be older than the interruption, or than the host's report of a lost job.
+    const bool mayBeBack =
+        state.phase == RunPhase::Resuming
+        || (state.attention && state.attention->code == QLatin1String("job-lost"));
     for (const NodeId& node : state.watch.silent) {
         if (const NodeRecord* record = state.live.snapshot->node(node);
-            record != nullptr && record->error) {
+            record != nullptr && record->error && !mayBeBack) {
             return Text::tr("%1 has stopped responding, although this step does not reboot it. Its "
                             "state is unknown. Check its power and network.")
                 .arg(node.value);

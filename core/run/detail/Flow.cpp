@@ -443,6 +443,9 @@ void Flow::failOperation(const Error& error)
     if (repeatable && !isGivenUp && m_state.tries < failed.retry.attemptsMax) {
         enterStage(Stage::RetryPause);
         m_state.retryAt = m_at + failed.retry.pause;
+        waitFor({QStringLiteral("retrying"),
+                 Text::tr("Attempt %1 of %2 failed: %3")
+                     .arg(m_state.tries, failed.retry.attemptsMax, error.message)});
         return;
     }
     const Text what = describe(error);

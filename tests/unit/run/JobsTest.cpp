@@ -214,6 +214,12 @@ TEST(Jobs, ARetryThatWaitsForAnotherNodeSaysSo)
     EXPECT_EQ(step.state, StepState::Waiting);
     EXPECT_TRUE(step.waitingFor.english().contains(QLatin1String("node-2")))
         << step.waitingFor.english().toStdString();
+    const auto heldUpAfter = [&bench](Seconds wait) {
+        const RunView view = viewOf(bench.plan, bench.state, bench.state.stageSince + wait);
+        return view.steps.at(std::size_t(bench.state.current)).heldUpBy.english();
+    };
+    EXPECT_EQ(heldUpAfter(Seconds(2)), QString());
+    EXPECT_EQ(heldUpAfter(Seconds(10)), step.waitingFor.english());
 }
 
 TEST(Jobs, AnAcceptedJobThatTheNodeForgetsIsLost)

@@ -198,6 +198,10 @@ TEST(Machine, ARepeatableActIsRetriedAsThePolicySays)
         bench.feed(event::Followed{bench.state.serial, failedStatus()});
         if (attempt < 3) {
             EXPECT_EQ(bench.state.stage, Stage::RetryPause);
+            const StepView shown = viewOf(bench.plan, bench.state, bench.now).steps.at(1);
+            const QString cause = QStringLiteral("Attempt %1 of 3 failed: it broke").arg(attempt);
+            EXPECT_EQ(shown.heldUpBy.english(), cause);
+            EXPECT_TRUE(shown.waitingFor.english().startsWith(cause));
             bench.wait(Seconds(5));
             bench.feed(event::Woke{});
         }

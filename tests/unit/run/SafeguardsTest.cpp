@@ -305,6 +305,24 @@ TEST_F(Safeguards, SilenceIsUnplannedUnlessAStepRebootsTheHost)
     EXPECT_TRUE(view().nodesSilent.empty());
 }
 
+TEST_F(Safeguards, AHostThatReportsALostJobIsNoLongerCalledSilent)
+{
+    start();
+    go(u"Install"_s);
+    staySilent(Seconds(3));
+    staySilent(Seconds(15));
+    EXPECT_TRUE(view().advice.english().contains(u"stopped responding"_s));
+    bench.feed(event::Performed{bench.state.serial, OperationId{bench.acts.back().key}});
+    const OperationStatus lost{
+        .state = OperationStatus::State::Failed,
+        .error = makeError(ErrorKind::Server, u"job-lost"_s, u"The host restarted"_s)};
+    bench.feed(event::Followed{bench.state.serial, lost});
+    ASSERT_EQ(bench.attention(), u"job-lost"_s);
+    EXPECT_TRUE(view().advice.isEmpty());
+    bench.feed(event::Resumed{u"ops"_s});
+    EXPECT_TRUE(view().advice.isEmpty());
+}
+
 TEST_F(Safeguards, ALongInterruptionStopsTheRunOnceTheNodeIsBack)
 {
     bench.plan.interruptionMax = Seconds(5);
