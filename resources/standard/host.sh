@@ -113,7 +113,9 @@ host_inventory() (
   lacking=$(need_tools ss findmnt 2>&1) || not_verified "$lacking"
   ports=$(host_ports) && mounts=$(host_mounts) || exit
   if [ $# = 0 ]; then units=$(host_units "$ports"); else units=$(running_units | grep -v '\.target$'); fi || exit
-  printf '%s\n' "$units" "$ports" | awk '$2 == "demand" { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
+  printf '%s\n' "$units" "$ports" | awk -v own="${unit-}" '
+    BEGIN { sub(/\.service$/, "", own); seen[own ".socket"] = 1 } # the service may open its ports itself instead
+    $2 == "demand" { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
   echo "$mounts" | cut -d ' ' -f 2-
 )
 

@@ -128,14 +128,16 @@ case_preflight() {
   grep -q 'found: false' plain.yaml || fail "a plain MariaDB is taken for Galera"
 }
 
-# The nodes end at three positions. The last one crashes, and after the reboot it waits for the others.
+# The nodes end at three positions. Two of them crash. On the other, any connection would start the stopped server.
 case_bootstrap() {
   local host
   start_lab 3 galera
   connect galera
   refused checks-failed recover galera-bootstrap --yes
   expect_output 'cluster still exists'
-  on 1 'systemctl stop mariadb'
+  on 1 'systemctl stop mariadb; systemctl start mariadb.socket'
+  exits 1 ctl status
+  expect_equal "the server after a poll" "$(on 1 'systemctl show -p ActiveState --value mariadb')" inactive
   sql 2 "insert into lab.writes values ('crash', 1)"
   sql 2 "set global wsrep_provider_options = 'pc.weight=3'"
   lab off 3
@@ -148,9 +150,10 @@ case_bootstrap() {
   exits 2 ctl status
   expect_output 'quoratectl recover galera-bootstrap'
   ctl recover galera-bootstrap --yes
+  expect_equal "the socket" "$(on 1 'systemctl show -p ActiveState --value mariadb.socket')" inactive
   for host in $hosts; do expect_equal "the rows on host-$host" "$(sql "$host" 'select count(*) from lab.writes')" 2; done
 
-  on 1 'systemctl stop mariadb'
+  on 1 'systemctl stop mariadb; systemctl start mariadb.socket'
   ctl recover galera-start --yes
   ctl status
 }

@@ -1,7 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=sh disable=SC2154,SC2030,SC2031 # settings and captured values are variables
 
-sql() { timeout "${sql_seconds:-3}" mariadb -NBe "$1"; }
+# While systemd listens for the server, any connection starts it. Some of Debian's packages enable that.
+starts_on_demand() { systemctl -q is-active -- "${unit%.service}.socket" 2>/dev/null; }
+
+# The recovery of the position, which precedes each start, needs the port too.
+stop_socket() { ! starts_on_demand || systemctl stop -- "${unit%.service}.socket"; }
+
+sql() {
+  if starts_on_demand && ! service_pid >/dev/null; then echo "MariaDB is not running." >&2; return 1; fi
+  timeout "${sql_seconds:-3}" mariadb -NBe "$1"
+}
 is_primary() { sql "show global status like 'wsrep_cluster_status'" 2>/dev/null | cut -f 2 | grep -qx Primary; }
 
 # STATUS. A busy node also requests flow control, but keeps committing.
@@ -108,6 +117,7 @@ no_primary() { ! is_primary || die "This node is in a primary component, so the 
 stop_node() {
   patience_seconds=10
   no_primary
+  stop_socket
   if [ "$(service_property ActiveState)" = activating ]; then
     timeout "$patience_seconds" systemctl stop -- "$unit" || systemctl kill -s KILL -- "$unit"
   fi

@@ -130,6 +130,11 @@ actions:
       mariadb-dump --all-databases --single-transaction --routines --events --comments >"$backup"
       tail -n 1 "$backup" | grep -q '^-- Dump completed' || die "The dump is incomplete."
     backup: galera.sql
+  start-stopped:
+    run: |
+      service_pid >/dev/null || stop_socket
+      systemctl reset-failed -- "$unit" 2>/dev/null || true
+      systemctl start --no-block -- "$unit"
   stop-for-bootstrap: {run: stop_node, repeatable: true}
   read-position: {run: 'if [ "$kind" = arbiter ]; then echo none; else read_position; fi', takes-node-away: false, repeatable: true}
   bootstrap: {run: form_cluster, takes-node-away: false, repeatable: true}
