@@ -11,6 +11,8 @@ namespace {
 
 using Problems = std::vector<Problem>;
 
+constexpr Millis kResponseLagMax = Seconds(2); ///< one poll interval; see docs/limits.md
+
 bool saysReady(const Observation* answer) { return answer->self.state == NodeState::Ready; }
 
 bool isServing(const Observation* answer)
@@ -180,6 +182,27 @@ void addPartition(const Evidence& evidence, Problems& list)
                       Text::list(evidence.namesOf({alone->second.begin(), alone->second.end()})))});
     } else if (!cuts.empty()) {
         list.push_back({kPartition, {}, first});
+    }
+}
+
+/// The last response of a host that has lost power counts until its poll times out, and contradicts
+/// the newer responses of the others.
+void doubtConflicts(const Evidence& evidence, Problems& list)
+{
+    const TimePoint newest =
+        std::ranges::max(evidence.fresh, {}, &Observation::observedAt)->observedAt;
+    QStringList behind;
+    for (const Observation* answer : evidence.fresh) {
+        if (newest - answer->observedAt > kResponseLagMax) {
+            behind.append(evidence.nameOf(answer->node));
+        }
+    }
+    for (Problem& problem : list) {
+        if (!behind.isEmpty() && (problem.id == kTwoOwners || problem.id == kPartition)) {
+            problem.text =
+                withReason(problem.text,
+                           Text::tr("the status of %1 may be out of date").arg(Text::list(behind)));
+        }
     }
 }
 
@@ -370,6 +393,7 @@ ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)
         if (hasDefinition(evidence)) {
             addOwners(evidence, a, list);
             addPartition(evidence, list);
+            doubtConflicts(evidence, list);
             addUnreached(evidence, list);
             addDiverged(evidence, list);
             addNotServing(evidence, list);

@@ -182,6 +182,21 @@ TEST_F(ServiceVerdicts, APartitionIsBetweenReadyNodes)
     EXPECT_EQ(mayLeave(), "");
 }
 
+TEST_F(ServiceVerdicts, AConflictWithAHostThatHasMissedAPollIsDoubtedButStillBlocks)
+{
+    for (const char* second : {"'leader': true", "'peers': {'a': false}"}) {
+        poll("majority", {"'leader': true", second, ""});
+        const QString certain = verdict.service.headline.english();
+        const auto headlineAfter = [this](Millis lag) {
+            snapshot.nodes.front().last.value().observedAt = TimePoint() - lag;
+            return assess(snapshot, {}).service.headline.english();
+        };
+        EXPECT_EQ(headlineAfter(Seconds(1)), certain);
+        EXPECT_EQ(headlineAfter(Seconds(3)), certain + u" (the status of a may be out of date)"_qs);
+        EXPECT_EQ(mayLeave(), "");
+    }
+}
+
 TEST_F(ServiceVerdicts, AnUnreachableBackendCanBeOverridden)
 {
     EXPECT_EQ(poll("at-least 1", {"'peers': {'api': true}", "'peers': {'api': false}"}),
