@@ -1563,6 +1563,10 @@
         <source>A command that is running on a node finishes, but nothing else happens until a colleague takes over or you resume. A node that is out of service stays out.</source>
         <translation>Ein Befehl, der auf einem Knoten läuft, wird zu Ende geführt. Danach geschieht nichts, bis jemand den Lauf übernimmt oder Sie ihn fortsetzen. Ein Knoten, der außer Betrieb ist, bleibt außer Betrieb.</translation>
     </message>
+    <message>
+        <source>not installed</source>
+        <translation>nicht installiert</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -14750,18 +14754,6 @@ Globale Optionen
 </translation>
     </message>
     <message>
-        <source>
-Exit codes: 0 success, 1 refused or failed, 2 usage error, 3 outcome unknown.
-For status: 0 healthy, 1 at risk, 2 quorum lost, 3 unknown or unreachable.
-Run quoratectl COMMAND --help to see the options of a command.
-</source>
-        <translation>
-Exit-Codes: 0 Erfolg, 1 abgelehnt oder fehlgeschlagen, 2 falscher Aufruf, 3 Ergebnis unbekannt.
-Bei status: 0 fehlerfrei, 1 gefährdet, 2 Quorum verloren, 3 unbekannt oder nicht erreichbar.
-quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
-</translation>
-    </message>
-    <message>
         <source>Alias: %1
 </source>
         <translation>Alias: %1
@@ -18893,10 +18885,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
             <numerusform>%n weiteren Host kontaktieren</numerusform>
             <numerusform>%n weitere Hosts kontaktieren</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Connect to a cluster and save it. Specify a cluster file, a node address or, with --system, SSH hosts as [KIND=][USER@]HOST[:PORT]</source>
-        <translation>Mit einem Cluster verbinden und ihn speichern. Geben Sie eine Clusterdatei, eine Knotenadresse oder mit --system SSH-Hosts als [KIND=][USER@]HOST[:PORT] an</translation>
     </message>
     <message>
         <source>the system that the hosts run (see: discover, system list)</source>
@@ -26027,6 +26015,50 @@ worker.ajp13_worker.secret=changeit</translation>
         <source>Started here. Run %1 has the result</source>
         <translation>Hier gestartet. Das Ergebnis steht in Lauf %1</translation>
     </message>
+    <message>
+        <source>The product is not installed on any host</source>
+        <translation>Das Produkt ist auf keinem Host installiert</translation>
+    </message>
+    <message>
+        <source>the status of %1 may be out of date</source>
+        <translation>der Status von %1 ist möglicherweise veraltet</translation>
+    </message>
+    <message>
+        <source>Install it, or check the list of hosts.</source>
+        <translation>Installieren Sie es, oder prüfen Sie die Liste der Hosts.</translation>
+    </message>
+    <message>
+        <source>Not installed</source>
+        <translation>Nicht installiert</translation>
+    </message>
+    <message>
+        <source>%1 were served</source>
+        <translation>%1 wurden bedient</translation>
+    </message>
+    <message>
+        <source>Attempt %1 of %2 failed: %3</source>
+        <translation>Versuch %1 von %2 ist fehlgeschlagen: %3</translation>
+    </message>
+    <message>
+        <source>libsecret is not installed</source>
+        <translation>libsecret ist nicht installiert</translation>
+    </message>
+    <message>
+        <source>Connect to a cluster and save it. Give --system and the hosts, as [KIND=][USER@]HOST[:PORT], or a cluster file or a practice node&apos;s address</source>
+        <translation>Mit einem Cluster verbinden und ihn speichern. Geben Sie --system und die Hosts als [KIND=][USER@]HOST[:PORT] an, oder eine Clusterdatei oder die Adresse eines Übungsknotens</translation>
+    </message>
+    <message>
+        <source>
+Exit codes: 0 success, 1 refused or failed, 2 usage error, 3 outcome unknown.
+For status: 0 healthy, 1 degraded or at risk, 2 not serving, 3 unknown or any error.
+Run quoratectl COMMAND --help to see the options of a command.
+</source>
+        <translation>
+Exit-Codes: 0 Erfolg, 1 abgelehnt oder fehlgeschlagen, 2 falscher Aufruf, 3 Ergebnis unbekannt.
+Bei status: 0 fehlerfrei, 1 beeinträchtigt oder gefährdet, 2 Dienst ausgefallen, 3 unbekannt oder Fehler.
+quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
+</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -30737,14 +30769,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Für MSS, Key Manager, CipherTrust Manager und Pulse Secure (Ivanti Connect Secure), oder um die Hosts selbst anzugeben.</translation>
     </message>
     <message>
-        <source>Cluster file, kubeconfig file, or HTTPS address of one node</source>
-        <translation>Clusterdatei, kubeconfig-Datei oder HTTPS-Adresse eines Knotens</translation>
-    </message>
-    <message>
-        <source>cluster.json, or gateway.example.com:9443</source>
-        <translation>cluster.json oder gateway.example.com:9443</translation>
-    </message>
-    <message>
         <source>Choose file…</source>
         <translation>Datei auswählen…</translation>
     </message>
@@ -30763,6 +30787,14 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Cluster file, kubeconfig file, or address of a practice node</source>
+        <translation>Clusterdatei, kubeconfig-Datei oder Adresse eines Übungsknotens</translation>
+    </message>
+    <message>
+        <source>cluster.json, or localhost:9443</source>
+        <translation>cluster.json oder localhost:9443</translation>
     </message>
 </context>
 <context>
