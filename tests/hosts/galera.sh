@@ -96,6 +96,9 @@ case_preflight() {
   connect galera
   sql 2 "install soname 'server_audit'"
   configure() { on 2 "printf '[mysqld]\\n%s\\n' '$1' >/etc/mysql/mariadb.conf.d/99-zz.cnf"; }
+  on 2 'systemctl enable mariadb.socket'
+  preflight_finds 'mariadb.socket is enabled'
+  on_each '1 2' 'systemctl disable mariadb.socket'
   configure server_audit_events=connect
   ctl preflight
   expect_output 'Passed: .*configuration; host-1 and host-2'

@@ -7,6 +7,12 @@ starts_on_demand() { systemctl -q is-active -- "${unit%.service}.socket" 2>/dev/
 # The recovery of the position, which precedes each start, needs the port too.
 stop_socket() { ! starts_on_demand || systemctl stop -- "${unit%.service}.socket"; }
 
+check_socket() (
+  socket=${unit%.service}.socket
+  [ "$(systemctl is-enabled -- "$socket" 2>/dev/null)" != enabled ] ||
+    die "$socket is enabled, so after a reboot the server would fail with \"Address already in use\"."
+)
+
 sql() {
   if starts_on_demand && ! service_pid >/dev/null; then echo "MariaDB is not running." >&2; return 1; fi
   timeout "${sql_seconds:-3}" mariadb -NBe "$1"

@@ -81,6 +81,11 @@ preflight:
     title: The program accepts the configuration on disk
     run: check_configuration
     cure: Correct MariaDB's option files.
+  socket:
+    title: The server's port would be free at boot
+    run: check_socket
+    cure: Disable that socket with "systemctl disable".
+    before: [reboot]
   state-transfer:
     title: The tools for a state transfer are installed
     run: check_state_transfer
