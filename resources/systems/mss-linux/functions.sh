@@ -107,7 +107,7 @@ mss_disk() (
 )
 
 mss_ssd() (
-  device=$(findmnt -nvo SOURCE -T "$(existing_path /var/opt/opentext/csp)" | tail -n 1)
+  device=$(mount_field /var/opt/opentext/csp SOURCE)
   case $(lsblk -dnro ROTA "$device" 2>/dev/null) in
     0) echo "$device is a solid-state disk." ;;
     1)
