@@ -79,6 +79,15 @@ Text waitingFor(const Plan& plan, const RunState& state, const PlanStep& step, T
     return {};
 }
 
+/// The Look stage is usually too brief to mention, and a pause gives its own reason.
+Text heldUpBy(const RunState& state, TimePoint now)
+{
+    const bool isQuiet =
+        state.stage == Stage::Look
+        && (state.phase == RunPhase::Paused || now - state.stageSince < detail::kUnplannedSilence);
+    return isQuiet ? Text() : state.live.memory.missing;
+}
+
 StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoint now)
 {
     const PlanStep& step = detail::stepAt(plan, index);
@@ -133,11 +142,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         if (view.state != StepState::Failed) {
             view.result = state.stage == Stage::Verify ? Text() : view.result; // not proved yet
             view.waitingFor = waitingFor(plan, state, step, now);
-            // The Look stage is usually too brief to mention, and a pause gives its own reason.
-            const bool isQuiet = state.stage == Stage::Look
-                                 && (state.phase == RunPhase::Paused
-                                     || now - state.stageSince < detail::kUnplannedSilence);
-            view.heldUpBy = isQuiet ? Text() : state.live.memory.missing;
+            view.heldUpBy = heldUpBy(state, now);
         }
         view.limitAt = state.phase == RunPhase::Paused || state.stage == Stage::Window
                            ? std::nullopt

@@ -65,7 +65,7 @@ check_update() {
   apt_get install --no-install-recommends /tmp/released.deb
   apt_get install --no-install-recommends --download-only /tmp/quorate.deb
   run_steps update
-  for answer in "$root"/home/update/before/*; do
+  for answer in "$root/home/update/before"/*; do
     facts "$answer" >"$work/facts"
     [[ -s $work/facts ]] || fail "the release had no answer to: ${answer##*/}"
     ! facts "${answer/\/before\///after/}" | comm -23 "$work/facts" - | grep . || fail "these values are gone from: ${answer##*/}"
