@@ -26059,6 +26059,14 @@ Bei status: 0 fehlerfrei, 1 beeinträchtigt oder gefährdet, 2 Dienst ausgefalle
 quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
 </translation>
     </message>
+    <message>
+        <source>The server&apos;s port would be free at boot</source>
+        <translation>Der Port des Servers wäre beim Systemstart frei</translation>
+    </message>
+    <message>
+        <source>Disable that socket with &quot;systemctl disable&quot;.</source>
+        <translation>Deaktivieren Sie diesen Socket mit „systemctl disable“.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
