@@ -102,6 +102,12 @@ service_restart() {
   systemctl restart -- "${1:-$unit}" || service_failure "$@" || return 1
 }
 
+# start|restart [UNIT] A service that waits for its cluster must not hold up the start of the other members.
+service_enqueue() {
+  systemctl reset-failed -- "${2:-$unit}" 2>/dev/null || true
+  systemctl "$1" --no-block -- "${2:-$unit}"
+}
+
 # COMMAND… Some packages restart their service and some do not. Either way, it restarts once.
 service_restart_after() (
   before=$(service_property InvocationID)

@@ -68,9 +68,7 @@ actions:
     repeatable: true
 
   start-stopped:
-    run: |
-      systemctl reset-failed -- "$unit" 2>/dev/null || true
-      systemctl start --no-block -- "$unit"
+    run: service_enqueue start
     check: service_check
     takes-node-away: false
     repeatable: true

@@ -182,12 +182,6 @@ is_safe_to_start() {
   for check in etcd_check_flags etcd_check_data; do etcd_for_each_start "$check" || [ $? != 1 ] || return; done
 }
 
-# start|restart
-start_without_waiting() {
-  systemctl reset-failed -- "$unit" 2>/dev/null || true
-  systemctl "$1" --no-block -- "$unit"
-}
-
 restart_and_rejoin() (
   rejoin_seconds=120
   service_restart "$unit" || exit

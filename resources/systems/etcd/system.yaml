@@ -285,11 +285,11 @@ actions:
     run: |
       is_safe_to_start
       certificates_trust both
-      if serves_reads >/dev/null 2>&1 && etcd_check_peers 2>/dev/null; then restart_and_rejoin; else start_without_waiting restart; fi
+      if serves_reads >/dev/null 2>&1 && etcd_check_peers 2>/dev/null; then restart_and_rejoin; else service_enqueue restart; fi
     takes-node-away: false
     repeatable: true
   start-unless-running:
-    run: '[ -z "$unit" ] || service_pid >/dev/null || { is_safe_to_start && start_without_waiting start; }'
+    run: '[ -z "$unit" ] || service_pid >/dev/null || { is_safe_to_start && service_enqueue start; }'
     takes-node-away: false
     repeatable: true
 

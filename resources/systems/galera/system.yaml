@@ -138,8 +138,7 @@ actions:
   start-stopped:
     run: |
       service_pid >/dev/null || stop_socket
-      systemctl reset-failed -- "$unit" 2>/dev/null || true
-      systemctl start --no-block -- "$unit"
+      service_enqueue start
   stop-for-bootstrap: {run: stop_node, repeatable: true}
   read-position: {run: 'if [ "$kind" = arbiter ]; then echo none; else read_position; fi', takes-node-away: false, repeatable: true}
   bootstrap: {run: form_cluster, takes-node-away: false, repeatable: true}

@@ -406,8 +406,7 @@ actions:
   start-stopped:
     run: |
       for name in $(case $kind in member | delayed) patroni_stopped_unit etcd ;; esac) "$unit"; do
-        systemctl reset-failed -- "$name" 2>/dev/null || true
-        systemctl start --no-block -- "$name"
+        service_enqueue start "$name"
       done
 
   # Patroni keeps the leader lock meanwhile.
