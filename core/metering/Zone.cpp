@@ -17,6 +17,20 @@ namespace {
 constexpr int kYearFirst = 1980;
 constexpr int kYearLast = 2060;
 
+/// On Windows, Qt knows these only by their former names.
+constexpr std::pair<const char*, const char*> kRenamedZones[] = {
+    {"Africa/Asmara", "Africa/Asmera"},
+    {"America/Argentina/Buenos_Aires", "America/Buenos_Aires"},
+    {"America/Indiana/Indianapolis", "America/Indianapolis"},
+    {"America/Kentucky/Louisville", "America/Louisville"},
+    {"America/Nuuk", "America/Godthab"},
+    {"Asia/Ho_Chi_Minh", "Asia/Saigon"},
+    {"Asia/Kathmandu", "Asia/Katmandu"},
+    {"Asia/Kolkata", "Asia/Calcutta"},
+    {"Asia/Yangon", "Asia/Rangoon"},
+    {"Atlantic/Faroe", "Atlantic/Faeroe"},
+    {"Europe/Kyiv", "Europe/Kiev"}};
+
 qint64 floorTo(qint64 time, qint64 step) { return time - ((time % step) + step) % step; }
 
 /// Qt reads any word, such as "Berlin" or "CEST", as a POSIX rule that means UTC.
@@ -73,8 +87,10 @@ Result<Zone> Zone::called(const QString& name)
     // In lower case, "utc+1" would be a POSIX rule, which means one hour behind UTC.
     const bool isOffset = name.startsWith(QLatin1String("UTC"), Qt::CaseInsensitive);
     QTimeZone zone((isOffset ? name.toUpper() : name).toUtf8());
-    if (!zone.isValid() && name == QLatin1String("Asia/Kolkata")) { // which imports suggest for IST
-        zone = QTimeZone(QByteArrayLiteral("Asia/Calcutta"));       // its only name on Windows
+    for (const auto& [current, former] : kRenamedZones) {
+        if (!zone.isValid() && name == QLatin1String(current)) {
+            zone = QTimeZone(QByteArray(former));
+        }
     }
     if (!zone.isValid() || isMistakenForUtc(zone)) {
         return fail(ErrorKind::Validation, QStringLiteral("unknown-zone"),

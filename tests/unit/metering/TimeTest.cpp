@@ -74,7 +74,7 @@ TEST(Zones, AWordIsNotTakenForUtc)
     for (const char* name : {"Berlin", "CEST", "Banana"}) {
         EXPECT_FALSE(Zone::called(text(name))) << name;
     }
-    for (const char* name : {"UTC", "utc", "Europe/London"}) {
+    for (const char* name : {"UTC", "utc", "Europe/London", "Asia/Kolkata", "Europe/Kyiv"}) {
         EXPECT_TRUE(Zone::called(text(name))) << name;
     }
     EXPECT_EQ(Zone::called(text("utc+01:00")).value().toLocal(0), kHourMs);
