@@ -163,7 +163,7 @@ void inventory(const Evidence& evidence, List& list)
         list.push_back({DisagreementKind::Membership, Severity::Error, text});
     }
     for (const Text& text : doubleClaims(evidence)) {
-        list.push_back({DisagreementKind::Leader, Severity::Error, text});
+        list.push_back({DisagreementKind::Leader, Severity::Error, withDoubt(evidence, text)});
     }
     std::vector<NodeId> leading;
     for (const Observation* answer : evidence.fresh) {
@@ -173,8 +173,8 @@ void inventory(const Evidence& evidence, List& list)
     }
     if (leading.size() > 1) {
         list.push_back({DisagreementKind::Leader, Severity::Error,
-                        Text::tr("%1 each claim to be the leader")
-                            .arg(Text::list(evidence.namesOf(leading)))});
+                        withDoubt(evidence, Text::tr("%1 each claim to be the leader")
+                                                .arg(Text::list(evidence.namesOf(leading))))});
     }
 }
 

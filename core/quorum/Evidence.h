@@ -97,6 +97,9 @@ Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judge
 /// Judges each voter and stores the totals in `a`.
 std::vector<Judgement> countInto(const Evidence& evidence, Assessment& a);
 
+/// Adds which responses may be out of date. The last response of a host that has lost power counts
+/// until its poll times out, and contradicts the newer responses of the others.
+Text withDoubt(const Evidence& evidence, const Text& conflict);
 std::vector<Disagreement> findDisagreements(const Evidence& evidence, bool planned);
 /// Only the disagreements about membership, leader and reachability.
 std::vector<Disagreement> findConflicts(const Evidence& evidence);

@@ -185,23 +185,11 @@ void addPartition(const Evidence& evidence, Problems& list)
     }
 }
 
-/// The last response of a host that has lost power counts until its poll times out, and contradicts
-/// the newer responses of the others.
 void doubtConflicts(const Evidence& evidence, Problems& list)
 {
-    const TimePoint newest =
-        std::ranges::max(evidence.fresh, {}, &Observation::observedAt)->observedAt;
-    QStringList behind;
-    for (const Observation* answer : evidence.fresh) {
-        if (newest - answer->observedAt > kResponseLagMax) {
-            behind.append(evidence.nameOf(answer->node));
-        }
-    }
     for (Problem& problem : list) {
-        if (!behind.isEmpty() && (problem.id == kTwoOwners || problem.id == kPartition)) {
-            problem.text =
-                withReason(problem.text,
-                           Text::tr("the status of %1 may be out of date").arg(Text::list(behind)));
+        if (problem.id == kTwoOwners || problem.id == kPartition) {
+            problem.text = withDoubt(evidence, problem.text);
         }
     }
 }
@@ -380,6 +368,19 @@ Text whyNoSuccessor(const Evidence& evidence, const Observation& owner)
         }
     }
     return {};
+}
+
+Text withDoubt(const Evidence& evidence, const Text& conflict)
+{
+    const auto newest = std::ranges::max_element(evidence.fresh, {}, &Observation::observedAt);
+    QStringList behind;
+    for (const Observation* answer : evidence.fresh) {
+        if ((*newest)->observedAt - answer->observedAt > kResponseLagMax) {
+            behind.append(evidence.nameOf(answer->node));
+        }
+    }
+    const Text doubt = Text::tr("the status of %1 may be out of date").arg(Text::list(behind));
+    return behind.isEmpty() ? conflict : withReason(conflict, doubt);
 }
 
 ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)

@@ -36,6 +36,11 @@ bool isNotInstalled(const Assessment& assessment)
     });
 }
 
+bool hasLostQuorum(const Assessment& assessment)
+{
+    return assessment.state == ClusterState::Lost && !isNotInstalled(assessment);
+}
+
 Text verdictWord(const Assessment& assessment)
 {
     if (isNotInstalled(assessment)) {

@@ -21,6 +21,7 @@ inline constexpr QLatin1String kNotInstalled("not-installed");
 [[nodiscard]] ClusterState overallState(const Assessment& assessment);
 /// No host has the product, so there is no quorum to lose and nothing to recover.
 [[nodiscard]] bool isNotInstalled(const Assessment& assessment);
+[[nodiscard]] bool hasLostQuorum(const Assessment& assessment);
 /// "Operational", "Degraded", "Not serving", "Quorum lost".
 [[nodiscard]] Text verdictWord(const Assessment& assessment);
 

@@ -291,10 +291,7 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
         }
         const auto status = service->status();
         const quorum::ClusterState state = overallState(status->assessment);
-        lost += status->assessment.state == quorum::ClusterState::Lost
-                        && !isNotInstalled(status->assessment)
-                    ? 1
-                    : 0;
+        lost += hasLostQuorum(status->assessment) ? 1 : 0;
         down += state == quorum::ClusterState::Lost ? 1 : 0;
         unknown += state == quorum::ClusterState::Unknown ? 1 : 0;
         weakened += state == quorum::ClusterState::AtRisk ? 1 : 0;

@@ -29,15 +29,12 @@ Wait unrepaired(Flow& flow)
                       == 0;
     };
     const bool isPartial = std::ranges::any_of(now.service.problems, isOfOtherNode);
-    TextList said;
     for (const quorum::Problem& problem : now.service.problems) {
         const bool isOurs =
             problem.isOutage || (problem.node.isEmpty() ? !isPartial : !isOfOtherNode(problem));
         if (isOurs && wanted.contains(problem.id)
             && !overridesFor(flow.state()).contains(problem.id)) {
-            left.add(
-                {kUnrepaired + problem.id, said.contains(problem.text) ? Text() : problem.text});
-            said.append(problem.text);
+            left.add({kUnrepaired + problem.id, problem.text});
         }
     }
     return left;

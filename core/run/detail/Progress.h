@@ -9,10 +9,15 @@ namespace quorate::run::detail {
 struct Wait {
     QString code{};
     Text text{};
+    TextList added{};
+    /// A text is given once, although each node reports a problem of the whole cluster.
     void add(const Wait& more)
     {
         code += (code.isEmpty() ? QString() : QStringLiteral(",")) + more.code;
-        text = Text::join({text, more.text}, "; ");
+        if (!added.contains(more.text)) {
+            added.append(more.text);
+            text = Text::join({text, more.text}, "; ");
+        }
     }
 };
 /// The code of a wait for a responsive node's next poll.

@@ -77,13 +77,11 @@ Wait notBack(const RunState& state, const quorum::BackReading& reading)
     if (reading.missing.isEmpty()) {
         return {};
     }
-    TextList distinct; // each node reports a problem of the whole cluster
+    Wait wait;
     for (const Text& text : reading.missing) {
-        if (!distinct.contains(text)) {
-            distinct.append(text);
-        }
+        wait.add({.text = text});
     }
-    Wait wait{QString::number(reading.missing.size()), Text::join(distinct, "; ")};
+    wait.code = QString::number(reading.missing.size());
     for (const NodeRecord& record : state.live.snapshot->nodes) {
         wait.code += u':';
         wait.code += record.isReachable() ? toString(record.last->self.state) : QString();

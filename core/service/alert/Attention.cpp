@@ -141,7 +141,7 @@ public:
     void addQuorum()
     {
         const quorum::Assessment& now = m_status.assessment;
-        const bool isLost = now.state == quorum::ClusterState::Lost && !isNotInstalled(now);
+        const bool isLost = hasLostQuorum(now);
         if (m_isPlanned || (!isLost && now.service.headline.isEmpty())) {
             return;
         }

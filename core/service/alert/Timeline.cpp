@@ -342,9 +342,7 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
 std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
 {
     if (const quorum::ServiceVerdict& service = status.assessment.service;
-        !service.headline.isEmpty()
-        && (status.assessment.state != quorum::ClusterState::Lost
-            || isNotInstalled(status.assessment))) {
+        !service.headline.isEmpty() && !hasLostQuorum(status.assessment)) {
         return Seen{service.state == quorum::ServiceLevel::NotServing ? states::kNotServing
                                                                       : states::kDegraded,
                     service.headline};

@@ -197,6 +197,14 @@ TEST_F(ServiceVerdicts, AConflictWithAHostThatHasMissedAPollIsDoubtedButStillBlo
     }
 }
 
+TEST_F(ServiceVerdicts, TheListOfDisagreementsDoubtsTwoLeadersToo)
+{
+    poll("majority", {"'leader': true", "'leader': true", ""});
+    snapshot.nodes.front().last.value().observedAt = TimePoint() - Seconds(3);
+    EXPECT_EQ(assess(snapshot, {}).disagreements.at(0).text.english(),
+              u"a and b each claim to be the leader (the status of a may be out of date)"_qs);
+}
+
 TEST_F(ServiceVerdicts, AnUnreachableBackendCanBeOverridden)
 {
     EXPECT_EQ(poll("at-least 1", {"'peers': {'api': true}", "'peers': {'api': false}"}),
