@@ -4,13 +4,14 @@
 # Flags that a test adds with `up --PROC-flags` or `flags`.
 extra_flags() { local name=flags_$1; echo "${!name:-}"; }
 
-# In a session of its own, which takes over how much this one comes before others. Kubernetes collects its garbage rarely:
-# there is room, and the processors are short. With one thread at work it does not spin in search of more.
+# In a session of its own, at the same share of the processors as a service in a host lab (see autogroup in sched(7)). With a
+# larger share, a starting Kubernetes makes the polls of such a lab time out. It collects its garbage rarely: there is room, and
+# the processors are short. With one thread at work it does not spin in search of more.
 run() { # node process command…
   local node=$1 process=$2
   shift 2
-  # shellcheck disable=SC2016,SC2046
-  GOGC=400 GOMAXPROCS=1 TMPDIR=$dir/tmp/$node setsid bash -c '{ echo "$0" >/proc/self/autogroup; } 2>/dev/null; exec "$@"' "$(nice)" \
+  # shellcheck disable=SC2046
+  GOGC=400 GOMAXPROCS=1 TMPDIR=$dir/tmp/$node setsid \
     ip netns exec "$(ns_of "$node")" "$@" $(extra_flags "$process") >>"$dir/log/$process-$node.log" 2>&1 </dev/null &
   echo $! >"$dir/pid/$process-$node"
   disown
