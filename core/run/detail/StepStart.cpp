@@ -33,6 +33,30 @@ bool reusesPolls(Flow& flow)
     return flow.state().engine >= EngineVersion::Verifies && !flow.plan().cluster.rules.empty();
 }
 
+/// True if `other` is the guided step that runs where a fact rules out `step`.
+bool isGuidedAlternative(const procedure::PlanStep& other, const procedure::PlanStep& step)
+{
+    return other.kind == StepKind::Manual && other.node == step.node
+           && step.data.ifFact != step.data.unlessFact && other.data.ifFact == step.data.unlessFact
+           && other.data.unlessFact == step.data.ifFact;
+}
+
+/// True if each backup is done, or the operator has confirmed the alternative that follows it.
+bool hasBackups(const procedure::Plan& plan, const RunState& state)
+{
+    const auto isDone = [&state](std::size_t at) {
+        return at < state.steps.size() && state.steps[at].state == StepState::Done;
+    };
+    for (std::size_t at = 0; at < plan.steps.size(); ++at) {
+        if (takesBackup(plan.steps[at]) && !isDone(at)
+            && !(state.engine >= EngineVersion::Verifies && isDone(at + 1)
+                 && isGuidedAlternative(plan.steps[at + 1], plan.steps[at]))) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /// The verdict, unless the simulator has injected a defect.
 quorum::Verdict withDefects(const quorum::GateVerdict& verdict, const Guards& guards)
 {
@@ -322,12 +346,7 @@ void StepStart::judgeChecks()
     context.doneNodes = doneNodes(m_plan, m_state);
     context.targetVersion = m_plan.targetVersion;
     context.policy = m_flow.policy();
-    context.haveBackup = true;
-    for (int index = 0; index < static_cast<int>(m_plan.steps.size()); ++index) {
-        const StepState state = m_state.steps[static_cast<std::size_t>(index)].state;
-        context.haveBackup =
-            context.haveBackup && (state == StepState::Done || !takesBackup(stepAt(m_plan, index)));
-    }
+    context.haveBackup = hasBackups(m_plan, m_state);
     if (m_plan.package) {
         context.package = m_plan.package->id;
         context.packageSha256 = m_plan.package->sha256;

@@ -238,3 +238,34 @@ TEST(LeftOut, ABackupThatTheChecksInsistOnCannotBeSkipped)
     EXPECT_EQ(bench.progress(1).state, StepState::Done);
     EXPECT_EQ(bench.progress(1).result, QStringLiteral("All checks passed"));
 }
+
+TEST(LeftOut, ABackupThatAFactRulesOutNeedsItsGuidedAlternative)
+{
+    for (const bool isAlternative : {true, false}) {
+        procedure::Plan plan = backupPlan(Severity::Error);
+        plan.steps.front().node = plan.order.front();
+        plan.steps.front().data.ifFact = QStringLiteral("api");
+        procedure::PlanStep guided;
+        guided.id = StepId{QStringLiteral("b003")};
+        guided.kind = procedure::StepKind::Manual;
+        guided.node = plan.order.front();
+        guided.act = act::Manual{};
+        guided.data.unlessFact = isAlternative ? QStringLiteral("api") : QString();
+        plan.steps.insert(plan.steps.begin() + 1, guided);
+
+        RunBench bench(plan);
+        bench.start();
+        for (int polls = 0; polls < 2; ++polls) {
+            bench.now += Seconds(1);
+            auto seen = std::make_shared<ClusterSnapshot>(*bench.snapshot());
+            for (NodeRecord& node : seen->nodes) {
+                node.last->self.facts[QStringLiteral("api")] = QStringLiteral("false");
+            }
+            bench.feed(event::Observed{seen});
+        }
+        ASSERT_EQ(bench.progress(0).state, StepState::Skipped);
+        ASSERT_TRUE(command(bench, RunCommand::ConfirmDone)) << bench.attention().toStdString();
+        bench.lookOn();
+        EXPECT_EQ(bench.progress(2).state == StepState::Done, isAlternative);
+    }
+}
