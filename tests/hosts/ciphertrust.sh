@@ -86,7 +86,7 @@ case_single() {
   plan ciphertrust-single --package 610-* --backup-folder backups
   on 1 'echo 11000000 >/etc/free-kib'
   refused checks-failed upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
-  expect_output '12 GB'
+  expect_output 'needs 12\.0 GB'
   on 1 'echo 20000000 >/etc/free-kib'
   ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
   expect_history backup:1 backup-key:1 backup:1 backup-key:1 install:1 reboot:1

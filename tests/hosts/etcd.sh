@@ -324,7 +324,7 @@ case_dead_service() {
   trace_install
   connect etcd
   lab load
-  refused package-not-newer plan --procedure etcd-upgrade --package "$(packages etcd-old)" -o plan.yaml
+  refused package-not-newer plan --procedure etcd-upgrade --package "$(packages etcd-old)" --sha256 "$(sha256 "$(packages etcd-old)")"
   cp "$(packages etcd-old)" etcd-server_3.5.99-1_amd64.deb
   prepare_upgrade etcd-server_3.5.99-1_amd64.deb
   exits 1 ctl upgrade --plan plan.yaml --yes
@@ -410,7 +410,7 @@ YAML
 case_unsupported_path() {
   start_etcd
   cp "$deb" etcd-server_3.6.0-1_amd64.deb
-  refused unsupported-path plan --procedure etcd-upgrade --package etcd-server_3.6.0-1_amd64.deb -o plan.yaml
+  refused unsupported-path plan --procedure etcd-upgrade --package etcd-server_3.6.0-1_amd64.deb --sha256 "$(sha256 "$deb")"
   expect_output '3\.6\.0'
 }
 

@@ -144,7 +144,8 @@ case_no_second_way() {
   exits 1 keep_operating operator
   expect_stop '.*' 'service ssh-server-g3 start'
   on_each '2 3' 'service ssh-server-g3 start'
-  operate operator run cancel
+  exits 1 operate operator run cancel
+  expect_phase failed
   expect_serving 6.2.0
 }
 

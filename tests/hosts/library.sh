@@ -8,6 +8,7 @@ start_host() { # packages…
   start_lab 1
   (($# == 0)) || lab install 1 "$@"
   lab put 1 /opt/library "$source_dir"/resources/standard/*.sh
+  lab put 1 /opt/node "$source_dir"/resources/node/*.sh
   lab put 1 /opt/tests "$source_dir"/tests/library/*.sh
 }
 try() { on 1 "sh /opt/tests/on-host.sh /opt/library $*"; }

@@ -93,7 +93,7 @@ case_http() {
 # The operator forgets one certificate, so a test fails.
 case_replicate() {
   start_legacy 3 standalone
-  exits 1 ctl cert trust "${addresses[@]}" --save fetched --yes
+  exits 3 ctl cert trust "${addresses[@]}" --save fetched --yes # the trust stores cannot be read
   ctl plan --procedure mss-legacy-replicate -o plan.yaml
   forgets_import=3 operate operator upgrade --plan plan.yaml --yes --accept={no-lease,manual-steps}
   ctl run deny
