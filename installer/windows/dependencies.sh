@@ -62,7 +62,11 @@ build_libarchive() { # its CMake files crash CMake 3.25 when cross-compiling
   with_configure --disable-{bsdtar,bsdcpio,bsdcat} --without-{openssl,cng,iconv,xml2,expat,bz2lib,lzma,zstd,lz4,libb2}
   make install-libLTLIBRARIES install-includeHEADERS
 }
-build_expat() { cd expat && with_cmake -DEXPAT_SHARED_LIBS=OFF -DEXPAT_BUILD_{TOOLS,EXAMPLES,TESTS,DOCS}=OFF; }
+build_expat() {
+  cd expat
+  sed -i 's/^#cmakedefine XML_DTD$/& 1/' expat_config.h.cmake # Debian's patches compare it with 1, as Autoconf defines it
+  with_cmake -DEXPAT_SHARED_LIBS=OFF -DEXPAT_BUILD_{TOOLS,EXAMPLES,TESTS,DOCS}=OFF
+}
 build_yaml-cpp() { with_cmake -DYAML_CPP_BUILD_{TESTS,TOOLS,CONTRIB}=OFF; }
 build_fmtlib() { with_cmake -DFMT_{DOC,TEST}=OFF; }
 build_spdlog() { with_cmake -DSPDLOG_FMT_EXTERNAL=ON -DSPDLOG_BUILD_EXAMPLE=OFF; }
