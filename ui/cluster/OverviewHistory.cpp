@@ -3,6 +3,7 @@
 #include "ui/cluster/OverviewFacts.h"
 
 #include "core/quorum/Service.h"
+#include "core/service/cluster/HistoryKeeper.h"
 #include "ui/common/Format.h"
 
 #include <QObject>
@@ -15,18 +16,10 @@ namespace {
 
 constexpr std::chrono::hours kHistorySpan{24};
 constexpr std::chrono::minutes kHistorySpanMin{10};
-/// While Quorate monitors a cluster, it records a point at least every five minutes.
-constexpr std::chrono::minutes kMonitoredGapMax{6};
-
-/// While no node was reachable, the voter count is unknown, whatever was recorded.
-bool isKnown(const store::HistoryPoint& point)
-{
-    return point.state != quorum::toString(quorum::ClusterState::Unknown);
-}
 
 bool isDip(const store::HistoryPoint& point)
 {
-    return isKnown(point) && point.ready < point.voters;
+    return service::hasKnownVoters(point) && point.ready < point.voters;
 }
 
 /// The time until the next point.
@@ -52,7 +45,7 @@ Text smallerText(const service::ClusterStatus& status, TimePoint now)
     Millis smaller{0};
     for (size_t index = 0; index < status.history.size(); ++index) {
         const auto& point = status.history[index];
-        if (isKnown(point) && !isDip(point) && point.voters < most) {
+        if (service::hasKnownVoters(point) && !isDip(point) && point.voters < most) {
             smaller += spanOf(status, index, now);
         }
     }
@@ -76,8 +69,7 @@ std::optional<Millis> timeIn(State state, const service::ClusterStatus& status, 
     for (size_t index = 0; index < status.history.size(); ++index) {
         const auto& point = status.history[index];
         if (point.state == name) {
-            const Millis span = spanOf(status, index, now);
-            total = total.value_or(Millis(0)) + (span <= kMonitoredGapMax ? span : Millis(0));
+            total = total.value_or(Millis(0)) + spanOf(status, index, now);
         }
     }
     return total;
@@ -156,8 +148,8 @@ StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
     data.countsVoters = countsVoters(status.identity.rules);
     data.voters = mostVoters(status);
     for (const auto& point : status.history) {
-        data.observed.push_back(
-            {std::max(point.at, data.start), isKnown(point) ? point.ready : kNotKnown});
+        data.observed.push_back({std::max(point.at, data.start),
+                                 service::hasKnownVoters(point) ? point.ready : kNotKnown});
     }
     return data;
 }
@@ -166,14 +158,14 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
 {
     int dips = 0;
     Millis below{0};
+    bool continues = false;
     for (size_t index = 0; index < status.history.size(); ++index) {
         const auto& point = status.history[index];
-        if (!isDip(point)) {
-            continue;
+        if (isDip(point)) {
+            below += spanOf(status, index, now);
+            dips += continues ? 0 : 1;
         }
-        below += spanOf(status, index, now);
-        const bool continues = index > 0 && isDip(status.history[index - 1]);
-        dips += continues ? 0 : 1;
+        continues = service::isMonitored(point) ? isDip(point) : continues;
     }
     if (status.history.empty()) {
         return QObject::tr("No history has been recorded yet.");

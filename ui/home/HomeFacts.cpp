@@ -3,6 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/alert/IncidentStates.h"
+#include "core/service/cluster/HistoryKeeper.h"
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
@@ -16,8 +17,6 @@ namespace quorate::ui {
 namespace {
 
 constexpr std::chrono::hours kSpan{24};
-/// The margin history has a point every five minutes while the cluster is monitored.
-constexpr Millis kWatchedGap = std::chrono::minutes(6);
 
 /// The cluster's state in brief: "Healthy (tolerates 1 failure)", "At risk", "Quorum lost".
 StateMark standing(const service::ClusterStatus& status)
@@ -77,10 +76,8 @@ QString votersText(const service::ClusterStatus& status)
     if (status.assessment.state != quorum::ClusterState::Unknown) {
         return counted(status.assessment.ready, status.assessment.voters);
     }
-    const auto known =
-        std::ranges::find_if(status.history.rbegin(), status.history.rend(), [](const auto& point) {
-            return point.state != quorum::toString(quorum::ClusterState::Unknown);
-        });
+    const auto known = std::ranges::find_if(status.history.rbegin(), status.history.rend(),
+                                            service::hasKnownVoters);
     return known == status.history.rend()
                ? QString()
                : QObject::tr("last: %1").arg(counted(known->ready, known->voters));
@@ -197,10 +194,9 @@ void addWatched(const service::ClusterStatus& status, const HappenedData& data, 
 {
     for (size_t index = 0; index < status.history.size(); ++index) {
         const auto& point = status.history[index];
-        const TimePoint next =
+        const TimePoint until =
             index + 1 < status.history.size() ? status.history[index + 1].at : data.end;
-        const TimePoint until = std::min(next, point.at + kWatchedGap);
-        if (point.state == quorum::toString(quorum::ClusterState::Unknown) || until < data.start) {
+        if (!service::hasKnownVoters(point) || until < data.start) {
             continue;
         }
         if (!lane.spans.empty() && lane.spans.back().end >= point.at) {

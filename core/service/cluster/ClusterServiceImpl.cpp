@@ -17,8 +17,6 @@ constexpr Millis kTickUnseen =
     Seconds(2);                     ///< in the background only grace times matter; shown within 3 s
 constexpr Millis kPublishDelay{20}; ///< answers that arrive together are shown together
 constexpr Millis kLeaseInterval = Seconds(10); ///< our own choice; a lease lives 180 s
-constexpr Millis kHistoryInterval = std::chrono::minutes(5);
-constexpr Millis kHistoryShown = std::chrono::hours(24);
 
 /// The connection lists the former hosts until a change of members has ended.
 void explainMembers(quorum::Assessment& assessment, const Text& change)
@@ -40,6 +38,7 @@ ClusterServiceImpl::ClusterServiceImpl(Context& context, store::ClusterProfile p
                                        QObject* parent)
     : ClusterService(parent)
     , m_context(context)
+    , m_history(context.store.log(), profile.id, context.clock->now())
     , m_link(context, std::move(profile), [this] { return m_acts.isAtWork(); })
     , m_acts(context, m_link, *this)
 {
@@ -62,11 +61,6 @@ ClusterServiceImpl::ClusterServiceImpl(Context& context, store::ClusterProfile p
     connect(&m_link.platform(), &PlatformHandle::leaseMoved, this, &ClusterServiceImpl::readLease,
             Qt::QueuedConnection);
 
-    // An unreadable history must not stop monitoring; failed writes are reported.
-    if (auto points = m_context.store.log().history(m_link.profile().id,
-                                                    m_context.clock->now() - kHistoryShown)) {
-        m_history = *std::move(points);
-    }
     publish();
     m_leaseTimer.start();
 }
@@ -202,7 +196,7 @@ void ClusterServiceImpl::publish()
     status->lease = m_lease && m_lease->expiresAt > now ? m_lease : std::nullopt;
     m_others.addTo(*status);
     keepHistory(*status);
-    status->history = m_history;
+    status->history = m_history.points();
     m_status = std::move(status);
     m_link.searchNodes();
     Q_EMIT statusChanged();
@@ -274,22 +268,11 @@ void ClusterServiceImpl::keepHistory(const ClusterStatus& status)
                                     .voters = status.assessment.voters,
                                     .state = isDownWithQuorum ? toString(now.service.state)
                                                               : toString(now.state)};
-    if (!m_history.empty()) {
-        store::HistoryPoint last = m_history.back();
-        const bool recent = point.at - last.at < kHistoryInterval;
-        last.at = point.at;
-        if (recent && last == point) {
-            return;
-        }
+    TimePoint polledAt = point.at;
+    for (const NodeRecord& node : m_link.polls()->records()) {
+        polledAt = std::min(polledAt, node.attemptedAt.value_or(polledAt));
     }
-    m_history.push_back(point);
-    const auto old = std::ranges::find_if(m_history, [&](const store::HistoryPoint& each) {
-        return each.at >= point.at - kHistoryShown;
-    });
-    m_history.erase(m_history.begin(), old);
-    if (auto kept = m_context.store.log().addHistory(m_link.profile().id, point); !kept) {
-        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
-    }
+    m_history.observe(point, polledAt);
 }
 
 Result<void> ClusterServiceImpl::setReadOnly(bool readOnly)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/service/change/ClusterActs.h"
+#include "core/service/cluster/HistoryKeeper.h"
 #include "core/service/team/OtherRunWatch.h"
 
 #include <QTimer>
@@ -100,7 +101,7 @@ private:
     Context& m_context;
     StatusPtr m_status;
     std::optional<platform::Lease> m_lease;
-    std::vector<store::HistoryPoint> m_history;
+    HistoryKeeper m_history;
     std::optional<TimePoint> m_doubtSince; ///< set while a new problem awaits a second poll
     QTimer m_tick;
     QTimer m_publishSoon;
