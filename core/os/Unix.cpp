@@ -26,9 +26,9 @@ constexpr int kInheritedFilesMax = 1024;
 std::array<int, 2> interruptPipe{-1, -1};
 
 /// Must be async-signal-safe.
-void onInterrupt(int /*signal*/)
+void onInterrupt(int signal)
 {
-    const char byte = 1;
+    const char byte = char(signal);
     [[maybe_unused]] const auto written = ::write(interruptPipe[1], &byte, 1);
 }
 
@@ -37,9 +37,11 @@ public:
     explicit InterruptCatcher(const std::function<void()>& handler)
         : m_notifier(interruptPipe[0], QSocketNotifier::Read)
     {
-        connect(&m_notifier, &QSocketNotifier::activated, this, [handler] {
+        connect(&m_notifier, &QSocketNotifier::activated, this, [this, handler] {
             char byte = 0;
-            if (::read(interruptPipe[0], &byte, 1) == 1) {
+            // A closed terminal can send SIGHUP twice, which must not count as a second Ctrl-C.
+            if (::read(interruptPipe[0], &byte, 1) == 1
+                && !(std::exchange(m_hasCaught, true) && byte == SIGHUP)) {
                 handler();
             }
         });
@@ -48,11 +50,16 @@ public:
         action.sa_flags = SA_RESTART;
         ::sigaction(SIGINT, &action, nullptr);
         ::sigaction(SIGTERM, &action, nullptr);
+        ::sigaction(SIGHUP, nullptr, &m_onHangUp);
+        if (m_onHangUp.sa_handler != SIG_IGN) { // as under nohup
+            ::sigaction(SIGHUP, &action, nullptr);
+        }
     }
     ~InterruptCatcher() override
     {
         std::signal(SIGINT, SIG_DFL);
         std::signal(SIGTERM, SIG_DFL);
+        ::sigaction(SIGHUP, &m_onHangUp, nullptr);
         m_notifier.setEnabled(false);
         for (int& end : interruptPipe) {
             ::close(std::exchange(end, -1));
@@ -61,6 +68,8 @@ public:
 
 private:
     QSocketNotifier m_notifier;
+    struct sigaction m_onHangUp = {};
+    bool m_hasCaught = false;
 };
 
 class TerminalLine final : public QObject {

@@ -10,6 +10,8 @@
 #include <QSqlError>
 #include <QSqlQuery>
 
+#include <csignal>
+
 namespace quorate::ctltest {
 
 namespace {
@@ -90,6 +92,20 @@ protected:
 
 } // namespace
 
+TEST_F(CtlRun, aClosedTerminalPausesOnceTheNodeIsBack)
+{
+    const auto before = std::signal(SIGHUP, SIG_DFL); // the tests may run under nohup
+    Followed upgrade(ctl, Ctl::upgradeArguments(plan));
+    std::signal(SIGHUP, before);
+    ASSERT_TRUE(upgrade.reach(QLatin1String(kInstall), nodeName(order[0])));
+    for (int times = 0; times < 2; ++times) { // from the shell, and from the kernel
+        ::kill(static_cast<pid_t>(upgrade.process().pid()), SIGHUP);
+        ASSERT_TRUE(
+            test::waitUntil([&] { return upgrade.process().errors().contains("will pause"); }));
+    }
+    expectPausedAfterTheFirst(upgrade.end());
+}
+
 TEST_F(CtlRun, ctrlCPausesAndTheRunGoesOnLater)
 {
     ASSERT_EQ(order.size(), 3U);
@@ -98,7 +114,7 @@ TEST_F(CtlRun, ctrlCPausesAndTheRunGoesOnLater)
     const QString owner = textOf(lease(), "owner");
     upgrade.interrupt();
     const Said said = upgrade.end();
-    EXPECT_TRUE(said.errors.contains("Pausing")) << said.errors.toStdString();
+    EXPECT_TRUE(said.errors.contains("will pause")) << said.errors.toStdString();
     expectPausedAfterTheFirst(said);
 
     const Said resumed = Followed(ctl, {QStringLiteral("run"), QStringLiteral("resume")}).end();
