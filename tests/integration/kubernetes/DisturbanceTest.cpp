@@ -138,7 +138,7 @@ TEST_F(Disturbance, AServerThatIsTooBusyIsNotCalledLost)
     const auto hasRefused = [] {
         return lab()
             .get(3, QStringLiteral("/metrics"))
-            .body.contains("apiserver_dropped_requests_total{");
+            .body.contains(R"(apiserver_request_terminations_total{code="429")");
     };
     bool refused = false;
     for (int times = 0; times < kLooksMin || (!refused && times < kLooksMax); ++times) {
