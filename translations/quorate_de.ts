@@ -12629,10 +12629,6 @@
             <numerusform>%n Übungscluster laufen noch</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Until then, %1 may stay drained and serve no users.</source>
-        <translation>Bis dahin möglicherweise evakuiert und für Benutzer nicht verfügbar: %1.</translation>
-    </message>
     <message numerus="yes">
         <source>Start downgrade of %n nodes</source>
         <comment>Start downgrade of %n node</comment>
@@ -25332,10 +25328,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Beheben Sie das Problem und starten Sie den Lauf, oder brechen Sie ihn ab und planen Sie neu.</translation>
     </message>
     <message>
-        <source>%1 from %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
         <source>a value that fits the plan and this version of Quorate</source>
         <translation>ein Wert, der zum Plan und zu dieser Quorate-Version passt</translation>
     </message>
@@ -26066,6 +26058,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Disable that socket with &quot;systemctl disable&quot;.</source>
         <translation>Deaktivieren Sie diesen Socket mit „systemctl disable“.</translation>
+    </message>
+    <message>
+        <source>%1 from a test client on %2</source>
+        <translation>%1 von einem Testclient auf %2</translation>
+    </message>
+    <message>
+        <source>Until then, %1 may stay out of service, so the cluster tolerates fewer failures.</source>
+        <translation>Bis dahin möglicherweise außer Betrieb: %1. Der Cluster verträgt dann weniger Ausfälle.</translation>
     </message>
 </context>
 <context>

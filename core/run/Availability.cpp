@@ -21,7 +21,7 @@ Text subjectOf(const ProbeRecord& probe)
     sources.sort();
     return sources.first().isEmpty()
                ? Text::tr("%1 from the computer running Quorate").arg(probe.title)
-               : Text::tr("%1 from %2").arg(probe.title, Text::list(sources));
+               : Text::tr("%1 from a test client on %2").arg(probe.title, Text::list(sources));
 }
 
 Text verdictOn(const ProbeRecord& probe, bool hasGaps)

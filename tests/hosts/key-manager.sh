@@ -156,7 +156,7 @@ case_rollback() {
   on 2 'touch /run/fail-upgrade'
   exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_equal "migrations" "$(events migrate)" 1
-  expect_output 'Requests for the web interface from host-[13]'
+  expect_output 'Requests for the web interface from a test client on host-[13]'
   upgrade=$(run_json | jq -r .id)
   operate operator run rollback --yes "${warnings[@]}"
   expect_serving 6.2.0

@@ -228,7 +228,8 @@ QStringList WorkWatch::consequencesOfQuitting() const
         consequence << tr(
             "At the next start, Quorate checks every node and offers to resume the run.");
         if (const QStringList out = nodesOut(m_context.runs); !out.isEmpty()) {
-            consequence << Text::tr("Until then, %1 may stay drained and serve no users.")
+            consequence << Text::tr("Until then, %1 may stay out of service, so the cluster "
+                                    "tolerates fewer failures.")
                                .arg(Text::list(out))
                                .translated();
         }

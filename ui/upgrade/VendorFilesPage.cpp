@@ -148,9 +148,13 @@ void VendorFilesPage::useFiles(QStringList paths)
 
 void VendorFilesPage::verify()
 {
-    if (!m_files->lines().isEmpty()) {
-        m_shownPath = m_files->lines().first();
-        m_controller.chooseFiles({.paths = m_files->lines(),
+    QStringList paths = m_files->lines();
+    for (QString& path : paths) {
+        path = typedPath(path);
+    }
+    if (!paths.isEmpty()) {
+        m_shownPath = paths.first();
+        m_controller.chooseFiles({.paths = paths,
                                   .sha256 = sumsIn(m_sums->lines()),
                                   .keyring = typedPath(*m_keyring),
                                   .version = m_version->text().trimmed()});

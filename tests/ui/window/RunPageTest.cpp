@@ -307,8 +307,8 @@ TEST_F(RunPageTest, WhoQuitsIsToldWhichNodeStaysDrained)
     dialogs.confirmAnswers = {false};
     find<QAction>("quitAction")->trigger();
     ASSERT_EQ(dialogs.confirmations.size(), 1U);
-    EXPECT_TRUE(
-        dialogs.confirmations[0].consequence.contains(QStringLiteral("node-2 may stay drained")))
+    EXPECT_TRUE(dialogs.confirmations[0].consequence.contains(
+        QStringLiteral("node-2 may stay out of service")))
         << dialogs.confirmations[0].consequence.toStdString();
 }
 
