@@ -65,7 +65,7 @@ TEST(CtlCm, goesOneMinorVersionAtATimeAfterABackup)
     const Said jump = planned(ctl, cluster.package(QStringLiteral("2.12.0")));
     EXPECT_EQ(jump.exitCode, 1);
     EXPECT_EQ(jump.error(), QStringLiteral("unsupported-path")) << jump.output.toStdString();
-    EXPECT_TRUE(jump.error("message").contains(QStringLiteral("one minor at a time")));
+    EXPECT_TRUE(jump.error("message").contains(QStringLiteral("one minor version at a time")));
 
     const QString package = cluster.package(QStringLiteral("2.11.0"));
     const QString plan = ctl.plan(package, procedureOf());

@@ -45,7 +45,7 @@ TEST_F(KilledProgram, StartedAgainItOffersTheRunAndEndsIt)
     ASSERT_TRUE(start(second, "second"));
     EXPECT_EQ(second.waitForEnd(kRunLimit), 0)
         << second.output().toStdString() << second.errors().toStdString();
-    EXPECT_TRUE(second.output().contains("the window offers the run again"))
+    EXPECT_TRUE(second.output().contains("the window offers to resume the run"))
         << second.output().toStdString();
     for (const int node : {1, 2, 3}) {
         EXPECT_EQ(ctltest::versionOf(m_cluster, node), QStringLiteral("14.2.0")) << "node " << node;
