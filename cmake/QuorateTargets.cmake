@@ -11,7 +11,8 @@ else()
     -Werror=switch -Werror=return-type -Werror=unused-result)
 endif()
 if(WIN32)
-  target_compile_definitions(quorate_flags INTERFACE NOMINMAX WIN32_LEAN_AND_MEAN _WIN32_WINNT=0x0A00)
+  # NOSERVICE keeps a macro of windows.h from renaming act::StartService.
+  target_compile_definitions(quorate_flags INTERFACE NOMINMAX NOSERVICE WIN32_LEAN_AND_MEAN _WIN32_WINNT=0x0A00)
   target_compile_options(quorate_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wa,-mbig-obj>)
 endif()
 target_compile_definitions(quorate_flags INTERFACE

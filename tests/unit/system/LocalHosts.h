@@ -39,7 +39,7 @@ protected:
             QFile::setPermissions(path(program), QFile::ReadOwner | QFile::ExeOwner);
         }
         qputenv("STAND_IN_HOSTS", m_folder.path().toUtf8());
-        qputenv("PATH", path("local").toUtf8() + ':' + m_searchPath);
+        qputenv("PATH", path("local").toUtf8() + QDir::listSeparator().toLatin1() + m_searchPath);
     }
     void TearDown() override { qputenv("PATH", m_searchPath); }
 
