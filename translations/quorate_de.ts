@@ -26067,6 +26067,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Until then, %1 may stay out of service, so the cluster tolerates fewer failures.</source>
         <translation>Bis dahin möglicherweise außer Betrieb: %1. Der Cluster verträgt dann weniger Ausfälle.</translation>
     </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>Only monitored time is counted.</source>
+        <translation>Gezählt wird nur die überwachte Zeit.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

@@ -177,6 +177,8 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
         text = countsVoters(status.identity.rules)
                    ? Text::tr("All voters were ready while monitored.")
                    : Text::tr("All nodes were ready while monitored.");
+    } else if (!std::ranges::all_of(status.history, service::isMonitored)) {
+        text = Text::sentences({text, Text::tr("Only monitored time is counted.")});
     }
     return Text::sentences({text, smallerText(status, now)}).translated();
 }

@@ -3,6 +3,7 @@
 
 #include "core/domain/Observation.h"
 #include "core/service/alert/IncidentStates.h"
+#include "core/service/cluster/HistoryKeeper.h"
 
 #include <map>
 
@@ -18,7 +19,7 @@ int badness(const QString& state)
 }
 
 /// `lasts`: the outage is ongoing.
-Text nodeOutageText(const Outage& outage, bool lasts, const QString& duration)
+Text nodeOutageText(const Outage& outage, bool lasts, const Text& duration)
 {
     const auto say = [&](const Text& ongoing, const Text& over) {
         return (lasts ? ongoing : over).arg(outage.name, duration);
@@ -48,6 +49,22 @@ Text nodeOutageText(const Outage& outage, bool lasts, const QString& duration)
 /// The node's state is unchanged, but the outage is no longer planned.
 bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
 
+/// Zero if the change was seen as it happened.
+Millis gapBefore(const store::Incident& incident)
+{
+    const Millis gap = incident.at - incident.knownUntil;
+    return incident.knownUntil != TimePoint{} && gap > kUnobservedMax ? gap : Millis(0);
+}
+
+/// A range if the outage began or ended unseen.
+Text outageDuration(const Outage& outage, TimePoint now)
+{
+    const TimePoint end = outage.end.value_or(now);
+    const QString least = toDurationText(end - outage.start - outage.unmonitored);
+    const QString most = toDurationText(end - outage.notBefore.value_or(outage.start));
+    return least == most ? Text(least) : Text::tr("%1 to %2").arg(least, most);
+}
+
 } // namespace
 
 void followOutage(std::optional<Outage>& outage, const store::Incident& incident)
@@ -76,6 +93,9 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
     for (const store::Incident& incident : incidents) {
         const std::pair key{incident.cluster, incident.node};
         auto found = open.find(key);
+        if (found != open.end()) {
+            outages[found->second].unmonitored += gapBefore(incident);
+        }
         // A cluster may be degraded for days, which must not count as part of an outage.
         if (found != open.end()
             && (states::isGood(incident.to) || incident.to == states::kDegraded
@@ -88,14 +108,13 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
         }
         if (found == open.end()) {
             open[key] = outages.size();
-            const bool watched = incident.at - incident.knownUntil <= 2 * states::kKeepInterval;
             outages.push_back({.cluster = incident.cluster,
                                .name = incident.node.isEmpty() ? QString() : incident.name,
                                .start = incident.at,
                                .state = incident.to,
                                .seenBy = incident.seenBy,
                                .plannedBy = incident.plannedBy});
-            if (!watched && incident.knownUntil != TimePoint{}) {
+            if (gapBefore(incident) > Millis(0)) {
                 outages.back().notBefore = incident.knownUntil;
             }
         } else if (isOverdue(incident)) {
@@ -120,7 +139,7 @@ Text storedStateName(const QString& state)
 
 Text textOf(const Outage& outage, TimePoint now)
 {
-    const QString lasted = toDurationText(outage.end.value_or(now) - outage.start);
+    const Text lasted = outageDuration(outage, now);
     const bool lasts = !outage.end;
     Text text;
     if (outage.state == states::kLost) {

@@ -13,7 +13,6 @@ namespace {
 
 constexpr Millis kHistoryShown = std::chrono::hours(24);
 constexpr Millis kHistoryInterval = std::chrono::minutes(5); ///< between points without a change
-constexpr Millis kUnobservedMax = Seconds(20);               ///< source: docs/limits.md
 constexpr QLatin1String kUnmonitored("unmonitored");
 
 HistoryPoint gapAfter(TimePoint observedAt)

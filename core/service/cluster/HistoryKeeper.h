@@ -8,6 +8,9 @@
 
 namespace quorate::service {
 
+/// After this long without an assessment, Quorate was not monitoring. Source: docs/limits.md.
+inline constexpr Millis kUnobservedMax = Seconds(20);
+
 /// False if the point begins a gap, in which Quorate was not running or the computer was asleep.
 [[nodiscard]] bool isMonitored(const store::HistoryPoint& point);
 /// False in a gap, and while too few nodes responded.

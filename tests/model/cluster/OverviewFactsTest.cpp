@@ -312,9 +312,10 @@ TEST(History, SaysHowLongQuorumWasLostOrUnconfirmedWhileMonitored)
                       {sceneTime() - Seconds(30), 1, 3, QStringLiteral("unknown")},
                       {sceneTime() - Seconds(10), 1, 3, QStringLiteral("lost")},
                       {sceneTime(), 3, 3, QStringLiteral("quorate")}};
-    EXPECT_EQ(historyCaption(status, sceneTime()).toStdString(),
-              "Quorum was lost for 10 s. Quorum may have been lost for 20 s, when too few "
-              "nodes responded. A node was not ready once, for 10 s.");
+    EXPECT_EQ(
+        historyCaption(status, sceneTime()).toStdString(),
+        "Quorum was lost for 10 s. Quorum may have been lost for 20 s, when too few "
+        "nodes responded. A node was not ready once, for 10 s. Only monitored time is counted.");
     EXPECT_EQ(historyOf(status, sceneTime()).observed.front().value, kNotKnown);
 }
 

@@ -78,10 +78,25 @@ TEST_F(Watched, ANodeThatGoesDownAndComesBackIsOneOutageWithWitnesses)
     EXPECT_EQ(kept[0].to, text("down"));
     EXPECT_EQ(kept[0].seenBy, text("node-1 and node-3"));
     EXPECT_TRUE(kept[0].plannedBy.isEmpty());
-    see(threeNodes(), Seconds(600));
+    see(withSecond(false, PeerState::Down), Seconds(598));
+    see(threeNodes());
     ASSERT_EQ(outages().size(), 1U);
     EXPECT_EQ(textOf(outages()[0], clock.now()),
               text("node-2 was down for 10 min (reported by node-1 and node-3)"));
+}
+
+TEST_F(Watched, AnOutageThatBeganOrEndedUnseenHasARangeForItsDuration)
+{
+    see(threeNodes());
+    for (const auto& [before, after] : {std::pair(2, 70), {70, 2}}) {
+        see(withSecond(false, PeerState::Down), Seconds(before));
+        see(withSecond(false, PeerState::Down), Seconds(16));
+        see(threeNodes(), Seconds(after));
+    }
+    EXPECT_EQ(textOf(outages().at(0), clock.now()),
+              text("node-2 was down for 16 s to 86 s (reported by node-1 and node-3)"));
+    EXPECT_EQ(textOf(outages().at(1), clock.now()),
+              text("node-2 was down for 18 s to 88 s (reported by node-1 and node-3)"));
 }
 
 TEST_F(Watched, WhatWeHadOrderedIsPlannedUntilTheNodeIsBack)

@@ -303,7 +303,7 @@ TEST_F(ServiceVerdicts, ReachAlertsAndHistoryUnlessARunExplainsThem)
         return attention.needs().empty() ? QString() : attention.needs().front().title.english();
     };
     EXPECT_EQ(alertAfter({}, {"'errors': ['Alarm']", ""}), u"Service degraded");
-    EXPECT_EQ(alertAfter(Seconds(50), {kFull, ""}), u"Users are not served");
+    EXPECT_EQ(alertAfter(Seconds(15), {kFull, ""}), u"Users are not served");
     EXPECT_EQ(alertAfter(Seconds(7), {"", ""}), u"");
     const auto outages = service::outagesOf(timeline.incidents());
     ASSERT_EQ(outages.size(), 2U);
