@@ -179,6 +179,15 @@ Result<void> Activity::addHistory(const ClusterId& cluster, const HistoryPoint& 
     });
 }
 
+Result<void> Activity::fillHistory(const ClusterId& cluster, const HistoryPoint& point,
+                                   TimePoint until, const QString& state)
+{
+    return m_file.write(QStringLiteral("UPDATE history SET ready = ?, voters = ?, state = ? "
+                                       "WHERE cluster = ? AND at >= ? AND at < ? AND state = ?"),
+                        {point.ready, point.voters, point.state, cluster.value,
+                         detail::toNumber(point.at), detail::toNumber(until), state});
+}
+
 Result<std::vector<HistoryPoint>> Activity::history(const ClusterId& cluster, TimePoint since)
 {
     QSqlDatabase connection = m_file.database();

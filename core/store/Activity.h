@@ -55,6 +55,9 @@ public:
 
     [[nodiscard]] Result<void> addHistory(const ClusterId& cluster,
                                           const HistoryPoint& point); ///< on change and every 5 min
+    /// Gives the values of `point` to the points in `state` between it and `until`.
+    [[nodiscard]] Result<void> fillHistory(const ClusterId& cluster, const HistoryPoint& point,
+                                           TimePoint until, const QString& state);
     [[nodiscard]] Result<std::vector<HistoryPoint>> history(const ClusterId& cluster,
                                                             TimePoint since);
 

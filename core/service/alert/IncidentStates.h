@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/Time.h"
-
 #include <QString>
 
 namespace quorate::service::states {
@@ -23,9 +21,6 @@ inline constexpr QLatin1String kSilent("out of reach");
 inline constexpr QLatin1String kUnknown("unknown");
 /// Ends the outage of a learner or removed node.
 inline constexpr QLatin1String kNoVoter("non-voter");
-
-/// How precisely the last good time is known after a crash. Same interval as the margin history.
-inline constexpr Millis kKeepInterval = std::chrono::minutes(5);
 
 inline bool isUncertain(const QString& state) { return state == kSilent || state == kUnknown; }
 

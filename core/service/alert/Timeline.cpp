@@ -5,6 +5,7 @@
 #include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/IncidentStates.h"
+#include "core/service/cluster/HistoryKeeper.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
@@ -64,6 +65,16 @@ Timeline::Timeline(ClusterRegistry& clusters, const RunService& runs, const Cloc
         followOutage(m_known[{incident.cluster, incident.node}].outage, incident);
     }
     connect(&clusters, &ClusterRegistry::statusChanged, this, &Timeline::look);
+}
+
+Timeline::~Timeline()
+{
+    for (const auto& [key, known] : m_known) {
+        const bool isRemoved = m_clusters.service(key.first) == nullptr;
+        if (m_keep.know && known.last.at > known.keptAt && !isRemoved) {
+            m_keep.know(known.last);
+        }
+    }
 }
 
 const store::LastKnown* Timeline::lastKnown(const ClusterId& cluster, const NodeId& node) const
@@ -285,7 +296,7 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
     }
     known.doubtSince.reset();
     const bool tells = known.last.state != seen.state || known.last.version != version
-                       || now - known.keptAt >= states::kKeepInterval;
+                       || now - known.keptAt >= kHistoryInterval;
     known.last = {key.first, key.second, name, seen.state, version, now};
     if (isAnswer(seen.state)) {
         known.answer = known.last;

@@ -27,6 +27,8 @@ public:
 
     Timeline(ClusterRegistry& clusters, const RunService& runs, const Clock& clock, Keep keep,
              QObject* parent = nullptr);
+    ~Timeline() override; ///< saves when each state was last seen
+    Q_DISABLE_COPY_MOVE(Timeline)
 
     /// The last 24 hours, oldest first.
     [[nodiscard]] const std::vector<store::Incident>& incidents() const { return m_incidents; }

@@ -257,9 +257,6 @@ std::optional<Error> ClusterServiceImpl::worstError() const
 
 void ClusterServiceImpl::keepHistory(const ClusterStatus& status)
 {
-    if (!m_link.polls()->isEveryNodeTried()) {
-        return;
-    }
     const quorum::Assessment& now = status.assessment;
     const bool isDownWithQuorum = now.service.state == quorum::ServiceLevel::NotServing
                                   && now.state != quorum::ClusterState::Lost;
@@ -268,9 +265,9 @@ void ClusterServiceImpl::keepHistory(const ClusterStatus& status)
                                     .voters = status.assessment.voters,
                                     .state = isDownWithQuorum ? toString(now.service.state)
                                                               : toString(now.state)};
-    TimePoint polledAt = point.at;
+    std::optional<TimePoint> polledAt = point.at;
     for (const NodeRecord& node : m_link.polls()->records()) {
-        polledAt = std::min(polledAt, node.attemptedAt.value_or(polledAt));
+        polledAt = std::min(polledAt, node.attemptedAt); // not set is the least
     }
     m_history.observe(point, polledAt);
 }

@@ -12,7 +12,6 @@ using store::HistoryPoint;
 namespace {
 
 constexpr Millis kHistoryShown = std::chrono::hours(24);
-constexpr Millis kHistoryInterval = std::chrono::minutes(5); ///< between points without a change
 constexpr QLatin1String kUnmonitored("unmonitored");
 
 HistoryPoint gapAfter(TimePoint observedAt)
@@ -24,6 +23,13 @@ HistoryPoint repeatedAt(TimePoint at, HistoryPoint point)
 {
     point.at = at;
     return point;
+}
+
+void logFailure(const Result<void>& written)
+{
+    if (!written) {
+        qWarning("%s", qUtf8Printable(describe(written.error()).english()));
+    }
 }
 
 } // namespace
@@ -39,9 +45,12 @@ HistoryKeeper::HistoryKeeper(store::Activity& store, ClusterId cluster, TimePoin
     : m_store(store)
     , m_cluster(std::move(cluster))
 {
+    // An unreadable history must not stop monitoring.
+    const auto stored =
+        store.history(m_cluster, now - kHistoryShown).value_or(std::vector<HistoryPoint>());
     // Neither a program that crashed nor version 0.3 has marked where it stopped.
     const auto isOpen = [this] { return !m_points.empty() && isMonitored(m_points.back()); };
-    for (const HistoryPoint& point : storedSince(now - kHistoryShown)) {
+    for (const HistoryPoint& point : stored) {
         if (isOpen() && point.at - m_points.back().at > kHistoryInterval + kUnobservedMax) {
             m_points.push_back(gapAfter(m_points.back().at));
         }
@@ -59,14 +68,17 @@ HistoryKeeper::~HistoryKeeper()
     }
 }
 
-void HistoryKeeper::observe(const HistoryPoint& point, TimePoint polledAt)
+void HistoryKeeper::observe(const HistoryPoint& point, std::optional<TimePoint> polledAt)
 {
     if (m_observedAt && point.at - *m_observedAt > kUnobservedMax) {
         add(gapAfter(*m_observedAt));
         m_observedAt.reset();
         m_wokeAt = point.at;
     }
-    if (!m_observedAt && polledAt < m_wokeAt && point.at - m_wokeAt < kUnobservedMax) {
+    if (!polledAt) {
+        return;
+    }
+    if (!m_observedAt && *polledAt < m_wokeAt && point.at - m_wokeAt < kUnobservedMax) {
         return; // responses from before the sleep say nothing about the cluster
     }
     if (m_points.empty() || point.at - m_points.back().at >= kHistoryInterval
@@ -76,32 +88,15 @@ void HistoryKeeper::observe(const HistoryPoint& point, TimePoint polledAt)
     m_observedAt = point.at;
 }
 
-/// An unreadable history must not stop monitoring; failed writes are reported.
-std::vector<HistoryPoint> HistoryKeeper::storedSince(TimePoint since) const
-{
-    return m_store.history(m_cluster, since).value_or(std::vector<HistoryPoint>());
-}
-
 void HistoryKeeper::add(const HistoryPoint& point)
 {
     if (m_observedAt) { // another program's gap is none while this one was monitoring
-        for (const HistoryPoint& other : storedSince(m_points.back().at)) {
-            if (!isMonitored(other) && other.at < point.at) {
-                save(repeatedAt(other.at, m_points.back()));
-            }
-        }
+        logFailure(m_store.fillHistory(m_cluster, m_points.back(), point.at, kUnmonitored));
     }
     std::erase_if(m_points,
                   [&](const HistoryPoint& old) { return old.at < point.at - kHistoryShown; });
     m_points.push_back(point);
-    save(point);
-}
-
-void HistoryKeeper::save(const HistoryPoint& point)
-{
-    if (const auto kept = m_store.addHistory(m_cluster, point); !kept) {
-        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
-    }
+    logFailure(m_store.addHistory(m_cluster, point));
 }
 
 } // namespace quorate::service

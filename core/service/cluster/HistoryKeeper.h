@@ -10,6 +10,8 @@ namespace quorate::service {
 
 /// After this long without an assessment, Quorate was not monitoring. Source: docs/limits.md.
 inline constexpr Millis kUnobservedMax = Seconds(20);
+/// How often an unchanged state is saved, and so how precisely its end is known after a crash.
+inline constexpr Millis kHistoryInterval = std::chrono::minutes(5);
 
 /// False if the point begins a gap, in which Quorate was not running or the computer was asleep.
 [[nodiscard]] bool isMonitored(const store::HistoryPoint& point);
@@ -23,15 +25,14 @@ public:
     ~HistoryKeeper();
     Q_DISABLE_COPY_MOVE(HistoryKeeper)
 
-    /// Call every few seconds. `polledAt` is the time of the oldest poll that the point rests on.
-    void observe(const store::HistoryPoint& point, TimePoint polledAt);
+    /// Call every few seconds. `polledAt` is the time of the oldest poll that the point rests on,
+    /// and is not set while a node has not been polled.
+    void observe(const store::HistoryPoint& point, std::optional<TimePoint> polledAt);
     /// The last 24 hours, oldest first.
     [[nodiscard]] const std::vector<store::HistoryPoint>& points() const { return m_points; }
 
 private:
-    [[nodiscard]] std::vector<store::HistoryPoint> storedSince(TimePoint since) const;
     void add(const store::HistoryPoint& point);
-    void save(const store::HistoryPoint& point);
 
     store::Activity& m_store;
     ClusterId m_cluster;

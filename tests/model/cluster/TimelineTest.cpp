@@ -99,6 +99,18 @@ TEST_F(Watched, AnOutageThatBeganOrEndedUnseenHasARangeForItsDuration)
               text("node-2 was down for 18 s to 88 s (reported by node-1 and node-3)"));
 }
 
+TEST_F(Watched, TheUnmonitoredTimeBeginsAtTheLastPollBeforeQuitting)
+{
+    for (int polls = 0; polls < 100; ++polls) {
+        see(threeNodes());
+    }
+    const TimePoint quitAt = clock.now();
+    restart();
+    see(withSecond(false, PeerState::Down), Seconds(60));
+    ASSERT_EQ(kept.size(), 1U);
+    EXPECT_EQ(kept[0].knownUntil, quitAt);
+}
+
 TEST_F(Watched, WhatWeHadOrderedIsPlannedUntilTheNodeIsBack)
 {
     see(threeNodes());

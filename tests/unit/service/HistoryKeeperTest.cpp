@@ -49,6 +49,17 @@ TEST_F(KeptHistory, SleepIsAGapUntilTheNodesArePolledAgain)
     EXPECT_EQ(periods(), "0-30;202-900;");
 }
 
+TEST_F(KeptHistory, WaitingForTheFirstPollAfterReconnectingIsAGap)
+{
+    HistoryKeeper keeper = start();
+    watch(keeper, 0, 30);
+    for (int second = 31; second <= 60; ++second) {
+        keeper.observe(healthyAt(second), std::nullopt);
+    }
+    EXPECT_FALSE(isMonitored(keeper.points().back()));
+    EXPECT_LT(keeper.points().back().at, at(31));
+}
+
 TEST_F(KeptHistory, EndsAtTheLastPointOfAProgramThatMarkedNoGap)
 {
     for (const int second : {0, 300, 4000, 4010}) {
