@@ -7,6 +7,7 @@
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
+#include "core/run/detail/CheckStep.h"
 #include "core/run/detail/Conditions.h"
 #include "core/run/detail/Inspector.h"
 #include "core/run/detail/Order.h"
@@ -31,30 +32,6 @@ constexpr Millis kSharedPollAgeMax = Seconds(2);
 bool reusesPolls(Flow& flow)
 {
     return flow.state().engine >= EngineVersion::Verifies && !flow.plan().cluster.rules.empty();
-}
-
-/// True if `other` is the guided step that runs where a fact rules out `step`.
-bool isGuidedAlternative(const procedure::PlanStep& other, const procedure::PlanStep& step)
-{
-    return other.kind == StepKind::Manual && other.node == step.node
-           && step.data.ifFact != step.data.unlessFact && other.data.ifFact == step.data.unlessFact
-           && other.data.unlessFact == step.data.ifFact;
-}
-
-/// True if each backup is done, or the operator has confirmed the alternative that follows it.
-bool hasBackups(const procedure::Plan& plan, const RunState& state)
-{
-    const auto isDone = [&state](std::size_t at) {
-        return at < state.steps.size() && state.steps[at].state == StepState::Done;
-    };
-    for (std::size_t at = 0; at < plan.steps.size(); ++at) {
-        if (takesBackup(plan.steps[at]) && !isDone(at)
-            && !(state.engine >= EngineVersion::Verifies && isDone(at + 1)
-                 && isGuidedAlternative(plan.steps[at + 1], plan.steps[at]))) {
-            return false;
-        }
-    }
-    return true;
 }
 
 /// The verdict, unless the simulator has injected a defect.
@@ -89,45 +66,11 @@ Wait undecided(const quorum::GateVerdict& gate)
     return wait;
 }
 
-Wait polling()
-{
-    return {QStringLiteral("polling"), Text::tr("Not all nodes have been polled yet")};
-}
-
 bool isOnlyForLeading(const quorum::GateVerdict& gate)
 {
     return std::ranges::all_of(gate.reasons, [](const quorum::GateReason& reason) {
         return reason.verdict != quorum::Verdict::No || reason.rule == quorum::GateRule::LeaderLast;
     });
-}
-
-/// Whether a node was returned to service a moment ago, and no wait has followed.
-bool hasJustReturned(Flow& flow)
-{
-    const RunState& state = flow.state();
-    for (int index = state.current - 1; index >= 0 && state.watch.inspects
-                                        && stepAt(flow.plan(), index).kind != StepKind::WaitBack;
-         --index) {
-        if (stepAt(flow.plan(), index).closesObligation
-            && progressAt(state, index).state == StepState::Done) {
-            return flow.now() - *progressAt(state, index).endedAt < kSettleLimit;
-        }
-    }
-    return false;
-}
-
-/// Pauses the run, unless roles have just moved and the problem may pass by itself.
-void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
-{
-    if (isHandingOver(flow.plan(), flow.state(), flow.now())) {
-        flow.waitFor(
-            {QStringLiteral("settling"),
-             Text::join({Text::tr("The cluster has not settled since the handover"), what}, ". ")});
-    } else if (hasJustReturned(flow)) {
-        flow.waitFor({QStringLiteral("settling"), what});
-    } else {
-        flow.pause(code, what);
-    }
 }
 
 void refuseToLeave(Flow& flow, const Text& why, const std::vector<quorum::Problem>& problems)
@@ -247,7 +190,7 @@ void StepStart::judgeStep()
         return;
     }
     switch (m_flow.step().kind) {
-    case StepKind::Checks: judgeChecks(); return;
+    case StepKind::Checks: judgeChecks(m_flow); return;
     case StepKind::Gate: judgeGate(); return;
     case StepKind::WaitBack:
         beginWait(m_flow, Stage::WaitBack);
@@ -332,77 +275,6 @@ bool StepStart::pausesAtNoReturn()
         QStringLiteral("point-of-no-return"),
         Text::tr("\"%1\" on %2 cannot be rolled back").arg(point->title, placeOf(m_plan, *point)));
     return true;
-}
-
-void StepStart::judgeChecks()
-{
-    if (!m_flow.isRoundComplete()) {
-        m_flow.waitFor(polling());
-        return;
-    }
-    procedure::CheckContext context;
-    context.now = m_flow.now();
-    context.nextNode = m_flow.step().node;
-    context.doneNodes = doneNodes(m_plan, m_state);
-    context.targetVersion = m_plan.targetVersion;
-    context.policy = m_flow.policy();
-    context.haveBackup = hasBackups(m_plan, m_state);
-    if (m_plan.package) {
-        context.package = m_plan.package->id;
-        context.packageSha256 = m_plan.package->sha256;
-        context.packageBytes = m_plan.package->sizeBytes;
-    }
-    judgeResults(procedure::runChecks(m_plan.checks, *m_state.live.snapshot, context));
-}
-
-void StepStart::judgeResults(const std::vector<procedure::CheckResult>& results)
-{
-    using procedure::CheckOutcome;
-    const QStringList excused = m_flow.policy().repairs + overridesFor(m_state);
-    std::vector<procedure::CheckResult> failed;
-    Wait blocking;
-    Wait unknown;
-    TextList warnings;
-    TextList notes;
-    QStringList accepted;
-    for (const procedure::CheckResult& result : results) {
-        const Text line = Text::join({result.text, result.cure}, ". ");
-        if (result.outcome == CheckOutcome::Passed) {
-            continue;
-        }
-        if (result.outcome == CheckOutcome::NotVerified) {
-            notes.append(Text::tr("Not verified: %1").arg(result.title));
-        } else if (stillBlocks(result, excused)) {
-            (result.outcome == CheckOutcome::Unknown ? unknown : blocking).add({result.id, line});
-            failed.push_back(result);
-        } else if (result.blocks() || excused.contains(result.id)) {
-            notes.append(Text::tr("Continuing despite: %1").arg(result.text));
-        } else if (result.severity == Severity::Warning) {
-            std::ranges::count(m_state.acceptedWarnings, result.id) > 0 ? accepted.append(result.id)
-                                                                        : warnings.append(line);
-        }
-    }
-    // A repair may take a moment to show.
-    const bool isSettling = !m_plan.policy.repairs.isEmpty() && isWorkOver(m_plan, m_state)
-                            && m_flow.now() - m_state.stageSince < lookLimit(m_plan) / 2;
-    if (!blocking.code.isEmpty() && !isSettling) {
-        pauseOnceSettled(m_flow, QStringLiteral("checks-failed"), blocking.text);
-        m_flow.offerOverrides(failed);
-    } else if (!failed.empty()) {
-        m_flow.waitFor(blocking.code.isEmpty() ? unknown : blocking);
-    } else if (!warnings.isEmpty()) {
-        m_flow.pause(QStringLiteral("warnings-not-accepted"), Text::join(warnings, "; "));
-    } else {
-        if (!accepted.isEmpty()) {
-            notes.prepend(Text::tr("Passed with accepted warnings: %1")
-                              .arg(accepted.join(QStringLiteral(", "))));
-        } else if (!notes.isEmpty()) {
-            notes.prepend(Text::tr("No check blocks the run"));
-        }
-        m_flow.finishStep(StepState::Done, notes.isEmpty() ? Text::tr("All checks passed")
-                                                           : Text::join(notes, ". "));
-        m_flow.nextStep();
-    }
 }
 
 /// Someone else may have upgraded the cluster while this run waited. This check avoids taking a

@@ -25,8 +25,6 @@ private:
     bool fitsWindow();
     bool mayBeginOutage();
     bool pausesAtNoReturn();
-    void judgeChecks();
-    void judgeResults(const std::vector<procedure::CheckResult>& results);
     [[nodiscard]] bool isOutdated();
     [[nodiscard]] bool isDrainUndone(const Observation& own) const;
     void judgeGate();

@@ -2,6 +2,7 @@
 #include "core/run/detail/Waits.h"
 
 #include "core/quorum/Service.h"
+#include "core/run/detail/Timing.h"
 
 #include <algorithm>
 
@@ -107,7 +108,41 @@ bool isAnswered(const RunState& state, const NodeId& node)
            && std::ranges::none_of(state.obligations, &ObligationView::isOpen);
 }
 
+/// Whether a node was returned to service a moment ago, and no wait has followed.
+bool hasJustReturned(Flow& flow)
+{
+    const RunState& state = flow.state();
+    for (int index = state.current - 1;
+         index >= 0 && state.watch.inspects
+         && stepAt(flow.plan(), index).kind != procedure::StepKind::WaitBack;
+         --index) {
+        if (stepAt(flow.plan(), index).closesObligation
+            && progressAt(state, index).state == StepState::Done) {
+            return flow.now() - *progressAt(state, index).endedAt < kSettleLimit;
+        }
+    }
+    return false;
+}
+
 } // namespace
+
+Wait polling()
+{
+    return {QStringLiteral("polling"), Text::tr("Not all nodes have been polled yet")};
+}
+
+void pauseOnceSettled(Flow& flow, const QString& code, const Text& what)
+{
+    if (isHandingOver(flow.plan(), flow.state(), flow.now())) {
+        flow.waitFor(
+            {QStringLiteral("settling"),
+             Text::join({Text::tr("The cluster has not settled since the handover"), what}, ". ")});
+    } else if (hasJustReturned(flow)) {
+        flow.waitFor({QStringLiteral("settling"), what});
+    } else {
+        flow.pause(code, what);
+    }
+}
 
 void Waits::releaseNode()
 {
