@@ -34,7 +34,7 @@ public:
         write("c/demo", R"({"settings": {"port": "1003"}})");
         write("a/members", R"(["b", "c"])");
         qputenv("STAND_IN_HOSTS", m_folder.path().toUtf8());
-        qputenv("PATH", path("local").toUtf8() + ':' + m_searchPath);
+        qputenv("PATH", path("local").toUtf8() + QDir::listSeparator().toLatin1() + m_searchPath);
     }
     ~StandInHosts() { qputenv("PATH", m_searchPath); }
 

@@ -126,7 +126,7 @@ TEST_F(RunIncidents, APowerCutAndItsDurationAreInTheSummaryOfASuccess)
 {
     cutPower(2, 136);
     finish();
-    EXPECT_THAT(summary(),
+    EXPECT_THAT(QString::fromStdString(summary()).simplified().toStdString(),
                 testing::ContainsRegex(
                     "doubtful.*Succeeded.*CHG-7.*node-2 could not be reached for 136 s"));
     const Replayed run = test::replayed(recorded(bench));

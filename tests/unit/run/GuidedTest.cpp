@@ -54,13 +54,6 @@ public:
         feed(event::LeaseAnswered{false, std::optional(now + std::chrono::hours(8))});
         lookOn();
     }
-    void lookWith(const std::function<void(NodeRecord&)>& change)
-    {
-        now += Seconds(1);
-        auto changed = std::make_shared<ClusterSnapshot>(*snapshot());
-        std::ranges::for_each(changed->nodes, change);
-        feed(event::Observed{changed});
-    }
     [[nodiscard]] RunView view() const { return viewOf(plan, state, now); }
     [[nodiscard]] std::string actions() const
     {

@@ -256,12 +256,9 @@ TEST(LeftOut, ABackupThatAFactRulesOutNeedsItsGuidedAlternative)
         RunBench bench(plan);
         bench.start();
         for (int polls = 0; polls < 2; ++polls) {
-            bench.now += Seconds(1);
-            auto seen = std::make_shared<ClusterSnapshot>(*bench.snapshot());
-            for (NodeRecord& node : seen->nodes) {
+            bench.lookWith([](NodeRecord& node) {
                 node.last->self.facts[QStringLiteral("api")] = QStringLiteral("false");
-            }
-            bench.feed(event::Observed{seen});
+            });
         }
         ASSERT_EQ(bench.progress(0).state, StepState::Skipped);
         ASSERT_TRUE(command(bench, RunCommand::ConfirmDone)) << bench.attention().toStdString();

@@ -246,6 +246,14 @@ Transition RunBench::look()
     return feed(event::Observed{snapshot()});
 }
 
+void RunBench::lookWith(const std::function<void(NodeRecord&)>& change)
+{
+    now += Seconds(1);
+    auto changed = std::make_shared<ClusterSnapshot>(*snapshot());
+    std::ranges::for_each(changed->nodes, change);
+    feed(run::event::Observed{changed});
+}
+
 void RunBench::lookOn()
 {
     for (int times = 0; times < 50; ++times) {

@@ -3,6 +3,8 @@
 
 #include "core/run/detail/Guards.h"
 
+#include <functional>
+
 namespace quorate::test {
 
 /// A plan as the planner makes them for an MSS appliance of `nodes` nodes (node-1 …, the leader
@@ -46,6 +48,8 @@ public:
     run::Transition look();
     /// Looks until the machine no longer waits for a look (or 50 times).
     void lookOn();
+    /// A second later, a poll in which each node's record is changed.
+    void lookWith(const std::function<void(NodeRecord&)>& change);
     void wait(Millis by) { now += by; }
     /// The act that was sent is done as asked; what it does to the node is the test's business.
     void succeed();
