@@ -276,7 +276,8 @@ void WorkWatch::quit()
     Confirmation question{.title = reasonToStay(),
                           .action = tr("Quit"),
                           .decline = tr("Keep running"),
-                          .consequence = consequencesOfQuitting().join(QLatin1Char(' '))};
+                          .consequence = consequencesOfQuitting().join(QLatin1Char(' ')),
+                          .destructive = true};
     if (const qsizetype count = runsToHandOver(m_context.runs).size(); count > 0) {
         question.consents = {
             {QStringLiteral("hand-over"),

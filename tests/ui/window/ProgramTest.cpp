@@ -100,6 +100,7 @@ TEST_F(ProgramTest, TheDocksQuitIsRefusedAndAskedAboutOnce)
     EXPECT_TRUE(window->isVisible());
     ASSERT_EQ(dialogs.confirmations.size(), 1U);
     EXPECT_TRUE(dialogs.confirmations[0].consents.empty());
+    EXPECT_TRUE(dialogs.confirmations[0].destructive) << "Enter alone must not interrupt a run";
     EXPECT_EQ(finished->count(), 0);
     dialogs.answerNext();
     EXPECT_EQ(finished->count(), 1);
