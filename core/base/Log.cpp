@@ -53,6 +53,15 @@ void logCall(const Call& call, bool isRoutine, bool isGood, const QString& outco
 
 } // namespace
 
+void warning(const Error& cause) { qWarning("%s", qUtf8Printable(describe(cause).english())); }
+
+void warnIfFailed(const Result<void>& result)
+{
+    if (!result) {
+        warning(result.error());
+    }
+}
+
 void failure(const Error& shown)
 {
     QStringList facts{toString(shown.kind), shown.code, shown.endpoint, shown.requestId};

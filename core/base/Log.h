@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/Error.h"
+#include "core/base/Result.h"
 #include "core/base/Time.h"
 
 #include <QLoggingCategory>
@@ -21,6 +21,10 @@ Q_DECLARE_LOGGING_CATEGORY(error)  ///< errors that the user was shown
 
 /// Logs an error that is shown to the user.
 void failure(const Error& shown);
+
+/// Logs an error that has no caller to return to, such as a failed write in the background.
+void warning(const Error& cause);
+void warnIfFailed(const Result<void>& result);
 
 /// One request or remote command. A call that only reads is logged under `poll`, unless it has
 /// just begun to fail, fails differently, or works again. Can be used on any thread.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Timeline.h"
 
+#include "core/base/Log.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
@@ -376,25 +377,24 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
 
 Timeline::Keep keptIn(store::Store& store)
 {
-    const auto tell = [](const Result<void>& done) {
-        if (!done) {
-            qWarning("%s", qUtf8Printable(describe(done.error()).english()));
-        }
-    };
-    return {
-        .incidents =
-            [&store](TimePoint since) {
-                return store.timeline().incidents(since).value_or(std::vector<store::Incident>{});
-            },
-        .lastKnown =
-            [&store] {
-                return store.timeline().lastKnown().value_or(std::vector<store::LastKnown>{});
-            },
-        .add = [&store,
-                tell](const store::Incident& each) { tell(store.timeline().addIncident(each)); },
-        .know = [&store,
-                 tell](const store::LastKnown& each) { tell(store.timeline().setLastKnown(each)); },
-        .lastSent = std::bind_front(&store::OpenActs::lastSent, &store.acts())};
+    return {.incidents =
+                [&store](TimePoint since) {
+                    return store.timeline().incidents(since).value_or(
+                        std::vector<store::Incident>{});
+                },
+            .lastKnown =
+                [&store] {
+                    return store.timeline().lastKnown().value_or(std::vector<store::LastKnown>{});
+                },
+            .add =
+                [&store](const store::Incident& each) {
+                    log::warnIfFailed(store.timeline().addIncident(each));
+                },
+            .know =
+                [&store](const store::LastKnown& each) {
+                    log::warnIfFailed(store.timeline().setLastKnown(each));
+                },
+            .lastSent = std::bind_front(&store::OpenActs::lastSent, &store.acts())};
 }
 
 } // namespace quorate::service

@@ -419,11 +419,8 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change, const QString
             },
         .forget =
             [this](const ActTarget& target) {
-                if (auto done = m_context.store.acts().forgetAct(m_link.profile().id,
-                                                                 target.node.value_or(NodeId{}));
-                    !done) {
-                    qWarning("%s", qUtf8Printable(describe(done.error()).english()));
-                }
+                log::warnIfFailed(m_context.store.acts().forgetAct(m_link.profile().id,
+                                                                   target.node.value_or(NodeId{})));
             },
         .findOpen =
             [this](const ActTarget& target, const Act& act) {
@@ -543,9 +540,7 @@ void ClusterActs::settle(const store::OpenAct& open)
                 .arg(titleOf(nameOf(open.node), open.act)),
             store::StepMark{.key = open.key});
     });
-    if (!done) {
-        qWarning("%s", qUtf8Printable(describe(done.error()).english()));
-    }
+    log::warnIfFailed(done);
     Q_EMIT settled();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/ClusterLink.h"
 
+#include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/ConnectionEdit.h"
 #include "core/service/cluster/Environments.h"
@@ -377,9 +378,7 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
             m_context.actor(), m_profile.id, QStringLiteral("connect"),
             Text::tr("The cluster's nodes changed to %1").arg(names.join(QStringLiteral(", "))));
     }
-    if (!kept) { // the nodes will be rediscovered next time
-        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
-    }
+    log::warnIfFailed(kept); // the nodes will be rediscovered next time
     makePolls();
     makePlatform();
     m_polls->start();
@@ -429,9 +428,7 @@ void ClusterLink::learnOwnId()
         return;
     }
     m_profile.ownId = ownId;
-    if (auto kept = changeProfile([&ownId](auto& stored) { stored.ownId = ownId; }); !kept) {
-        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
-    }
+    log::warnIfFailed(changeProfile([&ownId](auto& stored) { stored.ownId = ownId; }));
 }
 
 /// Fetches the user's permissions after the nodes respond, so callers that only want the status

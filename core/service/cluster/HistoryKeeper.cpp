@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/HistoryKeeper.h"
 
+#include "core/base/Log.h"
 #include "core/quorum/Service.h"
 
 #include <utility>
@@ -23,13 +24,6 @@ HistoryPoint repeatedAt(TimePoint at, HistoryPoint point)
 {
     point.at = at;
     return point;
-}
-
-void logFailure(const Result<void>& written)
-{
-    if (!written) {
-        qWarning("%s", qUtf8Printable(describe(written.error()).english()));
-    }
 }
 
 } // namespace
@@ -91,12 +85,12 @@ void HistoryKeeper::observe(const HistoryPoint& point, std::optional<TimePoint> 
 void HistoryKeeper::add(const HistoryPoint& point)
 {
     if (m_observedAt) { // another program's gap is none while this one was monitoring
-        logFailure(m_store.fillHistory(m_cluster, m_points.back(), point.at, kUnmonitored));
+        log::warnIfFailed(m_store.fillHistory(m_cluster, m_points.back(), point.at, kUnmonitored));
     }
     std::erase_if(m_points,
                   [&](const HistoryPoint& old) { return old.at < point.at - kHistoryShown; });
     m_points.push_back(point);
-    logFailure(m_store.addHistory(m_cluster, point));
+    log::warnIfFailed(m_store.addHistory(m_cluster, point));
 }
 
 } // namespace quorate::service

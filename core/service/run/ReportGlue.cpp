@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/ReportGlue.h"
 
+#include "core/base/Log.h"
 #include "core/base/PlainFile.h"
 #include "core/report/Evidence.h"
 #include "core/report/LinkedRuns.h"
@@ -231,12 +232,9 @@ void rememberSigner(store::Store& store, const report::EvidenceSigner& signer)
         known[QString::fromLatin1(each.sha256.toHex())] = each.subject;
     }
     known[QString::fromLatin1(identity->sha256.toHex())] = identity->subject;
-    const auto kept =
+    log::warnIfFailed(
         store.setSetting(QString::fromLatin1(kSignersSetting),
-                         QString::fromUtf8(QJsonDocument(known).toJson(QJsonDocument::Compact)));
-    if (!kept) {
-        qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
-    }
+                         QString::fromUtf8(QJsonDocument(known).toJson(QJsonDocument::Compact))));
 }
 
 std::shared_ptr<const ReportMaker> makeReportMaker(std::shared_ptr<const Clock> clock,

@@ -2,6 +2,7 @@
 #include "core/service/run/RunBook.h"
 
 #include "core/base/Json.h"
+#include "core/base/Log.h"
 #include "core/base/PlainFile.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/Machine.h"
@@ -144,7 +145,7 @@ void RunBook::reload()
 {
     auto rows = m_context.store.journal().runs();
     if (!rows) {
-        qWarning("%s", qUtf8Printable(describe(rows.error()).english()));
+        log::warning(rows.error());
         return;
     }
     std::vector<Entry> entries;
@@ -162,7 +163,7 @@ void RunBook::reload()
         entry.view = withRestored(entry.row, entry.view);
         entry.stored = withRestored(entry.row, entry.stored);
         if (entry.problem && !entry.row.ended && (!isKnown || known->problem != entry.problem)) {
-            qWarning("%s", qUtf8Printable(describe(*entry.problem).english()));
+            log::warning(*entry.problem);
         }
         endIfAbandoned(entry);
         entries.push_back(std::move(entry));

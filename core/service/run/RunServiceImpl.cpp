@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunServiceImpl.h"
 
+#include "core/base/Log.h"
 #include "core/os/Workstation.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/Inspect.h"
@@ -247,9 +248,7 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
                 m_context.actor(), entry->row.cluster, QStringLiteral("run"),
                 activityLine(*entry->view, entry->view->sentence));
         }
-        if (!kept) {
-            qWarning("%s", qUtf8Printable(describe(kept.error()).english()));
-        }
+        log::warnIfFailed(kept);
     }
     if (entry->view->isHandedOver && !driven->second.leaving) {
         static_cast<void>(leave(id)); // handOver checks the result on the hosts
@@ -308,12 +307,9 @@ Result<RunId> RunServiceImpl::begin(const RunId& id, const StartRequest& request
             row.id, QStringLiteral("failed"))); // report the original error
         return fail(std::move(started).error());
     }
-    auto noted =
-        m_context.store.log().addActivity(row.startedBy, row.cluster, QStringLiteral("run"),
-                                          activityLine(view, startText((*driven)->runner->view())));
-    if (!noted) {
-        qWarning("%s", qUtf8Printable(describe(noted.error()).english()));
-    }
+    log::warnIfFailed(m_context.store.log().addActivity(
+        row.startedBy, row.cluster, QStringLiteral("run"),
+        activityLine(view, startText((*driven)->runner->view()))));
     onRunnerChanged(row.id);
     Q_EMIT runsChanged();
     return row.id;
@@ -598,7 +594,7 @@ void RunServiceImpl::takeCommands()
     for (const RunId& id : ids) {
         const auto wishes = m_context.store.journal().takeRunCommands(id);
         if (!wishes) {
-            qWarning("%s", qUtf8Printable(describe(wishes.error()).english()));
+            log::warning(wishes.error());
             return;
         }
         for (const store::RunCommandRow& wish : *wishes) {
@@ -630,9 +626,7 @@ void RunServiceImpl::pauseIfReadOnly(const RunId& id)
             m_context.actor(), where, QStringLiteral("run"),
             Text::tr("Run %1 is pausing because its cluster is now read-only").arg(id.value));
     }
-    if (!done) {
-        qWarning("%s", qUtf8Printable(describe(done.error()).english()));
-    }
+    log::warnIfFailed(done);
 }
 
 /// The sender may have exited, so a refused command is logged to the activity.
@@ -647,13 +641,10 @@ void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
     if (refusal.isEmpty() || !entry) {
         return;
     }
-    const auto noted = m_context.store.log().addActivity(
+    log::warnIfFailed(m_context.store.log().addActivity(
         wish.actor, entry->row.cluster, QStringLiteral("run"),
         Text::tr("Run %1: the command \"%2\" from %3 was ignored: %4")
-            .arg(id.value, wish.command.section(u'=', 0, 0), wish.actor, refusal));
-    if (!noted) {
-        qWarning("%s", qUtf8Printable(describe(noted.error()).english()));
-    }
+            .arg(id.value, wish.command.section(u'=', 0, 0), wish.actor, refusal)));
 }
 
 } // namespace quorate::service
