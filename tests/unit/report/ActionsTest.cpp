@@ -96,10 +96,11 @@ protected:
         bench.node(node).answers = false;
         const TimePoint since = bench.now + Seconds(1);
         for (int second = 0; second < seconds; ++second) {
-            bench.wait(Seconds(1));
-            auto seen = std::make_shared<ClusterSnapshot>(*bench.snapshot());
-            seen->nodes.at(std::size_t(node) - 1).failingSince = since;
-            bench.feed(run::event::Observed{seen});
+            bench.lookWith([&](NodeRecord& each) {
+                if (each.id.value == u"node-%1"_qs.arg(node)) {
+                    each.failingSince = since;
+                }
+            });
         }
         bench.node(node).answers = true;
     }
@@ -126,7 +127,7 @@ TEST_F(RunIncidents, APowerCutAndItsDurationAreInTheSummaryOfASuccess)
 {
     cutPower(2, 136);
     finish();
-    EXPECT_THAT(QString::fromStdString(summary()).simplified().toStdString(),
+    EXPECT_THAT(QString::fromStdString(summary()).replace(u'\n', u' ').toStdString(),
                 testing::ContainsRegex(
                     "doubtful.*Succeeded.*CHG-7.*node-2 could not be reached for 136 s"));
     const Replayed run = test::replayed(recorded(bench));
