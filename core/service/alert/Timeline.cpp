@@ -66,13 +66,13 @@ Timeline::Timeline(ClusterRegistry& clusters, const RunService& runs, const Cloc
         followOutage(m_known[{incident.cluster, incident.node}].outage, incident);
     }
     connect(&clusters, &ClusterRegistry::statusChanged, this, &Timeline::look);
+    connect(&clusters, &ClusterRegistry::clustersChanged, this, &Timeline::dropRemovedClusters);
 }
 
 Timeline::~Timeline()
 {
     for (const auto& [key, known] : m_known) {
-        const bool isRemoved = m_clusters.service(key.first) == nullptr;
-        if (m_keep.know && known.last.at > known.keptAt && !isRemoved) {
+        if (m_keep.know && known.last.at > known.keptAt) {
             m_keep.know(known.last);
         }
     }
@@ -89,6 +89,19 @@ const Outage* Timeline::outageOf(const ClusterId& cluster, const NodeId& node) c
 {
     const auto found = m_known.find({cluster, node});
     return found == m_known.end() || !found->second.outage ? nullptr : &*found->second.outage;
+}
+
+void Timeline::dropRemovedClusters()
+{
+    const auto isRemoved = [clusters = m_clusters.clusters()](const ClusterId& id) {
+        return std::ranges::count(clusters, id) == 0;
+    };
+    const auto isOfRemoved = [&](const auto& entry) { return isRemoved(entry.first.first); };
+    std::erase_if(m_known, isOfRemoved);
+    std::erase_if(m_orders, isOfRemoved);
+    if (std::erase_if(m_incidents, [&](const auto& each) { return isRemoved(each.cluster); }) > 0) {
+        Q_EMIT changed();
+    }
 }
 
 void Timeline::look(const ClusterId& id)

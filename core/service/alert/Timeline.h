@@ -61,6 +61,7 @@ private:
         bool wasOut = false;  ///< the node went out; the order is done once it is back
         bool isOfRun = false; ///< a run brings back the nodes it takes out
     };
+    void dropRemovedClusters(); ///< as the store does
     void look(const ClusterId& id);
     void seeNonVoters(const ClusterStatus& status);
     void noteOrders(const ClusterService& service, const ClusterId& id);

@@ -111,6 +111,21 @@ TEST_F(Watched, TheUnmonitoredTimeBeginsAtTheLastPollBeforeQuitting)
     EXPECT_EQ(kept[0].knownUntil, quitAt);
 }
 
+TEST_F(Watched, ARemovedClusterLeavesNothingBehind)
+{
+    see(withSecond(false, PeerState::Down));
+    see(withSecond(false, PeerState::Down));
+    const store::Incident down = kept.at(0);
+    Q_EMIT clusters.clustersChanged();
+    ASSERT_NE(timeline->outageOf(down.cluster, down.node), nullptr);
+    ASSERT_TRUE(clusters.remove(down.cluster));
+    known.clear();
+    EXPECT_EQ(timeline->outageOf(down.cluster, down.node), nullptr);
+    EXPECT_TRUE(timeline->incidents().empty());
+    restart();
+    EXPECT_TRUE(known.empty());
+}
+
 TEST_F(Watched, WhatWeHadOrderedIsPlannedUntilTheNodeIsBack)
 {
     see(threeNodes());

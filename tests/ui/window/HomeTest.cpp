@@ -291,7 +291,6 @@ TEST_F(Home, AFirstStartIsAWelcomeAndNothingIsEnabledThatDoesNothing)
     window->links().openFile(folder.write(QStringLiteral("c"), fixtures::serverPem()));
     EXPECT_TRUE(find<NoticeBar>("judgeNotice")->text().contains(QStringLiteral("as a TLS server")));
     window.reset();
-    timeline.reset();
     clusters.reset(); // the fixture would look at the first of them
 }
 

@@ -56,7 +56,6 @@ protected:
                        std::vector<service::ClusterStatus> others = {})
     {
         others.insert(others.begin(), std::move(status));
-        timeline.reset(); // it reads the registry when it is destroyed
         clusters = std::make_unique<fixtures::FixtureRegistry>(std::move(others));
         attention = std::make_unique<service::Attention>(*clusters, runs, clock);
         timeline = std::make_unique<service::Timeline>(
