@@ -46,8 +46,8 @@ Text nodeOutageText(const Outage& outage, bool lasts, const Text& duration)
         .arg(storedStateName(outage.state));
 }
 
-/// The node's state is unchanged, but the outage is no longer planned.
-bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
+/// The state is unchanged: the outage is no longer planned, or monitoring has resumed.
+bool isContinuation(const store::Incident& incident) { return incident.from == incident.to; }
 
 /// Zero if the change was seen as it happened.
 Millis gapBefore(const store::Incident& incident)
@@ -56,7 +56,7 @@ Millis gapBefore(const store::Incident& incident)
     return incident.knownUntil != TimePoint{} && gap > kUnobservedMax ? gap : Millis(0);
 }
 
-/// A range if the outage began or ended unseen.
+/// A range if part of the outage was not monitored.
 Text outageDuration(const Outage& outage, TimePoint now)
 {
     const TimePoint end = outage.end.value_or(now);
@@ -79,7 +79,7 @@ void followOutage(std::optional<Outage>& outage, const store::Incident& incident
                         .start = incident.at,
                         .plannedBy = incident.plannedBy};
     }
-    if (isOverdue(incident)) {
+    if (isContinuation(incident) && incident.plannedBy.isEmpty()) {
         outage->plannedBy = {};
     }
     outage->state = incident.to;
@@ -97,7 +97,7 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
             outages[found->second].unmonitored += gapBefore(incident);
         }
         // A cluster may be degraded for days, which must not count as part of an outage.
-        if (found != open.end()
+        if (found != open.end() && !isContinuation(incident)
             && (states::isGood(incident.to) || incident.to == states::kDegraded
                 || incident.from == states::kDegraded)) {
             outages[found->second].end = incident.at;
@@ -117,7 +117,7 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
             if (gapBefore(incident) > Millis(0)) {
                 outages.back().notBefore = incident.knownUntil;
             }
-        } else if (isOverdue(incident)) {
+        } else if (isContinuation(incident) && incident.plannedBy.isEmpty()) {
             outages[found->second].plannedBy = {};
         } else if (badness(incident.to) > badness(outages[found->second].state)) {
             outages[found->second].state = incident.to;

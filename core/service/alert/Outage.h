@@ -19,7 +19,7 @@ struct Outage {
     Text plannedBy{}; ///< empty: unplanned
     /// The earliest it can have begun, if we were not watching. nullopt: it began at `start`.
     std::optional<TimePoint> notBefore{};
-    Millis unmonitored{0}; ///< after `start`, before each change that was not seen as it happened
+    Millis unmonitored{0}; ///< after `start`
     [[nodiscard]] bool isOfCluster() const { return name.isEmpty(); }
     bool operator==(const Outage&) const = default;
 };

@@ -288,7 +288,13 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
     Known& known = m_known[key];
     judgeOrder(key, states::isGood(seen.state));
     const bool isNew = known.last.state.isEmpty();
-    if (seen.state != known.last.state) {
+    if (now - known.doubtSince.value_or(now) > kUnobservedMax) {
+        known.doubtSince.reset(); // it is from before a sleep
+    }
+    const bool isUnchanged = seen.state == known.last.state;
+    // The outage may have ended and begun again while nothing was monitored.
+    const bool isSeenAgain = isUnchanged && known.outage && now - known.last.at > kUnobservedMax;
+    if (!isUnchanged || isSeenAgain) {
         if (states::isUncertain(seen.state) && now - known.doubtSince.value_or(now) < kDoubtMax) {
             known.doubtSince = known.doubtSince.value_or(now);
             return;
@@ -301,7 +307,9 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
                                  .from = known.last.state,
                                  .to = seen.state,
                                  .seenBy = seen.by,
-                                 .plannedBy = states::isGood(seen.state) ? Text() : plannedBy(key)};
+                                 .plannedBy = isSeenAgain                  ? known.outage->plannedBy
+                                              : states::isGood(seen.state) ? Text()
+                                                                           : plannedBy(key)};
         followOutage(known.outage, incident);
         if (!isNew || !states::isGood(seen.state)) { // a good initial state is not an incident
             record(incident);
@@ -309,8 +317,8 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
         }
     }
     known.doubtSince.reset();
-    const bool tells = known.last.state != seen.state || known.last.version != version
-                       || now - known.keptAt >= kHistoryInterval;
+    const bool tells =
+        !isUnchanged || known.last.version != version || now - known.keptAt >= kHistoryInterval;
     known.last = {key.first, key.second, name, seen.state, version, now};
     if (isAnswer(seen.state)) {
         known.answer = known.last;

@@ -3,6 +3,7 @@
 #include "tests/support/Test.h"
 
 #include "core/service/alert/Attention.h"
+#include "core/service/alert/IncidentStates.h"
 #include "core/service/alert/NodeNeeds.h"
 #include "core/service/alert/Timeline.h"
 #include "tests/fixtures/FixtureRuns.h"
@@ -78,7 +79,9 @@ TEST_F(Watched, ANodeThatGoesDownAndComesBackIsOneOutageWithWitnesses)
     EXPECT_EQ(kept[0].to, text("down"));
     EXPECT_EQ(kept[0].seenBy, text("node-1 and node-3"));
     EXPECT_TRUE(kept[0].plannedBy.isEmpty());
-    see(withSecond(false, PeerState::Down), Seconds(598));
+    for (int polls = 0; polls < 299; ++polls) {
+        see(withSecond(false, PeerState::Down));
+    }
     see(threeNodes());
     ASSERT_EQ(outages().size(), 1U);
     EXPECT_EQ(textOf(outages()[0], clock.now()),
@@ -97,6 +100,43 @@ TEST_F(Watched, AnOutageThatBeganOrEndedUnseenHasARangeForItsDuration)
               text("node-2 was down for 16 s to 86 s (reported by node-1 and node-3)"));
     EXPECT_EQ(textOf(outages().at(1), clock.now()),
               text("node-2 was down for 18 s to 88 s (reported by node-1 and node-3)"));
+}
+
+TEST_F(Watched, AnOutageSeenBeforeAndAfterASleepOrRestartIsNotTakenAsContinuous)
+{
+    see(threeNodes());
+    see(withSecond(false, PeerState::Down));
+    see(withSecond(false, PeerState::Down), Seconds(10));
+    see(withSecond(false, PeerState::Down), Seconds(30));
+    EXPECT_EQ(textOf(outages().at(0), clock.now()),
+              text("node-2 has been down for 10 s to 40 s (reported by node-1 and node-3)"));
+    restart();
+    see(withSecond(false, PeerState::Down), Seconds(30));
+    see(threeNodes());
+    ASSERT_EQ(outages().size(), 1U);
+    EXPECT_EQ(textOf(outages()[0], clock.now()),
+              text("node-2 was down for 12 s to 72 s (reported by node-1 and node-3)"));
+}
+
+TEST_F(Watched, ASilenceJustBeforeASleepIsNotTheStartOfAnOutageAfterIt)
+{
+    see(threeNodes());
+    see(withSecond(false, PeerState::Ready));
+    see(withSecond(false, PeerState::Down), Seconds(60));
+    see(threeNodes());
+    EXPECT_EQ(textOf(outages().at(0), clock.now()),
+              text("node-2 was down for 2 s to 64 s (reported by node-1 and node-3)"));
+}
+
+TEST(Outages, UnmonitoredTimeDoesNotSplitADegradedPeriod)
+{
+    const TimePoint start = fixtures::sceneTime();
+    const QString degraded = states::kDegraded;
+    const auto outages = outagesOf(
+        {{.at = start, .to = degraded},
+         {.at = start + Seconds(60), .knownUntil = start, .from = degraded, .to = degraded}});
+    ASSERT_EQ(outages.size(), 1U);
+    EXPECT_EQ(outages[0].unmonitored, Seconds(60));
 }
 
 TEST_F(Watched, TheUnmonitoredTimeBeginsAtTheLastPollBeforeQuitting)
