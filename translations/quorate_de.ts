@@ -29708,6 +29708,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>In this computer&apos;s time zone. The plan hash stays the same</source>
         <translation>In der Zeitzone dieses Computers. Der Hash des Plans bleibt gleich</translation>
     </message>
+    <message>
+        <source>Backup folder</source>
+        <translation>Sicherungsordner</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::PoolDialog</name>

@@ -18,6 +18,7 @@
 #include "ui/upgrade/WizardPages.h"
 
 #include <QCheckBox>
+#include <QDir>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMouseEvent>
@@ -184,6 +185,7 @@ QWidget* PlanPage::makeFacts()
 {
     auto* card = new Card(theme(), tr("Summary"), this);
     m_facts = new KeyValueList(theme(), card);
+    m_facts->setObjectName(QStringLiteral("planFacts"));
     card->add(m_facts);
     m_pause = new QCheckBox(tr("Pause before the point of no return"), card);
     m_pause->setObjectName(QStringLiteral("pauseAtNoReturnCheck"));
@@ -304,6 +306,9 @@ void PlanPage::refresh()
         {tr("User impact"), plan->userImpact.translated(), TextStyle::Body,
          plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
         {tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
+    if (!plan->backupFolder.isEmpty()) {
+        facts.push_back({tr("Backup folder"), QDir::toNativeSeparators(plan->backupFolder)});
+    }
     if (const auto& saved = m_controller.savedPlan()) {
         facts.push_back(
             {tr("Saved plan"),

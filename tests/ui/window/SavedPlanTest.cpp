@@ -5,6 +5,7 @@
 #include "core/service/team/SavedPlan.h"
 #include "tests/fixtures/FailedUpgrade.h"
 #include "tests/support/TempDir.h"
+#include "ui/common/widget/Lists.h"
 #include "ui/shell/Links.h"
 #include "ui/upgrade/MethodChoice.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -60,6 +61,17 @@ TEST_F(OpenedPlan, KeepsItsHashAndGivesItsTicketToTheChangeRequest)
     EXPECT_TRUE(page.contains("Change request CHG-7<"));
     EXPECT_TRUE(page.contains(procedure::planHash(plan).toLatin1()));
     EXPECT_EQ(service::readPlan(folder.path(u"again.yaml"_qs)).value().ticket, u"CHG-7"_qs);
+}
+
+TEST_F(OpenedPlan, ShowsWhereTheBackupGoes)
+{
+    plan.backupFolder = folder.path(u"snapshots"_qs);
+    procedure::setBackupFolder(plan, plan.backupFolder);
+    plan.package.reset();
+    openPlan();
+    ASSERT_TRUE(showsPlan());
+    EXPECT_THAT(find<KeyValueList>("planFacts")->items(),
+                testing::Contains(KeyValueItem{u"Backup folder"_qs, plan.backupFolder}));
 }
 
 TEST_F(OpenedPlan, IsScheduledWithinItsWindowAndKeepsItsHash)
