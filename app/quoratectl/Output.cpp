@@ -10,6 +10,7 @@
 #include <QHash>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
 
 namespace quorate::ctl {
@@ -95,7 +96,9 @@ int endedWith(int code, const QString& command)
     }
     const QString reason = qt_error_string(log::outputError());
     log::failure(makeError(ErrorKind::Storage, QStringLiteral("cannot-write-output"), reason));
-    printError(Text::tr("quoratectl: Cannot write to standard output: %1").arg(reason));
+    if (log::outputError() != EPIPE) { // a reader such as head leaves on purpose
+        printError(Text::tr("quoratectl: Cannot write to standard output: %1").arg(reason));
+    }
     return command == QLatin1String("status") ? kCouldNotTell : code == kDone ? kRefused : code;
 }
 

@@ -28,6 +28,20 @@ TEST(CtlOutput, whatDoesNotArriveIsNoSuccess)
     }
 }
 
+/// As with `quoratectl … | head`. The pipe has lost its reader before the program starts.
+TEST(CtlOutput, aReaderThatLeavesGetsNoMessage)
+{
+    const test::TempDir home;
+    const test::ProgramOutcome outcome = test::runProgram(
+        text("/bin/sh"),
+        {text("-ec"),
+         text(R"(cd "$1"; mkfifo pipe; exec 3<>pipe >pipe 3<&-; exec "$0" --home home procedures)"),
+         Ctl::program(), home.path()},
+        Seconds(30));
+    EXPECT_EQ(outcome.exitCode, 1);
+    EXPECT_EQ(outcome.errors.toStdString(), "");
+}
+
 TEST(CtlOutput, aReportOnAFullDiskIsNoSuccess)
 {
     const test::TempDir home;
