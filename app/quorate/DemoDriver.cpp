@@ -279,10 +279,7 @@ bool DemoDriver::watchRun()
     if (view->stepNumber >= m_picturedStep + kStepsPerPicture) {
         m_picturedStep = view->stepNumber;
         picture(QStringLiteral("run-step-%1").arg(view->stepNumber));
-        say(Text::layout("step %1 of %2: %3")
-                .arg(view->stepNumber)
-                .arg(view->steps.size())
-                .arg(view->sentence));
+        say(view->sentence);
     }
     const bool waits = view->phase == run::RunPhase::Paused && view->attention;
     // An interrupted run is already being resumed.
