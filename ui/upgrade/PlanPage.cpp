@@ -307,7 +307,8 @@ void PlanPage::refresh()
          plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
         {tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
     if (!plan->backupFolder.isEmpty()) {
-        facts.push_back({tr("Backup folder"), QDir::toNativeSeparators(plan->backupFolder)});
+        facts.insert(facts.end() - 1, KeyValueItem{tr("Backup folder"),
+                                                   QDir::toNativeSeparators(plan->backupFolder)});
     }
     if (const auto& saved = m_controller.savedPlan()) {
         facts.push_back(
