@@ -99,8 +99,10 @@ TEST(CannotAsk, IsUnknownInTheHistoryAndTheAlerts)
     status.assessment = quorum::assess(*snapshot, clock.now());
     status.connection = ConnectionState::Disconnected;
     clusters.at(0).setStatus(status);
-    clock.advance(Seconds(120));
-    clusters.at(0).setStatus(status);
+    for (int polls = 0; polls < 60; ++polls) {
+        clock.advance(Seconds(2));
+        clusters.at(0).setStatus(status);
+    }
     for (const NodeId& node : {NodeId{}, snapshot->nodes.front().id}) {
         const Outage* outage = timeline.outageOf(status.identity.id, node);
         ASSERT_NE(outage, nullptr);
