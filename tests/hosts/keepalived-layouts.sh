@@ -63,7 +63,7 @@ case_active_active() {
   expect_output 'haproxy is inactive'
 
   note "the included files name the address that a killed keepalived left behind"
-  on 1 'systemctl kill -s KILL keepalived'
+  crash_keepalived 1
   record_host keepalived killed 1
   home=$folder/new ctl connect --system keepalived --ssh-config lab/ssh_config --environment test host-{1,2}
   home=$folder/new ctl status || true

@@ -56,7 +56,7 @@ case_unfit_pair() {
   lab in ip route del unreachable 10.78.0.100/32
 
   note "a killed keepalived leaves the address behind"
-  on "$owner" 'systemctl kill -s KILL keepalived'
+  crash_keepalived "$owner"
   await "a second owner" on "$standby" 'ip address show | grep -F 10.78.0.100/'
   exits 2 ctl status
   expect_output 'left the virtual address behind'

@@ -52,6 +52,9 @@ followers() { grep -vx "$(lab leader)" <<<"$hosts"; }
 cut_ssh() { on "$1" 'nft "add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c tcp dport 22 drop"'; }
 mend_ssh() { on "$1" 'nft flush ruleset'; }
 
+# The processes are suspended first, because the VRRP child releases the address if it outlives its parent.
+crash_keepalived() { on "$1" 'systemctl kill -s STOP keepalived; systemctl kill -s KILL keepalived'; }
+
 # Makes a program record each call whose arguments match a pattern as an event, and wait while that event is held.
 # The record is the evidence, independent of Quorate, of what ran how often and in which order.
 trace() { # event program pattern
