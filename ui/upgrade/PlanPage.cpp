@@ -301,15 +301,14 @@ void PlanPage::refresh()
                                                                     leaderWord(plan->cluster.rules))
                                     : node.value);
     }
-    std::vector<KeyValueItem> facts{
-        {tr("Order"), order.join(QStringLiteral(" → "))},
-        {tr("User impact"), plan->userImpact.translated(), TextStyle::Body,
-         plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
-        {tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
+    std::vector<KeyValueItem> facts{{tr("Order"), order.join(QStringLiteral(" → "))},
+                                    {tr("User impact"), plan->userImpact.translated(),
+                                     TextStyle::Body,
+                                     plan->cutsUsersOff ? Tone::Warn : Tone::Plain}};
     if (!plan->backupFolder.isEmpty()) {
-        facts.insert(facts.end() - 1, KeyValueItem{tr("Backup folder"),
-                                                   QDir::toNativeSeparators(plan->backupFolder)});
+        facts.push_back({tr("Backup folder"), QDir::toNativeSeparators(plan->backupFolder)});
     }
+    facts.push_back({tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed});
     if (const auto& saved = m_controller.savedPlan()) {
         facts.push_back(
             {tr("Saved plan"),

@@ -49,6 +49,12 @@ Text nodeOutageText(const Outage& outage, bool lasts, const Text& duration)
 /// The state is unchanged: the outage is no longer planned, or monitoring has resumed.
 bool isContinuation(const store::Incident& incident) { return incident.from == incident.to; }
 
+/// The outage continues, and no run or action accounts for it.
+bool isOverdue(const store::Incident& incident)
+{
+    return isContinuation(incident) && incident.plannedBy.isEmpty();
+}
+
 /// Zero if the change was seen as it happened.
 Millis gapBefore(const store::Incident& incident)
 {
@@ -79,7 +85,7 @@ void followOutage(std::optional<Outage>& outage, const store::Incident& incident
                         .start = incident.at,
                         .plannedBy = incident.plannedBy};
     }
-    if (isContinuation(incident) && incident.plannedBy.isEmpty()) {
+    if (isOverdue(incident)) {
         outage->plannedBy = {};
     }
     outage->state = incident.to;
@@ -117,7 +123,7 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
             if (gapBefore(incident) > Millis(0)) {
                 outages.back().notBefore = incident.knownUntil;
             }
-        } else if (isContinuation(incident) && incident.plannedBy.isEmpty()) {
+        } else if (isOverdue(incident)) {
             outages[found->second].plannedBy = {};
         } else if (badness(incident.to) > badness(outages[found->second].state)) {
             outages[found->second].state = incident.to;

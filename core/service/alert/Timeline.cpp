@@ -306,10 +306,12 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
                                  .name = name,
                                  .from = known.last.state,
                                  .to = seen.state,
-                                 .seenBy = seen.by,
-                                 .plannedBy = isSeenAgain                  ? known.outage->plannedBy
-                                              : states::isGood(seen.state) ? Text()
-                                                                           : plannedBy(key)};
+                                 .seenBy = seen.by};
+        if (isSeenAgain) {
+            incident.plannedBy = known.outage->plannedBy;
+        } else if (!states::isGood(seen.state)) {
+            incident.plannedBy = plannedBy(key);
+        }
         followOutage(known.outage, incident);
         if (!isNew || !states::isGood(seen.state)) { // a good initial state is not an incident
             record(incident);

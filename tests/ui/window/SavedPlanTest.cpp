@@ -65,8 +65,7 @@ TEST_F(OpenedPlan, KeepsItsHashAndGivesItsTicketToTheChangeRequest)
 
 TEST_F(OpenedPlan, ShowsWhereTheBackupGoes)
 {
-    plan.backupFolder = folder.path(u"snapshots"_qs);
-    procedure::setBackupFolder(plan, plan.backupFolder);
+    procedure::setBackupFolder(plan, folder.path(u"snapshots"_qs));
     plan.package.reset();
     openPlan();
     ASSERT_TRUE(showsPlan());
