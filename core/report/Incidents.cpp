@@ -94,7 +94,8 @@ void addInherited(std::vector<Incident>& out, const procedure::Plan& plan,
 
 } // namespace
 
-Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool isOver) const
+Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool isOver,
+                                        const std::vector<run::Gap>& gaps) const
 {
     if (isInherited) {
         return {
@@ -109,42 +110,51 @@ Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool 
     }
     const Millis silent = silence + (end - silentSince.value_or(end));
     const bool wasOnlySilent = silent >= end - from; // it may have served all the time
+    TimePoint earliest = from;
+    Millis unmonitored{0};
+    bool meetsGap = false;
+    for (const run::Gap& gap : gaps) {
+        if (gap.from < end && gap.until >= from) {
+            meetsGap = true;
+            earliest = std::min(earliest, gap.from);
+            unmonitored += std::min(gap.until, end) - std::max(gap.from, from);
+        }
+    }
+    const Millis monitored = end - from - unmonitored;
+    QString detail;
+    if (meetsGap) {
+        detail = isOver ? u"Quorate was monitoring for only %1 of that time"_qs.arg(
+                     exactDuration(monitored))
+                        : u"Only monitored time is counted"_qs;
+    } else if (!wasOnlySilent && silent >= Seconds(1)) {
+        detail = u"It could not be reached for %1 of that time"_qs.arg(exactDuration(silent));
+    }
     return {u"node"_qs,
             node,
-            from,
-            end - from,
+            isOver ? earliest : from,
+            isOver ? end - earliest : monitored,
             isOver,
             (wasOnlySilent ? u"%1 could not be reached"_qs : u"%1 was out of service"_qs)
                 .arg(node.value),
-            wasOnlySilent || (wasUnwatched && silentSince) || silent < Seconds(1)
-                ? QString()
-                : u"It could not be reached for %1 of that time"_qs.arg(exactDuration(silent)),
-            wasUnwatched && isOver};
+            detail,
+            meetsGap && isOver};
 }
 
 void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& happened,
                            const run::RunState& state)
 {
-    const bool isResumed = std::holds_alternative<run::event::Resumed>(happened.body);
-    for (auto& [node, absence] : m_absent) {
-        absence.wasUnwatched = absence.wasUnwatched || isResumed;
-    }
-    if (m_runningAt && isResumed) {
+    if (m_runningAt && std::holds_alternative<run::event::Resumed>(happened.body)) {
+        const TimePoint since = state.live.memory.gapSince.value_or(*m_runningAt);
         m_ended.push_back({u"interrupted"_qs,
                            {},
-                           *m_runningAt,
-                           happened.at - *m_runningAt,
+                           since,
+                           happened.at - since,
                            true,
                            u"Quorate was interrupted, and recorded nothing"_qs});
     }
     const bool isAtWork = state.phase == run::RunPhase::Running && state.stage != run::Stage::Ask
                           && state.stage != run::Stage::Window;
-    // Samples from before a gap are journalled after it.
-    const auto* sampled = std::get_if<run::event::Sampled>(&happened.body);
-    const TimePoint awakeAt = sampled != nullptr && m_runningAt && !sampled->record.spans.empty()
-                                  ? std::max(*m_runningAt, sampled->record.spans.back().until)
-                                  : happened.at;
-    m_runningAt = isAtWork ? std::optional(awakeAt) : std::nullopt;
+    m_runningAt = isAtWork ? std::optional(happened.at) : std::nullopt;
     if (const auto* started = std::get_if<run::event::Started>(&happened.body);
         started != nullptr && started->inherited) {
         addInherited(m_ended, run::planOf(plan, state), state, started->inherited->checkpoint);
@@ -167,7 +177,7 @@ void IncidentFinder::watchNode(const procedure::Plan& plan, const run::RunState&
         if (const auto over = m_absent.extract(node.id);
             over && over.mapped().isUnplanned
             && (at - over.mapped().from) * plan.speed >= run::detail::kUnplannedSilence) {
-            m_ended.push_back(over.mapped().until(node.id, at, true));
+            m_ended.push_back(over.mapped().until(node.id, at, true, run::gapsOf(state)));
         }
         return;
     }
@@ -212,7 +222,7 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
     std::vector<Incident> all = m_ended;
     for (const auto& [node, absence] : m_absent) {
         if (absence.isUnplanned) {
-            all.push_back(absence.until(node, m_observedAt, false));
+            all.push_back(absence.until(node, m_observedAt, false, view.gaps));
             if (view.endedAt) {
                 all.back().detail =
                     Text::sentences({u"The run ended at %1 without seeing it return"_qs.arg(
@@ -228,26 +238,6 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
     addInterruptions(all, view);
     std::ranges::stable_sort(all, {}, &Incident::from);
     return all;
-}
-
-run::RunView withUnwatchedVoters(run::RunView view, const std::vector<Incident>& incidents)
-{
-    std::vector<run::VotersPoint>& seen = view.votersSeen;
-    for (const Incident& gap : incidents) {
-        auto next = std::ranges::upper_bound(seen, gap.from, {}, &run::VotersPoint::at);
-        if (gap.kind != u"interrupted" || next == seen.begin()) {
-            continue;
-        }
-        run::VotersPoint point = *std::prev(next);
-        if (next != seen.end() || view.phase != run::RunPhase::TakenOver) { // it has polled again
-            point.at = gap.from + gap.duration;
-            next = seen.insert(next, point);
-        }
-        point.at = gap.from;
-        point.known = false;
-        seen.insert(next, point);
-    }
-    return view;
 }
 
 QString sentenceOf(const Incident& incident)

@@ -23,10 +23,10 @@ private:
         std::optional<TimePoint> silentSince{};
         Millis silence{0}; ///< before `silentSince`
         bool isUnplanned = false;
-        bool wasUnwatched = false;
         bool isInherited = false; ///< it began before the take-over
 
-        [[nodiscard]] Incident until(const NodeId& node, TimePoint end, bool isOver) const;
+        [[nodiscard]] Incident until(const NodeId& node, TimePoint end, bool isOver,
+                                     const std::vector<run::Gap>& gaps) const;
     };
     void watchNode(const procedure::Plan& plan, const run::RunState& state, const NodeRecord& node,
                    TimePoint at);
@@ -40,10 +40,6 @@ private:
     std::optional<TimePoint> m_runningAt; ///< the previous event, if the run was at work after it
     TimePoint m_observedAt;
 };
-
-/// Marks the number of voters as unknown while Quorate was interrupted.
-[[nodiscard]] run::RunView withUnwatchedVoters(run::RunView view,
-                                               const std::vector<Incident>& incidents);
 
 /// "host-3 was out of service for 2 min 16 s from 2026-11-21 10:04:05 UTC."
 [[nodiscard]] QString sentenceOf(const Incident& incident);

@@ -30,7 +30,7 @@ struct Incident {
     bool isOver = true; ///< false: `duration` is only what the journal covers
     QString subject{};  ///< "host-3 could not be reached"
     QString detail{};
-    bool wasUnwatched = false; ///< for a part of `duration`, so it may have ended earlier
+    bool wasUnwatched = false; ///< for a part of `duration`, which is then an upper bound
 };
 
 /// Details from the journal that RunView does not keep.

@@ -33,7 +33,7 @@ const run::VotersPoint* lowestKnown(const run::RunView& view);
 
 /// The observed number of ready voters as a stepped line over time, with the majority; a sentence
 /// when nothing was observed.
-doc::Block votersChart(const run::RunView& view, TimePoint now);
+doc::Block votersChart(run::RunView view, TimePoint now);
 
 // Markup without words of its own. Archives use it too, so what it writes must not change.
 QString heading(const QString& text);

@@ -310,10 +310,10 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
             versionsTable(view, detail::nodeLines(plan, history)));
     addPackages(out, packageChanges(view, plan));
     out.add(doc::Heading{countsVoters(plan.cluster.rules) ? u"Voters ready"_qs : u"Nodes ready"_qs},
-            detail::votersChart(detail::withUnwatchedVoters(view, history.incidents), now));
+            detail::votersChart(view, now));
     out.add(doc::Heading{u"Cleanup tasks"_qs}, cleanupTable(view));
     out.add(doc::Heading{u"Accepted warnings"_qs}, acceptedList(view, plan));
-    out.add(doc::Heading{u"Operator interventions"_qs}, interventionsTable(history));
+    out.add(doc::Heading{u"Stops and interventions"_qs}, interventionsTable(history));
     addHostChecks(out, view);
     addSteps(out, view, now);
     addOutput(out, view, plan);

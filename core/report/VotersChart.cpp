@@ -106,8 +106,9 @@ const run::VotersPoint* lowestKnown(const run::RunView& view)
     return lowest;
 }
 
-doc::Block votersChart(const run::RunView& view, TimePoint now)
+doc::Block votersChart(run::RunView view, TimePoint now)
 {
+    view.votersSeen = run::votersWithGaps(view);
     const bool hasVoters = countsVoters(view.cluster.rules);
     if (view.votersSeen.empty()) {
         return doc::Paragraph{hasVoters ? u"The voters were not observed."_qs

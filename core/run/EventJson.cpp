@@ -158,6 +158,7 @@ QJsonObject memoryJson(const Memory& memory)
     object[QStringLiteral("greenCount")] = memory.back.greenCount;
     putText(object, "missing", memory.missing);
     object[QStringLiteral("reason")] = memory.reason;
+    putTime(object, "gapSince", memory.gapSince);
     putTime(object, "leaseExpiresAt", memory.leaseExpiresAt);
     putTime(object, "leaseRenewAt", memory.leaseRenewAt);
     return object;
@@ -171,6 +172,7 @@ Memory memoryFrom(JsonReader& in)
     memory.back.greenCount = static_cast<int>(in.integer("greenCount"));
     memory.missing = textIn(in, "missing");
     memory.reason = in.stringOr("reason", {});
+    memory.gapSince = in.optionalTime("gapSince");
     memory.leaseExpiresAt = in.optionalTime("leaseExpiresAt");
     memory.leaseRenewAt = in.optionalTime("leaseRenewAt");
     return memory;

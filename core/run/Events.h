@@ -132,6 +132,7 @@ struct Memory {
     QString reason{}; ///< a code for `missing`; unlike the text, it has no times or progress counts
     std::optional<TimePoint> leaseExpiresAt;
     std::optional<TimePoint> leaseRenewAt;
+    std::optional<TimePoint> gapSince{}; ///< set from a gap until every node has been polled again
     bool operator==(const Memory&) const = default;
 };
 

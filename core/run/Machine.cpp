@@ -57,6 +57,20 @@ RunState initialState(const procedure::Plan& plan, const RunId& id)
     return state;
 }
 
+void beginGap(RunState& state)
+{
+    state.live.memory.gapSince = state.live.memory.gapSince.value_or(state.live.lastEventAt);
+}
+
+std::vector<Gap> gapsOf(const RunState& state)
+{
+    std::vector<Gap> gaps = state.endedGaps;
+    if (const std::optional<TimePoint> since = state.live.memory.gapSince) {
+        gaps.push_back({.from = *since});
+    }
+    return gaps;
+}
+
 std::optional<TimePoint> wakeAt(const procedure::Plan& made, const RunState& state)
 {
     const procedure::Plan& plan = planOf(made, state);
@@ -111,7 +125,7 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.conditionWaived == right.conditionWaived && left.watch == right.watch
            && left.schedule == right.schedule && left.probe == right.probe
            && left.lineage == right.lineage && left.isHandedOver == right.isHandedOver
-           && left.jobKeys == right.jobKeys;
+           && left.jobKeys == right.jobKeys && left.endedGaps == right.endedGaps;
 }
 
 } // namespace quorate::run

@@ -187,6 +187,7 @@ struct RunState {
     Text cause;           ///< that problem, for display
     LeaseState lease = LeaseState::None;
     std::vector<VotersPoint> votersSeen;
+    std::vector<Gap> endedGaps;
     std::vector<NodeId> nodesDown;    ///< stopped by the outage that is under way
     std::map<StepId, QString> values; ///< by the step that captures them
     int windowWaivedUntil = -1;       ///< a person let the steps up to this one overrun the window
@@ -232,6 +233,9 @@ RunState initialState(const procedure::Plan& plan, const RunId& id);
 /// Pure and clock-free: time comes with the event.
 [[nodiscard]] Transition step(const procedure::Plan& plan, RunState state,
                               const RunEvent& occurred);
+/// Notes that nothing has been monitored since the last event. The next record saves this.
+void beginGap(RunState& state);
+std::vector<Gap> gapsOf(const RunState& state);
 /// The deadline for the next Woke event; nullopt: none is needed.
 std::optional<TimePoint> wakeAt(const procedure::Plan& plan, const RunState& state);
 std::vector<CommandOffer> offersOf(const procedure::Plan& plan, const RunState& state);

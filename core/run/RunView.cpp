@@ -195,6 +195,26 @@ Text shortfallText(const RunView& view, std::span<const VotersPoint> points)
 
 } // namespace
 
+std::vector<VotersPoint> votersWithGaps(const RunView& view)
+{
+    std::vector<VotersPoint> points = view.votersSeen;
+    for (const Gap& gap : view.gaps) {
+        auto next = std::ranges::upper_bound(points, gap.from, {}, &VotersPoint::at);
+        if (next == points.begin()) {
+            continue;
+        }
+        VotersPoint point = *std::prev(next);
+        if (gap.until < (next == points.end() ? TimePoint::max() : next->at)) {
+            point.at = gap.until; // the number was the same after the gap
+            next = points.insert(next, point);
+        }
+        point.at = gap.from;
+        point.known = false;
+        points.insert(next, point);
+    }
+    return points;
+}
+
 Text quorumNoticeOf(const RunView& view)
 {
     // A shorter gap is a late poll, for example because this computer was busy.

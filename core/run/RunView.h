@@ -131,6 +131,14 @@ struct VotersPoint {
     bool operator==(const VotersPoint&) const = default;
 };
 
+/// A period in which the run did not monitor the cluster: it was interrupted, or the computer
+/// slept.
+struct Gap {
+    TimePoint from{};
+    TimePoint until = TimePoint::max(); ///< the maximum: the nodes have not been polled again
+    bool operator==(const Gap&) const = default;
+};
+
 struct CapturedValue {
     QString id{};
     Text title{};
@@ -234,10 +242,13 @@ struct RunView : RunSummary {
     std::vector<NodeId> nodesSilent{}; ///< out for this run, but no step explains their silence
     ProbeRecord probe{};
     Lineage lineage{};
+    std::vector<Gap> gaps{}; ///< oldest first
     bool operator==(const RunView&) const = default;
 };
 /// When the run's planned outage began, if it did.
 [[nodiscard]] std::optional<TimePoint> outageStart(const RunView& view);
+/// `votersSeen` for a chart: the number is unknown in each gap.
+[[nodiscard]] std::vector<VotersPoint> votersWithGaps(const RunView& view);
 /// Says that quorum was lost, or could not be confirmed, before any planned outage began.
 [[nodiscard]] Text quorumNoticeOf(const RunView& view);
 /// Marks all open obligations as closed, after a person has resolved them by hand.

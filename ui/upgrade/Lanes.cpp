@@ -114,7 +114,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::vector<PhaseGroup>& g
     if (!view.endedAt) {
         data.now = now;
     }
-    for (const auto& seen : view.votersSeen) {
+    for (const auto& seen : run::votersWithGaps(view)) {
         data.voters.observed.push_back({seen.at, seen.known ? seen.ready : kNotKnown});
         data.voters.voters = std::max(data.voters.voters, seen.voters);
     }

@@ -113,29 +113,31 @@ QWidget* RunPage::makeHead()
     row->setSpacing(theme.px(8));
     m_offerRow = new FlowLayout(theme.px(8));
     row->addLayout(m_offerRow, 1);
+    auto* others = new FlowLayout(theme.px(8));
+    row->addLayout(others);
     m_handOver = new QPushButton(tr("Hand over…"), head);
     m_handOver->setObjectName(QStringLiteral("handOverButton"));
     connect(m_handOver, &QPushButton::clicked, this,
             [this] { askToHandOver(m_context, *m_run, this); });
-    row->addWidget(m_handOver, 0, Qt::AlignBottom);
+    others->addWidget(m_handOver);
     m_rollBack = new QPushButton(tr("Roll back…"), head);
     m_rollBack->setObjectName(QStringLiteral("rollBackRunButton"));
     m_rollBack->setToolTip(tr(
         "Shows the plan for going back to the former version. Nothing changes until you start it"));
     connect(m_rollBack, &QPushButton::clicked, this, &RunPage::rollbackRequested);
-    row->addWidget(m_rollBack, 0, Qt::AlignBottom);
+    others->addWidget(m_rollBack);
     m_planAgain = new QPushButton(head);
     m_planAgain->setObjectName(QStringLiteral("planAgainButton"));
     connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planAgain);
-    row->addWidget(m_planAgain, 0, Qt::AlignBottom);
+    others->addWidget(m_planAgain);
     m_report = new QPushButton(tr("Save report…"), head);
     m_report->setObjectName(QStringLiteral("saveReportButton"));
     connect(m_report, &QPushButton::clicked, this, [this] { saveReport(m_context, *m_run, this); });
-    row->addWidget(m_report, 0, Qt::AlignBottom);
+    others->addWidget(m_report);
     auto* close = new QPushButton(tr("All runs"), head);
     close->setObjectName(QStringLiteral("allRunsButton"));
     connect(close, &QPushButton::clicked, this, &RunPage::closed);
-    row->addWidget(close, 0, Qt::AlignBottom);
+    others->addWidget(close);
     column->addLayout(row);
     return head;
 }

@@ -83,7 +83,8 @@ bool Commands::takeUp()
     }
     m_state.live.overlay.reset();
     m_state.isHandedOver = false;
-    m_state.live.memory = {};
+    const Memory before = std::exchange(m_state.live.memory, {});
+    m_state.live.memory.gapSince = before.gapSince;
     m_state.live.progress.reset();
     if (m_state.phase == RunPhase::Paused) {
         m_state.pausedBefore = m_state.attention && !goesOnByItself(*m_state.attention);

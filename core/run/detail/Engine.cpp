@@ -46,6 +46,19 @@ bool saysTheSame(const VotersPoint& left, const VotersPoint& right)
            && (!left.known || (left.ready == right.ready && left.voters == right.voters));
 }
 
+void noteGapBefore(const RunEvent& occurred, RunState& state)
+{
+    if (isEnded(state.phase)) {
+        return;
+    }
+    if (state.live.overlay || std::holds_alternative<event::Interrupted>(occurred.body)) {
+        beginGap(state);
+    } else if (state.engine < EngineVersion::Verifies && !state.live.memory.gapSince
+               && std::holds_alternative<event::Resumed>(occurred.body)) {
+        state.endedGaps.push_back({state.live.lastEventAt, occurred.at}); // it did not record gaps
+    }
+}
+
 } // namespace
 
 Reaction Engine::run(const RunEvent& occurred)
@@ -53,6 +66,7 @@ Reaction Engine::run(const RunEvent& occurred)
     if (occurred.memory) {
         m_state.live.memory = *occurred.memory;
     }
+    noteGapBefore(occurred, m_state);
     const Memory decidedOn = m_state.live.memory;
     m_state.live.lastEventAt = m_flow.now();
     const std::optional<bool> scheduled = ScheduledStart(m_flow).take(occurred.body);
@@ -84,6 +98,7 @@ bool Engine::handle(const event::Started& started)
             return false;
         }
         m_state = *std::move(state);
+        m_state.live.lastEventAt = m_flow.now();
     }
     m_state.startedBy = started.startedBy;
     m_state.engine = started.engine;
@@ -455,6 +470,10 @@ void Engine::countVoters()
     std::vector<VotersPoint>& seen = m_state.votersSeen;
     if (seen.empty() || !saysTheSame(seen.back(), point)) {
         seen.push_back(point);
+        m_flow.touch();
+    }
+    if (const auto since = std::exchange(m_state.live.memory.gapSince, std::nullopt)) {
+        m_state.endedGaps.push_back({*since, m_flow.now()});
         m_flow.touch();
     }
 }

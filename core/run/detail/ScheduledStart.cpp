@@ -79,6 +79,7 @@ std::optional<bool> ScheduledStart::take(const EventBody& body)
         if (lease->expiresAt) {
             m_state.schedule.reset();
             m_state.phase = RunPhase::Running;
+            m_state.live.memory.gapSince.reset(); // it was before the start
             m_state.startedAt = m_flow.now();
             return std::nullopt;
         }

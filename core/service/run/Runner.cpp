@@ -342,6 +342,7 @@ bool Runner::noticeGap()
     if (m_state.phase == run::RunPhase::Ready || run::isEnded(m_state.phase)) {
         return false;
     }
+    run::beginGap(m_state);
     ++m_life;
     m_stop.request_stop();
     m_stop = std::stop_source();

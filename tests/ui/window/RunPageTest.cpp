@@ -374,6 +374,23 @@ TEST_F(RunPageTest, TheStepsFitBesideACommandsOutput)
         find<QLabel>("stepDetail")->text().startsWith(run::currentStep(view)->result.english()));
 }
 
+TEST_F(RunPageTest, LongButtonsWrapInsteadOfWideningThePage)
+{
+    const run::RunView view = fixtures::runWithFailedCommand();
+    runs.add(view);
+    open(fixtures::proxyPair());
+    window->resize(1280, 800);
+    window->showRun(view.id);
+    for (const char* name : {"saveReportButton", "allRunsButton"}) {
+        find<QWidget>(name)->setMinimumWidth(500);
+    }
+    const auto* last = find<QWidget>("allRunsButton");
+    EXPECT_TRUE(test::waitUntil([last] {
+        return last->visibleRegion().boundingRect() == last->rect()
+               && last->parentWidget()->minimumSizeHint().width() < 1000;
+    }));
+}
+
 TEST_F(RunPageTest, AFailedCommandsOutputIsInViewOnALaptop)
 {
     run::RunView view = fixtures::runWithFailedCommand();
@@ -449,6 +466,23 @@ TEST_F(RunPageTest, LanesShowAGapWhereTheVotersWereNotKnown)
     ASSERT_EQ(lanes.voters.observed.size(), 2U);
     EXPECT_EQ(lanes.voters.observed.front().value, 3);
     EXPECT_EQ(lanes.voters.observed.back().value, kNotKnown);
+}
+
+TEST_F(RunPageTest, LanesShowNoVotersWhileTheRunWasNotMonitoring)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    const auto at = [start = view.votersSeen.front().at](int second) {
+        return start + Seconds(second);
+    };
+    view.votersSeen = {{at(0), 3, 3}, {at(40), 2, 3}};
+    view.gaps = {{at(10), at(20)}, {at(30), at(40)}, {at(50)}};
+    const auto lanes = lanesOf(view, phaseGroups(view.steps), std::nullopt, fixtures::sceneTime());
+    std::vector<int> values;
+    for (const auto& point : lanes.voters.observed) {
+        EXPECT_EQ(point.at, at(10 * int(values.size())));
+        values.push_back(point.value);
+    }
+    EXPECT_THAT(values, testing::ElementsAre(3, kNotKnown, 3, kNotKnown, 2, kNotKnown));
 }
 
 /// A step of the run of the fixtures, as the table and the lanes show it.

@@ -162,9 +162,40 @@ TEST_F(RunIncidents, AFreezeIsDatedFromItsStartAndLeavesTheVotersUnknown)
 {
     const run::ProbeSpan last{bench.now - Seconds(1), bench.now};
     bench.now += Seconds(218);
+    run::beginGap(bench.state);
     bench.feed(run::event::Sampled{{u"Reads"_qs, {last}}});
     bench.feed(run::event::Resumed{u"ops"_qs});
     EXPECT_THAT(summary(), testing::HasSubstr("recorded nothing for 218 s"));
+    EXPECT_TRUE(page().contains(u"excluding periods without data"));
+}
+
+TEST_F(RunIncidents, AnOutageThatIsFirstSeenAfterAGapMayHaveBegunInIt)
+{
+    bench.now += Seconds(45);
+    bench.feed(run::event::Interrupted{});
+    bench.feed(run::event::Resumed{u"ops"_qs});
+    cutPower(3, 30);
+    bench.look();
+    EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for up to 76 s"));
+}
+
+TEST_F(RunIncidents, AGapDoesNotCountTowardsALeastDuration)
+{
+    cutPower(3, 30);
+    bench.feed(run::event::Sampled{});
+    bench.now += Seconds(300);
+    bench.feed(run::event::Interrupted{});
+    bench.feed(run::event::Resumed{u"ops"_qs});
+    bench.feed(run::event::LeaseAnswered{false, std::optional(bench.now + Seconds(180))});
+    cutPower(3, 1);
+    EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for at least 29 s"));
+}
+
+TEST_F(RunIncidents, NothingIsKnownBetweenACrashAndEndingTheRun)
+{
+    bench.now += Seconds(300);
+    bench.feed(run::event::Interrupted{});
+    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_qs});
     EXPECT_TRUE(page().contains(u"excluding periods without data"));
 }
 

@@ -42,6 +42,7 @@ std::vector<RunEvent> oneOfEach()
     memory.back = {at, at + Seconds(1), 3};
     memory.missing = QStringLiteral("ready");
     memory.reason = QStringLiteral("polling");
+    memory.gapSince = at;
     memory.leaseExpiresAt = at + Seconds(9);
     return {
         {at,
@@ -79,6 +80,17 @@ std::vector<RunEvent> oneOfEach()
          event::Started{
              RunId{QStringLiteral("r")}, QStringLiteral("ops"), {}, QStringLiteral("0123")},
          {}}};
+}
+
+TEST(EngineVersion, AnOlderJournalHasAGapBeforeEachResume)
+{
+    RunBench bench(cmPlan(3));
+    bench.start();
+    bench.state.engine = EngineVersion::NeedsFacts;
+    const Gap gap{bench.now, bench.now + Seconds(45)};
+    bench.now = gap.until;
+    bench.feed(event::Resumed{QStringLiteral("ops")});
+    EXPECT_THAT(gapsOf(bench.state), testing::ElementsAre(gap));
 }
 
 TEST(EngineVersion, IsReadFromTheFlagsOfTheReleasesAndANewerOneIsRefused)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/unit/runner/RunnerFixture.h"
 
+#include "core/run/Replay.h"
+
 using namespace quorate;
 using namespace quorate::test;
 using run::RunCommand;
@@ -96,6 +98,34 @@ TEST_F(SleepyRunTest, WhoHasLostTheLeaseMeanwhileSendsNothingMore)
         EXPECT_EQ(platform.performed.size(), before) << "asleep at question " << first;
         EXPECT_TRUE(phase().contains(QStringLiteral("a colleague holds it")));
     }
+}
+
+TEST_F(RunnerTest, EachSleepIsOneGapInTheJournalWhetherTheRunWorksOrWaits)
+{
+    const auto runner = make();
+    ASSERT_TRUE(runner->start({}, QStringLiteral("ops")));
+    drive(*runner, [&] { return platform.performed.size() == 1; });
+    const auto sleepAndWake = [&] {
+        time.clock.sleep(Seconds(45));
+        for (int turn = 0; turn < 200; ++turn) {
+            drainEvents();
+            time.scheduler()(Millis(10), [] {}); // or the clock jumps ahead of a queued response
+            time.next();
+        }
+    };
+    sleepAndWake();
+    ASSERT_TRUE(runner->command(RunCommand::Pause, QStringLiteral("ops")));
+    drive(*runner);
+    sleepAndWake();
+    ASSERT_TRUE(runner->command(RunCommand::Resume, QStringLiteral("ops")));
+    drive(*runner);
+    const std::vector<run::Gap> gaps = runner->view().gaps;
+    ASSERT_EQ(gaps.size(), 2U);
+    for (const run::Gap& gap : gaps) {
+        EXPECT_GE(gap.until - gap.from, Seconds(45));
+        EXPECT_LE(gap.until - gap.from, Seconds(45) + run::observeInterval(plan));
+    }
+    EXPECT_EQ(run::gapsOf(run::replay(plan, runner->state().id, journal.records).value()), gaps);
 }
 
 TEST_F(RunnerTest, AWaitingRunThatSleptStillWaitsAndIsLookedAtBeforeItGoesOn)
