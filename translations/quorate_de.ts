@@ -1567,6 +1567,15 @@
         <source>not installed</source>
         <translation>nicht installiert</translation>
     </message>
+    <message>
+        <source>none</source>
+        <comment>work</comment>
+        <translation>keiner</translation>
+    </message>
+    <message>
+        <source>%1 (not monitored for %2)</source>
+        <translation>%1 (%2 lang nicht überwacht)</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -19340,7 +19349,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The nodes do not report work that is done outside Quorate</source>
-        <translation>Die Knoten melden keine Arbeiten, die außerhalb von Quorate stattfinden</translation>
+        <translation>Die Knoten geben keine Auskunft über Arbeiten außerhalb von Quorate</translation>
     </message>
     <message>
         <source>The nodes do not report their activation files</source>
@@ -26075,6 +26084,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Only monitored time is counted.</source>
         <translation>Gezählt wird nur die überwachte Zeit.</translation>
     </message>
+    <message>
+        <source>at least %1</source>
+        <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>A node was not ready at least once.</source>
+        <translation>Mindestens einmal war ein Knoten nicht bereit.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -28819,6 +28836,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Needs attention</source>
         <translation>Handlungsbedarf</translation>
+    </message>
+    <message>
+        <source>detected %1</source>
+        <translation>erkannt: %1</translation>
     </message>
 </context>
 <context>

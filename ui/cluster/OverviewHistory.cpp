@@ -9,7 +9,6 @@
 #include <QObject>
 
 #include <algorithm>
-#include <optional>
 
 namespace quorate::ui {
 namespace {
@@ -22,11 +21,47 @@ bool isDip(const store::HistoryPoint& point)
     return service::hasKnownVoters(point) && point.ready < point.voters;
 }
 
-/// The time until the next point.
-Millis spanOf(const service::ClusterStatus& status, size_t index, TimePoint now)
+/// Just after a sleep, the latest status is still the one from before it.
+std::vector<store::HistoryPoint> pointsUntil(TimePoint now, const service::ClusterStatus& status)
 {
-    const TimePoint until = index + 1 < status.history.size() ? status.history[index + 1].at : now;
-    return std::max(Millis(0), until - status.history[index].at);
+    std::vector<store::HistoryPoint> points = status.history;
+    if (!points.empty() && now - status.assessedAt > service::kUnobservedMax) {
+        points.push_back(service::gapAfter(status.assessedAt));
+    }
+    return points;
+}
+
+/// The monitored time in which a condition held.
+struct Total {
+    int occasions = 0;
+    Millis time{0};
+    bool bordersOnGap = false;
+
+    [[nodiscard]] Text text() const
+    {
+        return bordersOnGap ? Text::tr("at least %1").arg(durationText(time))
+                            : Text(durationText(time));
+    }
+};
+
+template <typename Condition>
+Total totalOf(Condition holds, const service::ClusterStatus& status, TimePoint now)
+{
+    const std::vector<store::HistoryPoint> points = pointsUntil(now, status);
+    Total total;
+    bool held = false; // at the last monitored point
+    for (auto point = points.begin(); point != points.end(); ++point) {
+        if (holds(*point)) {
+            const auto next = std::next(point);
+            total.time += std::max(Millis(0), (next != points.end() ? next->at : now) - point->at);
+            total.occasions += held ? 0 : 1;
+            total.bordersOnGap = total.bordersOnGap || point == points.begin()
+                                 || !service::isMonitored(*std::prev(point))
+                                 || (next != points.end() && !service::isMonitored(*next));
+        }
+        held = service::isMonitored(*point) ? holds(*point) : held;
+    }
+    return total;
 }
 
 int mostVoters(const service::ClusterStatus& status)
@@ -42,70 +77,60 @@ int mostVoters(const service::ClusterStatus& status)
 Text smallerText(const service::ClusterStatus& status, TimePoint now)
 {
     const int most = mostVoters(status);
-    Millis smaller{0};
-    for (size_t index = 0; index < status.history.size(); ++index) {
-        const auto& point = status.history[index];
-        if (service::hasKnownVoters(point) && !isDip(point) && point.voters < most) {
-            smaller += spanOf(status, index, now);
-        }
-    }
+    const auto isSmaller = [most](const store::HistoryPoint& point) {
+        return service::hasKnownVoters(point) && !isDip(point) && point.voters < most;
+    };
+    const Total smaller = totalOf(isSmaller, status, now);
     if (const int voters = status.assessment.voters; voters > 0 && voters < most) {
         return Text::tr("The cluster now has %n voters, down from %1.",
                         "The cluster now has %n voter, down from %1.", voters)
             .arg(most);
     }
-    return smaller < Seconds(1)
+    return smaller.time < Seconds(1)
                ? Text()
                : Text::tr("The cluster also ran with fewer members for %1, all of them ready.")
-                     .arg(durationText(smaller));
+                     .arg(smaller.text());
 }
 
-/// The monitored time in this state; nullopt if the state was never recorded.
 template <typename State>
-std::optional<Millis> timeIn(State state, const service::ClusterStatus& status, TimePoint now)
+Total timeIn(State state, const service::ClusterStatus& status, TimePoint now)
 {
     const QString name = quorum::toString(state);
-    std::optional<Millis> total;
-    for (size_t index = 0; index < status.history.size(); ++index) {
-        const auto& point = status.history[index];
-        if (point.state == name) {
-            total = total.value_or(Millis(0)) + spanOf(status, index, now);
-        }
-    }
-    return total;
+    return totalOf([&name](const store::HistoryPoint& point) { return point.state == name; },
+                   status, now);
 }
 
 Text lostQuorumText(const service::ClusterStatus& status, TimePoint now)
 {
-    const auto lost = timeIn(quorum::ClusterState::Lost, status, now);
+    const Total lost = timeIn(quorum::ClusterState::Lost, status, now);
     const bool hasVoters = countsVoters(status.identity.rules);
-    if (!lost || isNotInstalled(status.assessment)) {
+    if (lost.occasions == 0 || isNotInstalled(status.assessment)) {
         return {};
     }
     if (status.assessment.state == quorum::ClusterState::Lost) {
         return hasVoters ? Text::tr("Quorum is still lost.")
                          : Text::tr("An availability rule is still broken.");
     }
-    if (*lost < Seconds(1)) {
+    if (lost.time < Seconds(1)) {
         return hasVoters ? Text::tr("Quorum was lost at least once.")
                          : Text::tr("An availability rule was broken at least once.");
     }
     return (hasVoters ? Text::tr("Quorum was lost for %1.")
                       : Text::tr("An availability rule was broken for %1."))
-        .arg(durationText(*lost));
+        .arg(lost.text());
 }
 
 Text notServingText(const service::ClusterStatus& status, TimePoint now)
 {
-    const auto down = timeIn(quorum::ServiceLevel::NotServing, status, now);
-    return !down                ? Text()
-           : *down < Seconds(1) ? Text::tr("The service was down at least once.")
-                                : Text::tr("The service was down for %1.").arg(durationText(*down));
+    const Total down = timeIn(quorum::ServiceLevel::NotServing, status, now);
+    return down.occasions == 0      ? Text()
+           : down.time < Seconds(1) ? Text::tr("The service was down at least once.")
+                                    : Text::tr("The service was down for %1.").arg(down.text());
 }
 
 Text unconfirmedText(const service::ClusterStatus& status, TimePoint now)
 {
-    const Millis unknown = timeIn(quorum::ClusterState::Unknown, status, now).value_or(Millis(0));
+    const Millis unknown = timeIn(quorum::ClusterState::Unknown, status, now).time;
     if (unknown < Seconds(1)) {
         return {};
     }
@@ -116,20 +141,27 @@ Text unconfirmedText(const service::ClusterStatus& status, TimePoint now)
         .arg(durationText(unknown));
 }
 
-Text dipsText(const service::ClusterStatus& status, int dips, Millis below)
+Text dipsText(const service::ClusterStatus& status, TimePoint now)
 {
+    const Total dips = totalOf(isDip, status, now);
+    if (dips.occasions == 0) {
+        return {};
+    }
     if (isDip(status.history.back())) {
         return Text::tr("A node is still not ready. Including planned work, this has happened %n "
                         "times, for %1 in total.",
-                        "A node is still not ready after %1.", dips)
-            .arg(durationText(below));
+                        "A node is still not ready after %1.", dips.occasions)
+            .arg(dips.text());
     }
-    return below < Seconds(1)
+    if (dips.time < Seconds(1) && dips.bordersOnGap) {
+        return Text::tr("A node was not ready at least once.");
+    }
+    return dips.time < Seconds(1)
                ? Text::tr("A node was not ready on %n occasions, for less than a second in total.",
-                          "A node was not ready once, for less than a second.", dips)
+                          "A node was not ready once, for less than a second.", dips.occasions)
                : Text::tr("A node was not ready on %n occasions, for %1 in total.",
-                          "A node was not ready once, for %1.", dips)
-                     .arg(durationText(below));
+                          "A node was not ready once, for %1.", dips.occasions)
+                     .arg(dips.text());
 }
 
 } // namespace
@@ -147,7 +179,7 @@ StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
     data.majority = status.assessment.majority;
     data.countsVoters = countsVoters(status.identity.rules);
     data.voters = mostVoters(status);
-    for (const auto& point : status.history) {
+    for (const auto& point : pointsUntil(now, status)) {
         data.observed.push_back({std::max(point.at, data.start),
                                  service::hasKnownVoters(point) ? point.ready : kNotKnown});
     }
@@ -156,23 +188,11 @@ StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
 
 QString historyCaption(const service::ClusterStatus& status, TimePoint now)
 {
-    int dips = 0;
-    Millis below{0};
-    bool continues = false;
-    for (size_t index = 0; index < status.history.size(); ++index) {
-        const auto& point = status.history[index];
-        if (isDip(point)) {
-            below += spanOf(status, index, now);
-            dips += continues ? 0 : 1;
-        }
-        continues = service::isMonitored(point) ? isDip(point) : continues;
-    }
     if (status.history.empty()) {
         return QObject::tr("No history has been recorded yet.");
     }
     Text text = Text::sentences({lostQuorumText(status, now), notServingText(status, now),
-                                 unconfirmedText(status, now),
-                                 dips > 0 ? dipsText(status, dips, below) : Text()});
+                                 unconfirmedText(status, now), dipsText(status, now)});
     if (text.english().isEmpty()) {
         text = countsVoters(status.identity.rules)
                    ? Text::tr("All voters were ready while monitored.")

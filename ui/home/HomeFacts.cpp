@@ -189,6 +189,13 @@ Tone toneOf(const service::Outage& outage)
                                                         : Tone::Warn;
 }
 
+/// The response that determines the age of a status.
+std::optional<TimePoint> statusTime(const ClusterSnapshot& snapshot)
+{
+    const auto oldest = snapshot.oldestAnswer();
+    return oldest ? oldest : snapshot.newestAnswer();
+}
+
 /// Only monitored periods are known to have been healthy.
 void addWatched(const service::ClusterStatus& status, const HappenedData& data, HappenedLane& lane)
 {
@@ -221,8 +228,7 @@ ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::Cluster
     row.voters = votersText(*status);
     row.versions = versionsOf(*status->snapshot);
     row.work = dotted({workOf(cluster, runs), scheduledWork(runs, status->identity.id, now)});
-    const auto oldest = status->snapshot->oldestAnswer();
-    row.answeredAt = oldest ? oldest : status->snapshot->newestAnswer();
+    row.answeredAt = statusTime(*status->snapshot);
     row.isWatched = isWatched(*status->snapshot, now);
     if (row.answeredAt) {
         row.age = std::chrono::floor<std::chrono::seconds>(now - *row.answeredAt);
@@ -248,7 +254,10 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
     columns.back().info.spare = 1;
     columns.push_back(
         {.info = {.id = QStringLiteral("work"), .title = QObject::tr("Work"), .stretch = true},
-         .text = [](const Row& row) { return row.work.isEmpty() ? QObject::tr("none") : row.work; },
+         .text =
+             [](const Row& row) {
+                 return row.work.isEmpty() ? QObject::tr("none", "work") : row.work;
+             },
          .tone = [](const Row& row) { return row.work.isEmpty() ? Tone::Muted : Tone::Accent; },
          .toolTip = [](const Row& row) { return row.work; }});
     columns.push_back(
@@ -292,7 +301,7 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
         unknown += state == quorum::ClusterState::Unknown ? 1 : 0;
         weakened += state == quorum::ClusterState::AtRisk ? 1 : 0;
         hasRules = hasRules || !countsVoters(status->identity.rules);
-        const auto answered = status->snapshot->newestAnswer();
+        const auto answered = statusTime(*status->snapshot);
         oldest = oldest && answered ? std::min(oldest, answered) : oldest ? oldest : answered;
     }
     QuorumBannerText text;
@@ -352,7 +361,7 @@ HappenedData happenedData(service::ClusterRegistry& clusters,
                                       .end = outage.end.value_or(data.end),
                                       .tone = toneOf(outage),
                                       .planned = !outage.plannedBy.isEmpty(),
-                                      .label = service::textOf(outage, data.end).translated()});
+                                      .label = service::textOf(outage, now).translated()});
             }
         }
         data.lanes.push_back(std::move(lane));
@@ -370,6 +379,9 @@ std::vector<EventItem> happenedEvents(service::ClusterRegistry& clusters,
         if (outage->notBefore) {
             text = QObject::tr("%1 (began after %2, while Quorate was not monitoring)")
                        .arg(text, sensibleTimeText(*outage->notBefore, now));
+        } else if (outage->unmonitored > Millis(0)) {
+            text = QObject::tr("%1 (not monitored for %2)")
+                       .arg(text, durationText(outage->unmonitored));
         }
         items.push_back({sensibleTimeText(outage->start, now), text, toneOf(*outage)});
     }

@@ -145,10 +145,17 @@ void HomePage::refresh()
     m_counts->setText(dotted({Text::tr("%n clusters", "%n cluster", rows.size()).translated(),
                               Text::tr("%n nodes", "%n node", nodes).translated()}));
     m_banner->setText(homeBanner(m_context.attention.needs(), m_context.clusters, now));
+    const auto outages = service::outagesOf(m_context.timeline.incidents());
     std::vector<service::Need> needs = m_context.attention.needs();
     for (service::Need& need : needs) {
         if (const auto* of = m_context.clusters.service(need.cluster)) {
             need.clusterName = clusterName(m_context.clusters, of->status()->identity);
+        }
+        const auto ongoing = std::ranges::find_if(outages, [&need](const service::Outage& each) {
+            return each.cluster == need.cluster && each.isOfCluster() && !each.end;
+        });
+        if (need.kind == service::Need::Kind::Quorum && ongoing != outages.end()) {
+            need.since = ongoing->start; // the need itself is new after a sleep or restart
         }
     }
     m_needs->setNeeds(needs, now);

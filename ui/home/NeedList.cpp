@@ -37,12 +37,19 @@ Tone toneOf(const service::Need& need)
                                                 : Tone::Plain;
 }
 
-/// Rounds down to minutes; omits the duration during the first minute.
-QString NeedList::sinceText(TimePoint since, TimePoint now)
+/// Only a run records when its trouble began. Anything else may have begun, or ended and begun
+/// again, while nothing was monitored.
+QString NeedList::sinceText(const service::Need& need, TimePoint now)
 {
-    const auto lasted = std::chrono::floor<std::chrono::minutes>(now - since);
-    const QString at = sensibleTimeText(since, now);
-    return lasted.count() < 1 ? tr("since %1").arg(at)
+    if (!need.since) {
+        return {};
+    }
+    const auto lasted = std::chrono::floor<std::chrono::minutes>(now - *need.since);
+    const QString at = sensibleTimeText(*need.since, now);
+    if (need.kind != service::Need::Kind::Run) {
+        return tr("detected %1").arg(at);
+    }
+    return lasted.count() < 2 ? tr("since %1").arg(at) // "60 s" would look exact
                               : tr("since %1 (%2)").arg(at, durationText(lasted));
 }
 
@@ -58,7 +65,7 @@ void NeedList::setNeeds(const std::vector<service::Need>& needs, TimePoint now)
 {
     QStringList since;
     for (const service::Need& need : needs) {
-        since.append(need.since ? sinceText(*need.since, now) : QString());
+        since.append(sinceText(need, now));
     }
     if (needs != m_needs || since != m_since) { // once a minute
 

@@ -26,7 +26,7 @@ protected:
     void onThemeChanged() override;
 
 private:
-    [[nodiscard]] static QString sinceText(TimePoint since, TimePoint now);
+    [[nodiscard]] static QString sinceText(const service::Need& need, TimePoint now);
     void rebuild();
     [[nodiscard]] QWidget* makeRow(const service::Need& need);
 

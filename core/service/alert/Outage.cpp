@@ -55,6 +55,16 @@ bool isOverdue(const store::Incident& incident)
     return isContinuation(incident) && incident.plannedBy.isEmpty();
 }
 
+/// Whether the incident begins or ends an outage. A cluster may be degraded for days, which must
+/// not count as part of another outage.
+bool isBoundary(const store::Incident& incident)
+{
+    const auto separates = [](const QString& state) {
+        return states::isGood(state) || state == states::kDegraded;
+    };
+    return !isContinuation(incident) && (separates(incident.from) || separates(incident.to));
+}
+
 /// Zero if the change was seen as it happened.
 Millis gapBefore(const store::Incident& incident)
 {
@@ -62,13 +72,29 @@ Millis gapBefore(const store::Incident& incident)
     return incident.knownUntil != TimePoint{} && gap > kUnobservedMax ? gap : Millis(0);
 }
 
+/// toDurationText rounds down, which would put the true duration outside a range.
+QString upperBoundText(Millis duration)
+{
+    using namespace std::chrono;
+    const Seconds whole = ceil<Seconds>(duration);
+    return toDurationText(whole <= minutes(2) ? whole
+                          : whole <= days(2)  ? Seconds(ceil<minutes>(whole))
+                                              : Seconds(ceil<days>(whole)));
+}
+
 /// A range if part of the outage was not monitored.
 Text outageDuration(const Outage& outage, TimePoint now)
 {
     const TimePoint end = outage.end.value_or(now);
     const QString least = toDurationText(end - outage.start - outage.unmonitored);
-    const QString most = toDurationText(end - outage.notBefore.value_or(outage.start));
-    return least == most ? Text(least) : Text::tr("%1 to %2").arg(least, most);
+    if (!outage.hasKnownStart) {
+        return Text::tr("at least %1").arg(least);
+    }
+    if (!outage.notBefore && outage.unmonitored == Millis(0)) {
+        return least;
+    }
+    return Text::tr("%1 to %2")
+        .arg(least, upperBoundText(end - outage.notBefore.value_or(outage.start)));
 }
 
 } // namespace
@@ -102,10 +128,7 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
         if (found != open.end()) {
             outages[found->second].unmonitored += gapBefore(incident);
         }
-        // A cluster may be degraded for days, which must not count as part of an outage.
-        if (found != open.end() && !isContinuation(incident)
-            && (states::isGood(incident.to) || incident.to == states::kDegraded
-                || incident.from == states::kDegraded)) {
+        if (found != open.end() && isBoundary(incident)) {
             outages[found->second].end = incident.at;
             open.erase(std::exchange(found, open.end()));
         }
@@ -119,8 +142,9 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
                                .start = incident.at,
                                .state = incident.to,
                                .seenBy = incident.seenBy,
-                               .plannedBy = incident.plannedBy});
-            if (gapBefore(incident) > Millis(0)) {
+                               .plannedBy = incident.plannedBy,
+                               .hasKnownStart = !incident.from.isEmpty() && isBoundary(incident)});
+            if (outages.back().hasKnownStart && gapBefore(incident) > Millis(0)) {
                 outages.back().notBefore = incident.knownUntil;
             }
         } else if (isOverdue(incident)) {

@@ -19,7 +19,8 @@ struct Outage {
     Text plannedBy{}; ///< empty: unplanned
     /// The earliest it can have begun, if we were not watching. nullopt: it began at `start`.
     std::optional<TimePoint> notBefore{};
-    Millis unmonitored{0}; ///< after `start`
+    Millis unmonitored{0};     ///< after `start`
+    bool hasKnownStart = true; ///< false: the records begin during the outage
     [[nodiscard]] bool isOfCluster() const { return name.isEmpty(); }
     bool operator==(const Outage&) const = default;
 };

@@ -269,7 +269,7 @@ void ClusterServiceImpl::keepHistory(const ClusterStatus& status)
     for (const NodeRecord& node : m_link.polls()->records()) {
         polledAt = std::min(polledAt, node.attemptedAt); // not set is the least
     }
-    m_history.observe(point, polledAt);
+    m_history.observe(point, polledAt, m_context.clock->awakeSince());
 }
 
 Result<void> ClusterServiceImpl::setReadOnly(bool readOnly)

@@ -15,11 +15,6 @@ namespace {
 constexpr Millis kHistoryShown = std::chrono::hours(24);
 constexpr QLatin1String kUnmonitored("unmonitored");
 
-HistoryPoint gapAfter(TimePoint observedAt)
-{
-    return {.at = observedAt + Millis(1), .state = kUnmonitored};
-}
-
 HistoryPoint repeatedAt(TimePoint at, HistoryPoint point)
 {
     point.at = at;
@@ -27,6 +22,11 @@ HistoryPoint repeatedAt(TimePoint at, HistoryPoint point)
 }
 
 } // namespace
+
+HistoryPoint gapAfter(TimePoint observedAt)
+{
+    return {.at = observedAt + Millis(1), .state = kUnmonitored};
+}
 
 bool isMonitored(const HistoryPoint& point) { return point.state != kUnmonitored; }
 
@@ -62,17 +62,17 @@ HistoryKeeper::~HistoryKeeper()
     }
 }
 
-void HistoryKeeper::observe(const HistoryPoint& point, std::optional<TimePoint> polledAt)
+void HistoryKeeper::observe(const HistoryPoint& point, std::optional<TimePoint> polledAt,
+                            TimePoint awakeSince)
 {
     if (m_observedAt && point.at - *m_observedAt > kUnobservedMax) {
         add(gapAfter(*m_observedAt));
         m_observedAt.reset();
-        m_wokeAt = point.at;
     }
     if (!polledAt) {
         return;
     }
-    if (!m_observedAt && *polledAt < m_wokeAt && point.at - m_wokeAt < kUnobservedMax) {
+    if (!m_observedAt && *polledAt < awakeSince && point.at - awakeSince < kUnobservedMax) {
         return; // responses from before the sleep say nothing about the cluster
     }
     if (m_points.empty() || point.at - m_points.back().at >= kHistoryInterval

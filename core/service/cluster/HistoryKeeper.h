@@ -13,6 +13,7 @@ inline constexpr Millis kUnobservedMax = Seconds(20);
 /// How often an unchanged state is saved, and so how precisely its end is known after a crash.
 inline constexpr Millis kHistoryInterval = std::chrono::minutes(5);
 
+[[nodiscard]] store::HistoryPoint gapAfter(TimePoint observedAt);
 /// False if the point begins a gap, in which Quorate was not running or the computer was asleep.
 [[nodiscard]] bool isMonitored(const store::HistoryPoint& point);
 /// False in a gap, and while too few nodes responded.
@@ -26,8 +27,9 @@ public:
     Q_DISABLE_COPY_MOVE(HistoryKeeper)
 
     /// Call every few seconds. `polledAt` is the time of the oldest poll that the point rests on,
-    /// and is not set while a node has not been polled.
-    void observe(const store::HistoryPoint& point, std::optional<TimePoint> polledAt);
+    /// and is not set while a node has not been polled. `awakeSince` is as in Clock.
+    void observe(const store::HistoryPoint& point, std::optional<TimePoint> polledAt,
+                 TimePoint awakeSince);
     /// The last 24 hours, oldest first.
     [[nodiscard]] const std::vector<store::HistoryPoint>& points() const { return m_points; }
 
@@ -38,7 +40,6 @@ private:
     ClusterId m_cluster;
     std::vector<store::HistoryPoint> m_points;
     std::optional<TimePoint> m_observedAt; ///< not set during a gap
-    TimePoint m_wokeAt{};
 };
 
 } // namespace quorate::service

@@ -248,7 +248,8 @@ TEST(History, CoversOnlyWhatWasRecorded)
 TEST(History, DescribesAVeryShortDip)
 {
     service::ClusterStatus status = fixtures::gatewayProd();
-    status.history = {{sceneTime() - Millis(300), 2, 3, QStringLiteral("at-risk")},
+    status.history = {{sceneTime() - Seconds(99), 3, 3, QStringLiteral("quorate")},
+                      {sceneTime() - Millis(300), 2, 3, QStringLiteral("at-risk")},
                       {sceneTime(), 3, 3, QStringLiteral("quorate")}};
     EXPECT_EQ(historyCaption(status, sceneTime()),
               QStringLiteral("A node was not ready once, for less than a second."));
@@ -257,7 +258,8 @@ TEST(History, DescribesAVeryShortDip)
 TEST(History, ExplainsADipInWhichTheClusterWasOnlySmaller)
 {
     service::ClusterStatus status = fixtures::gatewayProd();
-    status.history = {{sceneTime() - Seconds(12), 2, 3, QStringLiteral("at-risk")},
+    status.history = {{sceneTime() - Seconds(99), 3, 3, QStringLiteral("quorate")},
+                      {sceneTime() - Seconds(12), 2, 3, QStringLiteral("at-risk")},
                       {sceneTime() - Seconds(10), 2, 2, QStringLiteral("at-risk")},
                       {sceneTime(), 3, 3, QStringLiteral("quorate")}};
     EXPECT_EQ(historyCaption(status, sceneTime()),
@@ -298,11 +300,33 @@ TEST(Attention, ListsANodeThatIsDownOnce)
 TEST(History, SaysThatADipIsOngoing)
 {
     service::ClusterStatus status = fixtures::gatewayProd();
-    status.history = {{sceneTime() - Seconds(98), 2, 3, QStringLiteral("at-risk")}};
+    status.history = {{sceneTime() - Seconds(99), 3, 3, QStringLiteral("quorate")},
+                      {sceneTime() - Seconds(98), 2, 3, QStringLiteral("at-risk")}};
     EXPECT_EQ(historyCaption(status, sceneTime()).toStdString(),
               "A node is still not ready after 98 s.");
     EXPECT_THAT(historyCaption(fixtures::gatewayProdLost(), sceneTime()).toStdString(),
                 testing::StartsWith("Quorum is still lost."));
+}
+
+TEST(History, ADurationThatBordersOnAGapIsALowerBound)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    status.history = {{sceneTime() - Seconds(99), 3, 3, QStringLiteral("quorate")},
+                      {sceneTime() - Seconds(90), 1, 3, QStringLiteral("lost")},
+                      {sceneTime() - Seconds(60), 0, 0, QStringLiteral("unmonitored")},
+                      {sceneTime(), 3, 3, QStringLiteral("quorate")}};
+    EXPECT_THAT(historyCaption(status, sceneTime()).toStdString(),
+                testing::StartsWith("Quorum was lost for at least 30 s. A node was not ready once, "
+                                    "for at least 30 s."));
+}
+
+TEST(History, AStatusFromBeforeASleepDoesNotCoverIt)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    status.history = {{status.assessedAt - Seconds(12), 2, 3, QStringLiteral("at-risk")}};
+    const TimePoint wokeAt = status.assessedAt + Seconds(45);
+    EXPECT_THAT(historyCaption(status, wokeAt).toStdString(), testing::HasSubstr("at least 12 s"));
+    EXPECT_EQ(historyOf(status, wokeAt).observed.back().value, kNotKnown);
 }
 
 TEST(History, SaysHowLongQuorumWasLostOrUnconfirmedWhileMonitored)

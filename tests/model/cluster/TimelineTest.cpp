@@ -128,6 +128,27 @@ TEST_F(Watched, ASilenceJustBeforeASleepIsNotTheStartOfAnOutageAfterIt)
               text("node-2 was down for 2 s to 64 s (reported by node-1 and node-3)"));
 }
 
+TEST_F(Watched, TheUpperEndOfARangeIsRoundedUp)
+{
+    see(threeNodes());
+    see(withSecond(false, PeerState::Down), Seconds(131));
+    see(threeNodes());
+    EXPECT_THAT(textOf(outages().at(0), clock.now()).english().toStdString(),
+                testing::HasSubstr("for 2 s to 3 min"));
+}
+
+TEST_F(Watched, AnOutageWhoseStartIsNotOnRecordHasOnlyALeastDuration)
+{
+    see(withSecond(false, PeerState::Down));
+    EXPECT_THAT(textOf(outages().at(0), clock.now() + Seconds(5)).english().toStdString(),
+                testing::HasSubstr("for at least 5 s"));
+    see(withSecond(false, PeerState::Down), Timeline::kShown + Seconds(1));
+    see(threeNodes());
+    EXPECT_THAT(textOf(outages().at(0), clock.now()).english().toStdString(),
+                testing::HasSubstr("for at least 2 s"));
+    EXPECT_EQ(outages().at(0).notBefore, std::nullopt);
+}
+
 TEST(Outages, UnmonitoredTimeDoesNotSplitADegradedPeriod)
 {
     const TimePoint start = fixtures::sceneTime();

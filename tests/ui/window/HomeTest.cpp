@@ -6,6 +6,7 @@
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/support/Environment.h"
 #include "tests/support/TempDir.h"
+#include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/home/HomeFacts.h"
@@ -370,13 +371,48 @@ TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
 {
     NeedList list(theme);
     const TimePoint start{};
-    const std::vector<service::Need> needs{{.id = QStringLiteral("a"), .since = start},
-                                           {.id = QStringLiteral("b"), .since = start}};
+    const std::vector<service::Need> needs{
+        {.id = QStringLiteral("a"), .kind = service::Need::Kind::Run, .since = start},
+        {.id = QStringLiteral("b"), .since = start}};
     list.setNeeds(needs, start);
     list.findChild<QPushButton*>(QStringLiteral("need-b"))->setFocus();
     list.setNeeds(needs, start + std::chrono::minutes(5));
     ASSERT_NE(list.focusWidget(), nullptr);
     EXPECT_EQ(list.focusWidget()->objectName(), QStringLiteral("need-b"));
+}
+
+TEST_F(Home, ALossOfQuorumIsDatedLikeItsEventAfterARestart)
+{
+    const TimePoint lostAt = clock.now() - std::chrono::minutes(7);
+    incidents = {{.cluster = first(),
+                  .at = lostAt,
+                  .from = test::text("serving"),
+                  .to = test::text("lost")}};
+    atHome = true;
+    openUnpainted(fixtures::gatewayProdLost(), {fixtures::keysEmea()});
+    EXPECT_EQ(std::ranges::count(window->findChild<NeedList*>()->findChildren<QLabel*>(),
+                                 test::text("detected %1").arg(clockText(lostAt)), &QLabel::text),
+              1);
+}
+
+TEST_F(Home, TheStripDoesNotCountAnOutageUpToTheNextMinute)
+{
+    fixtures::FixtureRegistry registry({fixtures::gatewayProd()});
+    const service::Outage lost{.cluster = first(),
+                               .start = std::chrono::floor<std::chrono::minutes>(clock.now()),
+                               .state = test::text("lost")};
+    const HappenedData data = happenedData(registry, {lost}, lost.start + Seconds(7));
+    EXPECT_THAT(data.lanes.at(0).spans.back().label.toStdString(), testing::EndsWith("for 7 s"));
+}
+
+TEST_F(Home, TheBannerGivesTheAgeOfTheOldestResponse)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    snapshot->nodes.at(1).last->observedAt = clock.now() - Seconds(9);
+    status.snapshot = snapshot;
+    fixtures::FixtureRegistry registry({status});
+    EXPECT_EQ(homeBanner({}, registry, clock.now()).age, test::text("oldest status: 9 s"));
 }
 
 TEST_F(Home, AClusterAtRiskLeadsTheBanner)

@@ -17,7 +17,7 @@ protected:
     static void watch(HistoryKeeper& keeper, int from, int until)
     {
         for (int second = from; second <= until; ++second) {
-            keeper.observe(healthyAt(second), at(second));
+            keeper.observe(healthyAt(second), at(second), at(from));
         }
     }
     HistoryKeeper start() { return {m_store->log(), cluster(), at(0)}; }
@@ -42,11 +42,19 @@ TEST_F(KeptHistory, SleepIsAGapUntilTheNodesArePolledAgain)
     {
         HistoryKeeper keeper = start();
         watch(keeper, 0, 30);
-        keeper.observe({at(200), 0, 3, QStringLiteral("unknown")}, at(30));
+        keeper.observe({at(200), 0, 3, QStringLiteral("unknown")}, at(30), at(200));
         EXPECT_FALSE(isMonitored(keeper.points().back()));
         watch(keeper, 202, 900);
     }
     EXPECT_EQ(periods(), "0-30;202-900;");
+}
+
+TEST_F(KeptHistory, ThePollThatIsSentOnWakingEndsTheGap)
+{
+    HistoryKeeper keeper = start();
+    watch(keeper, 0, 30);
+    keeper.observe(healthyAt(201), at(200), at(200));
+    EXPECT_EQ(keeper.points().back(), healthyAt(201));
 }
 
 TEST_F(KeptHistory, WaitingForTheFirstPollAfterReconnectingIsAGap)
@@ -54,7 +62,7 @@ TEST_F(KeptHistory, WaitingForTheFirstPollAfterReconnectingIsAGap)
     HistoryKeeper keeper = start();
     watch(keeper, 0, 30);
     for (int second = 31; second <= 60; ++second) {
-        keeper.observe(healthyAt(second), std::nullopt);
+        keeper.observe(healthyAt(second), std::nullopt, at(0));
     }
     EXPECT_FALSE(isMonitored(keeper.points().back()));
     EXPECT_LT(keeper.points().back().at, at(31));
