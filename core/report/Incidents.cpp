@@ -122,10 +122,15 @@ Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool 
     }
     const Millis monitored = end - from - unmonitored;
     QString detail;
-    if (meetsGap) {
-        detail = isOver ? u"Quorate was monitoring for only %1 of that time"_qs.arg(
-                     exactDuration(monitored))
-                        : u"Only monitored time is counted"_qs;
+    if (meetsGap && isOver) {
+        detail =
+            u"Quorate was monitoring for only %1 of that time"_qs.arg(exactDuration(monitored));
+    } else if (meetsGap) {
+        detail = Text::sentences({earliest < from ? u"It may have begun up to %1 earlier"_qs.arg(
+                                      exactDuration(from - earliest))
+                                                  : QString(),
+                                  u"Only monitored time is counted"_qs})
+                     .english();
     } else if (!wasOnlySilent && silent >= Seconds(1)) {
         detail = u"It could not be reached for %1 of that time"_qs.arg(exactDuration(silent));
     }
@@ -167,6 +172,13 @@ void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& hap
             watchNode(run::planOf(plan, state), state, node, m_observedAt);
         }
     }
+    // Unchanged polls are not journalled, but the return of a voter would have been.
+    const run::VotersPoint count =
+        state.votersSeen.empty() ? run::VotersPoint{} : state.votersSeen.back();
+    const bool areVoters = count.known && count.voters - count.ready == std::ssize(m_absent);
+    m_absentUntil = areVoters && state.engine >= run::EngineVersion::Verifies
+                        ? state.endedAt.value_or(happened.at)
+                        : m_observedAt;
 }
 
 void IncidentFinder::watchNode(const procedure::Plan& plan, const run::RunState& state,
@@ -222,7 +234,7 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
     std::vector<Incident> all = m_ended;
     for (const auto& [node, absence] : m_absent) {
         if (absence.isUnplanned) {
-            all.push_back(absence.until(node, m_observedAt, false, view.gaps));
+            all.push_back(absence.until(node, m_absentUntil, false, view.gaps));
             if (view.endedAt) {
                 all.back().detail =
                     Text::sentences({u"The run ended at %1 without seeing it return"_qs.arg(
@@ -238,6 +250,18 @@ std::vector<Incident> IncidentFinder::finish(const run::RunView& view, TimePoint
     addInterruptions(all, view);
     std::ranges::stable_sort(all, {}, &Incident::from);
     return all;
+}
+
+QString unmonitoredText(const run::RunView& view, TimePoint now)
+{
+    Millis total{0};
+    for (const run::Gap& gap : view.gaps) {
+        total += std::min(gap.until, view.endedAt.value_or(now)) - gap.from;
+    }
+    return total < Seconds(1) || view.votersSeen.empty()
+               ? QString()
+               : u"The run did not monitor the cluster for %1 in total. Outages in that time may be missing from this report."_qs
+                     .arg(exactDuration(total));
 }
 
 QString sentenceOf(const Incident& incident)

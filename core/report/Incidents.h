@@ -39,7 +39,11 @@ private:
     std::optional<Incident> m_stop;
     std::optional<TimePoint> m_runningAt; ///< the previous event, if the run was at work after it
     TimePoint m_observedAt;
+    TimePoint m_absentUntil; ///< how far the journal vouches for `m_absent`
 };
+
+/// Empty if the run has no gaps.
+[[nodiscard]] QString unmonitoredText(const run::RunView& view, TimePoint now);
 
 /// "host-3 was out of service for 2 min 16 s from 2026-11-21 10:04:05 UTC."
 [[nodiscard]] QString sentenceOf(const Incident& incident);

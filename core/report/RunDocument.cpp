@@ -29,7 +29,7 @@ QString scopeOf(const run::RunView& view)
 }
 
 doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
-                         const History& history)
+                         const History& history, TimePoint now)
 {
     // A success with a reservation is not shown in green.
     const bool isDoubtful =
@@ -46,7 +46,8 @@ doc::Banner resultBanner(const run::RunView& view, const procedure::Plan& plan,
               ? u"See the report of the run that took over. This one ends when its computer learnt of the take-over."_qs
               : QString()},
          {u"Cause"_qs, view.cause.english()},
-         {u"Warning"_qs, view.quorumNotice.english()}}};
+         {u"Warning"_qs, view.quorumNotice.english()},
+         {u"Not monitored"_qs, detail::unmonitoredText(view, now)}}};
     for (std::size_t at = 0; at < std::min(history.incidents.size(), kIncidentsInSummary); ++at) {
         Incident incident = history.incidents[at];
         if (view.cause.english().contains(incident.detail)) {
@@ -291,7 +292,7 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
 {
     doc::Document out{Text::join({plan.ticket, view.title}, " · ").english()};
     out.add(doc::Heading{view.title.english(), doc::Heading::Level::Title},
-            resultBanner(view, plan, history), runFacts(view, plan, now));
+            resultBanner(view, plan, history, now), runFacts(view, plan, now));
     if (const auto& attention = view.attention) {
         out.add(
             doc::Heading{u"Action required"_qs},

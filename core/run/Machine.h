@@ -182,6 +182,7 @@ struct RunState {
     std::map<NodeId, QString> bootIdAtGate;
     std::vector<ObligationView> obligations;
     std::optional<Attention> attention;
+    std::optional<TimePoint> pausedAt; ///< the latest time
     bool pauseWished = false;
     bool problem = false; ///< a person ended the run because of a problem
     Text cause;           ///< that problem, for display

@@ -242,7 +242,8 @@ struct RunView : RunSummary {
     std::vector<NodeId> nodesSilent{}; ///< out for this run, but no step explains their silence
     ProbeRecord probe{};
     Lineage lineage{};
-    std::vector<Gap> gaps{}; ///< oldest first
+    std::vector<Gap> gaps{};             ///< oldest first
+    std::optional<TimePoint> pausedAt{}; ///< the latest time
     bool operator==(const RunView&) const = default;
 };
 /// When the run's planned outage began, if it did.

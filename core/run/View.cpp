@@ -499,6 +499,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.isNodeOverdue = state.isNodeOverdue;
     view.obligations = state.obligations;
     view.votersSeen = state.votersSeen;
+    view.pausedAt = state.pausedAt;
     view.gaps = gapsOf(state);
     view.majority = plan.majority();
     view.acceptedWarnings = state.acceptedWarnings;

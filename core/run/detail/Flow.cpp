@@ -297,6 +297,7 @@ void Flow::pause(const QString& code, const Text& what, std::optional<Error> err
     m_state.pauseWished = m_state.pauseWished && resumes;
     m_state.pausedBefore = false;
     m_state.phase = RunPhase::Paused;
+    m_state.pausedAt = m_at;
     m_state.attention = std::move(attention);
     touch();
 }

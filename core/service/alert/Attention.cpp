@@ -21,10 +21,10 @@ constexpr Millis kSilenceMax = Seconds(60);
 /// Polls may describe a handover for this long after it has ended. Our own choice.
 constexpr Millis kHandoverEcho = Seconds(10);
 
-/// When the run began to wait: the latest start or end of a step.
+/// When the run began to wait: the latest pause, or start or end of a step.
 std::optional<TimePoint> waitsSince(const run::RunView& view)
 {
-    std::optional<TimePoint> latest = view.startedAt;
+    std::optional<TimePoint> latest = std::max(view.startedAt, view.pausedAt);
     for (const run::StepView& step : view.steps) {
         latest = std::max({latest, step.startedAt, step.endedAt});
     }

@@ -125,12 +125,13 @@ bool ClientWatch::isDue() const
         return state.probe.title.isEmpty() && !state.live.overlay;
     }
     const bool isPaused = state.phase == run::RunPhase::Paused;
+    const bool hasFailures = m_pending.longestInterruption() > Millis(0);
     const bool mayStopRun = m_run.plan.interruptionMax > Millis(0) && !isPaused
                             && state.nodesDown.empty() && state.watch.interruption == Millis(0)
-                            && m_pending.longestInterruption() > Millis(0);
+                            && hasFailures;
     return mayStopRun
            || m_run.clock.now() - m_takenAt
-                  >= (isPaused ? kJournalIntervalPaused : kJournalInterval);
+                  >= (isPaused && !hasFailures ? kJournalIntervalPaused : kJournalInterval);
 }
 
 } // namespace quorate::service

@@ -169,6 +169,9 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
 
 RunServiceImpl::~RunServiceImpl()
 {
+    for (const auto& [id, driven] : m_driven) {
+        driven.runner->saveSamples();
+    }
     m_context.hasActiveRun = {};
     m_context.isRunMoving = {};
 }

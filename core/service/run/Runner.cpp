@@ -56,7 +56,7 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     , m_self(std::make_shared<Runner*>(this))
 {
     const auto journalSamples = [this] {
-        if (!noticeGap() && !m_old) {
+        if (!noticeGap()) {
             feed(run::event::Sampled{m_clients->take()});
         }
     };
@@ -211,8 +211,17 @@ bool Runner::takeWish()
     return true;
 }
 
+void Runner::saveSamples()
+{
+    if (m_clock.awakeSince() != m_awakeSince) {
+        run::beginGap(m_state);
+    }
+    recordLastSamples(m_clock.now());
+}
+
 Async<bool> Runner::giveLeaseBack()
 {
+    saveSamples();
     if (!m_platform.capabilities().lease) {
         return ready<bool>(false);
     }
@@ -242,7 +251,8 @@ bool Runner::feed(run::EventBody body)
 {
     const run::RunEvent happened{m_clock.now(), std::move(body), {}};
     run::Transition transition = run::step(m_plan, m_state, happened);
-    if (transition.state.phase != m_state.phase && recordLastSamples(happened.at)) {
+    if ((transition.state.phase != m_state.phase || transition.state.isHandedOver)
+        && recordLastSamples(happened.at)) {
         transition = run::step(m_plan, m_state, happened);
     }
     if (transition.record && !record(transition)) {

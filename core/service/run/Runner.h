@@ -77,6 +77,8 @@ public:
     /// Releases the lease without ending the run, so that the driver can detach while the run waits
     /// for a person. No events may be fed afterwards.
     [[nodiscard]] Async<bool> giveLeaseBack();
+    /// Journals the probe's pending results. Call it before giving up the run's lock.
+    void saveSamples();
     /// True if the run has ended but its lease could not be released and is left to expire.
     [[nodiscard]] bool hasLeftLease() const { return m_leaseLeft; }
 
@@ -108,7 +110,7 @@ private:
         std::optional<QString> value{};
     };
     bool feed(run::EventBody body);
-    [[nodiscard]] bool recordLastSamples(TimePoint at);
+    bool recordLastSamples(TimePoint at);
     bool takeWish();
     [[nodiscard]] Result<void> takeUp(run::RunCommand command, const QString& by,
                                       const std::optional<QString>& value);

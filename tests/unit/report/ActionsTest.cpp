@@ -191,12 +191,24 @@ TEST_F(RunIncidents, AGapDoesNotCountTowardsALeastDuration)
     EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for at least 29 s"));
 }
 
+TEST_F(RunIncidents, AnOutageWithoutAnEndCountsUntilTheRunEnds)
+{
+    bench.now += Seconds(45);
+    bench.feed(run::event::Interrupted{});
+    bench.feed(run::event::Resumed{u"ops"_qs});
+    cutPower(3, 41);
+    bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_qs});
+    EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for at least 40 s"));
+    EXPECT_THAT(summary(), testing::HasSubstr("It may have begun up to 46 s earlier"));
+}
+
 TEST_F(RunIncidents, NothingIsKnownBetweenACrashAndEndingTheRun)
 {
     bench.now += Seconds(300);
     bench.feed(run::event::Interrupted{});
     bench.feed(run::event::Commanded{run::RunCommand::CancelNow, u"ops"_qs});
     EXPECT_TRUE(page().contains(u"excluding periods without data"));
+    EXPECT_THAT(summary(), testing::HasSubstr("did not monitor the cluster for 300 s"));
 }
 
 TEST_F(RunIncidents, ARunThatTookOverSaysWhatItsFiguresLeaveOut)

@@ -76,6 +76,64 @@ TEST_F(ProbedRun, AnInterruptionBeyondTheLimitStopsTheRun)
     EXPECT_EQ(runner->view().attention.value_or(run::Attention{}).code, u"service-interrupted");
 }
 
+class PausedProbedRun : public ProbedRun {
+protected:
+    void SetUp() override
+    {
+        platform.probes = this;
+        runner = make();
+        ASSERT_TRUE(runner->start({}, u"op"_qs));
+        drive(*runner, [this] { return runner->state().nodeOut.has_value(); });
+        ASSERT_TRUE(runner->command(run::RunCommand::Pause, u"op"_qs));
+        drive(*runner);
+        ASSERT_EQ(runner->view().pausedAt, time.clock.now());
+    }
+    void probe(bool result, Millis duration)
+    {
+        isServed = result;
+        for (const TimePoint until = time.clock.now() + duration;
+             time.clock.now() < until && time.next();) {
+            drainEvents();
+        }
+    }
+    Millis journalledInterruption()
+    {
+        const auto reader = make();
+        EXPECT_TRUE(reader->load());
+        return reader->view().probe.longestInterruption();
+    }
+};
+
+TEST_F(PausedProbedRun, JournalsAnInterruptionWithinTenSeconds)
+{
+    probe(false, Seconds(4));
+    probe(true, Seconds(10));
+    EXPECT_GT(journalledInterruption(), Seconds(3));
+}
+
+TEST_F(PausedProbedRun, KeepsJournallingAfterASleep)
+{
+    time.clock.sleep(Seconds(45));
+    probe(true, Seconds(2));
+    probe(false, Seconds(4));
+    probe(true, Seconds(70));
+    EXPECT_GT(journalledInterruption(), Seconds(3));
+}
+
+TEST_F(PausedProbedRun, SavesItsResultsBeforeItReleasesTheLease)
+{
+    probe(false, Seconds(4));
+    EXPECT_TRUE(waitFor(runner->giveLeaseBack()));
+    EXPECT_GT(journalledInterruption(), Seconds(3));
+}
+
+TEST_F(PausedProbedRun, SavesItsResultsBeforeAHandOver)
+{
+    probe(false, Seconds(4));
+    ASSERT_TRUE(runner->command(run::RunCommand::HandOver, u"op"_qs));
+    EXPECT_GT(journalledInterruption(), Seconds(3));
+}
+
 TEST(ProbeRecord, LateResultsFillAGap)
 {
     const auto at = [](int second) { return TimePoint(Seconds(second)); };

@@ -54,6 +54,13 @@ protected:
     Attention attention{clusters, runs, clock};
 };
 
+TEST(StoppedRun, WaitsSinceItPausedAndNotSinceItsStepBegan)
+{
+    run::RunView view = fixtures::runPausedWrongVersion();
+    view.pausedAt = fixtures::sceneTime() + Seconds(47);
+    EXPECT_EQ(stoppedRunNeed(view).since, view.pausedAt);
+}
+
 TEST_F(LeftOut, NeedsAPersonUntilItTakesWorkAgain)
 {
     runs.add(endedRun());
