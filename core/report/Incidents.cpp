@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Incidents.h"
 
+#include "core/base/UpperBound.h"
 #include "core/report/ReportText.h"
 #include "core/run/Availability.h"
 #include "core/run/Checkpoint.h"
@@ -41,10 +42,12 @@ bool isUnexplained(const procedure::Plan& plan, const run::RunState& state, cons
 }
 
 /// To the second, which toDurationText is not.
-QString exactDuration(Millis duration)
+QString exactDuration(Millis duration, bool isUpperBound = false)
 {
     const qint64 seconds = std::chrono::round<Seconds>(duration).count();
-    return duration < std::chrono::minutes(10) ? u"%1 s"_qs.arg(seconds) : toDurationText(duration);
+    return duration < std::chrono::minutes(10) ? u"%1 s"_qs.arg(seconds)
+           : isUpperBound                      ? upperBoundText(duration)
+                                               : toDurationText(duration);
 }
 
 void addInterruptions(std::vector<Incident>& out, const run::RunView& view)
@@ -127,7 +130,7 @@ Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool 
             u"Quorate was monitoring for only %1 of that time"_qs.arg(exactDuration(monitored));
     } else if (meetsGap) {
         detail = Text::sentences({earliest < from ? u"It may have begun up to %1 earlier"_qs.arg(
-                                      exactDuration(from - earliest))
+                                      exactDuration(from - earliest, true))
                                                   : QString(),
                                   u"Only monitored time is counted"_qs})
                      .english();
@@ -271,7 +274,7 @@ QString sentenceOf(const Incident& incident)
                                : (incident.wasUnwatched ? u" for up to %1"_qs
                                   : incident.isOver     ? u" for %1"_qs
                                                         : u" for at least %1"_qs)
-                                     .arg(exactDuration(incident.duration));
+                                     .arg(exactDuration(incident.duration, incident.wasUnwatched));
     return Text::sentences({u"%1%2 from %3%4"_qs.arg(
                                 incident.subject, length, timeText(incident.from),
                                 incident.isOver ? QString() : u", with no end recorded"_qs),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Outage.h"
 
+#include "core/base/UpperBound.h"
 #include "core/domain/Observation.h"
 #include "core/service/alert/IncidentStates.h"
 #include "core/service/cluster/HistoryKeeper.h"
@@ -70,16 +71,6 @@ Millis gapBefore(const store::Incident& incident)
 {
     const Millis gap = incident.at - incident.knownUntil;
     return incident.knownUntil != TimePoint{} && gap > kUnobservedMax ? gap : Millis(0);
-}
-
-/// toDurationText rounds down, which would put the true duration outside a range.
-QString upperBoundText(Millis duration)
-{
-    using namespace std::chrono;
-    const Seconds whole = ceil<Seconds>(duration);
-    return toDurationText(whole <= minutes(2) ? whole
-                          : whole <= days(2)  ? Seconds(ceil<minutes>(whole))
-                                              : Seconds(ceil<days>(whole)));
 }
 
 /// A range if part of the outage was not monitored.

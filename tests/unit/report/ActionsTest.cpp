@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The report and the evidence of a run on a system with a definition.
+#include "core/report/Incidents.h"
 #include "core/report/LinkedRuns.h"
 #include "core/report/Verdict.h"
 #include "core/run/Checkpoint.h"
@@ -177,6 +178,13 @@ TEST_F(RunIncidents, AnOutageThatIsFirstSeenAfterAGapMayHaveBegunInIt)
     cutPower(3, 30);
     bench.look();
     EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for up to 76 s"));
+}
+
+TEST(IncidentSentence, RoundsAnUpperBoundUp)
+{
+    EXPECT_THAT(detail::sentenceOf({.duration = std::chrono::hours(60), .wasUnwatched = true})
+                    .toStdString(),
+                testing::HasSubstr("up to 3 d"));
 }
 
 TEST_F(RunIncidents, AGapDoesNotCountTowardsALeastDuration)
