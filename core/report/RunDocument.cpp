@@ -136,7 +136,7 @@ doc::Table versionsTable(const run::RunView& view, const std::vector<detail::Nod
         table.rows.push_back(
             {{node.kind == NodeKind{} ? node.id.value
                                       : u"%1 (%2)"_qs.arg(node.id.value, node.kind.id),
-              shown(node.before.toString()),
+              shown(node.before.isNull() ? u"Not observed"_qs : node.before.toString()),
               shown(node.after && !isOutdated ? node.after->toString() : u"Not observed"_qs),
               timeText(node.seenAt), node.isUpgraded ? QString() : u"Not part of this run"_qs}});
     }

@@ -60,8 +60,9 @@ Availability availabilityOf(const RunView& view, TimePoint now)
                                 .arg(probe.title),
                 .unwatched = std::max(view.endedAt.value_or(now) - start, Millis(0))};
     }
-    const TimePoint end =
-        std::max(view.endedAt.value_or(now - kResultsDelay), probe.spans.back().until);
+    const bool isInGap = !view.gaps.empty() && view.gaps.back().until > now;
+    const TimePoint end = std::max(view.endedAt.value_or(isInGap ? now : now - kResultsDelay),
+                                   probe.spans.back().until);
     const auto share = [whole = std::max(end - start, Millis(1))](Millis part) {
         return std::clamp(double(part.count()) / double(whole.count()), 0.0, 1.0);
     };

@@ -2,7 +2,6 @@
 #include "core/run/RunView.h"
 
 #include <algorithm>
-#include <span>
 
 namespace quorate::run {
 
@@ -179,8 +178,11 @@ std::optional<TimePoint> outageStart(const RunView& view)
 namespace {
 
 /// How long too few nodes were known to be ready. A period that has not ended is not counted.
-Text shortfallText(const RunView& view, std::span<const VotersPoint> points)
+Text shortfallText(const RunView& view, TimePoint from, TimePoint until)
 {
+    std::vector<VotersPoint> points = votersWithGaps(view);
+    std::erase_if(points,
+                  [&](const VotersPoint& point) { return point.at < from || point.at > until; });
     Millis total{0};
     for (std::size_t at = 1; at < points.size(); ++at) {
         const VotersPoint& before = points[at - 1];
@@ -244,7 +246,7 @@ Text quorumNoticeOf(const RunView& view)
                            : Text::tr("The availability rules were not met during this run: at "
                                       "%1 UTC, the number of ready nodes fell to %2 of %3."))
                     .arg(since(), point->ready, point->voters);
-            return Text::sentences({loss, shortfallText(view, {point, end})});
+            return Text::sentences({loss, shortfallText(view, point->at, until)});
         }
         if (!point->known && gap.isEmpty()
             && (next == end ? until : next->at) >= point->at + kGapMin) {

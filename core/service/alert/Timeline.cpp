@@ -158,7 +158,11 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     const auto active = m_runs.activeRun(id);
     const RunViewPtr view = active ? m_runs.view(*active) : nullptr;
     if (view != nullptr && view->nodeOut) { // only this node: any other failure is unplanned
-        order({id, *view->nodeOut}, shortTitle(view->title), true);
+        if (view->isNodeOverdue && view->attention && view->attention->isFailure()) {
+            dropOrder({id, *view->nodeOut});
+        } else {
+            order({id, *view->nodeOut}, shortTitle(view->title), true);
+        }
     }
     if (view != nullptr) {
         for (const NodeId& node : view->nodesSilent) {

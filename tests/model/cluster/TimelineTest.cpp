@@ -248,6 +248,20 @@ TEST_F(Watched, ASilenceThatNoStepExplainsIsUnplannedAndAnIssue)
     EXPECT_EQ(std::ranges::count(attention.needsOf(run.cluster.id), run.advice, &Need::text), 1);
 }
 
+TEST_F(Watched, AnOutageStopsBeingPlannedWhenTheRunFailsWithTheNodeDown)
+{
+    auto run = fixtures::runAtNodeTwo();
+    run.isNodeOverdue = true;
+    run.attention.emplace().code = text("paused");
+    runs.add(run);
+    see(withSecond(false, PeerState::Down));
+    EXPECT_FALSE(outages().at(0).plannedBy.isEmpty());
+    run.attention->code = text("operation-failed");
+    runs.update(run);
+    see(withSecond(false, PeerState::Down));
+    EXPECT_TRUE(outages().at(0).plannedBy.isEmpty());
+}
+
 TEST_F(Watched, ALineThatDropsForAMomentIsNoIncidentALongSilenceIsOneFromItsBeginning)
 {
     see(threeNodes());

@@ -180,6 +180,23 @@ TEST_F(RunIncidents, AnOutageThatIsFirstSeenAfterAGapMayHaveBegunInIt)
     EXPECT_THAT(summary(), testing::HasSubstr("node-3 could not be reached for up to 76 s"));
 }
 
+TEST_F(RunIncidents, AnUnknownFormerVersionIsNotShownAsZero)
+{
+    bench.plan.sourceVersions.begin()->second = {};
+    EXPECT_FALSE(page().contains(u"0.0.0"));
+}
+
+TEST(QuorumLoss, CountsUpToAGapButNotThroughIt)
+{
+    const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
+    run::RunView view;
+    view.majority = 2;
+    view.votersSeen = {{at(0), 3, 3}, {at(10), 1, 3}, {at(90), 3, 3}, {at(100), 1, 3}};
+    view.gaps = {{at(20), at(90)}, {at(106)}};
+    EXPECT_THAT(run::quorumNoticeOf(view).english().toStdString(),
+                testing::EndsWith("at least 16 s."));
+}
+
 TEST(IncidentSentence, RoundsAnUpperBoundUp)
 {
     EXPECT_THAT(detail::sentenceOf({.duration = std::chrono::hours(60), .wasUnwatched = true})

@@ -151,6 +151,16 @@ TEST_F(ProbedRun, WithoutAProbeNothingIsClaimed)
     EXPECT_TRUE(run::availabilityJson(runner->view(), time.clock.now()).isNull());
 }
 
+TEST(Availability, AnInterruptedRunHasNoResultsOnTheWay)
+{
+    const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
+    run::RunView view;
+    view.startedAt = at(0);
+    view.probe = {u"Reads"_qs, {{at(0), at(5)}}};
+    view.gaps = {{at(5)}};
+    EXPECT_EQ(run::availabilityOf(view, at(22)).unwatched, Seconds(17));
+}
+
 TEST(Availability, SaysThatAnOutageBeganBeforeTheProbe)
 {
     const auto at = [](int seconds) { return TimePoint(Seconds(seconds)); };
