@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/Time.h"
 
+#include "core/base/UpperBound.h"
+
 #include <QDateTime>
 #include <QRegularExpression>
 #include <QTimeZone>
@@ -8,6 +10,10 @@
 #include <algorithm>
 
 namespace quorate {
+namespace {
+constexpr Seconds kShownInMinutes = std::chrono::minutes(2);
+constexpr Seconds kShownInDays = std::chrono::days(2);
+} // namespace
 
 QString toIso(TimePoint time)
 {
@@ -34,19 +40,28 @@ QString toDurationText(Millis duration)
 {
     using std::chrono::floor;
     const auto seconds = floor<Seconds>(std::max(duration, Millis(0))).count();
-    if (seconds < 120) {
+    if (seconds < kShownInMinutes.count()) {
         return QStringLiteral("%1 s").arg(seconds);
     }
     if (seconds < 7200) {
         return QStringLiteral("%1 min").arg(seconds / 60);
     }
-    if (seconds < 48 * 3600) {
+    if (seconds < kShownInDays.count()) {
         const auto minutes = seconds / 60 % 60;
         return QStringLiteral("%1 h %2 min")
             .arg(seconds / 3600)
             .arg(minutes, 2, 10, QLatin1Char('0'));
     }
     return QStringLiteral("%1 d").arg(seconds / 86400);
+}
+
+QString upperBoundText(Millis duration)
+{
+    using namespace std::chrono;
+    const Seconds whole = ceil<Seconds>(duration);
+    return toDurationText(whole <= kShownInMinutes ? whole
+                          : whole <= kShownInDays  ? Seconds(ceil<minutes>(whole))
+                                                   : Seconds(ceil<days>(whole)));
 }
 
 } // namespace quorate

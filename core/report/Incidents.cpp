@@ -50,6 +50,26 @@ QString exactDuration(Millis duration, bool isUpperBound = false)
                                                : toDurationText(duration);
 }
 
+/// How much of an absence Quorate saw.
+struct AbsenceCoverage {
+    TimePoint earliest{}; ///< it may have begun in a gap
+    Millis monitored{0};
+    bool meetsGap = false;
+};
+
+AbsenceCoverage coverageOf(TimePoint from, TimePoint end, const std::vector<run::Gap>& gaps)
+{
+    AbsenceCoverage coverage{.earliest = from, .monitored = end - from};
+    for (const run::Gap& gap : gaps) {
+        if (gap.from < end && gap.until >= from) {
+            coverage.meetsGap = true;
+            coverage.earliest = std::min(coverage.earliest, gap.from);
+            coverage.monitored -= std::min(gap.until, end) - std::max(gap.from, from);
+        }
+    }
+    return coverage;
+}
+
 void addInterruptions(std::vector<Incident>& out, const run::RunView& view)
 {
     const TimePoint outage = run::outageStart(view).value_or(TimePoint::max());
@@ -113,17 +133,7 @@ Incident IncidentFinder::Absence::until(const NodeId& node, TimePoint end, bool 
     }
     const Millis silent = silence + (end - silentSince.value_or(end));
     const bool wasOnlySilent = silent >= end - from; // it may have served all the time
-    TimePoint earliest = from;
-    Millis unmonitored{0};
-    bool meetsGap = false;
-    for (const run::Gap& gap : gaps) {
-        if (gap.from < end && gap.until >= from) {
-            meetsGap = true;
-            earliest = std::min(earliest, gap.from);
-            unmonitored += std::min(gap.until, end) - std::max(gap.from, from);
-        }
-    }
-    const Millis monitored = end - from - unmonitored;
+    const auto [earliest, monitored, meetsGap] = coverageOf(from, end, gaps);
     QString detail;
     if (meetsGap && isOver) {
         detail =

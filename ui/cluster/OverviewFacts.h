@@ -16,6 +16,9 @@ namespace quorate::ui {
 [[nodiscard]] RingData ringOf(const service::ClusterStatus& status, const QString& selectedId);
 /// Two lines: "Quorum needs 2 of 3", "Leader: node-1".
 [[nodiscard]] QString ringCaption(const service::ClusterStatus& status);
+/// The history, which ends in a gap if the status is old, as it is just after a sleep.
+[[nodiscard]] std::vector<store::HistoryPoint> pointsUntil(TimePoint now,
+                                                           const service::ClusterStatus& status);
 /// Covers what was recorded, up to 24 hours.
 [[nodiscard]] StepChartData historyOf(const service::ClusterStatus& status, TimePoint now);
 /// "A node was not ready once, for 11 min."

@@ -21,15 +21,11 @@ bool isDip(const store::HistoryPoint& point)
     return service::hasKnownVoters(point) && point.ready < point.voters;
 }
 
-/// Just after a sleep, the latest status is still the one from before it.
-std::vector<store::HistoryPoint> pointsUntil(TimePoint now, const service::ClusterStatus& status)
-{
-    std::vector<store::HistoryPoint> points = status.history;
-    if (!points.empty() && now - status.assessedAt > service::kUnobservedMax) {
-        points.push_back(service::gapAfter(status.assessedAt));
-    }
-    return points;
-}
+/// The last point holds until `now`.
+struct Recorded {
+    std::vector<store::HistoryPoint> points;
+    TimePoint now;
+};
 
 /// The monitored time in which a condition held.
 struct Total {
@@ -45,9 +41,9 @@ struct Total {
 };
 
 template <typename Condition>
-Total totalOf(Condition holds, const service::ClusterStatus& status, TimePoint now)
+Total totalOf(Condition holds, const Recorded& recorded)
 {
-    const std::vector<store::HistoryPoint> points = pointsUntil(now, status);
+    const auto& [points, now] = recorded;
     Total total;
     bool held = false; // at the last monitored point
     for (auto point = points.begin(); point != points.end(); ++point) {
@@ -74,13 +70,13 @@ int mostVoters(const service::ClusterStatus& status)
 }
 
 /// Explains the dips of the chart in which the cluster was smaller, but not degraded.
-Text smallerText(const service::ClusterStatus& status, TimePoint now)
+Text smallerText(const service::ClusterStatus& status, const Recorded& recorded)
 {
     const int most = mostVoters(status);
     const auto isSmaller = [most](const store::HistoryPoint& point) {
         return service::hasKnownVoters(point) && !isDip(point) && point.voters < most;
     };
-    const Total smaller = totalOf(isSmaller, status, now);
+    const Total smaller = totalOf(isSmaller, recorded);
     if (const int voters = status.assessment.voters; voters > 0 && voters < most) {
         return Text::tr("The cluster now has %n voters, down from %1.",
                         "The cluster now has %n voter, down from %1.", voters)
@@ -93,16 +89,16 @@ Text smallerText(const service::ClusterStatus& status, TimePoint now)
 }
 
 template <typename State>
-Total timeIn(State state, const service::ClusterStatus& status, TimePoint now)
+Total timeIn(State state, const Recorded& recorded)
 {
     const QString name = quorum::toString(state);
     return totalOf([&name](const store::HistoryPoint& point) { return point.state == name; },
-                   status, now);
+                   recorded);
 }
 
-Text lostQuorumText(const service::ClusterStatus& status, TimePoint now)
+Text lostQuorumText(const service::ClusterStatus& status, const Recorded& recorded)
 {
-    const Total lost = timeIn(quorum::ClusterState::Lost, status, now);
+    const Total lost = timeIn(quorum::ClusterState::Lost, recorded);
     const bool hasVoters = countsVoters(status.identity.rules);
     if (lost.occasions == 0 || isNotInstalled(status.assessment)) {
         return {};
@@ -120,17 +116,17 @@ Text lostQuorumText(const service::ClusterStatus& status, TimePoint now)
         .arg(lost.text());
 }
 
-Text notServingText(const service::ClusterStatus& status, TimePoint now)
+Text notServingText(const Recorded& recorded)
 {
-    const Total down = timeIn(quorum::ServiceLevel::NotServing, status, now);
+    const Total down = timeIn(quorum::ServiceLevel::NotServing, recorded);
     return down.occasions == 0      ? Text()
            : down.time < Seconds(1) ? Text::tr("The service was down at least once.")
                                     : Text::tr("The service was down for %1.").arg(down.text());
 }
 
-Text unconfirmedText(const service::ClusterStatus& status, TimePoint now)
+Text unconfirmedText(const service::ClusterStatus& status, const Recorded& recorded)
 {
-    const Millis unknown = timeIn(quorum::ClusterState::Unknown, status, now).time;
+    const Millis unknown = timeIn(quorum::ClusterState::Unknown, recorded).time;
     if (unknown < Seconds(1)) {
         return {};
     }
@@ -141,9 +137,9 @@ Text unconfirmedText(const service::ClusterStatus& status, TimePoint now)
         .arg(durationText(unknown));
 }
 
-Text dipsText(const service::ClusterStatus& status, TimePoint now)
+Text dipsText(const service::ClusterStatus& status, const Recorded& recorded)
 {
-    const Total dips = totalOf(isDip, status, now);
+    const Total dips = totalOf(isDip, recorded);
     if (dips.occasions == 0) {
         return {};
     }
@@ -165,6 +161,15 @@ Text dipsText(const service::ClusterStatus& status, TimePoint now)
 }
 
 } // namespace
+
+std::vector<store::HistoryPoint> pointsUntil(TimePoint now, const service::ClusterStatus& status)
+{
+    std::vector<store::HistoryPoint> points = status.history;
+    if (!points.empty() && now - status.assessedAt > service::kUnobservedMax) {
+        points.push_back(service::gapAfter(status.assessedAt));
+    }
+    return points;
+}
 
 StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
 {
@@ -191,8 +196,9 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
     if (status.history.empty()) {
         return QObject::tr("No history has been recorded yet.");
     }
-    Text text = Text::sentences({lostQuorumText(status, now), notServingText(status, now),
-                                 unconfirmedText(status, now), dipsText(status, now)});
+    const Recorded recorded{pointsUntil(now, status), now};
+    Text text = Text::sentences({lostQuorumText(status, recorded), notServingText(recorded),
+                                 unconfirmedText(status, recorded), dipsText(status, recorded)});
     if (text.english().isEmpty()) {
         text = countsVoters(status.identity.rules)
                    ? Text::tr("All voters were ready while monitored.")
@@ -200,7 +206,7 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
     } else if (!std::ranges::all_of(status.history, service::isMonitored)) {
         text = Text::sentences({text, Text::tr("Only monitored time is counted.")});
     }
-    return Text::sentences({text, smallerText(status, now)}).translated();
+    return Text::sentences({text, smallerText(status, recorded)}).translated();
 }
 
 } // namespace quorate::ui

@@ -44,7 +44,7 @@ HomePage::HomePage(const UiContext& context, QWidget* parent)
     connect(m_needs, &NeedList::chosen, this, &HomePage::needChosen);
     connect(m_table, &TableView::idActivated, this,
             [this](const QString& id) { Q_EMIT clusterChosen(ClusterId{id}); });
-    connect(m_which, &QComboBox::currentIndexChanged, this, &HomePage::refreshHappened);
+    connect(m_which, &QComboBox::currentIndexChanged, this, &HomePage::refresh);
     const auto follow = [this] {
         if (isVisible()) {
             refresh();
@@ -162,16 +162,9 @@ void HomePage::refresh()
     m_needsCard->setVisible(!m_context.attention.needs().empty());
     m_table->fitHeight(std::max(static_cast<int>(rows.size()), 1));
     m_model->setRows(std::move(rows));
-    refreshHappened();
-}
-
-void HomePage::refreshHappened()
-{
-    const TimePoint now = m_context.clock.now();
-    const auto outages = chosen(service::outagesOf(m_context.timeline.incidents()),
-                                static_cast<Happened>(m_which->currentIndex()));
-    m_happened->setData(happenedData(m_context.clusters, outages, now));
-    m_events->setItems(happenedEvents(m_context.clusters, outages, now));
+    const auto shown = chosen(outages, static_cast<Happened>(m_which->currentIndex()));
+    m_happened->setData(happenedData(m_context.clusters, shown, now));
+    m_events->setItems(happenedEvents(m_context.clusters, shown, now));
 }
 
 } // namespace quorate::ui

@@ -36,7 +36,6 @@ private:
     QWidget* makeHead();
     QWidget* makeClusters();
     QWidget* makeHappened();
-    void refreshHappened();
 
     const UiContext& m_context;
     service::LastBackups m_backups;
