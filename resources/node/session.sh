@@ -44,7 +44,7 @@ q_answer() {
 # NAME SCRIPT. Repeats SCRIPT in the background, until its results are no longer taken.
 q_probe_start() {
   q_interval=0.5 q_seconds_max=2 q_untaken_max=20
-  q_dir=$q_lease_dir/probe.$1 q_untaken=0
+  q_dir=$q_lease_dir/probe.$1 q_untaken=0 q_previous=''
   read -r q_from _ </proc/uptime && mkdir -p "$q_dir" || return
   {
     while [ "$q_untaken" -lt "$q_untaken_max" ]; do
@@ -56,11 +56,17 @@ q_probe_start() {
         125 | 126 | 127 | 213 | 214) q_result=unknown ;; # a missing program, not_verified, not_applicable
         *) q_result=refused ;;
       esac
+      if [ "$q_previous $q_result" = 'refused served' ]; then # the request may have waited for the outage to end
+        read -r q_until _ </proc/uptime
+        echo "refused $q_from $q_until" >>"$q_dir/new"
+        q_from=$q_until
+        sleep "$q_interval" & # so that the served span is never empty
+      fi
       wait
       read -r q_until _ </proc/uptime
       if [ -e "$q_dir/new" ]; then q_untaken=$((q_untaken + 1)); else q_untaken=0; fi
       echo "$q_result $q_from $q_until" >>"$q_dir/new" || break
-      q_from=$q_until
+      q_from=$q_until q_previous=$q_result
     done
     rm -rf "$q_dir"
   } >/dev/null 2>&1 &

@@ -60,7 +60,7 @@ expect_agreement() {
   release restart
   ctl_wait || expect_phase paused
   availability .spans | jq -c '.[]'
-  expect_output ' from host-.* were interrupted; the longest interruption was'
+  expect_output ' from a test client on host-.* were interrupted; the longest interruption was'
   lab verdict || true # the freeze has broken its rule
   probe=$(availability .longestInterruptionMs)
   writer=$(jq '.longestPause * 1000 | round' lab/load.json)
@@ -71,13 +71,14 @@ expect_agreement() {
 }
 
 case_probe_agrees() {
-  hold_restart 3 etcd
+  QUORATE_ETCD_WRITE_TIMEOUT=0.3 hold_restart 3 etcd
   freeze etcd
   expect_agreement
   availability "first(.spans[] | select(.served | not)).source != \"host-$(events restart | cut -c 1)\"" ||
     fail "the probe ran on the host that was being worked on"
   ctl run report --report report
-  grep -qF "$(availability .sentence | jq -r .)" report/*.html || fail "the report lacks the sentence"
+  # The time without data, which follows the verdict, grows while the paused run has no driver.
+  grep -qF "$(availability .sentence | jq -r 'split(" There is no data")[0]')" report/*.html || fail "the report lacks the sentence"
 }
 
 # Only SSH is cut, so clients notice nothing.

@@ -22,6 +22,8 @@ from pathlib import Path
 
 VIRTUAL_ADDRESS = "10.78.0.100"
 TIMEOUT = 4  # seconds; long enough that a busy machine does not look like an outage
+# etcd may drop a write as it recovers, so the longest pause can exceed the outage by this many seconds.
+ETCD_WRITE_TIMEOUT = float(os.environ.get("QUORATE_ETCD_WRITE_TIMEOUT", "1"))
 
 
 def address(host):
@@ -90,7 +92,7 @@ class Etcd(System):
         return answer
 
     def write(self, host, number):
-        self.call(host, "kv/put", {"key": encode(f"{self.run}/{number}"), "value": encode("x")}, 1)
+        self.call(host, "kv/put", {"key": encode(f"{self.run}/{number}"), "value": encode("x")}, ETCD_WRITE_TIMEOUT)
 
     def stored(self):
         """Returns the writes that every running member has."""

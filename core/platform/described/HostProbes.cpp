@@ -70,26 +70,37 @@ Async<HostProbes::Attempts> HostProbes::startLoop(const NodeId& source)
 
 Async<HostProbes::Attempts> HostProbes::sendRequests()
 {
-    const TimePoint from =
-        m_hosts.now() - m_answeredAt < kAttemptMax ? m_answeredAt : m_hosts.now();
-    std::vector<Async<Answer>> sent;
+    const TimePoint sentAt = m_hosts.now();
+    const bool continues = sentAt - m_answeredAt < kAttemptMax;
+    const TimePoint from = continues ? m_answeredAt : sentAt;
+    const bool wasRefused = std::exchange(m_wasRefused, false) && continues;
+    const auto servedAfter = std::make_shared<std::optional<Millis>>(); // by the quickest node
+    const auto responds = [=, this](const Result<Answer>& one) -> Result<bool> {
+        if (one && one->ok && !*servedAfter) {
+            *servedAfter = m_hosts.now() - sentAt;
+        }
+        return one ? one->status.has_value() : one.error().code == u"connection-refused";
+    };
+    std::vector<Async<bool>> sent;
     sent.reserve(m_hosts.file().nodes.size());
     for (const ClusterFileNode& node : m_hosts.file().nodes) {
-        sent.push_back(m_hosts.execute(node.id, m_hosts.definition()->probe.run,
-                                       m_hosts.variables(node.id), kAttemptMax));
+        sent.push_back(m_hosts.then<bool>(m_hosts.execute(node.id, m_hosts.definition()->probe.run,
+                                                          m_hosts.variables(node.id), kAttemptMax),
+                                          responds));
     }
     return m_hosts.thenAll<Attempts>(
-        std::move(sent), [this, from](const std::vector<Result<Answer>>& all) -> Result<Attempts> {
+        std::move(sent), [=, this](const std::vector<Result<bool>>& all) -> Result<Attempts> {
             m_answeredAt = m_hosts.now();
-            const auto serves = [](const Result<Answer>& one) { return one && one->ok; };
-            const auto responds = [](const Result<Answer>& one) {
-                return one ? one->status.has_value() : one.error().code == u"connection-refused";
-            };
-            if (std::ranges::none_of(all, responds)
+            if (std::ranges::none_of(all, [](const auto& one) { return one.value_or(false); })
                 || from < m_hosts.around().clock->awakeSince()) {
                 return Attempts{}; // the fault may be on our side
             }
-            return Attempts{{from, m_answeredAt, std::ranges::any_of(all, serves)}};
+            const std::optional<Millis> wait = *servedAfter;
+            m_wasRefused = !wait;
+            if (wasRefused && wait) { // the request may have waited for the outage to end
+                return Attempts{{from, from + *wait, false}, {from + *wait, m_answeredAt, true}};
+            }
+            return Attempts{{from, m_answeredAt, wait.has_value()}};
         });
 }
 

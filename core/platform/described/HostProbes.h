@@ -30,6 +30,7 @@ private:
     Hosts& m_hosts;
     std::map<NodeId, std::shared_ptr<Loop>> m_loops;
     TimePoint m_answeredAt{}; ///< of the last request
+    bool m_wasRefused = false;
 };
 
 } // namespace quorate::platform::described

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/feature/ClientProbes.h"
 #include "tests/unit/system/LocalHosts.h"
 
 #include <QTcpServer>
@@ -22,6 +23,7 @@ protected:
                 if (received.endsWith("\r\n\r\n") && received.contains("Content-Length")) {
                     return; // the body follows
                 }
+                clock->advance(std::exchange(nextDelay, {}));
                 socket->write(response);
                 socket->disconnectFromHost();
             });
@@ -39,6 +41,7 @@ protected:
     }
 
     QTcpServer server;
+    Millis nextDelay{0};
     QByteArray received;
     QByteArray response = "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n{\"v\": \"9.1R18\"}";
 };
@@ -74,6 +77,57 @@ TEST_F(Direct, ARequestWithoutAResponseIsUnknownAndIsNotSentAgain)
     const auto restarted = openApi();
     EXPECT_EQ(waitFor(restarted->probe({a}, stop, {u"run/1"_qs}, {}, {})), ProbeOutcome::Failed);
     EXPECT_EQ(received.count("POST"), 1);
+}
+
+using Attempts = std::vector<ClientAttempt>;
+
+QByteArray definitionWithProbe(const QByteArray& instruction)
+{
+    return definitionText("probe: {title: Reads, " + instruction + '}')
+        .replace("format: 1", "format: 2");
+}
+
+void collectProbe(Platform& platform, Attempts& attempts, bool isLast = false)
+{
+    std::ranges::copy(
+        waitFor(platform.offered<ClientProbes>().value()->collect({u"a"_qs}, isLast)).value(),
+        std::back_inserter(attempts));
+}
+
+qint64 refusedMs(const Attempts& attempts)
+{
+    Millis total{0};
+    for (const ClientAttempt& attempt : attempts) {
+        total += attempt.isServed ? Millis(0) : attempt.until - attempt.from;
+    }
+    return total.count();
+}
+
+TEST_F(Direct, AnInterruptionLastsUntilARequestIsAnswered)
+{
+    const auto platform = open(definitionWithProbe(
+        "request: {url: 'http://127.0.0.1:" + QByteArray::number(server.serverPort()) + "/'}"));
+    Attempts attempts;
+    for (const char* status : {"200", "503", "200", "200"}) {
+        response.replace(response.indexOf(' ') + 1, 3, status);
+        clock->advance(Millis(500));
+        nextDelay = Millis(700);
+        collectProbe(*platform, attempts);
+    }
+    EXPECT_EQ(refusedMs(attempts), 700 + 500 + 700);
+}
+
+TEST_F(LocalHosts, AnInterruptionLastsUntilAProbeScriptIsAnswered)
+{
+    const auto platform =
+        open(definitionWithProbe(R"(run: 'if mkdir "$HOST/once"; then exit 1; fi; sleep 0.8')"));
+    Attempts attempts;
+    ASSERT_TRUE(test::waitUntil([&] {
+        collectProbe(*platform, attempts);
+        return std::ranges::any_of(attempts, &ClientAttempt::isServed);
+    }));
+    collectProbe(*platform, attempts, true);
+    EXPECT_GE(refusedMs(attempts), 500 + 800 - 10); // the uptime has steps of 10 ms
 }
 
 TEST_F(Direct, BareCommandsAreSentAsTheyAreAndTakeOnlyPlainValues)
