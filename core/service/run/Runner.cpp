@@ -255,7 +255,6 @@ bool Runner::feed(run::EventBody body)
         transition = run::step(m_plan, m_state, happened);
     }
     if (transition.record && !record(transition)) {
-        log::failure(*m_journalError);
         const run::RunEvent failed{happened.at, run::event::JournalFailed{*m_journalError}, {}};
         m_state = run::step(m_plan, std::move(m_state), failed).state;
         report();
@@ -303,6 +302,7 @@ bool Runner::record(const run::Transition& transition)
     if (Result<void> written = m_journal.append(m_state.id, records); !written) {
         m_journalError = std::move(written).error().withContext(
             Text::tr("writing the journal of run %1").arg(m_state.id.value));
+        log::failure(*m_journalError);
         return false;
     }
     m_journalError.reset();
