@@ -19766,7 +19766,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Users have not been served for %1: %2</source>
-        <translation>Der Dienst ist für Benutzer schon %1 lang ausgefallen: %2</translation>
+        <translation>Der Dienst ist für Benutzer seit %1 ausgefallen: %2</translation>
     </message>
     <message>
         <source>Users were not served for %1: %2</source>
@@ -19774,7 +19774,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>The service has been degraded for %1: %2</source>
-        <translation>Der Dienst ist schon %1 lang beeinträchtigt: %2</translation>
+        <translation>Der Dienst ist seit %1 beeinträchtigt: %2</translation>
     </message>
     <message>
         <source>The service was degraded for %1: %2</source>
@@ -26091,6 +26091,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>A node was not ready at least once.</source>
         <translation>Mindestens einmal war ein Knoten nicht bereit.</translation>
+    </message>
+    <message>
+        <source>an unknown period</source>
+        <translation>eine unbekannte Zeit</translation>
+    </message>
+    <message>
+        <source>an unknown time</source>
+        <translation>unbekannter Zeit</translation>
     </message>
 </context>
 <context>

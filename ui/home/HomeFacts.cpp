@@ -5,6 +5,7 @@
 #include "core/service/alert/IncidentStates.h"
 #include "core/service/cluster/HistoryKeeper.h"
 #include "core/service/team/OtherRuns.h"
+#include "ui/cluster/OverviewFacts.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 
@@ -197,12 +198,12 @@ std::optional<TimePoint> statusTime(const ClusterSnapshot& snapshot)
 }
 
 /// Only monitored periods are known to have been healthy.
-void addWatched(const service::ClusterStatus& status, const HappenedData& data, HappenedLane& lane)
+void addWatched(const std::vector<store::HistoryPoint>& points, const HappenedData& data,
+                HappenedLane& lane)
 {
-    for (size_t index = 0; index < status.history.size(); ++index) {
-        const auto& point = status.history[index];
-        const TimePoint until =
-            index + 1 < status.history.size() ? status.history[index + 1].at : data.end;
+    for (size_t index = 0; index < points.size(); ++index) {
+        const auto& point = points[index];
+        const TimePoint until = index + 1 < points.size() ? points[index + 1].at : data.end;
         if (!service::hasKnownVoters(point) || until < data.start) {
             continue;
         }
@@ -354,7 +355,7 @@ HappenedData happenedData(service::ClusterRegistry& clusters,
             continue;
         }
         HappenedLane lane{.title = nameOf(clusters, id)};
-        addWatched(*service->status(), data, lane);
+        addWatched(pointsUntil(now, *service->status()), data, lane);
         for (const service::Outage& outage : outages) {
             if (outage.cluster == id) {
                 lane.spans.push_back({.start = std::max(outage.start, data.start),

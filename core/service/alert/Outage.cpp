@@ -77,7 +77,11 @@ Millis gapBefore(const store::Incident& incident)
 Text outageDuration(const Outage& outage, TimePoint now)
 {
     const TimePoint end = outage.end.value_or(now);
-    const QString least = toDurationText(end - outage.start - outage.unmonitored);
+    const Millis monitored = end - outage.start - outage.unmonitored;
+    if (!outage.hasKnownStart && monitored < Seconds(1)) { // two texts, as German inflects them
+        return outage.end ? Text::tr("an unknown period") : Text::tr("an unknown time");
+    }
+    const QString least = toDurationText(monitored);
     if (!outage.hasKnownStart) {
         return Text::tr("at least %1").arg(least);
     }

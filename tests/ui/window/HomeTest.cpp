@@ -405,6 +405,25 @@ TEST_F(Home, TheStripDoesNotCountAnOutageUpToTheNextMinute)
     EXPECT_THAT(data.lanes.at(0).spans.back().label.toStdString(), testing::EndsWith("for 7 s"));
 }
 
+TEST_F(Home, AnOutageThatWasJustFoundHasNoDuration)
+{
+    const service::Outage lost{
+        .start = clock.now(), .state = test::text("lost"), .hasKnownStart = false};
+    EXPECT_THAT(service::textOf(lost, lost.start).english().toStdString(),
+                testing::EndsWith("for an unknown time"));
+    EXPECT_THAT(service::textOf(lost, lost.start + Seconds(1)).english().toStdString(),
+                testing::EndsWith("for at least 1 s"));
+}
+
+TEST_F(Home, TheStripDoesNotCoverASleepJustAfterWaking)
+{
+    const service::ClusterStatus status = fixtures::gatewayProd();
+    fixtures::FixtureRegistry registry({status});
+    const HappenedData data = happenedData(registry, {}, status.assessedAt + std::chrono::hours(1));
+    ASSERT_FALSE(data.lanes.at(0).spans.empty());
+    EXPECT_LT(data.lanes.at(0).spans.back().end, status.assessedAt + Seconds(1));
+}
+
 TEST_F(Home, TheBannerGivesTheAgeOfTheOldestResponse)
 {
     service::ClusterStatus status = fixtures::gatewayProd();
