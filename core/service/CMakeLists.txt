@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The runner alone, for its tests and for programs without the rest.
 quorate_library(NAME runner
-  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Pace.cpp run/Runner.cpp run/RunnerPolls.cpp team/RecordOf.cpp team/RunPublisher.cpp
+  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Pace.cpp run/Runner.cpp team/RecordOf.cpp team/RunPublisher.cpp
   LINKS quorate::run quorate::procedure quorate::platform Qt6::Network)
 quorate_library(NAME service
   SOURCES cluster/Account.cpp alert/ActivityFeed.cpp change/ActWords.cpp alert/AlertCommand.cpp alert/AlertNews.cpp alert/Alerts.cpp alert/Attention.cpp change/ClusterActs.cpp cluster/ClusterLink.cpp cluster/ClusterRegistry.h cluster/ClusterRegistryImpl.cpp cluster/ClusterService.h cluster/ClusterServiceImpl.cpp cluster/ConfirmedVoters.cpp cluster/ConnectFlow.cpp cluster/Doors.cpp cluster/Environments.cpp cluster/HistoryKeeper.cpp cluster/KeptPassword.cpp cluster/KnownClusters.cpp cluster/NodeChanges.cpp alert/NodeNeeds.cpp cluster/NodePolls.cpp run/PlanNow.cpp alert/PoolWatch.cpp cluster/PlatformHandle.cpp Pool.h run/ReportGlue.cpp run/RunService.cpp
@@ -13,7 +13,7 @@ quorate_library(NAME service
     certificate/AddedAuthorities.cpp certificate/HostExchange.cpp shared/DutyRouter.cpp shared/SharedChecks.cpp shared/Sharers.cpp
     recovery/BackupFiles.cpp recovery/Recovery.cpp recovery/Remedies.cpp
     task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/OtherRuns.cpp team/OtherRunWatch.cpp team/DueRun.cpp alert/RunAlert.cpp team/SavedPlan.cpp
-    team/Salvage.cpp team/TakeOverOffer.cpp team/TakeOvers.cpp run/RunServiceCommands.cpp
+    team/Salvage.cpp team/TakeOverOffer.cpp team/TakeOvers.cpp
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product
     quorate::procedure quorate::package quorate::run quorate::runner quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network
   PRIVATE_LINKS quorate::power CURL::libcurl OpenSSL::Crypto)
