@@ -51,7 +51,9 @@ case_three_servers() {
   connect galera
   upgrade_under_load "$hosts"
   ctl run show
-  expect_output 'Reads from .* were served'
+  # The cluster stalls during the upgrade, and for how long depends on the machine's load.
+  expect_output 'Reads from .* were (served|interrupted)'
+  expect_no_false_interruption
 }
 
 case_states() {

@@ -333,6 +333,16 @@ expect_unharmed() {
   (($(jq .mostDown "$folder/lab/load.json") <= ${1:-1})) || fail "too many hosts were down at the same time"
 }
 
+readonly difference_max_ms=1000 # between the run's probe and the lab's writer
+availability() { run_json | jq -e ".availability | $1"; }
+
+# Needs the writer's verdict.
+expect_no_false_interruption() {
+  availability "any(.spans[]; .served)" || fail "the probe was never served"
+  availability ".longestInterruptionMs <= $(jq .longestPause lab/load.json) * 1000 + $difference_max_ms" ||
+    fail "the probe reports a longer interruption than the writer saw"
+}
+
 # After an outage, the availability rule is no longer of interest.
 expect_no_lost_write() {
   lab verdict || true

@@ -5,7 +5,7 @@
 source "$(dirname "$0")/lib.sh"
 
 readonly calm_seconds=${QUORATE_CALM_SECONDS:-600}
-readonly frozen_seconds=6 cut_off_seconds=20 difference_max_ms=1000 notice_seconds=15
+readonly frozen_seconds=6 cut_off_seconds=20 notice_seconds=15
 
 # Every status that is published for a busy, healthy cluster is green. A service that then hangs is noticed.
 stays_calm() { # hosts system
@@ -31,7 +31,6 @@ case_calm_galera() { stays_calm 3 galera; }
 case_calm_keepalived() { stays_calm 2 keepalived; }
 case_calm_patroni() { stays_calm 3 patroni; }
 
-availability() { run_json | jq -e ".availability | $1"; }
 has_no_probe() { on "$1" '! ls -d /run/quorate/probe.*'; }
 
 # Starts a rolling restart under the writer, and holds it on its first node.
@@ -91,8 +90,7 @@ case_lost_connection_is_a_gap() {
   ctl_wait
   expect_output 'There is no data for'
   expect_unharmed
-  availability ".longestInterruptionMs <= $(jq .longestPause lab/load.json) * 1000 + $difference_max_ms" ||
-    fail "the lost connection was taken for an outage"
+  expect_no_false_interruption
 }
 
 run_case "$@"
