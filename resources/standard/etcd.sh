@@ -244,8 +244,7 @@ etcd_facts() (
   etcd_certificates
 )
 
-# Prints nothing if no member runs, or if it ended while it was examined.
+# Prints nothing if no member runs.
 etcd_find() (
-  pid=$(etcd_pid) && facts=$(etcd_facts "$pid") && [ -e "/proc/$pid/exe" ] || exit 0
-  printf '%s\n' "$facts"
+  pid=$(etcd_pid) && process_examine "$pid" etcd_facts || exit 0
 )

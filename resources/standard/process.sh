@@ -105,6 +105,18 @@ process_list() (
 
 process_find() { process_list "$@" | head -n 1 | grep .; }
 
+# PID FUNCTION. Prints what FUNCTION PID prints. Fails instead if the process ends or changes its program meanwhile, if its service
+# is stopping, or if systemd has only forked it. Such facts would replace the earlier ones, on which a rollback depends.
+process_examine() (
+  q_binary=$(process_executable "$1")
+  case $q_binary in */systemd | */systemd-executor) exit 1 ;; esac
+  facts=$("$2" "$1") || true
+  name=$(process_service "$1" 2>/dev/null)
+  [ -z "$name" ] || [ "$(service_property ActiveState "$name")" != deactivating ] || exit
+  # With hidepid, only root can see whether it still runs.
+  { grep -qs . "/proc/$1/cmdline" || [ ! -r /proc/1/cmdline ]; } && [ "$(process_executable "$1")" = "$q_binary" ] && printf '%s\n' "$facts"
+)
+
 # Prints NAME=VALUE lines for discovery.
 process_facts() (
   path=$(process_program "$1") name=$(process_unit "$1") container=$(process_container "$1")

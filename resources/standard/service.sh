@@ -120,14 +120,17 @@ service_restart_after() (
   fi || die "The package is installed, but $unit did not start."
 )
 
-# UNIT… Prints the facts of the first that runs. If its main process is a shell script, they are those of the script's child.
+# UNIT… Prints the facts of the first that runs. If its main process is a shell script, they are those of the script's child, which
+# may be only a helper until the service has started.
 service_facts() (
   for name; do
     pid=$(service_pid "$name") || continue
-    case $(process_executable "$pid") in
+    case $(service_property ActiveState "$name"):$(process_executable "$pid") in
+      activating:*/sh | activating:*/[bd]ash) continue ;;
       */sh | */[bd]ash) pid=$(grep -ls "^PPid:.$pid\$" /proc/[0-9]*/status | cut -d / -f 3 | sort -n | head -n 1 | grep . || echo "$pid") ;;
     esac
-    process_facts "$pid" | if [ -n "${package_kinds-}" ]; then cat; else grep -v ^cannot-install=; fi
+    facts=$(process_examine "$pid" process_facts) || continue
+    printf '%s\n' "$facts" | if [ -n "${package_kinds-}" ]; then cat; else grep -v ^cannot-install=; fi
     printf '%s\n' "unit=$name"
     exit
   done

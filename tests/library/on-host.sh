@@ -37,6 +37,46 @@ test_look_alikes() {
   prints 'deb coreutils' package_owner /usr/bin/sleep
 }
 
+is_in_state() { [ "$(systemctl show -p ActiveState --value "$unit")" = "$1" ]; }
+
+# What discovery reports replaces the earlier findings, on which a rollback depends.
+test_service_ends() {
+  start_unit ending 'ExecStart=/bin/sleep 600'
+  mkdir late
+  printf '%s\n' '#!/bin/sh' '/usr/bin/systemctl "$@"' 'case $* in *MainPID*) /usr/bin/systemctl stop ending ;; esac' >late/systemctl
+  chmod +x late/systemctl
+  equal "$(PATH=$work/late:$PATH call service_facts ending 2>/dev/null)" ''
+}
+
+test_service_stops() {
+  cp /bin/sleep etcd
+  start_unit stopping "ExecStart=$work/etcd 600" KillSignal=SIGCONT
+  await count_is etcd 1
+  children=$(pgrep -x etcd)
+  succeeds service_facts stopping
+  says "^program=$work/etcd$"
+  systemctl stop --no-block stopping
+  await is_in_state deactivating
+  prints '' service_facts stopping
+  prints '' etcd_find
+}
+
+test_service_starts() {
+  mkfifo unread
+  start_unit forked 'ExecStart=/bin/sleep 600' "StandardOutput=file:$work/unread"
+  prints '' service_facts forked
+  start_unit wrapped 'ExecStart=/bin/sh -c "/bin/sleep 600; true"'
+  await pgrep -P "$(systemctl show -p MainPID --value wrapped)"
+  succeeds service_facts wrapped
+  says '^packages=coreutils$'
+  # Like MariaDB's, this script runs a helper before the service is ready.
+  echo Type=notify >>/etc/systemd/system/wrapped.service
+  systemctl stop wrapped forked && systemctl daemon-reload && systemctl start --no-block wrapped
+  await is_in_state activating
+  prints '' service_facts wrapped
+  systemctl stop wrapped
+}
+
 test_container() {
   mkdir image
   cp /bin/sleep image/boxed

@@ -209,6 +209,15 @@ proxy_find() {
   process_find haproxy || { { [ -n "$unit" ] || ! systemctl -q is-enabled haproxy 2>/dev/null; } && process_find nginx; }
 }
 
+# PID. Prints NAME=VALUE lines for discovery.
+proxy_facts() (
+  pid=$1
+  process_facts "$pid"
+  name=$(cat "/proc/$pid/comm")
+  ss -Hltnp | grep -F "(\"$name\"," | grep -oE '[^ ]+:[0-9]+ ' | sed 's/^/listens=/; s/ $//'
+  if [ "$name" = nginx ]; then nginx_certificates; else haproxy_certificates; haproxy_routes | awk '$3 == "stats" { print "stats=" $2 }'; fi
+)
+
 # PROGRAM. A deb file's revision counts, because security updates change nothing else. Only HAProxy reports it.
 proxy_version() (
   version=$(run_trusted "$1" -v 2>&1 | sed -n 's/^HA-\{0,1\}Proxy version \([^ ]*\).*/\1/p; s/^nginx version: [^/]*\/\([^ ]*\).*/\1/p')

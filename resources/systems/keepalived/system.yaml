@@ -23,8 +23,9 @@ discover:
       run: |
         for tool in curl ip ss; do have "$tool" || echo "Problem=$tool is not installed. Quorate needs curl and iproute2."; done
         [ -e "${config_file:-/}" ] || printf '%s\n' "Problem=$config_file does not exist. Correct the setting config-file."
-        if pid=$(unit=$keepalived_unit process_find keepalived); then
-          keepalived_unit=$(process_unit "$pid") config_file=${config_file:-$(process_option "$pid" -f --use-file)}
+        if pid=$(unit=$keepalived_unit process_find keepalived) && file=$(process_option "$pid" -f --use-file) &&
+          name=$(process_examine "$pid" process_unit); then
+          keepalived_unit=$name config_file=${config_file:-$file}
           echo Runs=yes
         fi
         printf '%s\n' "Unit=${keepalived_unit:=keepalived}" "File=${config_file:=/etc/keepalived/keepalived.conf}"
@@ -32,14 +33,7 @@ discover:
         echo "Addresses=$addresses"
         for vip in $addresses; do [ -n "$(ip -o address show to "$vip")" ] || echo "Elsewhere=$vip"; done
       as: pairs
-    proxy:
-      run: |
-        pid=$(proxy_find) || exit
-        process_facts "$pid"
-        name=$(cat "/proc/$pid/comm")
-        ss -Hltnp | grep -F "(\"$name\"," | grep -oE '[^ ]+:[0-9]+ ' | sed 's/^/listens=/; s/ $//'
-        if [ "$name" = nginx ]; then nginx_certificates; else haproxy_certificates; haproxy_routes | awk '$3 == "stats" { print "stats=" $2 }'; fi
-      as: pairs
+    proxy: {run: 'pid=$(proxy_find) && process_examine "$pid" proxy_facts', as: pairs}
   jq: |
     def each($name): .text | split("\n")[] | select(startswith($name + "="))[($name | length) + 1:];
     def socket: capture("^(ipv[46]@)?(\\[?(?<host>[^@\\],%]*)\\]?(%[^:]*)?:)?(?<port>[0-9]+)($|[-,])") | .host //= "";

@@ -97,14 +97,19 @@ patroni_stopped_unit() (
     done | head -n 1
 )
 
-# Prints NAME=VALUE lines for discovery. Those about this host's etcd member start with "etcd-".
 patroni_find() (
+  if pid=$(process_find patroni patroni.py); then process_examine "$pid" patroni_facts || true; else patroni_facts ''; fi
+)
+
+# PID, which is empty if Patroni is stopped. Prints NAME=VALUE lines for discovery. Those about this host's etcd member start with "etcd-".
+patroni_facts() (
+  pid=$1
   have curl || echo 'problem=curl is not installed.'
   for pair in "config-file=$config_file" "program=$program" "ca-file=$ca_file" "cert-file=$cert_file" "key-file=$key_file"; do
     [ -e "/${pair#*=}" ] || printf '%s\n' "missing=$pair"
   done
   dcs=etcd urls=
-  if pid=$(process_find patroni patroni.py); then
+  if [ -n "$pid" ]; then
     process_facts "$pid"
     path=${program:-$(process_program "$pid")} file=$(process_path "$pid" "$(process_arguments "$pid" | grep -m 1 '^[^-]')")
     case ${path##*/} in *python*) path=$(program_beside "$(head -zn 1 "/proc/$pid/cmdline" | tr -d '\0')" patroni)
