@@ -50,14 +50,14 @@ yaml::Node withStandardParts(yaml::Node root)
         return root;
     }
     yaml::Node base = standardPart(word("service"));
-    if (const yaml::Node* package = root.find(word("package"));
-        package != nullptr && package->find(word("kind")) != nullptr) {
-        base = yaml::overlaid(base, standardPart(word("package")));
-    }
     for (yaml::Entry& entry : base.entries) {
         if (entry.key == word("discover") && root.find(entry.key) != nullptr) {
             entry.value = {}; // it is replaced, not merged
         }
+    }
+    if (const yaml::Node* package = root.find(word("package"));
+        package != nullptr && package->find(word("kind")) != nullptr) {
+        base = yaml::overlaid(base, standardPart(word("package")));
     }
     return yaml::overlaid(base, root);
 }

@@ -61,7 +61,8 @@ struct HostSetting {
                                                     const Variables& cluster,
                                                     const Variables& host);
 
-/// The settings as variables. Those from a source below `least` are empty.
+/// The settings as variables. Those from a source below `least` are empty. `discovered` has a line
+/// ID=VALUE for each that discovery found.
 [[nodiscard]] Variables variablesOf(const std::vector<HostSetting>& settings,
                                     HostSetting::Source least = HostSetting::Source::Default);
 

@@ -101,6 +101,9 @@ Variables variablesOf(const std::vector<HostSetting>& settings, HostSetting::Sou
     Variables variables;
     for (const HostSetting& setting : settings) {
         variables[variableName(setting.id)] = setting.source < least ? QString() : setting.value;
+        if (setting.source == HostSetting::Source::Discovered && setting.source >= least) {
+            variables[QStringLiteral("discovered")] += setting.id + u'=' + setting.value + u'\n';
+        }
     }
     return variables;
 }

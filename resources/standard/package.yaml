@@ -7,6 +7,15 @@ package:
   accept: package_accept
   check: package_check
 
+# A colleague may first connect after an upgrade has failed, when there is no process to examine.
+discover:
+  answers:
+    secured: {run: secured_findings, as: pairs}
+  finish: |
+    if (.settings.program // "") != "" then .
+    else reduce ($answers.secured.pairs | to_entries[] | select(.key | gsub("-"; "_") | in($settings))) as $kept (.; .settings[$kept.key] = $kept.value)
+    end
+
 preflight:
   way-back:
     title: The installed version can be secured for a rollback

@@ -8,6 +8,19 @@
 
 secured_folder() { printf '%s\n' "$QUORATE_DIR/secured/${unit%.service}/${1#*:}"; }
 
+# Keeps the discovered settings beside the folders of the versions.
+secured_keep_findings() (
+  file=$(secured_folder "findings.${service_units%% *}")
+  mkdir -p "${file%/*}" && umask 077 && printf %s "${discovered-}" >"$file.new" && sync "$file.new" && mv "$file.new" "$file"
+)
+
+# Prints those of the latest upgrade. $unit limits the search.
+secured_findings() (
+  file=$(find "$QUORATE_DIR/secured/${unit%.service}" -maxdepth 2 -name "findings.${service_units%% *}" -printf '%T@ %p\n' 2>/dev/null |
+    sort -rn | sed 's/^[^ ]* //; q')
+  [ -z "$file" ] || cat "$file"
+)
+
 # Prints the installed packages, Python distributions or programs that the upgrade may replace.
 secured_names() (
   case $installed_by in
@@ -97,6 +110,7 @@ configuration_files() (
 # [PATH…] Secures $source_version. The paths are further files and folders of its configuration.
 package_secure() (
   kept=$(secured_folder "$source_version")
+  secured_keep_findings || true # a full disk does not prevent the upgrade
   if secured_is_needed "$kept"; then echo "$source_version is already secured in $kept."; exit; fi
   names=$(secured_names)
   # shellcheck disable=SC2086
@@ -148,6 +162,7 @@ configuration_restore() (
 # The preflight check of a rollback.
 secured_present() (
   kept=$(secured_folder "$target_version")
+  [ -n "$installed_by" ] || package_supports '' '' || exit
   [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node: there is nothing in $kept/files."
   [ "$installed_by" != deb ] || for file in "$kept"/files/*.deb; do
     dpkg-deb --fsys-tarfile "$file" >/dev/null || die "$file is damaged. Replace it with the original package."

@@ -98,6 +98,28 @@ case_etcd() {
   expect_unharmed
 }
 
+# The colleague connects only after the failure, and so cannot discover the member's service, program or certificates.
+case_late_colleague() {
+  bin=/opt/kv/bin unit=kv
+  deploy_etcd
+  connect etcd
+  former=$(versions)
+  lab load
+  prepare_upgrade etcd "$(release_tarball)"
+  reject_new_version "$first" kv "$bin/etcd"
+  fail_upgrade
+  ctl run hand-over
+  home=$folder/colleague
+  ctl connect --system etcd --ssh-config lab/ssh_config --environment test host-1 host-2 host-3
+  expect_output "host-$first: Not ready.*The service kv is failed"
+  exits 1 ctl run take-over --yes
+  expect_phase paused
+  upgrade=$(run_json | jq -r .id)
+  ctl run rollback --yes
+  expect_rolled_back "$first"
+  expect_unharmed
+}
+
 # The new version fails later on the first member too. The third still runs, without quorum.
 case_etcd_down() {
   start_etcd

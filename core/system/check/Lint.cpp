@@ -93,7 +93,7 @@ Text withSuggestion(const Text& message, const QString& name, const QStringList&
 
 QStringList commonVariables(const Definition& definition)
 {
-    QStringList names{word("node"), word("nodes")};
+    QStringList names{word("discovered"), word("node"), word("nodes")};
     for (const Setting& setting : definition.settings) {
         if (!setting.isSecret) {
             names.append(variableName(setting.id));

@@ -125,7 +125,8 @@ void readHealth(const Reading& file, yaml::MapReader& in)
         readPoll(file, in);
     }
     if (in.has(word("discover"))) {
-        yaml::MapReader discover = section(file, in, "discover", fields({"answers", "jq"}));
+        yaml::MapReader discover =
+            section(file, in, "discover", fields({"answers", "jq", "finish"}));
         file.out.discover.jq =
             QStringLiteral("(.%1//{})as$previous|del(.%1)|").arg(kPreviousSettings)
             + readProgram(file, discover, file.out.discover.answers);

@@ -79,7 +79,7 @@ void readSettings(const Reading& file, yaml::MapReader& in)
 {
     QStringList taken = file.known(
         {"node", "nodes", "package", "package-dir", "service", "seconds", "backup", "address"},
-        {"kind", "package-kinds", "package-name", "service-units"});
+        {"discovered", "kind", "package-kinds", "package-name", "service-units"});
     if (in.has(word("https"))) {
         taken += fields({"user", "password", "token", "certificate", "key"});
     }
