@@ -12,7 +12,7 @@ discover:
   answers:
     secured: {run: secured_findings, as: pairs}
   finish: |
-    if (.settings.program // "") != "" then .
+    if (.settings.program // "") != "" or (.found and $answers.secured.pairs.program == null) then .
     else reduce ($answers.secured.pairs | to_entries[] | select(.key | gsub("-"; "_") | in($settings))) as $kept (.; .settings[$kept.key] = $kept.value)
     end
 
