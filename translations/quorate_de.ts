@@ -26100,6 +26100,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>an unknown time</source>
         <translation>unbekannter Zeit</translation>
     </message>
+    <message>
+        <source>Cleanup that was pending when the run ended: %1</source>
+        <translation>Am Ende des Laufs offene Aufräumaufgabe: %1</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

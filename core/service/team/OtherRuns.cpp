@@ -65,11 +65,14 @@ run::RunPhase phaseOfOther(const OtherRun& other)
                                                                     : RunPhase::Failed;
 }
 
-Text pendingCleanupOf(const RunRecord& record)
+/// The record of an ended run does not show what has been cleaned up since.
+Text pendingCleanupOf(const OtherRun& other)
 {
-    return record.cleanup.isEmpty()
-               ? Text()
-               : Text::tr("Pending cleanup: %1").arg(Text::join(record.cleanup, ", "));
+    const Text sentence = other.state == OtherRun::State::Ended
+                              ? Text::tr("Cleanup that was pending when the run ended: %1")
+                              : Text::tr("Pending cleanup: %1");
+    return other.record.cleanup.isEmpty() ? Text()
+                                          : sentence.arg(Text::join(other.record.cleanup, ", "));
 }
 
 } // namespace
@@ -161,7 +164,7 @@ Text OtherRun::detail() const
                                                             : Text(ourName(step.node).value));
     }
     return Text::sentences({problem, position, record.cause,
-                            state == State::Running ? Text() : pendingCleanupOf(record)});
+                            state == State::Running ? Text() : pendingCleanupOf(*this)});
 }
 
 Text OtherRun::advice() const
@@ -293,7 +296,7 @@ Text discardConsequence(const OtherRun& other)
         {other.headline(), Text::tr("Once it is discarded, nobody can continue this run"),
          other.isUnderWay() ? Text::tr("Nothing is cleaned up, so inspect each node afterwards")
                             : Text(),
-         pendingCleanupOf(other.record)});
+         pendingCleanupOf(other)});
 }
 
 } // namespace quorate::service

@@ -54,6 +54,16 @@ TEST_F(OtherRuns, SilenceIsJudgedByTheRunsOwnLeaseWhateverItsClockSays)
     EXPECT_EQ(stateAfter(0), u"silent"_qs);
 }
 
+// A rollback or the operator may have done it since, and neither changes the record.
+TEST_F(OtherRuns, TheCleanupOfAnEndedRunIsNotCalledPending)
+{
+    stored.record.cleanup = {Text(u"keepalived is stopped"_qs)};
+    stored.state = OtherRun::State::Stopped;
+    EXPECT_TRUE(stored.detail().english().contains(u"Pending cleanup: keepalived"));
+    stored.state = OtherRun::State::Ended;
+    EXPECT_TRUE(stored.detail().english().contains(u"was pending when the run ended: keepalived"));
+}
+
 TEST_F(OtherRuns, AScheduledRunRefusesNothingEvenOnceItIsMissed)
 {
     stored.record.scheduledFor = now;
