@@ -98,6 +98,14 @@ test_script() {
   refuses '^$' process_find "other$$"
 }
 
+test_rollback_of_unknown_installation() {
+  QUORATE_DIR=$work unit=db target_version=1.0 installed_by=''
+  mkdir -p secured/db/1.0/files && touch secured/db/1.0/files/programs.tar
+  refuses 'give the settings program and installed-by' secured_present
+  installed_by=tarball
+  succeeds secured_present
+}
+
 test_replaceable_program() {
   mkdir -p safe open/bin
   cp /bin/echo open/bin/tool
