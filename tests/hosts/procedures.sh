@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The rolling restart and the operating system update of every shipped system.
+# The rolling restart and the operating system update of every shipped system, and the reboot of a leader.
 source "$(dirname "$0")/lib.sh"
 
 rolling_restart() { # system hosts service most-down
@@ -50,5 +50,22 @@ case_patroni_restart() { rolling_restart patroni 3 patroni 2; }
 case_etcd_patch_os() { patch_os etcd 3 etcd-server 1; }
 case_keepalived_patch_os() { patch_os keepalived 2 haproxy 1; }
 case_patroni_patch_os() { patch_os patroni 3 patroni 2; }
+
+# A single action hands over too.
+reboot_leader() { # system
+  local leader
+  start_lab 3 "$1"
+  trace reboot systemctl reboot
+  connect "$1"
+  leader=$(lab leader)
+  lab load
+  ctl node reboot "host-$leader" --yes
+  expect_output 'so Quorate first hands over'
+  expect_equal "reboots" "$(events reboot)" "$leader"
+  expect_unharmed 2 # a switchover restarts the old primary, and may restart a replica at the same time
+}
+
+case_etcd_reboot_leader() { reboot_leader etcd; }
+case_patroni_reboot_leader() { reboot_leader patroni; }
 
 run_case "$@"

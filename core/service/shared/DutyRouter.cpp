@@ -104,18 +104,21 @@ Async<OperationStatus> DutyRouter::follow(const OperationId& operation)
         const NodeId node = m_sent[operation.value].node;
         const bool canSpare = sharerGate(m_context, *cluster, node).verdict == quorum::Verdict::Yes;
         const Resolver<OperationStatus> out;
-        deliver(cluster->platform().follow({node}, operation, {}), this,
-                [this, out, operation, canSpare](Result<OperationStatus> status) {
-                    Sent& sent = m_sent[operation.value];
-                    if (status && status->state == kDone && sent.handsOver) {
-                        const TimePoint now = m_context.clock->now();
-                        const bool isSettled =
-                            sent.doneAt && (canSpare || now - *sent.doneAt > kSharerSettlesWithin);
-                        sent.doneAt = sent.doneAt.value_or(now);
-                        status->state = isSettled ? kDone : OperationStatus::State::Running;
-                    }
-                    out.resolve(status);
-                });
+        // While the operation is listed, our own cluster's platform would route it back here.
+        auto listed = m_sent.extract(operation.value);
+        const auto followed = cluster->platform().follow({node}, operation, {});
+        m_sent.insert(std::move(listed));
+        deliver(followed, this, [this, out, operation, canSpare](Result<OperationStatus> status) {
+            Sent& sent = m_sent[operation.value];
+            if (status && status->state == kDone && sent.handsOver) {
+                const TimePoint now = m_context.clock->now();
+                const bool isSettled =
+                    sent.doneAt && (canSpare || now - *sent.doneAt > kSharerSettlesWithin);
+                sent.doneAt = sent.doneAt.value_or(now);
+                status->state = isSettled ? kDone : OperationStatus::State::Running;
+            }
+            out.resolve(status);
+        });
         return out.future();
     });
 }
