@@ -165,6 +165,11 @@ Async<bool> Discoverer::afterPoll(const NodeId& node, const Trial& trial)
     Known& known = m_known[node];
     const Variables before = m_hosts.variables(node);
     const bool isReady = trial.observation && trial.observation->self.state == NodeState::Ready;
+    // Examining takes seconds, in which the node would still be shown as ready.
+    if (std::exchange(known.wasReady, isReady) && trial.observation && !isReady
+        && !known.isExpired) {
+        return ready<bool>(false);
+    }
     const QString state = stateOf(node, isReady ? trial.observation->self.bootId : QString());
     const QString kind = trial.output[kKindSetting].toString(known.polledKind);
     const bool isFresh = known.examinedAt && known.state.isEmpty();

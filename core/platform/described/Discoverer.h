@@ -19,6 +19,7 @@ public:
     /// Examines the host if nothing is known about it.
     [[nodiscard]] Async<bool> beforePoll(const NodeId& node);
     /// Examines it again if the findings may be outdated. True if its settings have changed.
+    /// If the node has just stopped being ready, that is left to the next poll.
     [[nodiscard]] Async<bool> afterPoll(const NodeId& node, const Trial& trial);
     /// No poll ends before its host has been examined again.
     void expire();
@@ -35,6 +36,7 @@ private:
         TimePoint foundAt{}; ///< also by an earlier process
         std::optional<TimePoint> examinedAt{};
         bool isExpired = false;
+        bool wasReady = false; ///< at the last poll
         std::vector<Resolver<Discovered>> waiting{};
     };
 

@@ -34,4 +34,7 @@ inline bool isGood(const QString& state)
     return state == kReady || state == kServing || state == kNoVoter;
 }
 
+/// A cluster may be degraded for days, which must not count as part of another outage.
+inline bool endsOutage(const QString& state) { return isGood(state) || state == kDegraded; }
+
 } // namespace quorate::service::states

@@ -56,14 +56,11 @@ bool isOverdue(const store::Incident& incident)
     return isContinuation(incident) && incident.plannedBy.isEmpty();
 }
 
-/// Whether the incident begins or ends an outage. A cluster may be degraded for days, which must
-/// not count as part of another outage.
+/// Whether the incident begins or ends an outage.
 bool isBoundary(const store::Incident& incident)
 {
-    const auto separates = [](const QString& state) {
-        return states::isGood(state) || state == states::kDegraded;
-    };
-    return !isContinuation(incident) && (separates(incident.from) || separates(incident.to));
+    return !isContinuation(incident)
+           && (states::endsOutage(incident.from) || states::endsOutage(incident.to));
 }
 
 /// Zero if the change was seen as it happened.

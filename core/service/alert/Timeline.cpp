@@ -292,8 +292,9 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
     Known& known = m_known[key];
     judgeOrder(key, states::isGood(seen.state));
     const bool isNew = known.last.state.isEmpty();
-    if (now - known.doubtSince.value_or(now) > kUnobservedMax) {
-        known.doubtSince.reset(); // it is from before a sleep
+    // A silence dates back the start of an outage, but not its end, and not across a sleep.
+    if (states::endsOutage(seen.state) || now - known.doubtSince.value_or(now) > kUnobservedMax) {
+        known.doubtSince.reset();
     }
     const bool isUnchanged = seen.state == known.last.state;
     // The outage may have ended and begun again while nothing was monitored.

@@ -276,6 +276,16 @@ TEST_F(Watched, ALineThatDropsForAMomentIsNoIncidentALongSilenceIsOneFromItsBegi
     EXPECT_EQ(kept[0].at, began + Seconds(4));
 }
 
+TEST_F(Watched, ASilenceAtTheEndOfAnOutageIsPartOfIt)
+{
+    see(threeNodes());
+    see(withSecond(false, PeerState::Down));
+    see(withSecond(false, PeerState::Ready), Seconds(3));
+    see(threeNodes(), Seconds(6));
+    EXPECT_EQ(textOf(outages().at(0), clock.now()),
+              text("node-2 was down for 9 s (reported by node-1 and node-3)"));
+}
+
 TEST_F(Watched, AfterARestartItIsKnownWhatWasAndSinceWhenNobodyLooked)
 {
     see(threeNodes());

@@ -88,6 +88,17 @@ TEST_F(HostDiscovery, AHostIsExaminedAgainAfterARestartAndBeforeARun)
     EXPECT_EQ(read("a/examined").count('\n'), 3);
 }
 
+TEST_F(HostDiscovery, AFailureIsReportedBeforeTheHostIsExaminedAgain)
+{
+    const auto platform = open(kDiscovering);
+    ASSERT_EQ(portOn(*platform, a), u"10"_qs);
+    QFile::remove(path("a/started"));
+    write("a/running", "port=11\n");
+    EXPECT_EQ(test::waitFor(platform->observe(a, {})).value().self.state, NodeState::NotReady);
+    EXPECT_EQ(read("a/examined").count('\n'), 1);
+    EXPECT_EQ(portOn(*platform, a), u"11"_qs);
+}
+
 TEST_F(HostDiscovery, AChangeWithoutARestartIsFoundByChecksAndInTime)
 {
     const auto platform = open(kDiscovering);
