@@ -52,7 +52,7 @@ case_keepalived_patch_os() { patch_os keepalived 2 haproxy 1; }
 case_patroni_patch_os() { patch_os patroni 3 patroni 2; }
 
 # A single action hands over too.
-reboot_leader() { # system
+reboot_leader() { # system most-down
   local leader
   start_lab 3 "$1"
   trace reboot systemctl reboot
@@ -62,10 +62,11 @@ reboot_leader() { # system
   ctl node reboot "host-$leader" --yes
   expect_output 'so Quorate first hands over'
   expect_equal "reboots" "$(events reboot)" "$leader"
-  expect_unharmed 2 # a switchover restarts the old primary, and may restart a replica at the same time
+  expect_unharmed "$2"
 }
 
-case_etcd_reboot_leader() { reboot_leader etcd; }
-case_patroni_reboot_leader() { reboot_leader patroni; }
+case_etcd_reboot_leader() { reboot_leader etcd 1; }
+# A switchover restarts the old primary, and may restart a replica at the same time.
+case_patroni_reboot_leader() { reboot_leader patroni 2; }
 
 run_case "$@"

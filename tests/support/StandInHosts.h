@@ -43,10 +43,15 @@ public:
     {
         m_folder.write(QString::fromUtf8(name), bytes);
     }
-    [[nodiscard]] qsizetype logins(const char* host) const
+    /// Empty if there is no such file.
+    [[nodiscard]] QByteArray read(const QByteArray& name) const
     {
-        const QString name = text(host) + u"/logins"_qs;
-        return QFile::exists(m_folder.path(name)) ? m_folder.read(name).count('\n') : 0;
+        const QString file = QString::fromUtf8(name);
+        return QFile::exists(m_folder.path(file)) ? m_folder.read(file) : QByteArray();
+    }
+    [[nodiscard]] qsizetype logins(const QByteArray& host) const
+    {
+        return read(host + "/logins").count('\n');
     }
 
 private:

@@ -145,6 +145,12 @@ Async<OperationStatus> PlatformHandle::follow(ActTarget target, OperationId oper
     if (m_duties != nullptr && m_duties->isRouted(operation)) {
         return m_duties->follow(operation);
     }
+    return followHere(std::move(target), std::move(operation), std::move(stop));
+}
+
+Async<OperationStatus> PlatformHandle::followHere(ActTarget target, OperationId operation,
+                                                  std::stop_token stop)
+{
     return forward<OperationStatus>([&](auto& to) {
         return to.follow(std::move(target), std::move(operation), std::move(stop));
     });

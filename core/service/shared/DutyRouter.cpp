@@ -3,6 +3,7 @@
 
 #include "core/base/Async.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/cluster/PlatformHandle.h"
 #include "core/service/shared/Sharers.h"
 
 namespace quorate::service {
@@ -104,10 +105,8 @@ Async<OperationStatus> DutyRouter::follow(const OperationId& operation)
         const NodeId node = m_sent[operation.value].node;
         const bool canSpare = sharerGate(m_context, *cluster, node).verdict == quorum::Verdict::Yes;
         const Resolver<OperationStatus> out;
-        // While the operation is listed, our own cluster's platform would route it back here.
-        auto listed = m_sent.extract(operation.value);
-        const auto followed = cluster->platform().follow({node}, operation, {});
-        m_sent.insert(std::move(listed));
+        const auto followed =
+            dynamic_cast<PlatformHandle&>(cluster->platform()).followHere({node}, operation, {});
         deliver(followed, this, [this, out, operation, canSpare](Result<OperationStatus> status) {
             Sent& sent = m_sent[operation.value];
             if (status && status->state == kDone && sent.handsOver) {

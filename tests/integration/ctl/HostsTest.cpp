@@ -13,7 +13,8 @@ namespace {
 
 class CtlHosts : public ::testing::Test {
 protected:
-    void SetUp() override
+    void SetUp() override { acceptDefinitions(); }
+    void acceptDefinitions()
     {
         const auto services = openServices();
         for (const char* id : {"demo", "other"}) {
@@ -236,6 +237,20 @@ TEST_F(CtlHosts, anEditReachesAnOpenWindowAndKeepsItsSecret)
     EXPECT_EQ(usedBy(cluster), "7/4 1002/4");
     setPin(nullptr);
     EXPECT_EQ(usedBy(cluster), "7/0 1002/0");
+}
+
+TEST_F(CtlHosts, aLeaderHandsOverBeforeItsReboot)
+{
+    const char* definition = "home/systems/demo/system.yaml";
+    hosts.write(definition, hosts.read(definition) + R"yaml(
+  hand-over: {run: 'echo hand-over >>"$HOST/actions"; mv "$HOST/more" "$HOST/../b"'}
+  reboot: {run: 'echo reboot >>"$HOST/actions"', restarts: service, check: 'true'}
+)yaml");
+    acceptDefinitions();
+    hosts.write("a/more", R"({"leader": true})");
+    call("connect --system demo a b --environment test");
+    call("node reboot a --yes");
+    EXPECT_EQ(hosts.read("a/actions"), "hand-over\nreboot\n");
 }
 
 TEST_F(CtlHosts, aRunLimitsWhatCanBeEdited)
