@@ -76,7 +76,7 @@ Definition readSections(yaml::Report& report, const yaml::Node& root, const QByt
 {
     Definition out;
     Library library;
-    out.source = root;
+    out.source = out.ownSource = root;
     if (const yaml::Node* format = root.find(word("format"));
         format != nullptr && format->text.toInt() >= 2) {
         out.format = 2;

@@ -156,6 +156,7 @@ struct Definition : procedure::SystemActions {
     Query properties{};
     /// The file with the standard parts merged in, and its scripts as they were written.
     procedure::yaml::Node source{};
+    procedure::yaml::Node ownSource{}; ///< without the standard and included parts
 
     [[nodiscard]] bool signsIn() const { return https && !https->signIn.isEmpty(); }
 };

@@ -150,8 +150,8 @@ void lintPrograms(const Subject& subject, Outcome& out)
     lintAnswers(subject, word("poll"), definition.answers, definition.jq, out);
     lintAnswers(subject, word("discover"), definition.discover.answers, definition.discover.jq,
                 out);
-    for (const char* field :
-         {"poll.jq", "poll.finish", "discover.jq", "licences.jq", "sessions.jq", "properties.jq"}) {
+    for (const char* field : {"poll.jq", "poll.finish", "discover.jq", "discover.finish",
+                              "licences.jq", "sessions.jq", "properties.jq"}) {
         lintSettings(subject, word(field), out);
     }
     if (!definition.jq.isEmpty()) {
