@@ -20505,8 +20505,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die frühere Version liegt auf dem Knoten</translation>
     </message>
     <message>
-        <source>Copy the former package to that folder on the node and roll back again, or restore a backup.</source>
-        <translation>Kopieren Sie das frühere Paket in diesen Ordner auf dem Knoten und wiederholen Sie das Rollback, oder stellen Sie eine Sicherung wieder her.</translation>
+        <source>Correct this and roll back again, or restore a backup.</source>
+        <translation>Beheben Sie das Problem und wiederholen Sie das Rollback, oder stellen Sie eine Sicherung wieder her.</translation>
     </message>
     <message>
         <source>Roll back {system}</source>

@@ -26,12 +26,15 @@ program_origin() {
   esac
 }
 
+# KIND
+package_is_known() (
+  [ -n "$1" ] || die "It is not known how the program was installed. Start its service, or give the settings program and installed-by."
+)
+
 # KIND PROGRAM. Fails with the reason if such an installation cannot be upgraded.
 package_supports() (
-  case $1 in
-    '') die "It is not known how the program was installed. Start its service, or give the settings program and installed-by." ;;
-    container) die "${2##*/} runs in a container. To upgrade it, change its image with the tool that deployed it." ;;
-  esac
+  package_is_known "$1" || exit
+  [ "$1" != container ] || die "${2##*/} runs in a container. To upgrade it, change its image with the tool that deployed it."
   case " ${package_kinds:-$1} " in
     *" $1 "*) ;;
     *) die "$2 is a $1 installation, but this system definition installs only: $package_kinds." ;;

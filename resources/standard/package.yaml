@@ -26,7 +26,7 @@ preflight:
   secured-version:
     title: The former version is on the node
     run: secured_present
-    cure: Copy the former package to that folder on the node and roll back again, or restore a backup.
+    cure: Correct this and roll back again, or restore a backup.
     before: [roll-back]
   reverted-files:
     title: The configuration has not changed since the upgrade began

@@ -162,8 +162,8 @@ configuration_restore() (
 # The preflight check of a rollback.
 secured_present() (
   kept=$(secured_folder "$target_version")
-  [ -n "$installed_by" ] || package_supports '' '' || exit
-  [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node: there is nothing in $kept/files."
+  package_is_known "$installed_by" || exit
+  [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node: there is nothing in $kept/files. Copy the former package there."
   [ "$installed_by" != deb ] || for file in "$kept"/files/*.deb; do
     dpkg-deb --fsys-tarfile "$file" >/dev/null || die "$file is damaged. Replace it with the original package."
   done
