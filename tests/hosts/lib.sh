@@ -209,6 +209,7 @@ connect() { # system [options…]
   ctl connect --system "$1" --ssh-config "$folder/lab/ssh_config" --environment test "${@:2}" $(printf 'host-%s ' $hosts)
   await_healthy
 }
+colleague() { home=$folder/colleague "$@"; }
 stage() { ctl package stage "$1" --sha256 "$(sha256 "$1")" "${@:2}"; }
 plan() { ctl plan --procedure "$@" --param stabilisation="10 s" -o plan.yaml; }
 

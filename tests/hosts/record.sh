@@ -3,7 +3,6 @@
 # What a colleague sees of a run.
 source "$(dirname "$0")/lib.sh"
 
-colleague() { home=$folder/colleague "$@"; }
 other_runs() { { colleague ctl_json status || true; } | jq -r '[.otherRuns[].record.state] | join(" ")'; }
 is_silent() { [[ $(other_runs) == silent ]]; }
 

@@ -5,7 +5,6 @@ source "$(dirname "$0")/lib.sh"
 
 readonly day_seconds=75 evening_seconds=25 # time for the work that is done before each start
 
-colleague() { home=$folder/colleague "$@"; }
 plan_for_later() { plan etcd-restart --earliest-start "$(date -d "$1 seconds" +%FT%T)"; }
 run_is() { run_json | jq -e "$1"; }
 colleague_sees() { { colleague ctl status || true; } && grep -i "$1" "$output"; }

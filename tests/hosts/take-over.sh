@@ -5,8 +5,6 @@ source "$(dirname "$0")/lib.sh"
 
 readonly lease_left=20 # seconds
 
-colleague() { home=$folder/colleague "$@"; }
-
 # Saves most of the three minutes that a lease lasts.
 shorten_lease() { # hosts
   on_each "$1" "sed -i \"1s/[0-9]*\\\$/\$((\$(cut -d . -f 1 /proc/uptime) + $lease_left))/\" /run/quorate/lease"
