@@ -79,13 +79,14 @@ q_probe_take() { # NAME [last]
   [ $# = 1 ] || rm -rf "$q_dir"
 }
 
-q_facts() { # MARKER
+q_facts() { # MARKER SYSTEM
   printf '\n%s:.runs\n' "$1"
   q_runs
   printf '\n%s:.machine\n%s' "$1" "${q_machine-}"
   printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"
   for q_dir in "$QUORATE_DIR"/packages/*; do
-    { read -r q_line <"$q_dir/.staged"; } 2>/dev/null || continue
+    { read -r q_line && { read -r q_system || q_system=$2; }; } 2>/dev/null <"$q_dir/.staged" || continue # 0.3 named no system
+    [ "$q_system" = "$2" ] || continue
     while read -r _ q_name; do [ -f "$q_dir/$q_name" ] || q_line=; done <"$q_dir/.sha256sums"
     printf '%s\n' "$q_line"
   done

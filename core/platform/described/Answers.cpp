@@ -118,10 +118,11 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
     return poll;
 }
 
-QByteArray stagedRecord(const StagedPackage& package)
+QByteArray stagedRecord(const StagedPackage& package, const QString& system)
 {
     return package.sha256.toHex() + ' ' + QByteArray::number(package.sizeBytes) + ' '
-           + package.version.toString().toUtf8() + ' ' + package.name.toUtf8();
+           + package.version.toString().toUtf8() + ' ' + package.name.toUtf8() + '\n'
+           + system.toUtf8();
 }
 
 } // namespace quorate::platform::described

@@ -36,8 +36,8 @@ struct PollOutput {
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).
 [[nodiscard]] PollOutput parsePoll(const QByteArray& output, const QByteArray& marker);
 
-/// The line by which a node lists a staged package.
-[[nodiscard]] QByteArray stagedRecord(const StagedPackage& package);
+/// The line by which a node lists a staged package, and one for the system that has checked it.
+[[nodiscard]] QByteArray stagedRecord(const StagedPackage& package, const QString& system);
 
 /// Reads each object of a list that a jq program has returned.
 template <typename T, typename Read>

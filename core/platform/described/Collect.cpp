@@ -31,7 +31,8 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
 {
     const QByteArray marker = ssh::newMarker();
     QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
-    QByteArray script = "q_facts " + marker + "; exec 3>&1; :";
+    QByteArray script =
+        "q_facts " + marker + ' ' + shellQuote(hosts.definition()->id) + "; exec 3>&1; :";
     for (const auto& [name, answer] : questions) {
         if (!answer.isRequest) {
             commands.append(systems::unlinked(answer.text).first.trimmed());

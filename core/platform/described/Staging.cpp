@@ -88,8 +88,9 @@ private:
         }
         const systems::PackageRules rules = rulesFor(m_hosts, m_package);
         return code + " && q_seal " + shellQuote(listing.chopped(1)) + ' '
-               + shellQuote(stagedRecord(staged())) + ' ' + shellQuote(rules.check) + ' '
-               + shellQuote(rules.verify) + ' ' + QByteArray::number(kKeptDays);
+               + shellQuote(stagedRecord(staged(), m_hosts.definition()->id)) + ' '
+               + shellQuote(rules.check) + ' ' + shellQuote(rules.verify) + ' '
+               + QByteArray::number(kKeptDays);
     }
 
     void sendFile()
