@@ -16728,7 +16728,7 @@ Globale Optionen
     </message>
     <message>
         <source>Largest lag of a replica that counts as in sync</source>
-        <translation>Größter Rückstand, mit dem ein Replikat als synchron gilt</translation>
+        <translation>Größter Rückstand, mit dem ein Replikat als aktuell gilt</translation>
     </message>
     <message>
         <source>Path of etcd&apos;s CA certificate on the nodes (for TLS)</source>
@@ -16744,7 +16744,7 @@ Globale Optionen
     </message>
     <message>
         <source>Switch over to a replica that is in sync</source>
-        <translation>Auf ein synchrones Replikat umschalten</translation>
+        <translation>Auf ein aktuelles Replikat umschalten</translation>
     </message>
     <message>
         <source>Restart Patroni and PostgreSQL, one node at a time</source>
@@ -26103,6 +26103,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Cleanup that was pending when the run ended: %1</source>
         <translation>Am Ende des Laufs offene Aufräumaufgabe: %1</translation>
+    </message>
+    <message>
+        <source>Find out why the node is not ready</source>
+        <translation>Klären, warum der Knoten nicht bereit ist</translation>
+    </message>
+    <message>
+        <source>After a switchover or a restart, a replica needs time to catch up. If it does not, check its host and Patroni&apos;s log.</source>
+        <translation>Nach einem Switchover oder Neustart braucht ein Replikat Zeit zum Aufholen. Holt es nicht auf, prüfen Sie seinen Host und das Protokoll von Patroni.</translation>
     </message>
 </context>
 <context>

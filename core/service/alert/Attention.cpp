@@ -43,9 +43,7 @@ bool isOutByUs(const ClusterService& service, const RunService& runs)
     const RunViewPtr view = active ? runs.view(*active) : nullptr;
     return (view != nullptr && view->nodeOut && view->nodesSilent.empty()
             && view->phase != run::RunPhase::Paused)
-           || std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
-                  return !act.ended && takesVoterAway(act.act);
-              });
+           || isTakingVoterAway(service);
 }
 
 /// While an action hands a role over, and shortly after it, there may be no owner that serves.
@@ -319,6 +317,13 @@ Need stoppedRunNeed(const run::RunView& view)
     return need;
 }
 
+bool isTakingVoterAway(const ClusterService& service)
+{
+    return std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
+        return !act.ended && takesVoterAway(act.act);
+    });
+}
+
 bool isPlannedTrouble(const ClusterService& service, const RunService& runs, TimePoint now)
 {
     const StatusPtr status = service.status();
@@ -344,10 +349,8 @@ bool isPlannedTrouble(const ClusterService& service, const RunService& runs, Tim
     if (isLost) {
         return handsOver && !assessment.leader && ownerRule(status->identity.rules) != nullptr;
     }
-    const bool isNodeOut = isOutByOther || (isWorking && view->nodeOut)
-                           || std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
-                                  return !act.ended && takesVoterAway(act.act);
-                              });
+    const bool isNodeOut =
+        isOutByOther || (isWorking && view->nodeOut) || isTakingVoterAway(service);
     const auto plan = isWorking ? runs.planOf(*active) : std::nullopt;
     return std::ranges::all_of(problems, [&](const quorum::Problem& problem) {
         if (problem.id == quorum::kNotReady

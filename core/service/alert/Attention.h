@@ -40,6 +40,8 @@ struct Need {
 /// For a run that has an `attention`.
 [[nodiscard]] Need stoppedRunNeed(const run::RunView& view);
 
+/// Whether one of our acts, such as a reboot, is doing that now.
+[[nodiscard]] bool isTakingVoterAway(const ClusterService& service);
 /// Whether our own run or act explains all that is wrong with the service.
 [[nodiscard]] bool isPlannedTrouble(const ClusterService& service, const RunService& runs,
                                     TimePoint now);

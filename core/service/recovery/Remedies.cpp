@@ -2,6 +2,7 @@
 #include "core/service/recovery/Remedies.h"
 
 #include "core/quorum/Service.h"
+#include "core/service/alert/Attention.h"
 #include "core/service/team/OtherRuns.h"
 #include "core/system/Definition.h"
 
@@ -22,7 +23,12 @@ QStringList presentTroubles(const ClusterStatus& status)
     const quorum::ServiceVerdict& verdict = status.assessment.service;
     QStringList ids;
     for (const quorum::Problem& problem : verdict.problems) {
-        ids.append(problem.id);
+        const NodeRecord* node = status.snapshot->node(problem.node);
+        const bool awaitsFirstPoll =
+            node != nullptr && !node->address.isEmpty() && !node->attemptedAt;
+        if (!awaitsFirstPoll) {
+            ids.append(problem.id);
+        }
     }
     // A member gets its data back from a majority that still has it.
     if (2 * ids.count(kDataLostProblem) > std::ssize(status.snapshot->nodes)) {
@@ -97,7 +103,7 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
     const QStringList troubles = presentTroubles(*status);
     const auto definition =
         troubles.isEmpty() ? nullptr : cluster.platform().capabilities().definition;
-    if (!definition || hasMovingRun(runs, status->identity.id)) {
+    if (!definition || hasMovingRun(runs, status->identity.id) || isTakingVoterAway(cluster)) {
         return {};
     }
     std::vector<systems::Remedy> remedies = definition->recovery;

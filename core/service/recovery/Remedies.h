@@ -31,7 +31,7 @@ struct WayOut {
 [[nodiscard]] std::vector<NodeId> nodesToStart(const ClusterStatus& status);
 
 /// The entries of the definition's `recovery` that apply now, least destructive first. None while
-/// a run is at work, since that stops nodes on purpose.
+/// a run or an action is stopping nodes on purpose.
 [[nodiscard]] std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgrades,
                                           const RunService& runs);
 /// Whether the cluster has a run that has neither stopped nor ended.

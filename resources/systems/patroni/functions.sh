@@ -243,6 +243,7 @@ postgres_run() (
 # STATEMENT [SECONDS [DATABASE]]. Signs in as Patroni does.
 postgres_query() (
   connect_seconds=4 query_seconds=${2:-2}
+  [ -e "$data/postmaster.pid" ] || [ ! -x "$data" ] || die "PostgreSQL is not running."
   { read -r _; read -r _; read -r _; read -r number; read -r socket; read -r host; } <"$data/postmaster.pid" || exit
   case $host in '*' | 0.0.0.0 | ::) host=localhost ;; esac
   case $(patroni_option postgresql.listen) in *,127.0.0.1* | *,localhost*) host=localhost ;; esac

@@ -337,6 +337,9 @@ recovery:
       If the primary cannot return, make sure that it is off, and run "patronictl failover" with the most advanced replica. Writes that
       have not reached it are lost.
     when: [no-owner]
+  - title: Find out why the node is not ready
+    text: After a switchover or a restart, a replica needs time to catch up. If it does not, check its host and Patroni's log.
+    when: [not-ready]
   - title: Reinitialise a replica that cannot follow the primary
     text: Use the Members page or "quoratectl member reinitialise HOST". It needs a running primary, and deletes the replica's data.
     when: [not-ready, diverged]

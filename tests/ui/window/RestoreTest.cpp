@@ -54,6 +54,35 @@ TEST_F(RestoreWindow, AStoppedRunComesBeforeEveryRemedy)
     EXPECT_TRUE(ways.front().title.english().contains(u"stopped run"));
 }
 
+TEST_F(RestoreWindow, NoRemedyIsSuggestedDuringAReboot)
+{
+    openStopped();
+    clusters->at(0).underWay = {{.node = NodeId{u"kv-1"_qs}, .act = act::Reboot{}}};
+    EXPECT_TRUE(service::waysOut(clusters->at(0), upgrades, runs).empty());
+    clusters->at(0).underWay.front().ended = true;
+    EXPECT_FALSE(service::waysOut(clusters->at(0), upgrades, runs).empty());
+}
+
+TEST_F(RestoreWindow, NoRemedyIsSuggestedForANodeThatHasNotBeenPolled)
+{
+    openStopped();
+    auto& cluster = clusters->at(0);
+    auto definition = std::make_shared<systems::Definition>();
+    definition->recovery = {{.title = u"Delete its data"_qs, .when = {quorum::kNotReady}}};
+    cluster.offline().able.definition = definition;
+    service::ClusterStatus status = *cluster.status();
+    const auto remediesWith = [&](const NodeRecord& node) {
+        status.snapshot = std::make_shared<ClusterSnapshot>(ClusterSnapshot{.nodes = {node}});
+        status.assessment.service = {.problems = {{.id = quorum::kNotReady, .node = node.id}}};
+        cluster.setStatus(status);
+        return service::waysOut(cluster, upgrades, runs).size();
+    };
+    const NodeId id{u"kv-1"_qs};
+    EXPECT_EQ(remediesWith({.id = id, .address = id.value}), 0U);
+    EXPECT_EQ(remediesWith({.id = id, .address = id.value, .attemptedAt = TimePoint()}), 1U);
+    EXPECT_EQ(remediesWith({.id = id}), 1U) << "a member that is not listed is never polled";
+}
+
 TEST_F(RestoreWindow, ARestoreSaysWhatIsLostAndNeedsTheName)
 {
     openStopped();
