@@ -21818,7 +21818,7 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Use the Members page or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and deletes the replica&apos;s data.</source>
-        <translation>Verwenden Sie die Seite Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primärknoten und löscht die Daten des Replikats.</translation>
+        <translation>Verwenden Sie die Seite Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primary und löscht die Daten des Replikats.</translation>
     </message>
     <message>
         <source>Restore the connection between the members, and to their gateways. Then check under System &gt; Clustering that every member is enabled and, in an active/passive pair, that one owns the VIP.</source>

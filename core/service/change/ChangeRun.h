@@ -51,6 +51,7 @@ public:
     void stop();
     [[nodiscard]] const ChangeProgress& progress() const { return m_progress; }
     [[nodiscard]] const ChangeStep& step() const; ///< the current step, or the last one
+    [[nodiscard]] const ChangeStep& lastStep() const { return m_change.steps.back(); }
     [[nodiscard]] TimePoint startedAt() const { return m_startedAt; }
 
 Q_SIGNALS:

@@ -48,7 +48,7 @@ ActProgress progressOf(const ChangeRun& run)
     const ChangeStep& step = run.step();
     const ChangeProgress& now = run.progress();
     return {.node = step.target.node.value_or(NodeId{}),
-            .act = *step.act,
+            .act = *run.lastStep().act, // the handovers before it are part of it
             .progress = now.progress,
             .message = DutyRouter::isRouted(*step.act) ? step.title : now.message,
             .ended = now.ended,

@@ -248,8 +248,14 @@ TEST_F(CtlHosts, aLeaderHandsOverBeforeItsReboot)
 )yaml");
     acceptDefinitions();
     hosts.write("a/more", R"({"leader": true})");
-    call("connect --system demo a b --environment test");
-    call("node reboot a --yes");
+    const ClusterId id{idAfter("connect --system demo a b --environment test")};
+    const auto window = openServices();
+    service::ClusterService& cluster = *window->clusters().service(id);
+    // That is what makes the handover's interruption a planned one.
+    QObject::connect(&cluster, &service::ClusterService::actChanged,
+                     [](const service::ActProgress& now) { EXPECT_TRUE(takesVoterAway(now.act)); });
+    ASSERT_TRUE(test::waitFor(cluster.refresh()));
+    EXPECT_TRUE(test::waitFor(cluster.perform(NodeId{u"a"_qs}, act::Reboot{})));
     EXPECT_EQ(hosts.read("a/actions"), "hand-over\nreboot\n");
 }
 
