@@ -40,7 +40,7 @@ struct Need {
 /// For a run that has an `attention`.
 [[nodiscard]] Need stoppedRunNeed(const run::RunView& view);
 
-/// Whether one of our acts, such as a reboot, is doing that now.
+/// Whether a reboot, or another act of ours that stops a voter, is in progress.
 [[nodiscard]] bool isTakingVoterAway(const ClusterService& service);
 /// Whether our own run or act explains all that is wrong with the service.
 [[nodiscard]] bool isPlannedTrouble(const ClusterService& service, const RunService& runs,

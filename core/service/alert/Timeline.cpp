@@ -292,7 +292,7 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
     Known& known = m_known[key];
     judgeOrder(key, states::isGood(seen.state));
     const bool isNew = known.last.state.isEmpty();
-    // A silence dates back the start of an outage, but not its end, and not across a sleep.
+    // An outage includes the silences just before and after it, unless we slept in between.
     if (states::endsOutage(seen.state) || now - known.doubtSince.value_or(now) > kUnobservedMax) {
         known.doubtSince.reset();
     }
