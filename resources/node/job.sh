@@ -5,7 +5,7 @@
 #   result.N   the exit status of run.sh, or "check" or "package" if one of those failed. It is made by renaming an empty
 #              file, which also works on a full disk.
 #   output     what the job printed. At 4 MiB it becomes output.previous; the very first part stays as output.first.
-# Its variables start with q_, which those of a definition cannot.
+# Its variables start with q_, which those of a definition cannot. Its search path and language come from session.sh.
 # shellcheck shell=sh disable=SC2154 # variables.sh sets the rest
 q_job=$1
 q_gave_up=215 # the exit status of give_up
@@ -19,10 +19,9 @@ fi
 [ -n "$q_environment" ] && ln -s "$2:$$" claim || exit
 flush() { sync "$q_job" "$q_job/.." "$q_job/../.." 2>/dev/null || sync; }
 flush
-PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 QUORATE_DIR=${q_job%/jobs/*}
 [ -n "${HOME-}" ] || HOME=~root
-export PATH QUORATE_DIR HOME
+export QUORATE_DIR HOME
 umask 022
 
 perform() {
@@ -51,9 +50,9 @@ perform() {
 }
 
 # dd passes on what it reads at once, so the output can be shown live. When the disk is full, the rest is discarded, and the
-# action goes on.
+# action goes on. Without notrunc, the dd of uutils empties the file when nothing more comes.
 record() {
-  while before=$(wc -c <output) && dd bs=65536 count=64 >>output; do
+  while before=$(wc -c <output) && dd bs=65536 count=64 conv=notrunc >>output; do
     size=$(wc -c <output)
     [ "$size" -gt "$before" ] || return
     if [ "$size" -ge 4194304 ]; then

@@ -2,8 +2,12 @@
 # The functions that Quorate defines in each shell that it holds on a node. POSIX sh only; nothing is installed.
 # A function that refuses prints one word first, which core/platform/described turns into an error.
 # shellcheck shell=sh
+# Polls, checks and jobs all get this search path and language. On Red Hat's systems, sudo leaves /usr/local out.
+case :$PATH: in *:/usr/local/bin:*) ;; *) PATH=/usr/local/bin:$PATH ;; esac
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
-LC_ALL=C
+LC_ALL=C LANGUAGE=C
+# A job under systemd keeps only the host's character set, without which programs on Python 3.6 refuse to start.
+q_job_locale='LANGUAGE LC_MESSAGES LC_COLLATE LC_NUMERIC LC_TIME'
 if [ "$(id -u)" = 0 ]; then
   QUORATE_DIR=/var/lib/quorate
   q_lease_dir=/run/quorate # in memory, so that the lease also works on a full disk
@@ -11,7 +15,7 @@ else
   QUORATE_DIR=${XDG_STATE_HOME:-$HOME/.local/state}/quorate
   q_lease_dir=$QUORATE_DIR
 fi
-export PATH LC_ALL QUORATE_DIR
+export PATH LC_ALL LANGUAGE QUORATE_DIR
 umask 022
 q_host=$(uname -n)
 { read -r q_machine </etc/machine-id; } 2>/dev/null
@@ -204,8 +208,9 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
   fi
   # logind can kill everything that a session started, even after setsid. A unit of its own is safe from that.
   if [ -d /run/systemd/system ] && [ "$q_lease_dir" = /run/quorate ]; then
+    # shellcheck disable=SC2046,SC2086 # one option for each name
     systemd-run --quiet --collect --unit="quorate-$1" --property=KillMode=process --property=IgnoreSIGPIPE=no \
-      /bin/sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}"
+      --setenv="PATH=$PATH" --setenv=LC_ALL= $(printf ' --setenv=%s=C' $q_job_locale) /bin/sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}"
   else
     $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}" >/dev/null 2>&1 8>&- 9>&- &
   fi

@@ -28,11 +28,12 @@ etcd_ask() (
   etcd_ctl_json "$@"
 )
 
+# etcdctl also prints JSON when it fails, so only the reply of an attempt that succeeds is passed on.
 etcd_ctl_json() (
-  { error=$(etcd_password='' etcd_ctl -w json --command-timeout 2s "$@" 2>&1 >&3); } 3>&1 && exit
-  if [ -n "${etcd_password:-}" ] && etcd_denied "$error"; then
-    { error=$(etcd_ctl -w json --command-timeout 2s "$@" 2>&1 >&3); } 3>&1 && exit
-  fi
+  for etcd_password in '' ${etcd_password:+"$etcd_password"}; do
+    error=$({ reply=$(etcd_ctl -w json --command-timeout 2s "$@") && printf '%s\n' "$reply" >&3; } 2>&1) && exit
+    etcd_denied "$error" || break
+  done 3>&1
   die "$(printf '%s\n' "$error" | grep -v '^{' | head -n 1)"
 )
 
@@ -217,6 +218,7 @@ etcd_certificates() (
 
 # Like a snapshot, this needs the role root if user authentication is on.
 etcd_roles() { etcd_ask auth/role/list role list; }
+etcd_roles_by_certificate() (etcd_password='' etcd_roles)
 
 # PID. Prints NAME=VALUE lines: the facts of the process, the settings, the certificates, and why a snapshot would fail.
 etcd_facts() (
@@ -231,8 +233,8 @@ etcd_facts() (
   if etcd_connect; then
     if etcd_status 2>/dev/null | grep -q '"isLearner": *true'; then
       echo kind=learner
-    elif ! error=$(etcd_password='' etcd_roles 2>&1); then
-      { etcd_denied "$error" && { etcd_password='' etcd_try_identities etcd_roles || error=$(etcd_roles 2>&1); }; } ||
+    elif ! error=$(etcd_roles_by_certificate 2>&1); then
+      { etcd_denied "$error" && { etcd_try_identities etcd_roles_by_certificate || error=$(etcd_roles 2>&1); }; } ||
         printf '%s\n' "cannot-administer=$error"
     fi
   else

@@ -79,12 +79,13 @@ package_check() (
   esac || die "The dry run failed, and nothing was changed. If a dependency is missing, stage its file together with the package."
 )
 
+# To disable every exclude, dnf 4 wants "all" and dnf 5 a star.
 package_install() (
   package_supports "$installed_by" "$program" || exit
   trial_forget
   case $installed_by in
     deb) apt_keep_holds apt_install_files ;;
-    rpm) if have dnf; then dnf_run --disablerepo='*' --disableexcludes=all --disableplugin=versionlock install "$package_dir"/*.rpm
+    rpm) if have dnf; then dnf_run --disablerepo='*' --setopt='disable_excludes=all,*' --disableplugin=versionlock install "$package_dir"/*.rpm
       else zypper_run --no-remote --no-cd --no-refresh install --oldpackage --allow-unsigned-rpm "$package_dir"/*.rpm; fi ;;
     pip) pip_files ;;
     *) tarball_install ;;

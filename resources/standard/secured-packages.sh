@@ -102,7 +102,8 @@ rpm_obtain() (
   trap 'rm -rf "$fetched"' EXIT
   if ! package_on_host "$1" >/dev/null; then
     mkdir -p "$fetched"
-    if have dnf; then with_proxy timeout "$download_seconds" dnf -y --disableexcludes=all reinstall --downloadonly --destdir "$fetched" "$wanted"
+    if have dnf; then with_proxy timeout "$download_seconds" dnf -y --setopt='disable_excludes=all,*' --setopt=destdir="$fetched" \
+      reinstall --downloadonly "$wanted"
     else with_proxy timeout "$download_seconds" zypper -n --pkg-cache-dir "$fetched" download "$(rpm -q --qf '%{NAME}=%{EVR}' "$1")"; fi ||
       { ! have rpmrebuild || rpmrebuild --batch --directory="$fetched" "$1"; }
   fi

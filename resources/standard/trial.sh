@@ -21,7 +21,7 @@ trial_files() (
     staged:pip) ls -d "$package_dir"/*.whl ;;
     staged:tarball) ls -d "$package" ;;
     :deb | :rpm) for name in $packages; do
-      find /var/cache/apt/archives /var/cache/dnf /var/cache/zypp -name partial -prune -o -name "${name}[-_]*${target_version}[-+~_]*.$installed_by" -print
+      find /var/cache/apt/archives /var/cache/dnf /var/cache/libdnf5 /var/cache/zypp -name partial -prune -o -name "${name}[-_]*${target_version}[-+~_]*.$installed_by" -print
     done ;;
   esac 2>/dev/null | grep .
 )

@@ -9,6 +9,23 @@ package_lines() {
     sub(/^0:/, "", $3); $2 = ""; sub(/  /, " "); print }'
 }
 
+# Of the lines "NAME VERSION…" with one name, prints the newest by rpm's rules, which differ from those of sort -V. Separators do not
+# count. The parts of a version rise in this order: a tilde, its end, a caret, letters, a number.
+rpm_newest() {
+  LC_ALL=C awk '
+    function parts(text,  out, part) {
+      while (match(text, /[0-9]+|[A-Za-z]+|[~^]/)) {
+        part = substr(text, RSTART, RLENGTH); text = substr(text, RSTART + RLENGTH)
+        if (part ~ /[0-9]/) { sub(/^0+/, "", part); out = out sprintf("e%03d", length(part)) part }
+        else out = out (part == "~" ? "a" : part == "^" ? "c" : "d" part " ")
+      }
+      return out "b"
+    }
+    { split($2 ~ /:/ ? $2 : "0:" $2, field, /[:-]/); rank = parts(field[1]) parts(field[2]) parts(field[3])
+      if (!($1 in best) || rank > best[$1]) { best[$1] = rank; line[$1] = $0 } }
+    END { for (name in line) print line[name] }'
+}
+
 # Prints "NAME VERSION", followed by "partly" if the installation is unfinished. Of several kernels, it prints the newest.
 packages_installed() (
   if [ "$(package_manager)" = apt ]; then
@@ -16,7 +33,7 @@ packages_installed() (
       sed -E '/ (not-installed|config-files)$/d; s/ (installed|triggers-.*)$//; t; s/[^ ]*$/partly/'
   else
     rpm -qa --qf '%{NAME} %{ARCH} %{EVR}\n' | grep -v '^gpg-pubkey '
-  fi | package_lines | LC_ALL=C sort -k 1,1 -k 2,2Vr | awk '!seen[$1]++' | grep . || die "The installed packages cannot be listed."
+  fi | package_lines | rpm_newest | LC_ALL=C sort -k 1,1 | grep . || die "The installed packages cannot be listed."
 )
 
 # The next three print "NAME ARCHITECTURE VERSION MARK". The mark is offered, security, ready (the package manager would install it) or

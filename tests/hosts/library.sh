@@ -15,7 +15,7 @@ try() { on 1 "sh /opt/tests/on-host.sh /opt/library $*"; }
 
 case_debian() {
   start_host
-  try service_ends service_stops service_starts
+  try job_environment service_ends service_stops service_starts
   try look_alikes container rights tarball_owner failed_start one_restart apt_files apt_interrupted apt_repository
 }
 

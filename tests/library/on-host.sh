@@ -147,6 +147,17 @@ test_one_restart() {
   equal "$(wc -l <starts)" 3
 }
 
+# systemd gives its units the host's language, and a search path of its own.
+test_job_environment() {
+  systemctl set-environment LANG=C.UTF-8 LANGUAGE=de LC_MESSAGES=de_DE.UTF-8
+  PATH=/sbin:/bin sh -c '. "$0/session.sh"; echo "$PATH" >path; q_start environment "$(cat "$0/job.sh")" "q_staged= q_check_seconds=10" "$1" "" ""' \
+    "$library/../node" 'printenv PATH LANGUAGE LC_MESSAGES; locale charmap'
+  await test -e "$QUORATE_DIR/jobs/environment/result.0"
+  await grep -x UTF-8 "$QUORATE_DIR/jobs/environment/output"
+  equal "$(xargs <"$QUORATE_DIR/jobs/environment/output")" "$(cat path) C C UTF-8"
+  systemctl unset-environment LANGUAGE LC_MESSAGES
+}
+
 make_deb() { # folder name version [fields…]
   mkdir -p "$1" tree/DEBIAN
   printf 'Package: %s\nVersion: %s\nArchitecture: all\nMaintainer: none\nDescription: test\n' "$2" "$3" >tree/DEBIAN/control
@@ -516,6 +527,10 @@ try_rpm() { # folder of the repositories
 
 test_dnf() {
   try_rpm /etc/yum.repos.d
+  printf '[main]\nexclude=db\n' >/etc/dnf/dnf.conf
+  (QUORATE_DIR=$work/excluded && prints 'Copied db-2-1.noarch.rpm.' eval 'rpm_obtain db 2>&1 | tail -n 1')
+  (package_dir=$work/third/noarch && succeeds package_install)
+  equal "$(rpm_versions)" '3 2'
   succeeds reboot_needed
   make_rpm new glibc 3 'Requires: absent'
   createrepo_c -q new

@@ -24,7 +24,7 @@ probe_reads() (
   own=${http_endpoint:-$endpoint}
   set -f
   for host in $(etcd_disk_options | value_of initial-cluster | tr , '\n' | sed 's|.*://||; s/:[0-9]*$//'); do
-    if http_endpoint=${own%%:*}://$host:${own##*:} read_health -f -m 0.3; then exit; fi
+    if (http_endpoint=${own%%:*}://$host:${own##*:} read_health -f -m 0.3); then exit; fi
   done
   exit 1
 )
@@ -113,7 +113,7 @@ clear_space_alarm() {
 
 # etcd 3.4 cannot be asked directly, but it ignores a name and password unless authentication is on.
 uses_authentication() {
-  { etcd_user=quorate-check etcd_password=none etcd_ctl member list || etcd_http /v3/auth/authenticate -d '{}'; } 2>&1 |
+  { (etcd_user=quorate-check etcd_password=none etcd_ctl member list) || etcd_http /v3/auth/authenticate -d '{}'; } 2>&1 |
     grep -q 'authentication failed\|CommonName'
 }
 
@@ -147,9 +147,9 @@ successor() (
     [ "$(etcd_compare_with "$peer")" != different ] || continue
     [ -z "$http_endpoint" ] || client=${client%:*}:${http_endpoint##*:}
     code=0
-    endpoint=$client http_endpoint=$client serves_reads >/dev/null 2>&1 </dev/null || code=$?
+    (endpoint=$client http_endpoint=$client serves_reads) >/dev/null 2>&1 </dev/null || code=$?
     if [ "$code" = 0 ]; then echo "1 $id"; break; fi
-    http_endpoint=$client etcd_http /version -f >/dev/null 2>&1 || echo "2 $id"
+    (http_endpoint=$client etcd_http /version -f) >/dev/null 2>&1 || echo "2 $id"
   done | sort | sed 's/. //; q'
 )
 

@@ -268,7 +268,7 @@ actions:
 
   # The member pauses but does not restart, so what a restart would meet must not block this repair.
   defragment:
-    run: change_seconds=1800 etcd_change maintenance/defragment '{}' defrag
+    run: (change_seconds=1800 etcd_change maintenance/defragment '{}' defrag)
     check: serves_reads
     takes-node-away: false
     repeatable: true

@@ -166,7 +166,7 @@ proxy_ask() (
 # A busy service may fail one request.
 proxy_ask_twice() {
   first=$(proxy_ask "$1")
-  case $first in silent* | fails*) sample='' proxy_ask "$1" ;; *) echo "$first" ;; esac
+  case $first in silent* | fails*) (sample='' proxy_ask "$1") ;; *) echo "$first" ;; esac
 }
 
 proxy_ask_as_client() { echo "$vip=$(request_seconds=0.9 proxy_ask "$vip")"; }

@@ -128,7 +128,7 @@ patroni_facts() (
     patroni_database 2>/dev/null
     printf '%s\n' "pooler=$(patroni_pooler)"
   else
-    printf '%s\n' "stopped=$(patroni_stopped_unit patroni)" "elsewhere=$([ -z "$unit" ] || unit='' process_find patroni)"
+    printf '%s\n' "stopped=$(patroni_stopped_unit patroni)" "elsewhere=$([ -z "$unit" ] || (unit='' process_find patroni))"
   fi
   [ "${dcs%3}" = etcd ] || exit 0
   found=$(patroni_etcd "$etcd_endpoint" etcd_find)

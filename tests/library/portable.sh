@@ -1,0 +1,111 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The host scripts with the programs of other distributions and releases. Each stand-in has only the behaviour that differs.
+# shellcheck disable=SC2034,SC2016 # the library reads the variables
+# shellcheck source=tests/library/harness.sh
+. "${0%/*}/harness.sh"
+
+stand_in() { # name script. $real is the program that it hides.
+  mkdir -p bin
+  printf '#!/bin/sh\nreal=%s\n%s\n' "$(command -v "$1" || true)" "$2" >"bin/$1"
+  chmod 755 "bin/$1"
+  PATH=$work/bin:$PATH
+}
+
+# The dd of uutils ends by cutting a regular file at the position that it has reached.
+test_job_output() {
+  stand_in dd 'before=$(stat -Lc %s /proc/$$/fd/1) && "$real" "$@" || exit
+    case $* in *notrunc*) ;; *) [ "$(stat -Lc %s /proc/$$/fd/1)" != "$before" ] || truncate -s 0 /proc/$$/fd/1 ;; esac'
+  mkdir -p jobs/1
+  echo 'q_staged= q_check_seconds=10' >jobs/1/variables.sh
+  echo 'echo position=15' >jobs/1/run.sh
+  touch jobs/1/check.sh jobs/1/output jobs/1/result
+  ${TEST_SHELL:-sh} "$library/../node/job.sh" "$work/jobs/1" boot 0 || true
+  equal "$(cat jobs/1/output jobs/1/result.0)" position=15
+}
+
+test_session_environment() {
+  in_session() { PATH=$1 LANGUAGE=de ${TEST_SHELL:-/bin/sh} -c '. "$0/../node/session.sh"; printenv "$1"' "$library" "$2"; }
+  red_hat=/sbin:/bin:/usr/sbin:/usr/bin
+  said=$(in_session $red_hat PATH) && says "^/usr/local/bin:$red_hat"
+  said=$(in_session /usr/bin:/bin:/usr/local/bin PATH) && says '^/usr/bin:/bin:/usr/local/bin:'
+  # Python, and so dnf, follows this variable even in the C locale.
+  equal "$(in_session $red_hat LANGUAGE)" C
+}
+
+newest_rpm_is() { # newer older
+  for listed in "$1 $2" "$2 $1"; do prints "kernel $1" packages_installed; done
+}
+
+test_rpm_order() {
+  installed_by=rpm
+  stand_in dnf false
+  stand_in rpm 'printf "kernel x86_64 %s\n" $listed'
+  newest_rpm_is 4.18.0-553.83.1.el8_10 4.18.0-553.el8_10
+  newest_rpm_is 5.14.0-503.11.1.el9_5 5.14.0-503.9.1.el9_5
+  newest_rpm_is 6.4.1-1 6.4-20
+  newest_rpm_is 1:1.0-1 2.0-1
+  newest_rpm_is 6.4-1 6.4~rc7-1
+  newest_rpm_is 6.4^git1-1 6.4-1
+  newest_rpm_is 6.4.1-1 6.4^git1-1
+  newest_rpm_is 1.10-1 1.009-1
+  newest_rpm_is 1.ab-1 1.a.9-1
+  listed='4.18.0-553.el8_10 4.18.0-553.83.1.el8_10' planned_updates="kernel $listed"
+  prints '' updates_left
+}
+
+test_dnf_five() {
+  installed_by=rpm program=/opt/db packages=db package_dir=$work QUORATE_DIR=$work target_version=2
+  stand_in lslocks true
+  stand_in rpm 'case $1 in -K) ;; *) echo db-1-1.noarch ;; esac'
+  stand_in dnf 'for word; do
+      case $word in
+        --disableexcludes* | --destdir*) echo "Unknown argument $word" >&2; exit 2 ;;
+        --setopt=destdir=*) touch "${word##*=}/db-1-1.noarch.rpm" ;;
+        --setopt=disable_excludes=*\**) allowed=yes ;;
+      esac
+    done
+    [ "$allowed" ]'
+  succeeds package_install
+  prints 'Copied db-1-1.noarch.rpm.' rpm_obtain db
+}
+
+# The date of uutils cannot read the last day of the year 9999, which means "no end" in a certificate.
+test_endless_certificate() {
+  stand_in date 'case $* in *9999*) echo "date: invalid date" >&2; exit 1 ;; esac; exec "$real" "$@"'
+  set -- -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key -subj /CN=db
+  openssl req -new "$@" -out request 2>/dev/null
+  printf '%s\n' '[ca]' default_ca=own '[own]' database=index new_certs_dir=. rand_serial=yes unique_subject=no default_md=sha256 \
+    policy=any '[any]' commonName=supplied >ca.conf
+  touch index
+  for year in 9999 2001; do
+    openssl ca -batch -config ca.conf -selfsign -keyfile key -in request -out $year.pem -startdate 20000101000000Z -enddate ${year}1231235959Z 2>/dev/null
+  done
+  succeeds certificates_valid 9999.pem
+  refuses '2001.pem expired on Dec 31 23:59:59 2001' certificates_valid 9999.pem 2001.pem
+}
+
+# Since 3.5.28, the status needs a user. etcdctl prints an empty list when it is refused.
+test_etcd_refuses_status() {
+  stand_in etcdctl '[ "$ETCDCTL_USER" != root:secret ] || exec echo "[{\"Status\": 1}]"
+    echo "[]"; echo "{\"level\": \"warn\"}" >&2; echo "etcdserver: user name is empty" >&2; exit 1'
+  endpoint=http://127.0.0.1:1 etcd_password=secret
+  prints '[{"Status": 1}]' etcd_ctl_json endpoint status
+  for etcd_password in '' wrong; do
+    refuses 'user name is empty' etcd_ctl_json endpoint status
+    equal "$said" 'etcdserver: user name is empty'
+  done
+}
+
+# As sh, bash 4 keeps a variable that is assigned in front of a function. So such a call must have a subshell to itself.
+test_assignments_before_functions() {
+  cd "$library/.."
+  set -- node/*.sh standard/* systems/*/*
+  functions=$(sed -n 's/^ *\([a-z_0-9]*\)() .*/\1/p' "$@" | paste -sd '|')
+  text='(?:\$\([^()]*\)|"[^"]*"|'"'[^']*'"'|[^\s;&|()"'"'])"
+  call="(?:\\w+=$text* +)+(?:$functions|eval|\"\\\$@\"|\\\$check)(?![\\w=-])"
+  equal "$(grep -nP "\\($call(?:$text|[ ]|(?<=>)&)*(?:\\)|\\| |'\$)(*SKIP)(*FAIL)|(?<![\\w\$-])$call" "$@" | grep -vP '^[^:]*:\d+: *#' || true)" ''
+  echo "unit='' process_find db" | grep -qP "$call"
+}
+
+run_tests "$@"
