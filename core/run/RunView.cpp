@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/RunView.h"
 
+#include <QJsonValue>
+
 #include <algorithm>
 
 namespace quorate::run {
@@ -45,6 +47,13 @@ bool isEnded(RunPhase phase)
 {
     return phase == RunPhase::Succeeded || phase == RunPhase::Failed || phase == RunPhase::Cancelled
            || phase == RunPhase::TakenOver;
+}
+
+Text shortTitle(const Text& title)
+{
+    const QString whole = title.english();
+    const QString head = whole.section(QStringLiteral(" · "), 0, 0);
+    return head == whole ? title : Text::fromJson(title.toJson()[u"arguments"][0], head);
 }
 
 QString startTimeText(TimePoint at)

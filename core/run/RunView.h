@@ -246,6 +246,8 @@ struct RunView : RunSummary {
     std::optional<TimePoint> pausedAt{}; ///< the latest time
     bool operator==(const RunView&) const = default;
 };
+/// A run's title without the procedure's title: "Upgrade to 14.2.0".
+[[nodiscard]] Text shortTitle(const Text& title);
 /// When the run's planned outage began, if it did.
 [[nodiscard]] std::optional<TimePoint> outageStart(const RunView& view);
 /// `votersSeen` for a chart: the number is unknown in each gap.

@@ -12,7 +12,7 @@
 
 namespace quorate::service {
 
-class ClusterRegistryImpl;
+class ClusterRegistry;
 class ReportMaker;
 
 using platform::PlatformRequest;
@@ -47,7 +47,7 @@ struct Context {
     /// Values of secret settings, by id or by keychain entry, that take precedence over the
     /// keychain.
     std::map<QString, secret::SecretPtr> givenSecrets{};
-    ClusterRegistryImpl* clusters = nullptr; ///< set by the registry
+    ClusterRegistry* clusters = nullptr; ///< set by the registry
 
     [[nodiscard]] QString actor() const { return userName + QLatin1Char('@') + hostName; }
 };

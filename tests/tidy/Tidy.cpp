@@ -54,8 +54,6 @@ const std::vector<Allowance>& allowances()
          "practice nodes speak this API, and their cluster file says so"},
         {"platform-name", "core/procedure/load/Released.cpp",
          "lists the IDs of released procedures"},
-        {"layer", "core/service/change/ChangeRun.cpp",
-         "releases its lease with the runner's retries"},
         {"layer", "app/screenshots/",
          "draws the scenes of tests/fixtures; a tool for us that is never shipped"},
         {"event-loop", "app/screenshots/",

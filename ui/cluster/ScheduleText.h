@@ -19,7 +19,7 @@ namespace quorate::ui {
                                            const ClusterId& cluster, TimePoint now)
 {
     const service::RunSummaryPtr run = service::scheduledRun(runs, cluster);
-    return run ? Text::join({scheduleText(*run, now), service::shortTitle(run->title)}, ": ")
+    return run ? Text::join({scheduleText(*run, now), run::shortTitle(run->title)}, ": ")
                      .translated()
                : QString();
 }

@@ -104,7 +104,7 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
     if (const auto active = runs.activeRun(cluster.status()->identity.id)) {
         const auto view = runs.view(*active);
         return QObject::tr("Step %2 of %3: %1")
-            .arg(service::shortTitle(view->title).translated(), QString::number(view->stepNumber),
+            .arg(run::shortTitle(view->title).translated(), QString::number(view->stepNumber),
                  QString::number(view->steps.size()));
     }
     QStringList acts;

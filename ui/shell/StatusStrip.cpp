@@ -108,7 +108,7 @@ void StatusStrip::refresh(const service::ClusterService* service)
     if (const auto active = m_context.runs.activeRun(status->identity.id)) {
         const auto view = m_context.runs.view(*active);
         work = tr("%1, step %2 of %3")
-                   .arg(service::shortTitle(view->title).translated())
+                   .arg(run::shortTitle(view->title).translated())
                    .arg(view->stepNumber)
                    .arg(view->steps.size());
     }

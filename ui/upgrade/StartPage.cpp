@@ -95,7 +95,7 @@ void addOtherRuns(std::vector<RunRowView>& rows, const service::ClusterStatus& s
         const auto older = std::ranges::find_if(rows, [&view](const RunRowView& row) {
             return !view.startedAt || (row.startedAt && row.startedAt < view.startedAt);
         });
-        rows.insert(older, {view.id.value, service::shortTitle(view.title).translated(),
+        rows.insert(older, {view.id.value, run::shortTitle(view.title).translated(),
                             markOf(*other, view), view.startedAt, view.endedAt, view.startedBy,
                             localTimes(view.sentence.translated(), now)});
     }
@@ -313,7 +313,7 @@ void StartPage::refresh()
             }
             // The run page shows the procedure's full title.
             rows.push_back(
-                {view->id.value, service::shortTitle(view->title).translated(), mark,
+                {view->id.value, run::shortTitle(view->title).translated(), mark,
                  view->scheduledFor ? std::nullopt : view->startedAt, view->endedAt,
                  view->startedBy,
                  localTimes(Text::sentences({view->quorumNotice, view->sentence}).translated(),

@@ -181,7 +181,7 @@ void printStatus(Session& session, const service::ClusterStatus& status,
     if (const auto active = session.services().runs().activeRun(status.identity.id)) {
         const service::RunViewPtr view = session.services().runs().view(*active);
         printNote(Text::tr("%1 (run %2): %3")
-                      .arg(service::shortTitle(view->title), active->value, view->sentence));
+                      .arg(run::shortTitle(view->title), active->value, view->sentence));
     }
     for (const Text& reason : status.assessment.reasons) {
         if (reason != sentence.head) {

@@ -104,9 +104,9 @@ public:
         if (view != nullptr && view->attention) {
             addStopped(*view);
         } else if (view != nullptr && !view->nodesSilent.empty() && !view->advice.isEmpty()) {
-            Need& need =
-                add(Need::Kind::Run, QStringLiteral("silent/") + active->value,
-                    Text::tr("Run needs attention: %1").arg(shortTitle(view->title)), view->advice);
+            Need& need = add(Need::Kind::Run, QStringLiteral("silent/") + active->value,
+                             Text::tr("Run needs attention: %1").arg(run::shortTitle(view->title)),
+                             view->advice);
             need.action = Text::tr("Open run");
             need.target = QStringLiteral("run:") + active->value;
         }
@@ -297,7 +297,7 @@ Need runNeed(const run::RunSummary& run, const Text& title, const Text& text)
             .kind = Need::Kind::Run,
             .cluster = run.cluster.id,
             .clusterName = run.cluster.name,
-            .title = title.arg(shortTitle(run.title)),
+            .title = title.arg(run::shortTitle(run.title)),
             .text = Text::sentences({text}),
             .action = Text::tr("Open run"),
             .target = QStringLiteral("run:") + run.id.value};

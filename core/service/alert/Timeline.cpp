@@ -161,7 +161,7 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
         if (view->isNodeOverdue && view->attention && view->attention->isFailure()) {
             dropOrder({id, *view->nodeOut});
         } else {
-            order({id, *view->nodeOut}, shortTitle(view->title), true);
+            order({id, *view->nodeOut}, run::shortTitle(view->title), true);
         }
     }
     if (view != nullptr) {
@@ -172,7 +172,7 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     if (const OtherRunPtr other = otherRunUnderWay(*service.status());
         other && !other->record.isOutage) {
         for (const NodeId& node : other->nodesOut()) {
-            order({id, node}, shortTitle(other->record.title), true);
+            order({id, node}, run::shortTitle(other->record.title), true);
         }
     }
     // Orders are not stored. After a restart, an ended run's outage must not stay planned forever.
@@ -180,7 +180,7 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
         const Outage* outage = ended->cluster.id == id && ended->endedAt && ended->nodeOut
                                    ? outageOf(id, *ended->nodeOut)
                                    : nullptr;
-        if (outage != nullptr && outage->plannedBy == shortTitle(ended->title)) {
+        if (outage != nullptr && outage->plannedBy == run::shortTitle(ended->title)) {
             m_orders.try_emplace({id, *ended->nodeOut}, Order{.what = outage->plannedBy,
                                                               .at = *ended->endedAt,
                                                               .underWay = false,

@@ -3,7 +3,7 @@
 
 #include "core/base/Refusal.h"
 #include "core/service/change/ActWords.h"
-#include "core/service/run/Runner.h"
+#include "core/service/cluster/LeaseRelease.h"
 
 #include <QPointer>
 #include <QUuid>

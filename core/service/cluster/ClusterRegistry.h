@@ -47,6 +47,9 @@ public:
     ~ClusterRegistry() override = default;
     [[nodiscard]] virtual std::vector<ClusterId> clusters() const = 0; ///< in the operator's order
     [[nodiscard]] virtual ClusterService* service(const ClusterId& id) = 0; ///< null when unknown
+    /// The stored profile, without starting to poll; null when unknown.
+    [[nodiscard]] virtual const store::ClusterProfile* profile(const ClusterId& id) const = 0;
+    [[nodiscard]] virtual bool isPolled(const ClusterId& id) const = 0;
     /// Tries the nodes; nothing is stored until it succeeds. A file with a single node and no id
     /// (ClusterFile::ofAddress) is completed from what that node reports about its cluster.
     [[nodiscard]] virtual Async<ConnectOutcome> connectCluster(ConnectRequest request) = 0;

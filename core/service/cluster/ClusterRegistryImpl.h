@@ -22,15 +22,16 @@ public:
 
     [[nodiscard]] std::vector<ClusterId> clusters() const override;
     [[nodiscard]] ClusterService* service(const ClusterId& id) override;
+    [[nodiscard]] const store::ClusterProfile* profile(const ClusterId& id) const override;
+    [[nodiscard]] bool isPolled(const ClusterId& id) const override
+    {
+        return m_services.contains(id);
+    }
     [[nodiscard]] Async<ConnectOutcome> connectCluster(ConnectRequest request) override;
     [[nodiscard]] std::optional<ClusterId> reuse(const ClusterFile& file, const QString& user,
                                                  std::shared_ptr<const Secret> password,
                                                  std::shared_ptr<const Secret> etcd) override;
     [[nodiscard]] Result<void> remove(const ClusterId& id) override;
-
-    /// The profile of a known cluster; null when unknown.
-    [[nodiscard]] const store::ClusterProfile* profile(const ClusterId& id) const;
-    [[nodiscard]] bool isPolled(const ClusterId& id) const { return m_services.contains(id); }
 
 private:
     explicit ClusterRegistryImpl(Context& context);

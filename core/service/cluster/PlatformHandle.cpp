@@ -142,18 +142,13 @@ Async<OperationId> PlatformHandle::perform(ActTarget target, Act act, platform::
 Async<OperationStatus> PlatformHandle::follow(ActTarget target, OperationId operation,
                                               std::stop_token stop)
 {
-    if (m_duties != nullptr && m_duties->isRouted(operation)) {
-        return m_duties->follow(operation);
-    }
-    return followHere(std::move(target), std::move(operation), std::move(stop));
-}
-
-Async<OperationStatus> PlatformHandle::followHere(ActTarget target, OperationId operation,
-                                                  std::stop_token stop)
-{
-    return forward<OperationStatus>([&](auto& to) {
-        return to.follow(std::move(target), std::move(operation), std::move(stop));
-    });
+    const auto followOwn = [this, operation](const ActTarget& on,
+                                             const std::stop_token& until = {}) {
+        return forward<OperationStatus>([&](auto& to) { return to.follow(on, operation, until); });
+    };
+    return m_duties != nullptr && m_duties->isRouted(operation)
+               ? m_duties->follow(operation, followOwn)
+               : followOwn(target, stop);
 }
 
 Async<ProbeOutcome> PlatformHandle::probe(ActTarget target, Act act, platform::IdempotencyKey key,

@@ -45,9 +45,6 @@ public:
     perform(ActTarget target, Act act, platform::IdempotencyKey key, std::stop_token stop) override;
     [[nodiscard]] Async<OperationStatus> follow(ActTarget target, OperationId operation,
                                                 std::stop_token stop) override;
-    /// Bypasses the DutyRouter, which may have sent the operation to its own cluster.
-    [[nodiscard]] Async<OperationStatus> followHere(ActTarget target, OperationId operation,
-                                                    std::stop_token stop);
     [[nodiscard]] Async<ProbeOutcome> probe(ActTarget target, Act act, platform::IdempotencyKey key,
                                             std::optional<Observation> before,
                                             std::stop_token stop) override;

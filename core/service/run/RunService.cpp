@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunService.h"
 
-#include <QJsonValue>
 #include <algorithm>
 
 namespace quorate::service {
@@ -35,13 +34,6 @@ RunSummaryPtr scheduledRun(const RunService& runs, const ClusterId& cluster)
         }
     }
     return nullptr;
-}
-
-Text shortTitle(const Text& title)
-{
-    const QString whole = title.english();
-    const QString head = whole.section(QStringLiteral(" · "), 0, 0);
-    return head == whole ? title : Text::fromJson(title.toJson()[u"arguments"][0], head);
 }
 
 std::optional<NodeId> backByCancel(const RunViewPtr& view)

@@ -127,8 +127,6 @@ Q_SIGNALS:
 
 /// The cluster's scheduled run that has not begun, or null.
 [[nodiscard]] RunSummaryPtr scheduledRun(const RunService& runs, const ClusterId& cluster);
-/// A run's title without the procedure's title: "Upgrade to 14.2.0".
-[[nodiscard]] Text shortTitle(const Text& title);
 /// The node that is out, if cancelling the run brings it back. Returns nullopt for a null view.
 [[nodiscard]] std::optional<NodeId> backByCancel(const RunViewPtr& view);
 /// Titles of the run's open obligations, in order.

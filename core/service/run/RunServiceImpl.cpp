@@ -72,7 +72,7 @@ Text doneText(run::RunCommand command, const std::optional<run::Attention>& answ
 
 Text activityLine(const run::RunView& view, const Text& what)
 {
-    return Text::tr("%1 (run %2): %3").arg(shortTitle(view.title), view.id.value, what);
+    return Text::tr("%1 (run %2): %3").arg(run::shortTitle(view.title), view.id.value, what);
 }
 
 Text startText(const run::RunView& view)

@@ -6,6 +6,7 @@
 #include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
 #include "core/run/detail/StepStart.h"
+#include "core/service/cluster/LeaseRelease.h"
 #include "core/service/run/ClientWatch.h"
 #include "core/service/run/Pace.h"
 #include "core/service/run/PlannedNodes.h"

@@ -17,11 +17,6 @@ namespace quorate::service {
 class ClientWatch;
 class RunPublisher;
 
-/// Retries for releasing the lease while the cluster cannot respond. Our own choice: electing a
-/// leader takes a second or two (etcd: 1 s), and an exiting caller waits for this.
-inline constexpr RetryPolicy kReleaseRetry{
-    .attemptsMax = 4, .delayFirst = Millis(500), .delayMax = Millis(2000)};
-
 /// The owner name for a run's lease. A process that resumes the run from the same home folder gets
 /// the same name. A copy of that folder does not, or both could drive the run.
 [[nodiscard]] QString leaseOwnerOf(const run::RunState& state, const QString& home);

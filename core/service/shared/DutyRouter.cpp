@@ -2,8 +2,7 @@
 #include "core/service/shared/DutyRouter.h"
 
 #include "core/base/Async.h"
-#include "core/service/cluster/ClusterRegistryImpl.h"
-#include "core/service/cluster/PlatformHandle.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/shared/Sharers.h"
 
 namespace quorate::service {
@@ -89,7 +88,7 @@ Async<OperationId> DutyRouter::perform(const Act& act, const platform::Idempoten
                    [this, key](ClusterService* cluster) { return send(*cluster, key.value); });
 }
 
-Async<OperationStatus> DutyRouter::follow(const OperationId& operation)
+Async<OperationStatus> DutyRouter::follow(const OperationId& operation, const FollowOwn& followOwn)
 {
     constexpr auto kDone = OperationStatus::State::Succeeded;
     if (m_sent[operation.value].isSkipped) {
@@ -101,12 +100,13 @@ Async<OperationStatus> DutyRouter::follow(const OperationId& operation)
     const auto asked = known != nullptr && !m_sent[operation.value].doneAt
                            ? ready<ClusterService*>(known)
                            : refreshed(operation.value);
-    return andThen(asked, [this, operation](ClusterService* cluster) {
+    return andThen(asked, [this, operation, followOwn](ClusterService* cluster) {
         const NodeId node = m_sent[operation.value].node;
         const bool canSpare = sharerGate(m_context, *cluster, node).verdict == quorum::Verdict::Yes;
         const Resolver<OperationStatus> out;
-        const auto followed =
-            dynamic_cast<PlatformHandle&>(cluster->platform()).followHere({node}, operation, {});
+        const auto followed = m_sent[operation.value].cluster == m_own
+                                  ? followOwn({node})
+                                  : cluster->platform().follow({node}, operation, {});
         deliver(followed, this, [this, out, operation, canSpare](Result<OperationStatus> status) {
             Sent& sent = m_sent[operation.value];
             if (status && status->state == kDone && sent.handsOver) {

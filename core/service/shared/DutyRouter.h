@@ -14,6 +14,9 @@ struct Context;
 /// which has its secrets. The calls are those of Platform.
 class DutyRouter final : public QObject {
 public:
+    /// Follows the operation on the router's own cluster, without coming back to the router.
+    using FollowOwn = std::function<Async<OperationStatus>(const ActTarget&)>;
+
     DutyRouter(Context& context, ClusterId own)
         : m_context(context)
         , m_own(std::move(own))
@@ -28,7 +31,8 @@ public:
     /// A handover is sent only to the leader.
     [[nodiscard]] Async<OperationId> perform(const Act& act, const platform::IdempotencyKey& key);
     /// A handover ends once its cluster can spare the node again.
-    [[nodiscard]] Async<OperationStatus> follow(const OperationId& operation);
+    [[nodiscard]] Async<OperationStatus> follow(const OperationId& operation,
+                                                const FollowOwn& followOwn);
     [[nodiscard]] Async<ProbeOutcome> probe(const Act& act, const platform::IdempotencyKey& key);
 
     /// A host has one lease, so the other clusters act under the same owner.

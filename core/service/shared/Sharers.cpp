@@ -4,7 +4,7 @@
 #include "core/base/Async.h"
 #include "core/base/Log.h"
 #include "core/domain/HostName.h"
-#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "core/system/Folders.h"
 
 #include <algorithm>

@@ -2,7 +2,6 @@
 #include "core/service/team/OtherRuns.h"
 
 #include "core/quorum/Service.h"
-#include "core/service/run/RunService.h"
 
 #include <array>
 
@@ -130,7 +129,7 @@ Text OtherRun::headline() const
         return Text::tr("The hosts have a record of run %1, but it cannot be read").arg(id().value);
     }
     const auto named = [this](const Text& sentence) {
-        return sentence.arg(highest.by, shortTitle(record.title),
+        return sentence.arg(highest.by, run::shortTitle(record.title),
                             Text::join({Text::tr("run %1").arg(id().value), record.ticket}, ", "));
     };
     if (state != State::Ended && highest.number > record.epoch.number) {

@@ -224,7 +224,7 @@ TEST_F(Watched, OnlyTheNodeThatARunHasOutIsPlannedAndNeverALostMajority)
         planned[outage.name] = outage.plannedBy.english();
     }
     ASSERT_EQ(planned.size(), 3U);
-    EXPECT_EQ(planned[text("node-1")], shortTitle(run.title));
+    EXPECT_EQ(planned[text("node-1")], run::shortTitle(run.title));
     EXPECT_EQ(planned[text("node-2")], QString()) << "it lost its power";
     EXPECT_EQ(planned[QString()], QString()) << "nobody plans to lose the majority";
 }

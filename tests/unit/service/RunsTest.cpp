@@ -395,8 +395,9 @@ TEST(RunTitle, ItsShortFormStaysTranslatable)
 {
     const procedure::Plan plan = test::cmPlan(1);
     const Text title = run::viewOf(plan, run::initialState(plan, {}), {}).title;
-    EXPECT_EQ(shortTitle(title).toJson(), Text::tr("Upgrade to %1").arg(text("14.2.0")).toJson());
-    EXPECT_EQ(shortTitle(title.english()).english(), text("Upgrade to 14.2.0"));
+    EXPECT_EQ(run::shortTitle(title).toJson(),
+              Text::tr("Upgrade to %1").arg(text("14.2.0")).toJson());
+    EXPECT_EQ(run::shortTitle(title.english()).english(), text("Upgrade to 14.2.0"));
 }
 
 TEST(OpenObligations, AnOlderRunThatClosedItSettlesNothing)
