@@ -15,9 +15,9 @@
 #include "core/service/certificate/ExchangeServiceImpl.h"
 #include "core/service/certificate/SigningRequests.h"
 #include "core/service/cluster/Systems.h"
+#include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/ReportGlue.h"
 #include "core/service/run/RunServiceImpl.h"
-#include "core/service/run/UpgradeServiceImpl.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -7,8 +7,8 @@
 #include "core/service/certificate/CertificateService.h"
 #include "core/service/certificate/ExchangeService.h"
 #include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
-#include "core/service/run/UpgradeService.h"
 
 namespace quorate::report {
 struct EvidenceReader;

@@ -3,7 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
-#include "core/service/cluster/ConfirmedVoters.h"
+#include "core/service/connection/ConfirmedVoters.h"
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/common/Format.h"

@@ -3,7 +3,7 @@
 #include "ui/cluster/OverviewFacts.h"
 
 #include "core/quorum/Service.h"
-#include "core/service/cluster/HistoryKeeper.h"
+#include "core/service/connection/HistoryKeeper.h"
 #include "ui/common/Format.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/alert/IncidentStates.h"
-#include "core/service/cluster/HistoryKeeper.h"
+#include "core/service/connection/HistoryKeeper.h"
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/OverviewFacts.h"
 #include "ui/cluster/ScheduleText.h"

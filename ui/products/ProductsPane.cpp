@@ -4,7 +4,7 @@
 #include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Products.h"
 #include "core/platform/feature/Workloads.h"
-#include "core/service/run/UpgradeService.h"
+#include "core/service/plan/UpgradeService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/cluster/TaskBar.h"
 #include "ui/products/ActivationsPage.h"

@@ -2,7 +2,7 @@
 #include "ui/products/UpdatesPage.h"
 
 #include "core/product/UpdateBoard.h"
-#include "core/service/run/UpgradeService.h"
+#include "core/service/plan/UpgradeService.h"
 #include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"

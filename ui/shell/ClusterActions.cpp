@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/ClusterActions.h"
 
-#include "core/service/cluster/ConfirmedVoters.h"
 #include "core/service/cluster/Environments.h"
+#include "core/service/connection/ConfirmedVoters.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/connect/ConnectDialog.h"

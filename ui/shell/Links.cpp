@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/Links.h"
 
-#include "core/service/team/SavedPlan.h"
+#include "core/service/plan/SavedPlan.h"
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/products/LogDialog.h"

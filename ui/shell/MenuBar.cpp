@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/MenuBar.h"
 
-#include "core/service/cluster/ConfirmedVoters.h"
+#include "core/service/connection/ConfirmedVoters.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
 #include "ui/connect/ConnectDialog.h"

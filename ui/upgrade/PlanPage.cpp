@@ -6,7 +6,7 @@
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/ChangeRequest.h"
-#include "core/service/team/SavedPlan.h"
+#include "core/service/plan/SavedPlan.h"
 #include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"

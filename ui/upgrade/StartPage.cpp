@@ -2,8 +2,8 @@
 #include "ui/upgrade/StartPage.h"
 
 #include "core/base/VisibleText.h"
+#include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
-#include "core/service/run/UpgradeService.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/cluster/TaskBar.h"

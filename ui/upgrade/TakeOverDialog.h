@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/team/TakeOvers.h"
+#include "core/service/run/TakeOvers.h"
 #include "ui/context/UiContext.h"
 
 class QDialog;

@@ -4,8 +4,8 @@
 #include "core/base/VisibleText.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/CheckVerdict.h"
+#include "core/service/plan/SavedPlan.h"
 #include "core/service/run/RunService.h"
-#include "core/service/team/SavedPlan.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/MethodChoice.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/service/cluster/ClusterService.h"
-#include "core/service/run/UpgradeService.h"
+#include "core/service/plan/UpgradeService.h"
 #include "ui/context/UiContext.h"
 
 #include <QObject>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/run/UpgradeService.h"
+#include "core/service/plan/UpgradeService.h"
 #include "ui/cluster/Pane.h"
 
 #include <map>

@@ -11,7 +11,7 @@
 #include "core/procedure/plan/Planner.h"
 #include "core/report/ChangeRequest.h"
 #include "core/service/cluster/Systems.h"
-#include "core/service/team/SavedPlan.h"
+#include "core/service/plan/SavedPlan.h"
 
 #include <QDateTime>
 #include <QJsonArray>

@@ -7,8 +7,8 @@
 #include "app/quoratectl/commands/RunChoice.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/service/plan/SavedPlan.h"
 #include "core/service/run/Rollback.h"
-#include "core/service/team/SavedPlan.h"
 
 #include <QDir>
 

@@ -2,7 +2,7 @@
 #include "app/quoratectl/commands/VoterCommands.h"
 
 #include "app/quoratectl/Commands.h"
-#include "core/service/cluster/ConfirmedVoters.h"
+#include "core/service/connection/ConfirmedVoters.h"
 
 #include <QJsonArray>
 

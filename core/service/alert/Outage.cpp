@@ -4,7 +4,7 @@
 #include "core/base/UpperBound.h"
 #include "core/domain/Observation.h"
 #include "core/service/alert/IncidentStates.h"
-#include "core/service/cluster/HistoryKeeper.h"
+#include "core/service/connection/HistoryKeeper.h"
 
 #include <map>
 

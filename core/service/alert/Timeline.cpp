@@ -6,7 +6,7 @@
 #include "core/quorum/Standing.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/IncidentStates.h"
-#include "core/service/cluster/HistoryKeeper.h"
+#include "core/service/connection/HistoryKeeper.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/platform/feature/Certificates.h"
-#include "core/service/change/Change.h"
+#include "core/service/cluster/Change.h"
 
 namespace quorate::service {
 

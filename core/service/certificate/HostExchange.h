@@ -4,8 +4,8 @@
 #include "core/certificate/Rollout.h"
 #include "core/service/certificate/ExchangeService.h"
 #include "core/service/cluster/ClusterService.h"
+#include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
-#include "core/service/run/UpgradeService.h"
 
 namespace quorate::service {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/cluster/Inspect.h"
+#include "core/service/change/Inspect.h"
 
 namespace quorate::service {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/change/Change.h"
+#include "core/service/cluster/Change.h"
 
 namespace quorate::service {
 

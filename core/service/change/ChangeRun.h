@@ -2,9 +2,9 @@
 #pragma once
 
 #include "core/base/Clock.h"
-#include "core/service/change/Change.h"
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ChangeWords.h"
+#include "core/service/cluster/Change.h"
 #include "core/store/OpenAct.h"
 
 #include <QObject>

@@ -7,7 +7,7 @@
 #include "core/platform/Platform.h"
 #include "core/procedure/check/Checks.h"
 #include "core/quorum/Quorum.h"
-#include "core/service/change/Change.h"
+#include "core/service/cluster/Change.h"
 #include "core/store/Store.h"
 
 #include <QObject>

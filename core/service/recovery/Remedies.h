@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/service/cluster/ClusterService.h"
+#include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
-#include "core/service/run/UpgradeService.h"
 
 namespace quorate::service {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/connection/ClusterRegistryImpl.h"
 #include "core/service/run/RunBook.h"
 
 #include <set>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/plan/UpgradeService.h"
 #include "core/service/run/RunService.h"
-#include "core/service/run/UpgradeService.h"
 
 namespace quorate::service {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/procedure/check/Checks.h"
-#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/connection/ClusterRegistryImpl.h"
 #include "core/service/run/StoppedRun.h"
 
 namespace quorate::service {

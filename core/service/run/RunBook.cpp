@@ -8,9 +8,9 @@
 #include "core/run/Machine.h"
 #include "core/run/Replay.h"
 #include "core/run/SnapshotJson.h"
+#include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/ReportGlue.h"
 #include "core/service/run/Rollback.h"
-#include "core/service/run/UpgradeServiceImpl.h"
 
 #include <QDir>
 #include <QJsonDocument>

@@ -4,11 +4,11 @@
 #include "core/base/Log.h"
 #include "core/os/Workstation.h"
 #include "core/procedure/plan/Planner.h"
-#include "core/service/cluster/Inspect.h"
+#include "core/service/change/Inspect.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/RunForwarding.h"
 #include "core/service/run/Runner.h"
-#include "core/service/run/UpgradeServiceImpl.h"
 
 #include <QFile>
 #include <QJsonDocument>

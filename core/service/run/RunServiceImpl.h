@@ -3,7 +3,7 @@
 
 #include "core/service/run/LeftLeases.h"
 #include "core/service/run/RunAdmission.h"
-#include "core/service/team/TakeOvers.h"
+#include "core/service/run/TakeOvers.h"
 
 #include <QTimer>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/service/cluster/ClusterService.h"
-#include "core/service/run/UpgradeService.h"
+#include "core/service/plan/UpgradeService.h"
 #include "core/system/Tasks.h"
 
 /// The tasks of a connected cluster, and where they are done. Nothing here contacts a node.

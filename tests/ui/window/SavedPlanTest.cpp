@@ -2,7 +2,7 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "core/base/PlainFile.h"
-#include "core/service/team/SavedPlan.h"
+#include "core/service/plan/SavedPlan.h"
 #include "tests/fixtures/FailedUpgrade.h"
 #include "tests/support/TempDir.h"
 #include "ui/common/widget/Lists.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/run/VendorPackages.h"
+#include "core/service/plan/VendorPackages.h"
 
 #include "core/package/VendorFiles.h"
 #include "core/service/cluster/Systems.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What blocks a run and what needs consent, for the window and the command line.
-#include "core/service/run/Admission.h"
+#include "core/service/plan/Admission.h"
 
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"

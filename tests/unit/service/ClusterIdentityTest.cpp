@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Clusters that look alike are kept apart, and what one is for is kept with it.
-#include "core/service/cluster/ClusterRegistryImpl.h"
-#include "core/service/cluster/ClusterServiceImpl.h"
+#include "core/service/connection/ClusterRegistryImpl.h"
+#include "core/service/connection/ClusterServiceImpl.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"

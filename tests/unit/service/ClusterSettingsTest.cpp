@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What an operator chooses of a cluster when connecting it stays chosen: the lease's namespace,
 // etcd's certificate.
-#include "core/service/cluster/ClusterRegistryImpl.h"
-#include "core/service/cluster/ClusterServiceImpl.h"
+#include "core/service/connection/ClusterRegistryImpl.h"
+#include "core/service/connection/ClusterServiceImpl.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/service/LeaseWorld.h"

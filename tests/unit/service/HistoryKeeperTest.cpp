@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/cluster/HistoryKeeper.h"
+#include "core/service/connection/HistoryKeeper.h"
 
 #include "tests/unit/store/StoreSupport.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/cluster/NodeChanges.h"
+#include "core/service/connection/NodeChanges.h"
 
 #include "tests/support/Test.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Nodes of one cluster are asked together, also after one of them has answered late.
-#include "core/service/cluster/NodePolls.h"
+#include "core/service/connection/NodePolls.h"
 
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/Test.h"

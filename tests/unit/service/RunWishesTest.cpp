@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What one process asks of the one that drives a run comes true in time and in order, or never.
 #include "core/procedure/plan/Planner.h"
-#include "core/service/cluster/ClusterRegistryImpl.h"
-#include "core/service/run/Estimates.h"
+#include "core/service/connection/ClusterRegistryImpl.h"
+#include "core/service/plan/Estimates.h"
 #include "core/service/run/RunServiceImpl.h"
 #include "core/service/run/Runner.h"
 #include "tests/support/TempDir.h"

@@ -2,10 +2,10 @@
 // What the services know of runs and procedures without being asked to carry any out.
 #include "core/procedure/plan/Planner.h"
 #include "core/run/Replay.h"
-#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/connection/ClusterRegistryImpl.h"
+#include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/RunServiceImpl.h"
 #include "core/service/run/Runner.h"
-#include "core/service/run/UpgradeServiceImpl.h"
 #include "core/system/Folders.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"

@@ -3,7 +3,7 @@
 // trusted.
 #include "core/os/Os.h"
 #include "core/platform/kubernetes/KubeconfigOpening.h"
-#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/connection/ClusterRegistryImpl.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/plan/Admission.h"
+
+#include "core/base/Async.h"
+#include "core/run/Machine.h"
+#include "core/service/cluster/CheckVerdict.h"
+
+#include <algorithm>
+#include <map>
+
+namespace quorate::service {
+namespace {
+
+void addCheckResults(const std::vector<procedure::CheckResult>& checks, Admission& out)
+{
+    std::map<QString, TextList> findings; // a check may fail on several nodes
+    for (const procedure::CheckResult& result : checks) {
+        if (!isWarning(result)) {
+            continue;
+        }
+        auto known = std::ranges::find(out.consents, result.id, &Consent::id);
+        if (known == out.consents.end()) {
+            known = out.consents.insert(known, {Consent::Kind::Check, result.id, {}});
+        }
+        TextList& lines = findings[result.id];
+        if (const Text line = procedure::consentText(result);
+            known->kind == Consent::Kind::Check && !lines.contains(line)) {
+            lines.append(line);
+            known->text = Text::join(lines, "\n");
+        }
+    }
+    if (const auto allowed = checksAllow(checks); !allowed) {
+        out.blockers.push_back(allowed.error());
+    }
+    out.notices += checkNotices(checks);
+}
+
+void addTarget(const procedure::Plan& plan, Admission& out)
+{
+    const std::vector<NodeId> nodes = run::targetNodes(plan);
+    const std::vector<NodeId> installed = run::nodesWithInstall(plan);
+    QStringList forgotten;
+    QStringList untouched;
+    for (const NodeId& node : plan.order) {
+        if (!nodes.empty() && std::ranges::count(installed, node) == 0) {
+            (std::ranges::count(nodes, node) > 0 ? forgotten : untouched).append(node.value);
+        }
+    }
+    if (!forgotten.isEmpty()) {
+        out.blockers.push_back(makeError(
+            ErrorKind::Precondition, QStringLiteral("no-install-step"),
+            Text::tr("The plan's target version is %1, but no step installs it on %2")
+                .arg(plan.targetVersion.toString(), Text::list(forgotten)),
+            Text::tr("Add an install step to the procedure \"%1\", or mark the action or manual "
+                     "step that installs with \"installs: true\". Then create a new plan")
+                .arg(plan.procedure.value)));
+    }
+    if (!untouched.isEmpty()) {
+        out.notices.append(Text::tr("This plan does not install %1 on %2")
+                               .arg(plan.targetVersion.toString(), Text::list(untouched)));
+    }
+}
+
+} // namespace
+
+Result<void> Admission::allows(const std::vector<QString>& accepted, bool isOutageConfirmed) const
+{
+    if (!blockers.empty()) {
+        return fail(blockers.front());
+    }
+    for (const Consent& consent : consents) {
+        if (consent.kind == Consent::Kind::Warning
+            && std::ranges::count(accepted, consent.id) == 0) {
+            return fail(
+                ErrorKind::Precondition, QStringLiteral("warnings-not-accepted"),
+                Text::tr("Warning %1 has not been accepted: %2").arg(consent.id, consent.text),
+                Text::tr("Accept the warning, or fix its cause"));
+        }
+        if (consent.kind == Consent::Kind::Outage && !isOutageConfirmed) {
+            return fail(ErrorKind::Precondition, QStringLiteral("no-consent"),
+                        Text::tr("This plan disconnects users: %1").arg(consent.text),
+                        Text::tr("Confirm that users may be disconnected"));
+        }
+    }
+    return {};
+}
+
+Admission admissionOf(const procedure::Plan& plan,
+                      const std::vector<procedure::CheckResult>& checks,
+                      std::optional<simulate::Summary> simulation)
+{
+    Admission out{.simulation = std::move(simulation)};
+    for (const procedure::PlanWarning& warning : plan.warnings) {
+        if (warning.severity != Severity::Info) {
+            out.consents.push_back({Consent::Kind::Warning, warning.id, warning.text});
+        }
+    }
+    addTarget(plan, out);
+    addCheckResults(checks, out);
+    if (plan.cutsUsersOff) {
+        out.consents.push_back({Consent::Kind::Outage, {}, plan.userImpact});
+    }
+    if (!out.simulation) {
+        return out;
+    }
+    for (const simulate::Violation& violation : out.simulation->violations) {
+        out.blockers.push_back(
+            makeError(ErrorKind::Precondition, QStringLiteral("plan-unsafe"), violation.sentence,
+                      Text::tr("Correct the procedure \"%1\", then create a new plan. To see the "
+                               "simulated run, use quoratectl simulate")
+                          .arg(plan.procedure.value)));
+    }
+    if (!out.simulation->stop.isEmpty()) {
+        out.notices.append(out.simulation->stop);
+    }
+    return out;
+}
+
+Result<Admission> admit(const procedure::Plan& plan,
+                        const std::vector<procedure::CheckResult>& checks,
+                        const std::stop_token& stop)
+{
+    simulate::Summary summary = simulate::simulateForAdmission(plan, stop);
+    if (stop.stop_requested()) {
+        return fail(cancelledError());
+    }
+    return admissionOf(plan, checks, std::move(summary));
+}
+
+} // namespace quorate::service

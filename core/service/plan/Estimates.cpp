@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/plan/Estimates.h"
+
+#include "core/procedure/Duration.h"
+#include "core/procedure/plan/Planner.h"
+#include "core/run/Replay.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+constexpr int kEstimatedRunsMax = 3; ///< docs/limits.md
+
+using Timings = std::map<QString, std::vector<Millis>>;
+
+void addTimings(const procedure::Plan& plan, const run::RunState& state, Timings& timings)
+{
+    for (std::size_t at = 0; at < plan.steps.size(); ++at) {
+        const run::StepProgress& step = state.steps[at];
+        if (step.state == run::StepState::Done && step.attempts <= 1
+            && step.startedAt >= state.startedAt && step.endedAt) {
+            // The first step may have waited for the window to open.
+            const TimePoint start =
+                std::max(*step.startedAt, plan.window.earliestStart.value_or(*step.startedAt));
+            const procedure::PlanStep* before = at == 0 ? nullptr : &plan.steps[at - 1];
+            timings[procedure::estimateKey(plan.steps[at], before)].push_back(
+                std::clamp<Millis>(std::chrono::ceil<Seconds>(*step.endedAt - start), Seconds(1),
+                                   procedure::kDurationMax));
+        }
+    }
+}
+
+} // namespace
+
+procedure::Estimates estimatesFor(store::Runs& runs, const ClusterId& cluster,
+                                  const procedure::Procedure& procedure)
+{
+    Timings timings;
+    int used = 0;
+    for (const store::RunRow& row : runs.runs().value_or(std::vector<store::RunRow>())) {
+        if (used == kEstimatedRunsMax || row.cluster != cluster
+            || !row.planYaml.contains(procedure.id.value.toUtf8())
+            || row.outcome != run::toString(run::RunPhase::Succeeded)) {
+            continue;
+        }
+        const auto plan = procedure::planFromYaml(row.planYaml, row.id.value);
+        if (!plan || plan->procedure != procedure.id) {
+            continue;
+        }
+        const auto state =
+            runs.read(row.id).and_then([&](const std::vector<run::JournalRecord>& records) {
+                return run::replay(*plan, row.id, records);
+            });
+        if (state) {
+            addTimings(run::planOf(*plan, *state), *state, timings);
+            ++used;
+        }
+    }
+    procedure::Estimates estimates;
+    for (auto& [step, times] : timings) {
+        std::ranges::sort(times);
+        estimates[step] = times[times.size() / 2];
+    }
+    return estimates;
+}
+
+} // namespace quorate::service
