@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Prints certificates as PEM. core/platform/described/FoundCertificates.cpp explains the exit statuses to the user.
+# Prints certificates as PEM. core/platform/described/certificate/FoundCertificates.cpp explains the exit statuses to the user.
 # shellcheck shell=sh
 
 # Passes on complete certificate blocks and nothing else, because the input may also hold a private key.

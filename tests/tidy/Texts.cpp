@@ -20,7 +20,7 @@ constexpr NoText kNoTexts[] = {
     // The log and the support bundle are in English.
     {"^core/(base/Log|service/run/RunLog)", ""},
     {"^core/service/SupportBundle", "^Created: |Not included: |^The store %1 does not exist"},
-    {"^core/(net/Handshake|store/Activity|platform/described/Jobs)", R"(^\[%1|^start job )"},
+    {"^core/(net/Handshake|store/Activity|platform/described/action/Jobs)", R"(^\[%1|^start job )"},
     {"^core/procedure/plan/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
     {"^core/procedure/check/Checks", "^bytes-min "},
     {"^core/(procedure|run|system)/",
@@ -37,15 +37,16 @@ constexpr NoText kNoTexts[] = {
     {"^app/quoratectl/commands/recovery/", "^quoratectl [a-z]|^%1:? --"},
     {"^core/(domain/Updates|system/)", "^(ready held|file-name file-text|service key) "},
     {"^core/platform/described/", "^(sed -n|sh -ec|rm -rf|list_updates|/old-key) "}, // shell
-    {"^core/platform/described/HostCertificateFiles", "^(upload|remove unused) certificate"}, // log
+    {"^core/platform/described/certificate/HostCertificateFiles",
+     "^(upload|remove unused) certificate"}, // log
     {"^core/run/detail/Cancelling", "^cspctl "},
     {"^core/os/LoginEnvironment", "^printf "},
     {"^core/base/ShellQuote", "^set -u$"},
     {"^core/system/(HostChecks|check/Scripts)",
      "^(dd readlink|restart install|host_inventory|leader leaving) "},
-    {"^core/platform/described/Inspector", "^Not verified: $"}, // what a definition's jq says
-    {"^core/metering/report/Sheet", ""},                        // PDF
-    {"^core/report/PdfWriter", "begin|endcmap"},                // a character map
+    {"^core/platform/described/query/Inspector", "^Not verified: $"}, // what a definition's jq says
+    {"^core/metering/report/Sheet", ""},                              // PDF
+    {"^core/report/PdfWriter", "begin|endcmap"},                      // a character map
     {"^core/(metering/)?store/",
      "\\b(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|PRAGMA|BEGIN|FROM|WHERE|ORDER BY|AND|JOIN|"
      "VALUES|LIMIT|LOCK TABLE|TEXT|INTEGER|BIGINT|SET)\\b| = \\?|^[a-z_]+(, [a-z_]+){3}"},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/described/Hosts.h"
+#include "core/platform/described/host/Hosts.h"
 
 namespace quorate::platform::described {
 

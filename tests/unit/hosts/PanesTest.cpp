@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/Figures.h"
-#include "core/platform/described/HostBackups.h"
-#include "core/platform/described/HostCertificates.h"
-#include "core/platform/described/HostLists.h"
-#include "core/platform/described/HostServices.h"
+#include "core/platform/described/action/HostBackups.h"
+#include "core/platform/described/certificate/HostCertificates.h"
+#include "core/platform/described/query/HostLists.h"
+#include "core/platform/described/query/HostServices.h"
 #include "core/product/LogText.h"
 #include "tests/unit/system/LocalHosts.h"
 

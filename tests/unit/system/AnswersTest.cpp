@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/HostName.h"
-#include "core/platform/described/Jobs.h"
+#include "core/platform/described/action/Jobs.h"
 #include "core/platform/feature/Pulses.h"
 #include "core/platform/feature/Trials.h"
 #include "tests/unit/system/LocalHosts.h"

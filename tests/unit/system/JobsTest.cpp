@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/described/Jobs.h"
+#include "core/platform/described/action/Jobs.h"
 #include "tests/unit/system/LocalHosts.h"
 
 #include <QCryptographicHash>

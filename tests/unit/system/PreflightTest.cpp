@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/described/CertificateCheck.h"
+#include "core/platform/described/certificate/CertificateCheck.h"
 #include "core/platform/feature/Inspections.h"
 #include "core/system/HostChecks.h"
 #include "core/system/Library.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/described/HostLeases.h"
+#include "core/platform/described/record/HostLeases.h"
 #include "core/platform/described/record/Stamps.h"
 #include "core/platform/feature/RunRecords.h"
 

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/action/HostBackups.h"
+
+#include "core/base/ShellQuote.h"
+#include "core/platform/described/action/Download.h"
+#include "core/platform/described/action/Jobs.h"
+#include "core/product/BackupRecord.h"
+#include "core/ssh/Diagnosis.h"
+#include "core/system/Request.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr const char* kListBackups = R"sh(cd "$QUORATE_DIR/backups" 2>/dev/null || exit 0
+for q_file in ../jobs/*; do [ -e "$q_file/result.0" ] || echo "unfinished ${q_file##*/}"; done
+for q_file in *; do [ ! -f "$q_file" ] || echo "file $(($(wc -c <"$q_file"))) $(date -r "./$q_file" +%s) $q_file"; done
+)sh";
+
+/// The id comes from the node and becomes part of a local path.
+Result<QByteArray> backupPath(const QString& id)
+{
+    if (id.startsWith(u'.') || id.isEmpty() || id != plainName(id)) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-backup-id"),
+                    Text::tr("\"%1\" is not a valid backup name").arg(id));
+    }
+    return shellQuote(QLatin1String("backups/") + id);
+}
+
+/// Leaves out the files of other systems, and those of jobs that have failed or are still running.
+std::vector<product::Backup> backupsFrom(const QString& listing, const NodeId& node,
+                                         const QStringList& names, const QDir& folder)
+{
+    static const QRegularExpression file(QStringLiteral(R"(^file (\d{1,18}) (\d{1,11}) (\S+)$)"),
+                                         QRegularExpression::MultilineOption);
+    const QStringList lines = listing.split(u'\n');
+    const QString prefix = plainName(node.value + u'-');
+    std::vector<product::Backup> backups;
+    for (const QRegularExpressionMatch& match : file.globalMatch(listing)) {
+        const QString id = match.captured(3);
+        const auto isFinished = [&](const QString& name) {
+            const QString suffix = plainName(u'-' + name);
+            return id.endsWith(suffix)
+                   && !lines.contains(QLatin1String("unfinished ")
+                                      + id.chopped(suffix.size()).mid(prefix.size()));
+        };
+        if (!backupPath(id) || !id.startsWith(prefix) || std::ranges::none_of(names, isFinished)) {
+            continue;
+        }
+        const qint64 size = match.captured(1).toLongLong();
+        // A copy gets this name only after its SHA-256 has been verified.
+        const QFileInfo copy(folder.filePath(id));
+        backups.push_back({.node = node,
+                           .nodeName = node.value,
+                           .id = id,
+                           .createdAt = TimePoint(Seconds(match.captured(2).toLongLong())),
+                           .sizeBytes = size,
+                           .path = copy.isFile() ? copy.filePath() : QString(),
+                           .complete = copy.isFile() && copy.size() == size});
+        backups.back() = product::withRecord(backups.back());
+    }
+    return backups;
+}
+
+/// The files that requests have saved for this node. Those of one action form one backup.
+std::vector<product::Backup> savedBackups(const Hosts& hosts, const NodeId& node,
+                                          const QDir& folder)
+{
+    const QString prefix = plainName(node.value + u'-');
+    const auto isOfOtherNode = [&](const QString& name) { // "cm-1-…" is not a backup of "cm"
+        return std::ranges::any_of(hosts.file().nodes, [&](const ClusterFileNode& other) {
+            const QString longer = plainName(other.id.value + u'-');
+            return longer.size() > prefix.size() && name.startsWith(longer);
+        });
+    };
+    std::map<QString, product::Backup> found; // two actions may save the same names
+    for (const auto& [id, action] : hosts.definition()->actions) {
+        const auto requests = systems::requestsOf(action.run).value_or(systems::Requests{});
+        if (requests.empty() || action.backup.isEmpty()) {
+            continue;
+        }
+        for (const QFileInfo& first :
+             folder.entryInfoList({prefix + QLatin1String("*-") + action.backup}, QDir::Files)) {
+            product::Backup backup{.node = node,
+                                   .nodeName = node.value,
+                                   .id = first.fileName(),
+                                   .createdAt =
+                                       TimePoint(Millis(first.lastModified().toMSecsSinceEpoch())),
+                                   .path = first.filePath(),
+                                   .complete = true,
+                                   .isOnNode = false};
+            std::set<QString> counted;
+            for (const systems::Request& request : requests) {
+                if (!request.save.isEmpty() && counted.insert(request.save).second) {
+                    const qint64 size =
+                        QFileInfo(backup.path.chopped(action.backup.size()) + request.save).size();
+                    backup.sizeBytes += size;
+                    backup.complete = backup.complete && (size > 0 || !request.when.isEmpty());
+                }
+            }
+            if (!isOfOtherNode(backup.id)) {
+                backup.version = product::withRecord(backup).version;
+                found.try_emplace(backup.id, backup);
+            }
+        }
+    }
+    std::vector<product::Backup> backups;
+    backups.reserve(found.size());
+    for (const auto& [id, backup] : found) {
+        backups.push_back(backup);
+    }
+    return backups;
+}
+
+} // namespace
+
+Async<QString> recordBackup(Hosts& hosts, const NodeId& node, const QString& path,
+                            const QString& sha256)
+{
+    return hosts.then<QString>(hosts.trials().trial(node), [=, &hosts](const Result<Trial>& trial) {
+        product::Backup backup = product::backupAt(path);
+        backup.node = node;
+        backup.sha256 = QByteArray::fromHex(sha256.toLatin1());
+        for (const ClusterFileNode& each : hosts.file().nodes) {
+            backup.origin.hosts.append(each.id.value);
+        }
+        backup.origin.hosts.removeDuplicates();
+        backup.origin.name = hosts.file().name;
+        backup.origin.system = hosts.definition()->id;
+        if (trial && trial->observation && backup.version.isNull()) {
+            backup.version = trial->observation->self.version;
+            backup.origin.clusterKey = trial->observation->cluster.clusterKey;
+        }
+        return product::saveRecord(backup).map([&sha256] { return sha256; });
+    });
+}
+
+QStringList HostBackups::namesIn(const systems::Definition& definition)
+{
+    QStringList names;
+    for (const auto& [id, action] : definition.actions) {
+        if (!action.backup.isEmpty()) {
+            names.append(action.backup);
+        }
+    }
+    return names;
+}
+
+Async<std::vector<product::Backup>> HostBackups::backups(NodeId node, QString folder,
+                                                         std::stop_token stop)
+{
+    using Backups = std::vector<product::Backup>;
+    const auto isJob = [](const auto& entry) {
+        return entry.second.isJob && !entry.second.backup.isEmpty();
+    };
+    const Backups saved = savedBackups(m_hosts, node, folder);
+    if (!m_hosts.keepsShell() || std::ranges::none_of(m_hosts.definition()->actions, isJob)) {
+        return ready<Backups>(saved);
+    }
+    return andThen(m_hosts.run(node, kListBackups, kRequestTimeout, std::move(stop)),
+                   [node, folder, saved, names = namesIn(*m_hosts.definition())](
+                       const ssh::Output& output) -> Result<Backups> {
+                       Backups all =
+                           backupsFrom(QString::fromUtf8(output.text), node, names, folder);
+                       all.insert(all.end(), saved.begin(), saved.end());
+                       return all;
+                   });
+}
+
+Async<QString> HostBackups::fetchBackup(NodeId node, QString id, QString folder,
+                                        std::stop_token stop)
+{
+    if (const auto source = backupPath(id); !source) {
+        return ready<QString>(fail(source.error()));
+    }
+    const QString path = QDir(folder).filePath(id);
+    return andThen(downloadBackup(m_hosts, node, id, path, stop),
+                   [path](const QString&) -> Result<QString> { return path; });
+}
+
+Async<bool> HostBackups::removeBackup(NodeId node, QString id, IdempotencyKey, std::stop_token stop)
+{
+    const auto path = backupPath(id);
+    if (!path) {
+        return ready<bool>(fail(path.error()));
+    }
+    return andThen(m_hosts.run(node, "rm -f \"$QUORATE_DIR\"/" + *path, kRequestTimeout,
+                               std::move(stop), {.readsOnly = false}),
+                   [node, id](const ssh::Output& output) -> Result<bool> {
+                       if (output.status != 0) {
+                           return fail(ErrorKind::Server, QStringLiteral("backup-not-removed"),
+                                       Text::tr("Cannot delete %1 from %2: %3")
+                                           .arg(id, node.value,
+                                                ssh::lastLines(QString::fromUtf8(output.text))));
+                       }
+                       return true;
+                   });
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,397 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/certificate/FoundCertificates.h"
+
+#include "core/base/ShellQuote.h"
+#include "core/base/VisibleText.h"
+#include "core/certificate/Read.h"
+
+#include <QHostAddress>
+
+namespace quorate::platform::described {
+namespace {
+
+using certificate::Certificate;
+using certificate::HostFile;
+using HostFiles = std::vector<HostFile>;
+using systems::FoundCertificate;
+
+/// A file with more CAs is a general trust store, of which only those in use are listed.
+constexpr std::size_t kOwnAuthoritiesMax = 10;
+constexpr int kHostHandshakeSeconds = 2; ///< polls wait meanwhile
+constexpr qsizetype kHostErrorMax = 200;
+
+/// The exit statuses of resources/node/certificates.sh.
+enum ReadStatus { kUnreadableFile = 3, kNoPemBlock = 4, kNoOpenSsl = 5, kOtherHost = 6 };
+
+/// One entry for each file or endpoint, with all of its uses.
+std::vector<FoundCertificate> byLocation(const std::vector<FoundCertificate>& found)
+{
+    std::vector<FoundCertificate> merged;
+    for (const FoundCertificate& one : found) {
+        const auto same = std::ranges::find_if(merged, [&one](const FoundCertificate& other) {
+            return other.file == one.file && other.endpoint == one.endpoint;
+        });
+        if (same == merged.end()) {
+            merged.push_back(one);
+        } else if (!same->use.split(QStringLiteral(", ")).contains(one.use)) {
+            same->use += QLatin1String(", ") + one.use;
+        }
+    }
+    return merged;
+}
+
+QByteArray startTlsName(net::Opening opening)
+{
+    switch (opening) {
+    case net::Opening::PostgreSql: return "postgres";
+    case net::Opening::Smtp: return "smtp";
+    case net::Opening::Ldap: return "ldap";
+    case net::Opening::None: break;
+    }
+    return {};
+}
+
+QByteArray handshakeCommand(const net::TlsEndpoint& at, const Certificate& expected = {},
+                            const QStringList& names = {})
+{
+    QByteArray command = "q_served_certificates " + QByteArray::number(kHostHandshakeSeconds);
+    for (const QByteArray& word : handshakeWords(at, expected, names)) {
+        command += ' ' + shellQuote(word);
+    }
+    return command;
+}
+
+Result<QByteArray> readingCommand(const FoundCertificate& found)
+{
+    if (!found.file.isEmpty()) {
+        return QByteArray("q_file_certificates " + shellQuote(found.file));
+    }
+    return net::parseEndpoint(found.endpoint).map([](const net::TlsEndpoint& at) {
+        return handshakeCommand(at);
+    });
+}
+
+/// Runs the functions of resources/node/certificates.sh at the same time.
+Async<std::vector<Answer>> answersTo(Hosts& hosts, const NodeId& node,
+                                     const QByteArrayList& commands, const std::stop_token& stop)
+{
+    if (commands.isEmpty()) {
+        return ready<std::vector<Answer>>(std::vector<Answer>());
+    }
+    const QByteArray marker = ssh::newMarker();
+    QByteArray script = nodeScript("certificates.sh") + "\nexec 3>&1; :";
+    for (qsizetype at = 0; at < commands.size(); ++at) {
+        script +=
+            " | q_answer " + marker + ' ' + QByteArray::number(at) + ' ' + shellQuote(commands[at]);
+    }
+    return andThen(
+        hosts.run(node, script, kRequestTimeout, stop, {QString::fromUtf8(commands.join("; "))}),
+        [marker,
+         count = commands.size()](const ssh::Output& output) -> Result<std::vector<Answer>> {
+            PollOutput read = parsePoll(output.text, marker);
+            std::vector<Answer> answers;
+            while (std::ssize(answers) < count) {
+                answers.push_back(read.answers[QString::number(answers.size())]);
+            }
+            return answers;
+        });
+}
+
+certificate::Chain chainIn(const Answer& answer)
+{
+    return answer.ok ? certificate::readBundle(answer.text).certificates : certificate::Chain();
+}
+
+void compareWithServed(HostFile& file, const HostFiles& all, const QString& url,
+                       const Answer& answer)
+{
+    if (answer.status == kOtherHost) {
+        return;
+    }
+    const certificate::Chain served = chainIn(answer);
+    if (served.empty()) {
+        file.problems.push_back({QStringLiteral("no-handshake"),
+                                 Text::tr("%1 did not present a certificate").arg(url),
+                                 Text::tr("Check that the service is running")});
+        return;
+    }
+    // One listener may choose among several files.
+    const Certificate& shown = served.front();
+    if (std::ranges::none_of(all, [&](const HostFile& other) {
+            return other.served.contains(url) && other.leaf() != nullptr && *other.leaf() == shown;
+        })) {
+        file.problems.push_back(
+            {certificate::kNotServed,
+             (file.leaf()->notBefore >= shown.notBefore
+                  ? Text::tr(
+                      "The file is newer than the certificate that %1 serves (expiry date %2)")
+                  : Text::tr(
+                      "The file is older than the certificate that %1 serves (expiry date %2)"))
+                 .arg(url, toIso(shown.notAfter).section(u'T', 0, 0)),
+             Text::tr("If the file is correct, reload the service")});
+    }
+}
+
+Async<HostFiles> withServed(Hosts& hosts, const NodeId& node, const HostFiles& files,
+                            const std::stop_token& stop)
+{
+    QByteArrayList commands;
+    std::vector<std::pair<std::size_t, QString>> asked;
+    for (std::size_t at = 0; at < files.size(); ++at) {
+        for (const QString& url : files[at].served) {
+            if (const auto endpoint = net::parseEndpoint(url);
+                endpoint && files[at].leaf() != nullptr) {
+                commands.append("q_own_address " + shellQuote(endpoint->host) + ' '
+                                + shellQuote(files[at].path) + " && "
+                                + handshakeCommand(*endpoint, *files[at].leaf(), files[at].names));
+                asked.emplace_back(at, url);
+            }
+        }
+    }
+    return andThen(answersTo(hosts, node, commands, stop),
+                   [files, asked](const std::vector<Answer>& answers) -> Result<HostFiles> {
+                       HostFiles compared = files;
+                       auto answer = answers.begin();
+                       for (const auto& [at, url] : asked) {
+                           compareWithServed(compared[at], files, url, *answer++);
+                       }
+                       return compared;
+                   });
+}
+
+/// Adds a problem to the site of each file that is not the one being served.
+Async<std::vector<CertificateSite>> withUnserved(Hosts& hosts, const NodeId& node,
+                                                 const std::vector<CertificateSite>& sites,
+                                                 const std::stop_token& stop)
+{
+    const auto labelOf = [](const CertificateSite& site) { return site.place.label; };
+    HostFiles files = foundFiles(hosts, node);
+    for (HostFile& file : files) {
+        if (const auto site = std::ranges::find(sites, file.label(), labelOf);
+            site != sites.end()) {
+            file.certificates = certificate::readBundle(site->known).certificates;
+        }
+    }
+    return hosts.then<std::vector<CertificateSite>>(
+        withServed(hosts, node, files, stop), [sites, labelOf](const Result<HostFiles>& compared) {
+            std::vector<CertificateSite> marked = sites;
+            for (const HostFile& file : compared.value_or(HostFiles())) {
+                if (file.isUnloaded()) {
+                    std::ranges::find(marked, file.label(), labelOf)->problems = file.problems;
+                }
+            }
+            return marked;
+        });
+}
+
+void addUse(const FoundCertificate& found, HostFile& file)
+{
+    file.key = found.key.isEmpty() ? file.key : found.key;
+    file.isServer |= found.usages.contains(u"server");
+    file.isClient |= found.usages.contains(u"client");
+    file.uses.append(found.use);
+    file.trustedBy += found.trustedBy;
+    for (const QString& url : found.served) {
+        if (const auto endpoint = net::parseEndpoint(url)) {
+            file.served.append(endpoint->text());
+        }
+    }
+    for (const QString& name : found.names) {
+        if (const auto host = certificate::hostFrom(name);
+            host && *host != u"0.0.0.0" && *host != u"::") {
+            file.names.append(*host);
+        }
+    }
+    for (QStringList* list : {&file.uses, &file.served, &file.names}) {
+        list->removeDuplicates();
+    }
+}
+
+Error whyUnread(const FoundCertificate& found, const Answer& answer)
+{
+    const auto error = [](const Text& why, const Text& cure) {
+        return makeError(ErrorKind::Precondition, QStringLiteral("not-checked"), why, cure);
+    };
+    if (answer.status == kNoOpenSsl) {
+        return error(Text::tr("openssl is not installed on the host"),
+                     Text::tr("Install it, so that Quorate can check this endpoint"));
+    }
+    if (found.file.isEmpty()) {
+        return error(Text::tr("The endpoint did not present a certificate"),
+                     Text::tr("Check that the service is running"));
+    }
+    return error(
+        answer.status == kUnreadableFile ? Text::tr("The file is missing or not readable")
+        : answer.status == kNoPemBlock
+            ? Text::tr("The file is damaged or contains no PEM certificate")
+            : Text::tr("The file cannot be read: %1")
+                  .arg(visibleText(answer.error.english().simplified().left(kHostErrorMax))),
+        Text::tr("Check the file on the host"));
+}
+
+CertificateSite siteFor(const NodeId& node, const FoundCertificate& found,
+                        const Result<Answer>& answer)
+{
+    // The text of an endpoint has no password.
+    const QString where = net::parseEndpoint(found.endpoint)
+                              .map([](const net::TlsEndpoint& at) { return at.text(); })
+                              .value_or(found.file.isEmpty() ? found.use : found.file);
+    CertificateSite site{.place = certificate::labelledPlace(
+                             Text::tr("%1 on %2").arg(visibleText(where), node.value))};
+    site.place.role = visibleText(found.use);
+    site.place.isPublic = false;
+    if (answer && answer->ok && !answer->text.isEmpty()) {
+        site.known = answer->text;
+    } else {
+        site.failure = answer ? whyUnread(found, *answer) : answer.error();
+    }
+    return site;
+}
+
+/// A file of several CAs is not a chain, so each gets a site of its own.
+std::vector<CertificateSite> withAuthoritiesApart(const std::vector<CertificateSite>& sites)
+{
+    std::vector<certificate::Bundle> bundles;
+    QStringList issuers;
+    for (const CertificateSite& site : sites) {
+        bundles.push_back(certificate::readBundle(site.known));
+        for (const Certificate& one : bundles.back().certificates) {
+            if (!one.isSelfIssued) {
+                issuers.append(one.issuer);
+            }
+        }
+    }
+    std::vector<CertificateSite> apart;
+    for (std::size_t at = 0; at < sites.size(); ++at) {
+        const std::vector<Certificate>& all = bundles[at].certificates;
+        if (all.size() < 2
+            || std::ranges::any_of(bundles[at].problems, &certificate::Problem::isGap)
+            || !std::ranges::all_of(
+                all, [](const Certificate& one) { return one.isAuthority || one.isSelfIssued; })) {
+            apart.push_back(sites[at]);
+            continue;
+        }
+        for (std::size_t number = 0; number < all.size(); ++number) {
+            if (all.size() <= kOwnAuthoritiesMax || issuers.contains(all[number].subject)) {
+                CertificateSite& site = apart.emplace_back(sites[at]);
+                site.place.label = Text::tr("%1 (certificate %2)")
+                                       .arg(site.place.label, QString::number(number + 1));
+                site.place.endpoint = site.place.label.english();
+                site.known = all[number].der;
+            }
+        }
+    }
+    return apart;
+}
+
+Async<std::vector<CertificateSite>> readOnHost(Hosts& hosts, const NodeId& node,
+                                               const std::vector<FoundCertificate>& found,
+                                               const std::stop_token& stop)
+{
+    QByteArrayList commands;
+    for (const FoundCertificate& one : found) {
+        commands.append(readingCommand(one).value_or("false"));
+    }
+    return hosts.then<std::vector<CertificateSite>>(
+        answersTo(hosts, node, commands, stop),
+        [node, found](const Result<std::vector<Answer>>& answers) {
+            std::vector<CertificateSite> sites;
+            for (const FoundCertificate& one : found) {
+                const Result<Answer> answer = readingCommand(one).and_then([&](const QByteArray&) {
+                    return answers.map(
+                        [&](const std::vector<Answer>& all) { return all[sites.size()]; });
+                });
+                sites.push_back(siteFor(node, one, answer));
+            }
+            return withAuthoritiesApart(sites);
+        });
+}
+
+} // namespace
+
+QByteArrayList handshakeWords(const net::TlsEndpoint& at, const Certificate& leaf,
+                              QStringList names)
+{
+    names += leaf.names;
+    names.removeIf([&leaf](const QString& name) {
+        return !QHostAddress(name).isNull() || !covers(leaf, name);
+    });
+    const QString name = certificate::hostFrom(names.value(0)).value_or(QString());
+    // A usual name under a wildcard may have a certificate of its own.
+    return {at.host.toUtf8(), QByteArray::number(at.port), startTlsName(at.opening),
+            name.toUtf8().replace('*', "quorate")};
+}
+
+HostFiles foundFiles(const Hosts& hosts, const NodeId& node)
+{
+    HostFiles files;
+    for (const FoundCertificate& found : hosts.findings(node).certificates) {
+        if (!found.file.isEmpty()) {
+            const auto known = std::ranges::find(files, found.file, &HostFile::path);
+            addUse(found, known != files.end()
+                              ? *known
+                              : files.emplace_back(HostFile{
+                                  .node = node.value, .path = found.file, .isServer = false}));
+        }
+    }
+    return files;
+}
+
+Async<HostFiles> readFoundFiles(Hosts& hosts, const NodeId& node)
+{
+    const HostFiles found = foundFiles(hosts, node);
+    QByteArrayList commands;
+    for (const HostFile& file : found) {
+        commands.append("q_file_certificates " + shellQuote(file.path));
+        commands.append("q_previous_certificates " + shellQuote(file.path));
+    }
+    return andThen(answersTo(hosts, node, commands, {}),
+                   [&hosts, node, found](const std::vector<Answer>& answers) {
+                       HostFiles files = found;
+                       auto answer = answers.begin();
+                       for (HostFile& file : files) {
+                           file.certificates = chainIn(*answer++);
+                           file.savedIn = QString::fromUtf8(answer->text).section(u'\n', 0, 0);
+                           file.previous = chainIn(*answer++);
+                       }
+                       return withServed(hosts, node, files, {});
+                   });
+}
+
+Async<std::vector<CertificateSite>> foundSites(Hosts& hosts, const NodeId& node,
+                                               const std::stop_token& stop)
+{
+    using Sites = std::vector<CertificateSite>;
+    const auto whyUnknown =
+        hosts.then<Text>(hosts.discovered(node), [](const Result<systems::Findings>& findings) {
+            return findings ? Text::tr("The service has not been found on this host")
+                            : findings.error().message;
+        });
+    return andThen(whyUnknown, [&hosts, node, stop](const Text& why) {
+        const systems::Findings findings = hosts.findings(node);
+        if (findings.isFound && findings.certificates.empty()) {
+            return ready<Sites>(Sites());
+        }
+        if (findings.isFound && hosts.hasShell()) {
+            return andThen(readOnHost(hosts, node, byLocation(findings.certificates), stop),
+                           [&hosts, node, stop](const Sites& sites) {
+                               return withUnserved(hosts, node, sites, stop);
+                           });
+        }
+        return ready<Sites>(
+            Sites{{.place = certificate::labelledPlace(
+                       Text::tr("certificates on %1").arg(node.value),
+                       findings.isFound ? Text::tr("They cannot be read without a shell") : why)}});
+    });
+}
+
+Async<std::vector<CertificateSite>> sitesOnDisk(Hosts& hosts, const NodeId& node,
+                                                const std::stop_token& stop)
+{
+    const std::vector<FoundCertificate> all = byLocation(hosts.findings(node).certificates);
+    std::vector<FoundCertificate> files = all;
+    std::erase_if(files, [](const FoundCertificate& one) { return one.file.isEmpty(); });
+    return readOnHost(hosts, node, files.empty() ? all : files, stop);
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/host/Answers.h"
+
+#include "core/system/Jq.h"
+
+#include <QCryptographicHash>
+#include <QRegularExpression>
+
+#include <cmath>
+
+namespace quorate::platform::described {
+namespace {
+
+Answer answerOf(const QByteArray& section, const QByteArray& marker)
+{
+    const qsizetype end = section.lastIndexOf('\n' + marker + '=');
+    if (end < 0) {
+        return {.error = Text::tr("The output exceeds 1 MiB")};
+    }
+    const int status = section.mid(end + marker.size() + 2).toInt();
+    return {.ok = status == 0, .status = status, .text = section.left(end)};
+}
+
+void readDisk(const QByteArray& table, HostFacts& facts)
+{
+    constexpr qint64 kBlock = 1024;
+    static const QRegularExpression row(
+        QStringLiteral(R"(\s(\d{1,15})\s+\d+\s+(\d{1,15})\s+\d+%)"));
+    if (const auto match = row.match(QString::fromUtf8(table)); match.hasMatch()) {
+        facts.diskTotalBytes = match.captured(1).toLongLong() * kBlock;
+        facts.diskFreeBytes = match.captured(2).toLongLong() * kBlock;
+    }
+}
+
+/// Adds up the output of `times`, which may round down to clock ticks.
+Millis processorTime(const QByteArray& times)
+{
+    constexpr Millis kClockTick{10};
+    static const QRegularExpression form(QStringLiteral(R"((\d{1,4})m ?(\d\d?\.\d+)s)"));
+    Millis sum = kClockTick;
+    for (const QRegularExpressionMatch& match : form.globalMatch(QString::fromLatin1(times))) {
+        sum += std::chrono::minutes(match.captured(1).toInt())
+               + Millis(qRound(match.captured(2).toDouble() * 1000));
+    }
+    return sum;
+}
+
+void readStaged(const QByteArray& lines, HostFacts& facts)
+{
+    for (const QString& line :
+         QString::fromUtf8(lines).split(u'\n').mid(0, systems::kPolledListMax)) {
+        const QString name = systems::polledText(line.section(u' ', 3));
+        if (const auto version = Version::parseVendor(line.section(u' ', 2, 2));
+            version && !name.isEmpty()) {
+            facts.staged.push_back(
+                {.id = packageId(name, *version),
+                 .name = name,
+                 .version = *version,
+                 .sizeBytes = line.section(u' ', 1, 1).toLongLong(),
+                 .sha256 = QByteArray::fromHex(line.section(u' ', 0, 0).toLatin1()),
+                 .verified = true});
+        }
+    }
+}
+
+} // namespace
+
+QJsonObject Answer::toJson() const
+{
+    return {{QStringLiteral("ok"), ok},
+            {QStringLiteral("status"), status ? QJsonValue(*status) : QJsonValue()},
+            {QStringLiteral("text"), QString::fromUtf8(text)},
+            {QStringLiteral("error"), error.english()},
+            {QStringLiteral("json"), systems::losslessJson(text)}};
+}
+
+PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
+{
+    PollOutput poll;
+    const QByteArray separator = '\n' + marker + ':';
+    for (qsizetype at = output.indexOf(separator); at >= 0;) {
+        const qsizetype start = at + separator.size();
+        at = output.indexOf(separator, start);
+        const QByteArray section = output.mid(start, at < 0 ? -1 : at - start);
+        const qsizetype lineEnd = section.contains('\n') ? section.indexOf('\n') : section.size();
+        const QString name = QString::fromLatin1(section.left(lineEnd));
+        const QByteArray body = section.mid(lineEnd + 1);
+        if (name == QLatin1String(".boot")) {
+            poll.facts.bootId = systems::polledText(QString::fromUtf8(body));
+        } else if (name == QLatin1String(".host")) {
+            poll.facts.hostName = systems::polledText(QString::fromUtf8(body));
+        } else if (name == QLatin1String(".machine")) { // it is confidential; see machine-id(5)
+            poll.machine = QString::fromLatin1(
+                QCryptographicHash::hash("quorate" + body, QCryptographicHash::Sha256)
+                    .toHex()
+                    .left(16));
+        } else if (name == QLatin1String(".load")) {
+            const double load = body.toDouble();
+            poll.facts.load =
+                body.contains('.') && std::isfinite(load) ? std::optional(load) : std::nullopt;
+        } else if (name == QLatin1String(".pulse")) {
+            poll.pulse = body;
+        } else if (name == QLatin1String(".runs")) {
+            poll.runs = body;
+        } else if (name == QLatin1String(".cost")) {
+            poll.cost = processorTime(body);
+        } else if (name == QLatin1String(".disk")) {
+            readDisk(body, poll.facts);
+        } else if (name == QLatin1String(".staged")) {
+            readStaged(body, poll.facts);
+        } else if (name.endsWith(QLatin1String(".error"))) {
+            Text& error = poll.answers[name.section(u'.', 0, 0)].error;
+            error = Text::join({error, QString::fromUtf8(body)}, "");
+        } else {
+            poll.answers[name] = answerOf(body, marker);
+        }
+    }
+    return poll;
+}
+
+QByteArray stagedRecord(const StagedPackage& package, const QString& system)
+{
+    return package.sha256.toHex() + ' ' + QByteArray::number(package.sizeBytes) + ' '
+           + package.version.toString().toUtf8() + ' ' + package.name.toUtf8() + '\n'
+           + system.toUtf8();
+}
+
+} // namespace quorate::platform::described

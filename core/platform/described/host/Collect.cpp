@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/host/Collect.h"
+
+#include "core/base/ShellQuote.h"
+#include "core/platform/described/host/Secrets.h"
+#include "core/platform/described/host/Substitution.h"
+#include "core/system/Library.h"
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr Millis kPollRequestTimeout = Seconds(4); ///< within the time that a node has to answer
+
+/// A service that does not respond is a finding. A failed login is not, nor is a certificate that
+/// is not trusted on the node's own HTTPS port.
+bool failsPoll(const Instruction& asked, const Error& error)
+{
+    if (!asked.isRequest || error.kind == ErrorKind::Cancelled
+        || error.kind == ErrorKind::Unauthorized) {
+        return true;
+    }
+    return error.code.startsWith(QLatin1String("certificate-"))
+           && std::ranges::any_of(systems::requestsOf(asked).value_or(systems::Requests{}),
+                                  [](const systems::Request& request) {
+                                      return request.isRelative() && request.node.isEmpty();
+                                  });
+}
+
+Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& questions,
+                           const Variables& variables, Millis timeout, const QByteArray& pulse)
+{
+    const QByteArray marker = ssh::newMarker();
+    QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
+    QByteArray script =
+        "q_facts " + marker + ' ' + shellQuote(hosts.definition()->id) + "; exec 3>&1; :";
+    for (const auto& [name, answer] : questions) {
+        if (!answer.isRequest) {
+            commands.append(systems::unlinked(answer.text).first.trimmed());
+            script +=
+                " | q_answer " + marker + ' ' + name.toLatin1() + ' ' + shellQuote(answer.text);
+        }
+    }
+    if (!pulse.isEmpty()) {
+        const QByteArray heading = R"(printf '\n%s:%s\n' )" + marker;
+        script =
+            heading + " .pulse; " + pulse + '\n' + script + '\n' + heading + R"( .cost; times)";
+    }
+    return andThen(hosts.runWith(node, QString::fromUtf8(script), variables, timeout, {},
+                                 {commands.join(QLatin1String("; "))}),
+                   [&hosts, marker](const ssh::Output& output) -> Result<PollOutput> {
+                       PollOutput poll = parsePoll(output.text, marker);
+                       for (auto& [name, answer] : poll.answers) {
+                           answer.error = QString::fromUtf8(
+                               hosts.secrets().redacted(answer.error.english().toUtf8()));
+                       }
+                       return poll;
+                   });
+}
+
+/// Makes a failure of SSH the answer to each command. After one, polls do not wait for SSH until it
+/// works again, because a filtered port would delay them all.
+Async<PollOutput> tolerated(Hosts& hosts, const Async<PollOutput>& asked,
+                            const Questions& questions, const ShellFailure& failure)
+{
+    const auto unanswered = [questions, failure] {
+        PollOutput poll;
+        for (const auto& [name, question] : questions) {
+            if (!question.isRequest) {
+                poll.answers[name].error = *failure;
+            }
+        }
+        return poll;
+    };
+    const auto settled = hosts.then<PollOutput>(
+        asked, [failure, unanswered](const Result<PollOutput>& result) -> Result<PollOutput> {
+            *failure = result ? Text() : result.error().message;
+            return result ? *result : unanswered();
+        });
+    return failure->isEmpty() ? settled : ready<PollOutput>(unanswered());
+}
+
+} // namespace
+
+Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node, const Questions& questions,
+                                 const Variables& variables, Millis timeout,
+                                 const ShellFailure& failure, const QByteArray& pulse)
+{
+    std::vector<Async<PollOutput>> parts;
+    if (hosts.keepsShell()) {
+        const auto asked = askShell(hosts, node, questions, variables, timeout, pulse);
+        parts.push_back(failure ? tolerated(hosts, asked, questions, failure) : asked);
+    }
+    for (const auto& entry : questions) {
+        const bool isRequest = entry.second.isRequest;
+        if (!isRequest && hosts.keepsShell()) {
+            continue;
+        }
+        auto answer =
+            hosts.execute(node, entry.second, variables, isRequest ? kPollRequestTimeout : timeout);
+        parts.push_back(hosts.then<PollOutput>(
+            answer,
+            [name = entry.first,
+             asked = entry.second](const Result<Answer>& result) -> Result<PollOutput> {
+                if (!result && failsPoll(asked, result.error())) {
+                    return fail(result.error());
+                }
+                return PollOutput{
+                    .answers = {
+                        {name, result ? *result : Answer{.error = result.error().message}}}};
+            }));
+    }
+    return hosts.thenAll<PollOutput>(
+        std::move(parts), [](const std::vector<Result<PollOutput>>& results) -> Result<PollOutput> {
+            // The shell's part comes first, and has the facts.
+            PollOutput merged =
+                results.empty() ? PollOutput() : results.front().value_or(PollOutput());
+            for (const Result<PollOutput>& result : results) {
+                if (!result) {
+                    return result;
+                }
+                merged.answers.insert(result->answers.begin(), result->answers.end());
+            }
+            return merged;
+        });
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/platform/described/host/Hosts.h"
+
+namespace quorate::platform::described {
+
+using Questions = std::map<QString, Instruction>;
+/// Why SSH to a node last failed; empty while it works.
+using ShellFailure = std::shared_ptr<Text>;
+
+/// Runs all commands in one round trip, and the requests alongside. With `failure`, SSH is
+/// optional. The command `pulse` runs first, so that no change during the poll is missed.
+[[nodiscard]] Async<PollOutput> collectAnswers(Hosts& hosts, const NodeId& node,
+                                               const Questions& questions,
+                                               const Variables& variables, Millis timeout,
+                                               const ShellFailure& failure = {},
+                                               const QByteArray& pulse = {});
+
+} // namespace quorate::platform::described

@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/query/Inspector.h"
+
+#include "core/base/HostOutput.h"
+#include "core/base/ShellQuote.h"
+#include "core/base/VisibleText.h"
+#include "core/platform/described/certificate/CertificateCheck.h"
+#include "core/platform/described/certificate/FoundCertificates.h"
+#include "core/platform/described/host/Discoverer.h"
+#include "core/platform/described/host/RunOnce.h"
+#include "core/platform/described/host/Secrets.h"
+#include "core/ssh/Diagnosis.h"
+#include "core/system/HostChecks.h"
+#include "core/system/Library.h"
+
+namespace quorate::platform::described {
+namespace {
+
+using procedure::CheckOutcome;
+using procedure::CheckResult;
+using procedure::Inspection;
+using systems::HostCheck;
+
+constexpr Seconds kHostCheckTimeout{60};
+constexpr Seconds kUpdatesTimeout{300};
+constexpr qsizetype kHostCheckLines = 3; ///< of a check's output
+constexpr qsizetype kTaskCheckLines = 60;
+constexpr int kTimedOutStatus = 124;                        ///< of timeout(1)
+constexpr QLatin1String kNotVerifiedMark("Not verified: "); ///< in an error of a request's `expect`
+
+Inspection uninspected(const NodeId& node, CheckOutcome outcome, const Text& why,
+                       const Text& cure = {})
+{
+    return {.checks = {{QStringLiteral("host"), Text::tr("The host can be checked"),
+                        Severity::Error, outcome, node, why, cure}}};
+}
+
+void addHostAnswer(Hosts& hosts, const NodeId& node, const HostCheck& check, const Answer& answer,
+                   Inspection& out, bool isReport = false)
+{
+    const auto exited = [&](int status) { return !check.run.isRequest && answer.status == status; };
+    if (exited(systems::kNotApplicableStatus)) {
+        return;
+    }
+    const bool isInventory = check.id == systems::kInventoryCheck;
+    if (isInventory && answer.ok) {
+        out.inventory =
+            visibleLines(QString::fromUtf8(answer.text)).split(u'\n', Qt::SkipEmptyParts);
+        return;
+    }
+    const QString said = check.run.isRequest ? answer.printed.value_or(QString())
+                                             : QString::fromUtf8(hosts.secrets().redacted(
+                                                 answer.text + answer.error.english().toUtf8()));
+    CheckResult result{check.id,
+                       check.title,
+                       check.severity,
+                       CheckOutcome::Failed,
+                       node,
+                       answer.failure.isEmpty() ? hostOutput(
+                           isReport ? visibleLines(said.trimmed().section(u'\n', -kTaskCheckLines))
+                                    : ssh::lastLines(said, answer.ok ? 1 : kHostCheckLines))
+                                                : answer.failure,
+                       check.cure};
+    if (answer.ok || exited(systems::kNotVerifiedStatus) || isInventory) {
+        result.outcome = answer.ok ? CheckOutcome::Passed : CheckOutcome::NotVerified;
+        result.cure = {};
+    } else if (const QString why = answer.failure.english(); why.contains(kNotVerifiedMark)) {
+        result.outcome = CheckOutcome::NotVerified;
+        result.text = why.section(kNotVerifiedMark, 1);
+        result.cure = {};
+    } else if (exited(kTimedOutStatus) || (!answer.status && !check.run.isRequest)) {
+        result.outcome = CheckOutcome::Unknown;
+        result.text = Text::join(
+            {Text::tr("The check \"%1\" did not finish").arg(check.title), result.text}, ": ");
+        result.cure =
+            Text::tr("Look for a hung program or file system on the host, then try again");
+    } else if (result.text.isEmpty()) {
+        result.text = Text::tr("The check \"%1\" failed with status %2")
+                          .arg(check.title, answer.status.value_or(0));
+    }
+    out.checks.push_back(std::move(result));
+}
+
+/// Asks again for as long as the host says "pending FOLDER".
+Async<ssh::Output> whenInspected(Hosts& hosts, const NodeId& node, const Async<ssh::Output>& asked,
+                                 TimePoint deadline, const std::stop_token& stop)
+{
+    return andThen(asked, [&hosts, node, deadline, stop](const ssh::Output& output) {
+        const QByteArray pending("pending ");
+        if (!output.text.startsWith(pending) || hosts.now() > deadline) {
+            return ready<ssh::Output>(output);
+        }
+        const QByteArray call =
+            "q_inspected "
+            + shellQuote(QString::fromUtf8(output.text.mid(pending.size()).trimmed()));
+        return whenInspected(hosts, node,
+                             hosts.run(node, nodeScript("inspect.sh") + call, kRequestTimeout, stop,
+                                       {QString::fromUtf8(call)}),
+                             deadline, stop);
+    });
+}
+
+/// The answers are named after the positions of the checks.
+Async<PollOutput> askInBackground(Hosts& hosts, const NodeId& node,
+                                  const std::vector<HostCheck>& checks, const Variables& variables,
+                                  Seconds timeout, const std::stop_token& stop)
+{
+    const QByteArray marker = ssh::newMarker();
+    QByteArray script = nodeScript("inspect.sh") + "q_seconds="
+                        + QByteArray::number(qint64{timeout.count()}) + "\nq_checks() { :";
+    QStringList shown;
+    for (const HostCheck& check : checks) {
+        script += " | q_check " + marker + ' ' + QByteArray::number(shown.size()) + ' '
+                  + shellQuote(check.run.text);
+        shown.append(systems::unlinked(check.run.text).first);
+    }
+    const auto started =
+        hosts.runWith(node, QString::fromUtf8(script + "; } 3>&1\nq_inspect"), variables,
+                      kRequestTimeout, stop, {shown.join(QLatin1String("; "))});
+    return andThen(
+        whenInspected(hosts, node, started, hosts.now() + timeout + kRequestTimeout, stop),
+        [marker](const ssh::Output& output) {
+            return Result<PollOutput>(parsePoll(output.text, marker));
+        });
+}
+
+Async<Inspection> inspectInShell(Hosts& hosts, const NodeId& node,
+                                 const std::vector<HostCheck>& checks, const Variables& variables,
+                                 const std::stop_token& stop)
+{
+    return andThen(
+        askInBackground(hosts, node, checks, variables, kHostCheckTimeout, stop),
+        [&hosts, node, checks](PollOutput read) -> Result<Inspection> {
+            if (read.answers.empty()) {
+                return uninspected(
+                    node, CheckOutcome::Unknown, Text::tr("The checks did not finish"),
+                    Text::tr("Look for a hung program or file system on the host, then try again"));
+            }
+            Inspection found;
+            for (std::size_t at = 0; at < checks.size(); ++at) {
+                addHostAnswer(hosts, node, checks[at], read.answers[QString::number(at)], found);
+            }
+            return found;
+        });
+}
+
+/// Turns an error into a result. `outcome` says whether that blocks.
+Async<Inspection> orUninspected(Hosts& hosts, const NodeId& node, const Async<Inspection>& asked,
+                                CheckOutcome outcome)
+{
+    return hosts.then<Inspection>(
+        asked, [node, outcome](const Result<Inspection>& found) -> Result<Inspection> {
+            if (found || found.error().kind == ErrorKind::Cancelled) {
+                return found;
+            }
+            return uninspected(node, outcome, found.error().message, found.error().cure);
+        });
+}
+
+Result<Inspection> joinedInspections(const std::vector<Result<Inspection>>& parts)
+{
+    Inspection whole;
+    for (const Result<Inspection>& part : parts) {
+        if (!part) {
+            return part;
+        }
+        for (const CheckResult& result : part->checks) {
+            if (std::ranges::count(whole.checks, result) == 0) {
+                whole.checks.push_back(result);
+            }
+        }
+        whole.inventory = whole.inventory ? whole.inventory : part->inventory;
+    }
+    return whole;
+}
+
+} // namespace
+
+Async<Inspection> Inspector::inspect(procedure::InspectionRequest request, std::stop_token stop)
+{
+    if (request.moment != procedure::InspectionRequest::Moment::Before) {
+        return runDueChecks(request, stop);
+    }
+    // The configuration on disk may name other certificates than at the last discovery.
+    return andThen(m_hosts.discoverer().refresh(request.node),
+                   [this, request, stop](bool) { return runDueChecks(request, stop); });
+}
+
+Async<HostUpdates> Inspector::updates(const NodeId& node, const QString& action,
+                                      const Variables& variables)
+{
+    const auto& own = m_hosts.definition()->updates;
+    const HostCheck query{.run = own.contains(action)
+                                     ? own.at(action)
+                                     : Instruction{systems::Library::standard().linked(
+                                         QStringLiteral("list_updates ${packages-}"))}};
+    return m_hosts.then<HostUpdates>(
+        askInBackground(m_hosts, node, {query}, variables, kUpdatesTimeout, {}),
+        [this, node](Result<PollOutput> read) -> Result<HostUpdates> {
+            if (!read) {
+                return HostUpdates{.node = node, .problem = read.error().message};
+            }
+            const Answer& answer = read->answers[QString::number(0)];
+            HostUpdates host = parseHostUpdates(
+                node, QString::fromUtf8(m_hosts.secrets().redacted(answer.text)), answer.ok);
+            if (answer.status.value_or(kTimedOutStatus) == kTimedOutStatus) {
+                host.problem = Text::tr("The package manager did not finish within %1")
+                                   .arg(toDurationText(kUpdatesTimeout));
+            }
+            return host;
+        });
+}
+
+Async<CheckResult> Inspector::runCheck(const NodeId& node, const act::Command& command)
+{
+    const procedure::yaml::Node* title = m_hosts.definition()->source.findPath(
+        QStringLiteral("actions/%1/title").arg(command.action));
+    const HostCheck check{command.action,
+                          title != nullptr ? Text::fromData(title->text) : Text(command.action),
+                          command.check};
+    const auto asked =
+        andThen(runOnce(m_hosts, node, check.run, command.variables, Seconds(command.checkSeconds)),
+                [this, node, check](const Answer& answer) -> Result<Inspection> {
+                    Inspection found;
+                    addHostAnswer(m_hosts, node, check, answer, found, /*isReport=*/true);
+                    return found;
+                });
+    return andThen(orUninspected(m_hosts, node, asked, CheckOutcome::Unknown),
+                   [node, check](const Inspection& found) -> Result<CheckResult> {
+                       return found.checks.empty()
+                                  ? CheckResult{check.id,
+                                                check.title,
+                                                check.severity,
+                                                CheckOutcome::NotVerified,
+                                                node,
+                                                Text::tr("The check does not apply to this host"),
+                                                {}}
+                                  : found.checks.front();
+                   });
+}
+
+Async<Inspection> Inspector::runDueChecks(const procedure::InspectionRequest& request,
+                                          const std::stop_token& stop)
+{
+    const systems::Definition& definition = *m_hosts.definition();
+    const NodeId& node = request.node;
+    const systems::DueChecks due =
+        systems::dueChecks(definition, request, m_hosts.variables(node), m_hosts.findings(node));
+    const CheckOutcome withoutSsh =
+        definition.isSshOnDemand || (definition.isSshOptional && !due.needsShell)
+            ? CheckOutcome::NotVerified
+            : CheckOutcome::Unknown;
+    std::vector<Async<Inspection>> parts;
+    std::vector<HostCheck> scripts;
+    for (const HostCheck& check : due.checks) {
+        if (!check.run.isRequest && m_hosts.hasShell()) {
+            scripts.push_back(check);
+            continue;
+        }
+        const auto asked =
+            andThen(m_hosts.execute(node, check.run, due.variables, kHostCheckTimeout, stop),
+                    [this, node, check](const Answer& answer) -> Result<Inspection> {
+                        Inspection found;
+                        addHostAnswer(m_hosts, node, check, answer, found);
+                        return found;
+                    });
+        parts.push_back(orUninspected(
+            m_hosts, node, asked,
+            check.severity == Severity::Error ? CheckOutcome::Unknown : CheckOutcome::NotVerified));
+    }
+    if (!scripts.empty()) {
+        parts.push_back(orUninspected(m_hosts, node,
+                                      inspectInShell(m_hosts, node, scripts, due.variables, stop),
+                                      withoutSsh));
+    }
+    if (due.readsCertificates) {
+        parts.push_back(andThen(sitesOnDisk(m_hosts, node, stop),
+                                [this, node](const std::vector<CertificateSite>& sites) {
+                                    return Result<Inspection>(Inspection{
+                                        .checks = {checkCertificates(node, sites, m_hosts.now())}});
+                                }));
+    }
+    if (!m_hosts.keepsShell() && request.moment == procedure::InspectionRequest::Moment::Before) {
+        parts.push_back(ready<Inspection>(uninspected(
+            node, CheckOutcome::NotVerified,
+            Text::tr("Services, packages and disks cannot be checked without a shell"))));
+    }
+    return m_hosts.thenAll<Inspection>(std::move(parts), joinedInspections);
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/platform/described/host/Hosts.h"
+#include "core/platform/feature/Inspections.h"
+
+namespace quorate::platform::described {
+
+/// Runs the preflight checks of a host, all at the same time.
+class Inspector final : public Inspections {
+public:
+    explicit Inspector(Hosts& hosts)
+        : m_hosts(hosts)
+    {}
+
+    [[nodiscard]] Async<procedure::Inspection> inspect(procedure::InspectionRequest request,
+                                                       std::stop_token stop) override;
+    [[nodiscard]] Async<procedure::CheckResult> runCheck(const NodeId& node,
+                                                         const act::Command& command) override;
+    [[nodiscard]] Async<HostUpdates> updates(const NodeId& node, const QString& action,
+                                             const Variables& variables) override;
+
+private:
+    [[nodiscard]] Async<procedure::Inspection>
+    runDueChecks(const procedure::InspectionRequest& request, const std::stop_token& stop);
+
+    Hosts& m_hosts;
+};
+
+} // namespace quorate::platform::described
