@@ -55,17 +55,31 @@ constexpr Layer kLayers[] = {
 };
 
 /// The subfolders of one folder may include those of the same or a lower rank. The files directly
-/// in that folder, which are what its subfolders share and what joins them, have no rank.
+/// in that folder, which are what its subfolders share and what joins them, have no rank
+/// unless they are listed. If one subfolder is listed, all must be.
 constexpr Layer kParts[] = {
     {"core/procedure/yaml/", 0},
     {"core/procedure/check/", 0},
     {"core/procedure/load/", 1},
     {"core/procedure/plan/", 2},
     {"core/service/cluster/", 0},
-    {"core/service/change/", 0},
-    {"core/service/run/", 1},
-    {"core/service/certificate/", 1},
-    {"core/service/alert/", 2},
+    {"core/service/team/", 1},
+    {"core/service/shared/", 2},
+    {"core/service/change/", 3},
+    {"core/service/connection/", 4},
+    {"core/service/plan/", 5},
+    {"core/service/run/", 6},
+    {"core/service/certificate/", 7},
+    {"core/service/task/", 8},
+    {"core/service/alert/", 9},
+    {"core/service/recovery/", 10},
+    {"core/service/Services.", 11},
+    {"core/platform/described/host/", 0},
+    {"core/platform/described/record/", 1},
+    {"core/platform/described/poll/", 2},
+    {"core/platform/described/action/", 3},
+    {"core/platform/described/certificate/", 4},
+    {"core/platform/described/query/", 5},
     {"core/platform/kubernetes/config/", 0},
     {"core/platform/kubernetes/client/", 1},
     {"core/platform/kubernetes/observe/", 2},
@@ -88,6 +102,15 @@ std::optional<int> partRankOf(const QString& path)
         }
     }
     return std::nullopt;
+}
+
+bool isUnlistedPart(const QString& path)
+{
+    return !partRankOf(path) && std::ranges::any_of(kParts, [&](const Layer& part) {
+        const QString parent =
+            QString::fromLatin1(part.folder).chopped(1).section(u'/', 0, -2) + u'/';
+        return path.startsWith(parent) && path.indexOf(u'/', parent.size()) >= 0;
+    });
 }
 
 constexpr int kPaneRank = 12; ///< of every other folder of ui
@@ -187,10 +210,11 @@ Findings checkLayers(const SourceText& source)
     const bool windowless = source.area() == QStringLiteral("core")
                             || source.folder() == QStringLiteral("app/sandbox")
                             || source.folder() == QStringLiteral("app/quoratectl");
-    if (source.area() != QStringLiteral("tests") && rankOf(source.folder()) < 0) {
-        findings.push_back(
-            {source.path, 0, QStringLiteral("layer"),
-             QStringLiteral("%1 has no place in tests/tidy/LayerRules.cpp").arg(source.folder())});
+    if (source.area() != QStringLiteral("tests")
+        && (rankOf(source.folder()) < 0 || isUnlistedPart(source.path))) {
+        findings.push_back({source.path, 0, QStringLiteral("layer"),
+                            QStringLiteral("%1 has no place in tests/tidy/LayerRules.cpp")
+                                .arg(source.path.section(u'/', 0, -2))});
     }
     for (int at = 0; at < source.uncommented.size(); ++at) {
         const QString& line = source.uncommented.at(at);

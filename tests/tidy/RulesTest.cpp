@@ -123,6 +123,38 @@ TEST(LayerRules, UpwardsAndSidewaysAreRefused)
     EXPECT_THAT(broken("core/novelty/A.cpp", "int a;\n"), ElementsAre("layer:0"));
 }
 
+void expectOneDirection(const QString& folder, const QStringList& lowestFirst)
+{
+    for (qsizetype own = 0; own < lowestFirst.size(); ++own) {
+        for (qsizetype other = 0; other < lowestFirst.size(); ++other) {
+            const QString path = QStringLiteral("%1/%2/A.cpp").arg(folder, lowestFirst[own]);
+            const QString line =
+                QStringLiteral("#include \"%1/%2/B.h\"\n").arg(folder, lowestFirst[other]);
+            EXPECT_EQ(broken(qPrintable(path), line).size(), other > own ? 1U : 0U)
+                << qPrintable(path + u' ' + line);
+        }
+    }
+}
+
+TEST(LayerRules, SubfoldersHaveOneDirection)
+{
+    expectOneDirection(
+        QStringLiteral("core/service"),
+        QStringLiteral(
+            "cluster team shared change connection plan run certificate task alert recovery")
+            .split(u' '));
+    expectOneDirection(QStringLiteral("core/platform/described"),
+                       QStringLiteral("host record poll action certificate query").split(u' '));
+    EXPECT_THAT(broken("core/service/recovery/A.cpp", "#include \"core/service/Services.h\"\n"),
+                ElementsAre("layer:2"));
+}
+
+TEST(LayerRules, ANewSubfolderNeedsARank)
+{
+    EXPECT_THAT(broken("core/service/novelty/A.cpp", "int a;\n"), ElementsAre("layer:0"));
+    EXPECT_THAT(broken("core/service/A.cpp", "int a;\n"), IsEmpty());
+}
+
 TEST(LayerRules, DownwardsIsFine)
 {
     EXPECT_THAT(broken("core/quorum/A.cpp",
