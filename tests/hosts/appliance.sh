@@ -30,8 +30,9 @@ repair() { on "$1" "rm /var/lib/stand-in/fault-$2"; }
 expect_history() {
   expect_equal "the events" "$(sort -n "$folder"/lab/host-*/upper/var/log/trace | awk '{ sub(/host-/, "", $3); print $2 ":" $3 }' |
     grep -v '^wrong-password' | xargs)" "$*"
-  expect_equal "mistakes" "$(cat "$folder"/lab/host-*/upper/var/log/mistakes 2>/dev/null || true)" ""
+  expect_no_mistake
 }
+expect_no_mistake() { expect_equal "mistakes" "$(find "$folder"/lab/host-*/upper/var/log -name mistakes -exec cat {} +)" ''; }
 
 expect_version() { # version
   local host
@@ -39,7 +40,7 @@ expect_version() { # version
 }
 
 expect_json() { # jq condition, arguments of quoratectl…
-  ctl_json "${@:2}" >"$output" || expect_no_crash # the exit status of `status` describes the cluster
+  ctl_json "${@:2}" >"$output" || expect_no_failure # the exit status of `status` describes the cluster
   jq -se ".[-1] | $1" "$output" >/dev/null || fail "'${*:2}' does not satisfy $1: $(head -c 3000 "$output")"
 }
 
@@ -47,7 +48,8 @@ current_step() { jq -r ".stepList[.step - 1].$1" "$folder/run.json"; } # field; 
 
 is_waiting_for() { # pattern
   run_json >"$folder/run.json"
-  current_step waitingFor | grep -E -- "$1" || ! current_step waitingFor
+  current_step waitingFor
+  current_step waitingFor | grep -E -- "$1"
 }
 
 # Waits until the driver announces its next guided step, which must have this title.
@@ -72,8 +74,8 @@ guided() { # pattern [command…]
 accepting() { printf -- '--accept %s ' "$@"; }
 
 served_fingerprint() { # host
-  lab in openssl s_client -connect "$(address_of "$1"):443" </dev/null 2>/dev/null | openssl x509 -noout -fingerprint -sha256 |
-    cut -d = -f 2
+  { lab in openssl s_client -connect "$(address_of "$1"):443" </dev/null 2>/dev/null || true; } |
+    openssl x509 -noout -fingerprint -sha256 | cut -d = -f 2
 }
 
 # Writes new.crt and new.key for all hosts, signed by the lab's CA.
@@ -96,6 +98,6 @@ has_verdict() { # exit status, pattern in the field "service"
   local status=0
   ctl_json status >"$folder/status.json" || status=$?
   echo "exit status $status: $(jq -c .service "$folder/status.json")"
-  ((status == $1)) && jq -e --arg pattern "$2" '.service | tostring | test($pattern)' "$folder/status.json"
+  ((status == $1)) && jq -ne --arg pattern "$2" 'input.service | tostring | test($pattern)' "$folder/status.json"
 }
 await_verdict() { await "the verdict '$2'" has_verdict "$@"; }

@@ -20,7 +20,8 @@ expect_served() { # port certificate [options of s_client…]
   local host
   for host in $hosts; do
     expect_equal "the certificate at port $1 of host-$host" \
-      "$(lab in timeout 20 openssl s_client -connect "10.78.0.1$host:$1" "${@:3}" </dev/null 2>/dev/null | fingerprint)" "$(fingerprint <"${2/\#/$host}")"
+      "$({ lab in timeout 20 openssl s_client -connect "10.78.0.1$host:$1" "${@:3}" </dev/null 2>/dev/null || true; } | fingerprint)" \
+      "$(fingerprint <"${2/\#/$host}")"
   done
 }
 
@@ -32,7 +33,8 @@ expect_keys_secret() { # folder of the keys
   python3 -m zipfile -e "$home/evidence/evidence.zip" "$home/evidence"
   sed -sn 3p "$1"/*.key >secrets
   for host in $hosts; do on "$host" 'journalctl -q; find /var/lib/quorate -type f -exec cat {} +' >"$home/host-$host"; done
-  expect_equal "files with a private key" "$(grep -rlFf secrets "$home" | xargs)" ''
+  test -s secrets
+  expect_no_match "a private key was stored" -rlFf secrets "$home"
   rm -r "$home"/{shown,evidence,host-?}
 }
 
@@ -236,7 +238,7 @@ CONFIG
   home=$folder/nginx
   connect keepalived --name shop
   ctl cert list
-  ! grep -qi newer "$output" || fail "a file that is served is reported as newer"
+  expect_no_match "a file that is served is reported as newer" -qi newer "$output"
   lab load
   replace new pki/ca.crt
   expect_served 443 new/shop.crt -servername shop.example.com

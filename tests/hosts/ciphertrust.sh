@@ -122,7 +122,7 @@ case_downgrade() {
 # Runs the command that the guided step shows.
 cmupdate() {
   local command
-  command=$(current_step instructions | grep -o 'cmupdate [a-z]* --identities.*')
+  command=$(current_step instructions | grep -o 'cmupdate [a-z]* --identities.*') || fail "the step shows no command"
   command=${command/KEY/$folder/lab/key}
   command=${command/--nodes host-/--nodes 10.78.0.1} # this machine does not resolve the hosts' names
   # shellcheck disable=SC2086
@@ -186,7 +186,7 @@ case_rebuild() {
   expect_history backup:1 backup-key:1 remove:1 delete:2 remove:1 delete:3 delete:1 install:1 reboot:1 new:1 \
     install:2 reboot:2 install:3 reboot:3 join:2 join:3
   expect_version $v11
-  ! grep -rqa master-key-blob "$home" || fail "the key material of the join was stored"
+  expect_no_match "the key material of the join was stored" -rqa master-key-blob "$home"
 }
 
 case_rebuild_cancelled() {
@@ -319,7 +319,7 @@ case_rejoin() {
 
   note "a healthy member is not erased"
   plan_rejoin
-  exits 1 operate fail upgrade --plan plan.yaml --yes --accept manual-steps
+  ends_with=1 operate fail upgrade --plan plan.yaml --yes --accept manual-steps
   expect_stop operation-failed 'needs no rejoin'
   cancel_failed_run
 
@@ -359,7 +359,7 @@ case_restore() {
   exits 2 ctl status
   expect_output ciphertrust-restore
   plan ciphertrust-restore --param version=2.10.0
-  exits 1 operate restoring_operator upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps) \
+  ends_with=1 operate restoring_operator upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps) \
     --confirm ciphertrust@host-1
   expect_stop operation-failed 'no completed restore'
   on 1 "curl -fsS -d '{}' 127.0.0.1:5432/stand-in/restore"

@@ -4,14 +4,14 @@
 source "$(dirname "$0")/lib.sh"
 source "$(dirname "$0")/etcd-layout.sh"
 
-problems() { { ctl_json status || true; } | jq -r '[.service.problems[] | "\(.id):\(.node // "")"] | unique | join(" ")'; }
+problems() { status_json | jq -r '[.service.problems[] | "\(.id):\(.node // "")"] | unique | join(" ")'; }
 has_problem() { problems | tee /dev/stderr | grep -qw -- "$1"; }
 instances() { on_each "$hosts" "systemctl show -p InvocationID $unit"; }
 
 expect_members() { # names…
   await "a healthy cluster" run_ctl status
-  expect_equal "the listed hosts" "$(ctl_json status | jq -r '[.nodes[].name] | sort | join(" ")')" "$*"
-  expect_equal "the voters" "$(ctl_json status | jq .quorum.voters)" $#
+  expect_equal "the listed hosts" "$(status_json | jq -r '[.nodes[].name] | sort | join(" ")')" "$*"
+  expect_equal "the voters" "$(status_json | jq .quorum.voters)" $#
 }
 
 # After a change to host-1's files, the library's check fails like this. Without a pattern, it passes.

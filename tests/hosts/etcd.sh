@@ -25,7 +25,7 @@ expect_snapshot() {
     fail "the snapshot is not valid"
 }
 
-states() { { ctl_json status || true; } | jq -r '[.nodes[].state] | join(" ")'; }
+states() { status_json | jq -r '[.nodes[].state] | join(" ")'; }
 expect_upgraded() { for host in $hosts; do expect_equal "etcd on host-$host" "$(member_version "$host" etcdserver | cut -c 1-3)" 3.5; done; }
 
 # A release tarball with mutual TLS and no loopback listener, connected without settings.
@@ -37,10 +37,10 @@ case_tarball() {
   lab load
   refused package-refused package stage "$(packages etcd)" --sha256 "$(sha256 "$(packages etcd)")"
   expect_output 'Stage a tarball'
-  [[ -z $(find lab/host-*/upper/var/lib -name '*.deb*') ]] || fail "the wrong kind of package was uploaded"
+  expect_equal "uploads of the wrong kind of package" "$(find lab/host-*/upper/var/lib -name '*.deb*')" ''
   prepare_upgrade "$(release_tarball)"
   ctl upgrade --plan plan.yaml --yes
-  ! grep 127.0.0.1 "$output" || fail "a restart made Quorate forget the endpoint"
+  expect_no_match "a restart made Quorate forget the endpoint" 127.0.0.1 "$output"
   expect_upgraded
   on_each "$hosts" "$bin/etcdctl version | grep 'etcdctl version: 3.5'"
   expect_snapshot
@@ -49,7 +49,7 @@ case_tarball() {
   for host in $hosts; do
     for place in :2379 :2380 "/m$host.crt" "/peer$host.pem" /ca.crt /peer-ca.crt; do expect_output "$place on host-$host"; done
   done
-  exits 1 ctl cert check pki/peer1.crt pki/peer1.key --for "$(ctl_json status | jq -r .cluster.name)"
+  exits 1 ctl cert check pki/peer1.crt pki/peer1.key --for "$(status_json | jq -r .cluster.name)"
   expect_output "No certificate matches .*peer2.pem"
 }
 
@@ -348,7 +348,7 @@ case_half_installed() {
   host=$(events install)
   expect_equal "number of installations" "$(wc -w <<<"$host")" 1
   on "$host" 'etcd --version' | grep 'etcd Version: 3.5' || fail "the new program is not on disk"
-  expect_equal "reported versions" "$(ctl_json status | jq -c '[.nodes[].version[:3]] | unique')" '["3.4"]'
+  expect_equal "reported versions" "$(status_json | jq -c '[.nodes[].version[:3]] | unique')" '["3.4"]'
   cancel_failed_run
   # A rolling restart must not upgrade that member by surprise.
   plan etcd-restart --nodes "host-$host"

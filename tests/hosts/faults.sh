@@ -243,7 +243,7 @@ received() { on "$1" 'cat /sys/class/net/eth0/statistics/rx_bytes'; }
 has_received() { (($(received 1) > $1)); }
 
 case_resumed_upload() {
-  local before
+  local before after
   start_lab 1 etcd
   connect etcd
   repack "$(packages etcd)" "$folder/big/etcd-server_3.5.16-4_amd64.deb" 'head -c 60M /dev/urandom >usr/share/filler'
@@ -255,9 +255,10 @@ case_resumed_upload() {
   lab in tc qdisc del dev v1 root
   before=$(received 1)
   stage "$deb"
-  (($(received 1) - before < $(stat -c %s "$deb") * 3 / 4)) || fail "the upload started again from the beginning"
-  on 1 'find /var/lib/quorate -type f -name "*.deb" -exec sha256sum {} +' | grep "$(sha256 "$deb")" ||
-    fail "the file on the node is not the package"
+  after=$(received 1)
+  ((after - before < $(stat -c %s "$deb") * 3 / 4)) || fail "the upload started again from the beginning"
+  on 1 'find /var/lib/quorate -type f -name "*.deb" -exec sha256sum {} +' >"$output"
+  expect_output "$(sha256 "$deb")"
 }
 
 case_host_key_changes_in_reboot() {

@@ -6,7 +6,7 @@ source "$(dirname "$0")/lib.sh"
 
 sql() { lab run "$1" mariadb -NBe "$2"; }
 has_members() { [[ $(sql 1 "show status like 'wsrep_cluster_size'" | cut -f 2) == "$1" ]]; }
-is_in_state() { { ctl_json status || true; } | jq -e --arg name "host-$1" --arg state "$2" '.nodes[] | select(.name == $name).state == $state'; }
+is_in_state() { status_json | jq -e --arg name "host-$1" --arg state "$2" 'any(.nodes[]; .name == $name and .state == $state)'; }
 
 upgrade_under_load() { # hosts
   local file server version host others=() hashes=() options=()
@@ -24,7 +24,7 @@ upgrade_under_load() { # hosts
   lab load
   ctl upgrade --plan plan.yaml --yes
   # A poll that times out on a busy machine is reported as a gap, which claims no outage.
-  ! grep -E '(was lost|were not met) during this run' "$output" || fail "the donor was taken for an outage"
+  expect_no_match "the donor was taken for an outage" -E '(was lost|were not met) during this run' "$output"
   expect_phase succeeded
   expect_unharmed
   for host in $1; do expect_equal "the version on host-$host" "$(sql "$host" 'select version()' | cut -d - -f 1)" "$version"; done
@@ -68,7 +68,7 @@ case_states() {
   await "host-2 to be isolated" has_members 2
   exits 1 ctl status
   expect_output 'non-Primary'
-  ! grep 'form one cluster' "$output" || fail "a lost member is taken for a wrong list of hosts"
+  expect_no_match "a lost member is taken for a wrong list of hosts" 'form one cluster' "$output"
   sql 2 "set global wsrep_provider_options = 'gmcast.isolate=0'"
   await_healthy
 
@@ -114,7 +114,7 @@ case_preflight() {
   on 2 'systemctl unset-environment _WSREP_NEW_CLUSTER'
 
   note "a table lock on one server blocks the writes on all"
-  sql 2 'lock table lab.writes write; do sleep(600)' &
+  sql 2 'lock table lab.writes write; do sleep(600)' || true & # until it is killed
   await "the lock" on 2 "mariadb -e 'show processlist' | grep 'User sleep'"
   sql 1 "$(seq -f "insert into lab.writes values ('lock', %g);" 100)" &
   await_status 2 'Writes are blocked: host-2'

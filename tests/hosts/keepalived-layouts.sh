@@ -94,7 +94,7 @@ case_nginx() {
   lab load
   ctl upgrade --plan plan.yaml --yes
   expect_once_each install 1
-  expect_equal "the versions" "$(ctl_json status | jq -r '[.nodes[].version] | unique[]')" "$version"
+  expect_equal "the versions" "$(status_json | jq -r '[.nodes[].version] | unique[]')" "$version"
   expect_unharmed
 }
 

@@ -32,7 +32,7 @@ expect_no_upgrade() { # pattern of the cause
   refused checks-failed upgrade --plan plan.yaml --yes
   expect_output "$1"
   expect_equal "installations" "$(events install)" ""
-  [[ $(run_json 2>/dev/null | jq -r .phase) != paused ]] || ctl run cancel
+  if [[ $(run_json 2>/dev/null | jq -r .phase) == paused ]]; then ctl run cancel; fi
 }
 
 case_unfit_pair() {

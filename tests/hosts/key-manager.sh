@@ -56,7 +56,7 @@ start_key_manager() { # second-sshd|console-access [options of plan…]
 }
 
 expect_serving() { # version
-  ! grep 'ERROR (already started)' "$output" || fail "a running program was reported as an error"
+  expect_no_match "a running program was reported as an error" 'ERROR (already started)' "$output"
   expect_vendor_order
   expect_nothing_owed
   expect_equal "Maximum processes" "$(sql "select value from settings where name = 'Maximum processes'")" 12
@@ -99,7 +99,7 @@ case_script_fails() {
   start_key_manager second-sshd --param oracle=true
   on 2 'touch /run/fail-upgrade'
   sql "update settings set value = '6.2.0' where name = 'licence'"
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'Cannot write the component settings'
   on 1 '! systemctl -q is-active nginx'
   on 2 'rm /run/fail-upgrade'
@@ -123,7 +123,7 @@ case_prerequisites() {
   on 2 'umount -l /opt/sshmgr'
   on 3 'rm /etc/nginx/conf.d/broken.conf; mv /var/tmp/sysconfig /etc/sysconfig/sshmgr'
   sql "insert into servers values ('forgotten', '6.2.0', true)"
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'has 4 servers, but 3 are connected'
   expect_nothing_owed
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
@@ -134,17 +134,17 @@ case_no_second_way() {
   start_key_manager console-access
   mv plan.yaml console.yaml
   plan key-manager-upgrade --package "$package" --backup-folder backups
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop '.*' 'No fallback SSH port'
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
   cancel_failed_run
 
   stop_at='Back up the database' operate operator upgrade --plan console.yaml --yes "${warnings[@]}"
   on 2 'pkill -x ssh-server-g3'
-  exits 1 keep_operating operator
+  ends_with=1 keep_operating operator
   expect_stop '.*' 'service ssh-server-g3 start'
   on_each '2 3' 'service ssh-server-g3 start'
-  exits 1 operate operator run cancel
+  ends_with=1 operate operator run cancel
   expect_phase failed
   expect_serving 6.2.0
 }
@@ -154,7 +154,7 @@ case_rollback() {
   local upgrade
   start_key_manager second-sshd
   on 2 'touch /run/fail-upgrade'
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_equal "migrations" "$(events migrate)" 1
   expect_output 'Requests for the web interface from a test client on host-[13]'
   upgrade=$(run_json | jq -r .id)
@@ -206,7 +206,7 @@ case_tasks() {
   echo licence 8.0.0 >licence.dat
   ctl product add licence.dat --yes
   expect_output restart-all
-  ! grep 'Step .*: $' "$output" || fail "a progress line is empty"
+  expect_no_match "a progress line is empty" 'Step .*: $' "$output"
   ctl product licences
   expect_output 'valid; License for versions up to 8.0.0'
   plan key-manager-restart-all

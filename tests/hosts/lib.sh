@@ -2,6 +2,11 @@
 # Shared by the tests on real hosts. A test script defines functions named case_NAME and ends with `run_case "$@"`.
 # Usage: SCRIPT QUORATECTL NAME. Set QUORATE_KEEP_LAB=1 to keep the hosts' disks and the console's home folder.
 # Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority.
+#
+# `set -e` misses three kinds of failure, which lib-test.sh shows to fail a case all the same:
+# - In a subshell, such as $(…) in an argument: see on_error. Keep $(…) out of `[[ … ]] || fail`, where nothing notices.
+# - In a function that is called under `if`, `!`, `||`, `&&` or `exits`: see require_errexit.
+# - After `!`, which takes an error for a "no": write expect_no_match or `exits 1`.
 # shellcheck shell=bash
 set -euo pipefail
 
@@ -13,8 +18,36 @@ ssh_options=('Host *' '  KexAlgorithms curve25519-sha256') # the default key exc
 note() { printf '[%3d s] %s\n' "$SECONDS" "$*"; }
 fail() {
   note "FAILED: $*" >&2
+  ((BASH_SUBSHELL == 0)) || record_failure "$*"
   exit 1
 }
+
+# Fails the case at its end, even if the caller ignores the status or tries again.
+record_failure() { [[ -z ${folder:-} ]] || echo "$*" >>"$folder/failures"; }
+expect_no_failure() { [[ ! -e $folder/failures ]] || fail "$(<"$folder/failures")"; }
+
+readonly broken_pipe=141 # the status of a command whose reader, such as head, has had enough
+on_error() { # status command
+  local place="${BASH_SOURCE[1]##*/}:${BASH_LINENO[0]}"
+  if ((BASH_SUBSHELL == 0)); then
+    note "FAILED at $place: $2" >&2
+  elif (($1 != broken_pipe)); then
+    record_failure "status $1 at $place: $2"
+  fi
+}
+
+watch_errors() {
+  trap 'on_error $? "$BASH_COMMAND"' ERR
+  set -eE
+}
+
+# Bash ignores `set -e` in all that a condition calls. Whatever has several steps waits for something, so `await` calls this.
+require_errexit() {
+  local answer
+  answer=$(trap - ERR; set +e; (set -e; false; echo ignored); true)
+  [[ -z $answer ]] || fail "${FUNCNAME[*]:1}: called in a condition, where failed commands are ignored"
+}
+
 skip() {
   echo "skipped: $*"
   exit 77
@@ -31,7 +64,7 @@ lab() { "$lab_script" "$1" "$folder/lab" "${@:2}"; }
 on() { lab run "$1" sh -ec "$2" </dev/null; } # host script
 on_each() { # hosts script
   local host
-  for host in $1; do on "$host" "$2"; done
+  for host in ${1:?no hosts}; do on "$host" "$2" || return; done
 }
 host_file() { echo "$folder/lab/host-$1/upper$2"; } # host path; for reading only
 packages() { "$lab_script" packages "$1"; }
@@ -111,12 +144,11 @@ repack() { # source target script
 
 # ---------------------------------------------------------------------------------------------------- quoratectl
 
-# Passes an exit status on. One that quoratectl never uses fails the case at its end, even if the caller ignores it or tries again.
+# Passes an exit status on. One that quoratectl never uses fails the case.
 record_crash() { # status command
-  (($1 <= 3)) || echo "status $1 from quoratectl $2" >>"$folder/crashes"
+  (($1 <= 3)) || record_failure "status $1 from quoratectl $2"
   return "$1"
 }
-expect_no_crash() { [[ ! -e $folder/crashes ]] || fail "$(<"$folder/crashes")"; }
 
 run_ctl() { lab in "$quoratectl" --home "$home" "$@" || record_crash $? "$*"; }
 
@@ -129,6 +161,9 @@ ctl() {
   return "$status"
 }
 ctl_json() { run_ctl --json "$@"; }
+
+# The exit status of `status` describes the cluster, so this fails only if there is no report.
+status_json() { { ctl_json status || (($? <= 3)); } | jq -ne 'input | select(.nodes)'; }
 
 exits() { # status command…
   local actual=0
@@ -237,9 +272,9 @@ connect_stand_in() { # system [options…]
 guided_step() { sed -n 's/^To .*quoratectl run confirm [^ ]* --step \([^ ]*\).*/\1/p' "$folder/driver.log" | sed -n "$1p"; }
 is_guided_or_driver_ended() { [[ -n $(guided_step "$1") ]] || ! kill -0 "$driver"; }
 
-# Starts quoratectl and plays the operator until it ends; the status is that of quoratectl. At each guided step, the function
-# is called with the step's title and the number of its host. It can read $instructions and $link, set $value to answer the
-# step's question, or set $walks_away to return at once and leave the step open.
+# Starts quoratectl and plays the operator until it ends, with the status $ends_with (default 0). At each guided step, the
+# function is called with the step's title and the number of its host. It can read $instructions and $link, set $value to answer
+# the step's question, or set $walks_away to return at once and leave the step open.
 operate() { # function arguments of quoratectl…
   ctl_start "${@:2}"
   keep_operating "$1" 1
@@ -258,16 +293,19 @@ keep_operating() { # function [number of the next guided step]
     [[ -z $link ]] || lab in curl --noproxy '*' -ks -m 20 -o /dev/null "${lab_names[@]}" "$link" ||
       fail "the link $link leads nowhere"
     "$1" "$(jq -r .title <<<"$step")" "$(jq -r '.node // "" | ltrimstr("host-")' <<<"$step")"
-    [[ -z $walks_away ]] || return 0
+    if [[ -n $walks_away ]]; then
+      [[ -z ${ends_with:-} ]] || fail "the operator has left a run that was to end with the status $ends_with"
+      return 0
+    fi
     ctl_json run confirm --step "$id" ${value:+--value "$value"} >"$folder/confirm.log" 2>&1 ||
       fail "the step cannot be confirmed: $(<"$folder/confirm.log")"
   done
-  ctl_wait
+  exits "${ends_with:-0}" ctl_wait
 }
 
 # The stand-ins record each step that is taken out of the vendor's order.
 expect_vendor_order() {
-  ! grep -hs ' violation ' "$folder"/lab/host-*/upper/var/log/trace | grep . || fail "the vendor's order was broken"
+  expect_no_match "the vendor's order was broken" -h ' violation ' "$folder"/lab/host-*/upper/var/log/trace
 }
 expect_nothing_owed() { expect_equal "open obligations" "$(run_json | jq -c '[.obligations[] | select(.openedAt != null and .closedAt == null).id]')" '[]'; }
 
@@ -275,11 +313,22 @@ expect_nothing_owed() { expect_equal "open obligations" "$(run_json | jq -c '[.o
 
 steps_done() { grep -cs '^[0-9]*/[0-9]* .*: Done' "$folder/driver.log" || true; }
 
+# Prints the status of a command, which ends at its first failed step.
+attempt() (
+  trap - ERR
+  set +e
+  (set -e; "$@") >"$folder/await.log" 2>&1
+  echo $?
+)
+
 # The wait is extended as long as a run in the background completes steps.
 await() { # what command…
-  local limit=$((SECONDS + patience)) steps_before
+  local limit=$((SECONDS + patience)) steps_before outcome
+  require_errexit
   steps_before=$(steps_done)
-  until "${@:2}" >"$folder/await.log" 2>&1; do
+  while true; do
+    outcome=$(attempt "${@:2}")
+    ((outcome != 0)) || return 0
     if ((SECONDS >= limit)); then
       [[ $(steps_done) != "$steps_before" ]] || fail "timed out waiting for $1: $(tail -n 5 "$folder/await.log")"
       limit=$((SECONDS + patience)) steps_before=$(steps_done)
@@ -296,7 +345,15 @@ await_event() { # event [times]
 }
 
 expect_equal() { [[ $2 == "$3" ]] || fail "$1: expected '$3', got '$2'"; } # what actual expected
-expect_output() { grep -qiE -- "$1" "$output" || fail "the output does not match '$1'"; }
+expect_different() { [[ -n $2 && $2 != "$3" ]] || fail "$1: expected something other than '$3', got '$2'"; } # what actual former
+expect_output() { grep -qiE -- "${1:?no pattern}" "$output" || fail "the output does not match '$1'"; }
+
+expect_no_match() { # complaint, arguments of grep…
+  local status=0
+  grep "${@:2}" || status=$?
+  ((status != 0)) || fail "$1"
+  ((status == 1)) || fail "grep could not search: ${*:2}"
+}
 
 # The event occurred exactly once on every host, and last on the given one.
 expect_once_each() { # event [last host]
@@ -347,7 +404,7 @@ expect_no_false_interruption() {
 # After an outage, the availability rule is no longer of interest.
 expect_no_lost_write() {
   lab verdict || true
-  jq -e '.acknowledged > 0 and .lost == 0' lab/load.json || fail "a write was lost"
+  jq -ne 'input | .acknowledged > 0 and .lost == 0' lab/load.json || fail "a write was lost"
 }
 
 members_agree() { on 1 'etcdctl endpoint hashkv --cluster -w json' | jq -e '[.[].HashKV | [.hash, .header.revision]] | length == 3 and (unique | length == 1)'; }
@@ -381,8 +438,7 @@ enter_folder() { # quoratectl
   unset SSH_AUTH_SOCK
   trap clean_up EXIT
   trap 'exit 143' INT TERM
-  trap '((BASH_SUBSHELL > 0)) || note "FAILED at line $LINENO: $BASH_COMMAND" >&2' ERR
-  set -E
+  watch_errors
   cd "$folder"
 }
 
@@ -404,6 +460,6 @@ run_case() { # quoratectl name
   [[ -n ${QUORATE_TEST_NO_PRECEDENCE:-} ]] || take_precedence "$@"
   enter_folder "$1"
   "case_$2"
-  expect_no_crash
+  expect_no_failure
   note "passed"
 }

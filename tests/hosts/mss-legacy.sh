@@ -108,13 +108,13 @@ case_lost_master() {
   start_legacy 3
   on 1 'echo forgotten >>/MSSData/peers'
   plan_upgrade 12.4.1
-  exits 1 upgrade
+  ends_with=1 upgrade
   expect_stop operation-failed 'has 4 servers, but 3 are connected'
   cancel_failed_run
 
   note "no second master is made while the first one responds"
   ctl plan --procedure mss-legacy-promote --param new-master=10.78.0.12 -o plan.yaml
-  exits 1 operate operator upgrade --plan plan.yaml --yes --accept={no-lease,manual-steps}
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes --accept={no-lease,manual-steps}
   expect_stop operation-failed 'still responds'
   cancel_failed_run
 

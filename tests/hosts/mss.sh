@@ -15,14 +15,14 @@ operator() { # title host
     # This node stays Ready for longer than the stabilisation time after the step is confirmed.
     'Reboot host-1') on 1 'systemd-run -q --on-active=15 --timer-property=AccuracySec=100ms appliance-console reboot' ;;
     Reboot*) on "$2" 'systemd-run -q appliance-console reboot' ;;
-    Check*) if [[ $(on "$2" 'appliance-console updates') == 0 ]]; then value=no; else value=yes; fi ;;
+    Check*) value=$(on "$2" 'appliance-console updates' | sed 's/^0$/no/; s/^[0-9]\+$/yes/') ;;
     'Start SSH'*) on "$2" 'appliance-console start-ssh' ;;
     'Stop SSH'*) on "$2" 'appliance-console stop-ssh' ;;
     'Power off'*) on_each "$hosts" 'systemctl stop csp csp-etcd nginx' ;;
     Revert*) on_each "$hosts" 'rm -r /var/opt/opentext/csp /var/lib/rpm; rm -rf /var/lib/quorate/*; tar -xf /var/tmp/snapshot.tar -C /' ;;
     'Power on'*) on_each "$hosts" 'systemctl enable -q --now csp nginx' ;;
-    'Shut down, revert'*) operator 'Power off' && operator Revert && operator 'Power on' ;;
-    'Restore all nodes') operator 'Power off' && operator Revert && on_each "$hosts" 'systemd-run -q systemctl reboot' ;;
+    'Shut down, revert'*) operator 'Power off'; operator Revert; operator 'Power on' ;;
+    'Restore all nodes') operator 'Power off'; operator Revert; on_each "$hosts" 'systemd-run -q systemctl reboot' ;;
     'Run the installer'* | Uninstall*) [[ $instructions =~ \"sudo\ ([^\"]*)\" ]] && on "$2" "cd /root; echo y | ${BASH_REMATCH[1]}" ;;
     Delete*) on "$2" "appliance-console delete ${1#Delete }" ;;
     Join*)
@@ -68,7 +68,7 @@ case_linux_upgrade() {
   expect_output 'check the setting version-file'
   plan_installer
   operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
-  ! grep -E '(No node is serving.*){2}' "$output" || fail "a reason is repeated"
+  expect_no_match "a reason is repeated" -E '(No node is serving.*){2}' "$output"
   expect_upgraded install
 }
 
@@ -78,7 +78,7 @@ case_linux_installer_fails() {
   plan_installer "${with_kubeconfig[@]}"
   on 2 'touch /run/fail-verify'
   on 3 'rm /etc/csp/vendor-key'
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'AppArmor'
   expect_equal "installations" "$(events install)" '1 2'
   on 2 'rm /run/fail-verify; cspctl verify; cspctl start; cspctl enable'
@@ -103,7 +103,7 @@ case_vm_update() {
     sleep 20 # twice the stabilisation time; a run that goes on meanwhile is recorded as a violation
     on 2 'cspctl start; cspctl enable'
   ) &
-  exits 1 operate operator run resume
+  ends_with=1 operate operator run resume
   expect_stop operation-failed 'could not be scaled'
   on 1 'rm /run/fail-scale'
   operate operator run retry
@@ -128,7 +128,7 @@ join_node() { # linux|vm
 
   ctl plan --procedure "mss-$1-join" --param new-node=host-2 -o plan.yaml
   on 2 'echo mss hacloud >/var/opt/opentext/csp/state/products'
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'does not list host-2 as Ready'
   on 2 'echo mss >/var/opt/opentext/csp/state/products'
   join_as_told
@@ -138,7 +138,7 @@ join_node() { # linux|vm
   hosts=$(seq 2) home=$folder/second-console
   # shellcheck disable=SC2317 # connect calls it
   is_healthy() { # two voters have none to spare, so the status is "at risk"
-    { ctl_json status || (($? == 1)); } | jq -e '[.nodes[].state] == ["ready", "ready"]'
+    { ctl_json status || (($? == 1)); } | jq -ne '[input.nodes[].state] == ["ready", "ready"]'
   }
   connect "mss-$1" "${with_kubeconfig[@]}"
 }
@@ -163,7 +163,7 @@ remove_node() { # linux|vm
   on 3 'systemctl stop csp csp-etcd nginx ssh'
   await "host-3 to be missed" on 1 'cspctl status | grep -x "host-3 NotReady"'
   ctl plan --procedure "mss-$1-remove" --param old-node=host-2 -o plan.yaml
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'host-3 first'
   cancel_failed_run
   ctl plan --procedure "mss-$1-remove" --param old-node=host-3 -o plan.yaml
@@ -176,7 +176,7 @@ case_linux_cancelled() {
   plan_installer
   note "nodes of different versions are not scaled"
   on 2 'rm /etc/csp/vendor-key'
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   cancel_failed_run
   expect_output 'cspctl cluster scale'
   exits 1 ctl recover mss-linux-scale --yes
@@ -204,7 +204,7 @@ case_linux_revert_and_remove() {
   take_snapshots
   plan_installer
   on 1 'touch /run/fail-verify'
-  exits 1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   operate operator run rollback --yes "${warnings[@]}"
   expect_reverted
   remove_node linux
@@ -263,7 +263,7 @@ case_linux_requirements() {
   ctl cluster read-only off
   ctl plan --procedure mss-linux-requirements -o plan.yaml
   ctl upgrade --plan plan.yaml --yes
-  ! grep -E 'Quorum|not served' "$output" || fail "hosts without MSS were reported as an outage"
+  expect_no_match "hosts without MSS were reported as an outage" -E 'Quorum|not served' "$output"
   expect_json '.run.stepList | length == 3 and all(.output | test("8 CPU cores"))' run show
 
   on 1 'sed -i s/8/4/ /usr/local/bin/nproc; echo "MemTotal: 8000000 kB" >/var/tmp/meminfo; mount -o remount,size=20G /var/opt/opentext
@@ -279,7 +279,8 @@ case_linux_requirements() {
   expect_output 'host-three on TCP port 2380, 6443'
   expect_output haveged
   expect_output '8472 from host-2'
-  on_each "$hosts" '! ss -Hlntu | grep -E ":(2379|8472) "'
+  on_each "$hosts" 'ss -Hlntu' >listeners
+  expect_no_match "a port test is still listening" -E ':(2379|8472) ' listeners
 }
 
 case_linux_install() {
@@ -289,7 +290,7 @@ case_linux_install() {
   make_suitable 2
   connect_new_hosts host-1 host-2
   await_status 2 'Not installed'
-  ! grep -Ei 'quorum|revert' "$output" || fail "hosts without MSS were reported as a broken cluster"
+  expect_no_match "hosts without MSS were reported as a broken cluster" -Ei 'quorum|revert' "$output"
   ctl cluster read-only off
   stage "$installer"
   ctl plan --procedure mss-linux-install --package "$installer" -o plan.yaml
@@ -348,7 +349,7 @@ case_linux_tasks() {
   on 3 'systemctl stop csp csp-etcd'
   exits 1 ctl node shutdown host-2
   expect_output host-3
-  ! grep -q graceful "$output" || fail "the steps were shown although quorum would be lost"
+  expect_no_match "the steps were shown although quorum would be lost" -q graceful "$output"
 }
 
 case_vm_tasks() {

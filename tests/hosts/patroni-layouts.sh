@@ -10,8 +10,8 @@ program=/usr/bin/patroni scheme=http more_api='' more_dcs='' more_postgresql='' 
 
 write() { lab run "$1" sh -c "mkdir -p ${2%/*}; cat >$2"; } # host path
 api() { on "$1" "curl -fsSk -m 5 ${more_api:+--cert /srv/tls/client.pem} $scheme://10.78.0.1$1:8008$2"; } # host path
-expect_kinds() { expect_equal "the kinds" "$(ctl_json status | jq -r '[.nodes[].kind // "member"] | join(" ")')" "$1"; }
-expect_state() { expect_equal "host-$1" "$(ctl_json status | jq -r ".nodes[$1 - 1].state")" "$2"; }
+expect_kinds() { expect_equal "the kinds" "$(status_json | jq -r '[.nodes[].kind // "member"] | join(" ")')" "$1"; }
+expect_state() { expect_equal "host-$1" "$(status_json | jq -r ".nodes[$1 - 1].state")" "$2"; }
 
 # Nothing listens on the loopback address.
 start_etcd() { # hosts
@@ -74,7 +74,7 @@ restart_all() { # the expected order
   trace restart systemctl 'restart\ *'
   plan patroni-restart
   ctl upgrade --plan plan.yaml --yes
-  ! grep 'rules were not met' "$output" || fail "the planned switchover is reported as a fault"
+  expect_no_match "the planned switchover is reported as a fault" 'rules were not met' "$output"
   expect_equal "restarts" "$(events restart)" "$1"
 }
 
@@ -187,7 +187,7 @@ case_witness() {
   await_healthy
 }
 
-all_ready() { { ctl_json status || true; } | jq -ne '[input.nodes[].state] | unique == ["ready"]'; }
+all_ready() { status_json | jq -e '[.nodes[].state] | unique == ["ready"]'; }
 connect_at_risk() { # hosts…
   ctl connect --system patroni --ssh-config "$folder/lab/ssh_config" --environment test "$@"
   await "all nodes to be ready" all_ready

@@ -25,7 +25,7 @@ case_upgrade() {
   ctl upgrade --plan plan.yaml --yes
   expect_once_each install "$primary"
   expect_equal "switchovers" "$(events switchover)" "$primary"
-  [[ $(lab leader) != "$primary" ]] || fail "the primary has not moved"
+  expect_different "the primary" "$(lab leader)" "$primary"
   for host in $hosts; do
     expect_equal "Patroni on host-$host" "$(on "$host" 'curl -sS -m 10 127.0.0.1:8008/patroni' | jq -r '.patroni.version[:2]')" 4.
   done
@@ -70,7 +70,7 @@ case_switchover_refused() {
   exits 1 ctl_wait
   expect_stop operation-failed 'Switchover failed|no good candidates'
   expect_equal "the primary" "$(lab leader)" "$primary"
-  [[ " $(events install) " != *" $primary "* ]] || fail "the primary was upgraded"
+  expect_no_match "the primary was upgraded" -w "$primary" <<<"$(events install)"
   on "$primary" 'nft flush ruleset'
   ctl run retry
   expect_once_each install "$primary"

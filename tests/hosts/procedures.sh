@@ -37,7 +37,7 @@ patch_os() { # system hosts package most-down
   ctl upgrade --plan plan.yaml --yes
   expect_once_each reboot "$leader"
   for host in $hosts; do
-    [[ $(boot_id "$host") != "${boots[host]}" ]] || fail "host-$host was not rebooted"
+    expect_different "the boot of host-$host" "$(boot_id "$host")" "${boots[host]}"
     expect_equal "the updated package" "$(on "$host" 'dpkg-query -W supervisor')" $'supervisor\t99'
     expect_equal "the cluster's software" "$(on "$host" "dpkg-query -W $3")" "$before"
   done

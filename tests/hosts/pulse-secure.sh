@@ -129,7 +129,7 @@ case_old_release_in_two_hops() {
     ctl cluster read-only off
   done
   expect_equal "installations" "$(events install)" "2 1 2 1"
-  expect_equal "mistakes" "$(cat lab/host-*/upper/var/log/mistakes 2>/dev/null || true)" ""
+  expect_no_mistake
 }
 
 expect_sessions() { # jq condition
@@ -207,7 +207,7 @@ case_rollback() {
   stand_in 2 '{"version": "22.7R2.3", "previous": "22.5R2.4"}' >/dev/null
   ctl run deny
   exits 1 ctl_wait
-  exits 1 operate fail run rollback --yes $(accepting manual-steps no-lease users-cut-off outage)
+  ends_with=1 operate fail run rollback --yes $(accepting manual-steps no-lease users-cut-off outage)
   expect_output 'previous version is 22.5R2.4'
   stand_in 2 '{"previous": "22.6R2.3"}' >/dev/null
   on 2 'systemctl stop nginx'
@@ -297,7 +297,7 @@ case_standalone() {
 
   note "a downgrade that was confirmed but not done stops the run"
   plan pulse-reset --param package-version=9.1R14
-  exits 1 operate true upgrade --plan plan.yaml --yes $(accepting manual-steps no-lease users-cut-off outage)
+  ends_with=1 operate true upgrade --plan plan.yaml --yes $(accepting manual-steps no-lease users-cut-off outage)
   expect_stop operation-failed 'runs 9.1R18.9, not 9.1R14'
   stand_in 1 '{"version": "9.1R14"}' >/dev/null
   ctl run retry

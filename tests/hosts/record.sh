@@ -3,7 +3,7 @@
 # What a colleague sees of a run.
 source "$(dirname "$0")/lib.sh"
 
-other_runs() { { colleague ctl_json status || true; } | jq -r '[.otherRuns[].record.state] | join(" ")'; }
+other_runs() { colleague status_json | jq -r '[.otherRuns[].record.state] | join(" ")'; }
 is_silent() { [[ $(other_runs) == silent ]]; }
 
 case_colleague() {
@@ -38,7 +38,7 @@ case_colleague() {
   colleague refused gate-refused node reboot "host-$first" --yes
   expect_output "has stopped .run $run"
   colleague ctl backup create --yes
-  expect_equal "records with output" "$(on_each "$hosts" 'grep -rl hunter2 /var/lib/quorate/runs || true')" ''
+  expect_equal "records with output" "$(on_each "$hosts" 'grep -rl hunter2 /var/lib/quorate/runs || [ $? = 1 ]')" ''
   expect_equal "owners and modes" "$(on_each "$hosts" 'find /var/lib/quorate/runs -printf "%u:%m\n"' | sort -u | xargs)" 'root:600 root:700'
   on_each "$hosts" "cp -a /var/lib/quorate/runs/$run /var/stale"
 

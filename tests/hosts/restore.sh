@@ -13,7 +13,7 @@ kv() { on "$1" "etcdctl --command-timeout 20s --endpoints http${client_options:+
 revision() { kv 1 'get a -w json' | jq .header.revision; }
 cluster_id() { kv 1 'get a -w fields' | grep ClusterID; }
 latest() { ctl_json backup list | jq -r ".backups[0].$1"; }
-ways_out() { { ctl_json status || true; } | jq -r '[.recovery[]?.procedure | select(. != "")] | join(" ")'; }
+ways_out() { status_json | jq -r '[.recovery[]?.procedure | select(. != "")] | join(" ")'; }
 stop_all() { on_each "$hosts" "systemctl stop $unit"; }
 
 # The backup has the keys a and b.
@@ -64,7 +64,7 @@ case_total_loss() {
   ctl "${restore[@]}"
   expect_output 'cannot keep revisions from falling'
   expect_restored
-  [[ $(cluster_id) != "$id" ]] || fail "the cluster has its old ID, so old members are not shut out"
+  expect_different "the cluster's ID, which shuts old members out" "$(cluster_id)" "$id"
   expect_equal "files of other users" "$(on 2 'find /var/lib/etcd/default ! -user etcd')" ''
   expect_equal "copies of the snapshot" "$(on_each "$hosts" 'ls /var/lib/quorate/packages')" ''
 }

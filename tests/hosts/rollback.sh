@@ -31,7 +31,7 @@ fail_upgrade() {
 }
 
 invocation() { on "$1" "systemctl show -p InvocationID $2"; } # host unit
-versions() { ctl_json status | jq -r '[.nodes[].version] | join(" ")'; }
+versions() { status_json | jq -r '[.nodes[].version] | join(" ")'; }
 expect_secured_by() { grep -qs "$2" "$(host_file "$1" /var/lib/quorate/jobs)"/*/output || fail "host-$1 did not report '$2'"; }
 
 expect_rolled_back() { # hosts in order, or "offline"
@@ -40,11 +40,11 @@ expect_rolled_back() { # hosts in order, or "offline"
   expect_equal "the versions" "$(versions)" "$former"
   ctl run show "$upgrade" >/dev/null
   expect_output 'Rolled back'
-  ! grep 'Pending cleanup' "$output" || fail "the upgrade's cleanup tasks were not taken over"
+  expect_no_match "the upgrade's cleanup tasks were not taken over" 'Pending cleanup' "$output"
   ctl run report "$upgrade" --report "report-$upgrade"
   expect_equal "the results in the report" "$(jq -r '.result, .linkedRuns[-1].result' "report-$upgrade/report.json" | xargs)" 'failed succeeded'
   expect_equal "the report's headlines" "$(sed -n 's/.*class="result [a-z]*"><p><b>\([^<]*\).*/\1/p' "report-$upgrade/report.html" | xargs)" 'Rolled back Succeeded'
-  ! grep 'without its cleanup' "report-$upgrade/report.html" || fail "the report mistakes the rollback for a forced end"
+  expect_no_match "the report mistakes the rollback for a forced end" 'without its cleanup' "report-$upgrade/report.html"
   exits 3 ctl verify "report-$upgrade/evidence.zip" # unsigned
   expect_output "$upgrade, failed"
   refused nothing-to-roll-back run rollback --yes
@@ -89,7 +89,7 @@ case_etcd() {
   await_event install 4
   lab off "$first"
   lab on "$first"
-  ctl_wait || { expect_stop 'job-lost|node-silent' "host-$first" && ctl run retry; }
+  ctl_wait || { expect_stop 'job-lost|node-silent' "host-$first"; ctl run retry; }
   expect_rolled_back "$second $first"
   expect_etcd_version 3.4
   expect_equal "the untouched member" "$(invocation "$third" etcd)" "$untouched"
@@ -249,7 +249,7 @@ case_galera() {
   lab load
   fail_upgrade
   ctl run rollback --yes
-  ! grep 'too few nodes responded' "$output" || fail "the donor was taken for a silent node"
+  expect_no_match "the donor was taken for a silent node" 'too few nodes responded' "$output"
   expect_rolled_back "$second $first"
   for host in 1 2; do expect_equal "the packages on host-$host" "$(on "$host" "$query")" "$installed"; done
   expect_unharmed

@@ -136,7 +136,7 @@ drive() { # arguments of quoratectl…
   run_json >run.json
 }
 
-run_is() { jq -e "$1" run.json >/dev/null; }
+run_is() { jq -ne "input | $1" run.json >/dev/null; }
 is_served() { run_ctl status || (($? == 1)); }
 
 # Does what Quorate offers until the run ends or is to be rolled back. The first attempt does not wait for the fault to end.
@@ -208,7 +208,7 @@ expect_finished() { # version runs…
   run_ctl run report "$2" --report "report-$run" >/dev/null
   for each in "${@:2}"; do
     run_ctl run show "$each" >"$output"
-    ! grep 'Pending cleanup' "$output" || fail "run $each has left a cleanup task"
+    expect_no_match "run $each has left a cleanup task" 'Pending cleanup' "$output"
   done
   for each in "report-$run"/evidence*.zip; do
     run_ctl verify "$each" >"$output" || true

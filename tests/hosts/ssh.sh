@@ -37,7 +37,7 @@ case_oddities() {
   ctl --password-stdin backup take --backup-folder backups --yes <<<"$password"
   [[ -n $(find backups -type f -name '*etcd-snapshot.db' -size +1k) ]] || fail "no snapshot was downloaded"
   grep -q 'ssh: .* host-1: upload ' "$home"/logs/quoratectl*.log || fail "the upload was not logged"
-  ! grep -rlF s3cret "$home" backups lab/host-1/upper/var/{lib/quorate,log} || fail "the password was stored"
+  expect_no_match "the password was stored" -rlF s3cret "$home" backups lab/host-1/upper/var/{lib/quorate,log}
 
   note "a changed host key"
   on 1 'cd /etc/ssh; rm ssh_host_ed25519_key*; ssh-keygen -q -t ed25519 -N "" -f ssh_host_ed25519_key; systemctl restart ssh'
@@ -86,11 +86,16 @@ kill_watch() {
   await "ssh to end" has_no_ssh
 }
 watch_shows() { grep '^{' driver.log | tail -n 1 | jq -en --argjson count "$1" '[input.nodes[] | select(.state == "ready")] | length == $count'; }
-has_no_ssh() { ! pgrep -af -- "-F $folder/lab/ssh_config|-S $folder/tmp"; }
-has_no_socket() { [[ -z $(find tmp -mindepth 1 -type d) ]]; }
+has_no_ssh() {
+  local status=0
+  pgrep -af -- "-F $folder/lab/ssh_config|-S $folder/tmp" || status=$?
+  ((status == 1))
+}
+has_no_socket() { find tmp -mindepth 1 -type d >sockets && [[ ! -s sockets ]]; }
 
 expect_prompts() { # codes passwords
-  expect_equal "prompts for codes and for sudo passwords" "$(grep -c One-time "$output") $(grep -c '^sudo password' "$output")" "$*"
+  expect_equal "prompts for codes and for sudo passwords" \
+    "$(awk '/One-time/ { ++codes } /^sudo password/ { ++passwords } END { print codes + 0, passwords + 0 }' "$output")" "$*"
 }
 
 has_no_login() { on "$1" '! pgrep -f "^sudo |^sshd: admin"'; }
@@ -100,7 +105,7 @@ expect_failed_logins() {
   local host count=0
   for host in $hosts 4; do
     await "the logins on host-$host to end" has_no_login "$host"
-    count=$((count + $(on "$host" 'faillock --dir /var/lib/faillock --user admin | grep -c " V$" || true; rm -f /var/lib/faillock/*')))
+    count=$((count + $(on "$host" 'faillock --dir /var/lib/faillock --user admin; rm -f /var/lib/faillock/*' | awk '/ V$/' | wc -l)))
   done
   expect_equal "failed logins" "$count" "$1"
 }
@@ -136,7 +141,7 @@ case_hardened_upgrade() {
   expect_failed_logins 0
   await "ssh to end" has_no_ssh
   has_no_socket || fail "a control socket was left behind"
-  ! grep -rlFf lab/password "$home" lab/host-*/upper/var/log || fail "the password was stored"
+  expect_no_match "the password was stored" -rlFf lab/password "$home" lab/host-*/upper/var/log
 }
 
 # Updates come through the proxy, and every host reboots.
@@ -207,7 +212,7 @@ case_sudo() {
   on 3 'sed -i "s|sufficient pam_unix.so|[success=ok default=1] pam_unix.so\nauth sufficient pam_oath.so usersfile=/etc/users.oath|" /etc/pam.d/common-auth'
   typed status
   expect_prompts 1 1
-  ! grep 'Authentication failed' "$output" || fail "the request for a code was taken for a rejection"
+  expect_no_match "the request for a code was taken for a rejection" 'Authentication failed' "$output"
   expect_third_refuses 'host-3 prompted .*One-time'
   expect_failed_logins 0
 

@@ -65,11 +65,11 @@ case_postgresql() {
   connect patroni
   primary=$(lab leader)
   sql "$primary" "create extension hstore version '1.4'"
-  sql "$primary" 'select pg_sleep(600)' 2>/dev/null &
+  sql "$primary" 'select pg_sleep(600)' 2>/dev/null || true & # until the switchover
   ctl updates --refresh
   expect_output 'Patroni 3.*, PostgreSQL 15\.'
   plan patroni-update-postgresql --param update-extensions=true
-  ! grep supervisor plan.yaml || fail "the plan has an unrelated update"
+  expect_no_match "the plan has an unrelated update" supervisor plan.yaml
   sql "$primary" "select pg_sleep_until(min(xact_start) + '16 s') from pg_stat_activity"
   lab load
   ctl upgrade --plan plan.yaml --yes
