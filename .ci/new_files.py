@@ -26,7 +26,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 BASE = "63e04a1"
-RELEASE = "04b68de4"
+RELEASE = "d7009745"
 ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
 PASSED = CACHE / "passed"

@@ -5,8 +5,9 @@
 //   plan.yaml            the plan of the second upgrade
 //   report/evidence.zip  the evidence of the first
 //   answers.json         for each command, the values of its JSON output by path, except prose
-// 04b68de4 has noted.json instead, with those `answers` and the `flags` of each command. Its home
-// also has two definitions of the user's, and an interrupted upgrade of etcd with its plan.
+// Later releases have noted.json instead, with those `answers` and the `flags` of each command.
+// Their homes also have two definitions of the user's, and an interrupted upgrade of etcd with its
+// plan.
 // Never regenerate them. If a test fails here, users of that release would be affected too.
 #include "core/procedure/load/Loader.h"
 #include "core/procedure/plan/Planner.h"
@@ -171,21 +172,41 @@ TEST_F(Release63e04a1, PlanKeepsItsHashItsTextAndItsProcedure)
                                                  testing::Contains(plan.procedureSha256))));
 }
 
-class Release04b68de4 : public OldRelease {
-    void SetUp() override { unpack("04b68de4"); }
+struct NotedFacts {
+    const char* commit;
+    int commands;
+    int practiceStep; ///< where the interrupted runs stand
+    int etcdStep;
+    std::size_t activityEntries;
+    const char* practicePlanHash;
+    const char* etcdPlanHash;
 };
 
-TEST_F(Release04b68de4, CommandsGiveTheRecordedAnswers)
+class NotedRelease : public OldRelease, public testing::WithParamInterface<NotedFacts> {
+    void SetUp() override { unpack(GetParam().commit); }
+};
+
+INSTANTIATE_TEST_SUITE_P(
+    Releases, NotedRelease,
+    testing::Values(NotedFacts{"04b68de4", 83, 10, 6, 13,
+                               "0f399851ce582ade6acbb2cad6a8a6cfa2f2145a05e8af1e9b56261835879436",
+                               "1126c0ae2c24facf059e6512e0ff221fe7f1f6385efcff204476bedf672f51bb"},
+                    NotedFacts{"d7009745", 103, 10, 9, 13,
+                               "61b10b07ed3e4d2b0f9be9e783047af9c308153b0bf7fec062190996e40bc0bf",
+                               "2ff618520fd6d5a21bc1925189884300725a7ceadc12fe25e2431f0218cec9d9"}),
+    [](const auto& release) { return release.param.commit; });
+
+TEST_P(NotedRelease, CommandsGiveTheRecordedAnswers)
 {
     const QJsonObject answers = json("noted.json").value(u"answers").toObject();
     ASSERT_EQ(answers.size(), 9);
     expectAnswers(answers);
 }
 
-TEST_F(Release04b68de4, CommandsKeepTheirFlags)
+TEST_P(NotedRelease, CommandsKeepTheirFlags)
 {
     const QJsonObject flags = json("noted.json").value(u"flags").toObject();
-    ASSERT_EQ(flags.size(), 83);
+    ASSERT_EQ(flags.size(), GetParam().commands);
     const QByteArray global = ctl(text("--help")).output;
     for (const QString& command : flags.keys()) {
         const test::ProgramOutcome help = ctl(command + text(" --help"));
@@ -201,22 +222,21 @@ TEST_F(Release04b68de4, CommandsKeepTheirFlags)
     }
 }
 
-TEST_F(Release04b68de4, HomeKeepsItsActivityLogAndItsInterruptedRuns)
+TEST_P(NotedRelease, HomeKeepsItsActivityLogAndItsInterruptedRuns)
 {
     const auto all = openHome();
-    expectResumableAt(*all, ClusterId{text("24e196fb7bf6")}, 10);
-    expectResumableAt(*all, ClusterId{text("377d661de076")}, 6);
-    expectActivity(*all, 13);
+    expectResumableAt(*all, ClusterId{text("24e196fb7bf6")}, GetParam().practiceStep);
+    expectResumableAt(*all, ClusterId{text("377d661de076")}, GetParam().etcdStep);
+    expectActivity(*all, GetParam().activityEntries);
 }
 
-TEST_F(Release04b68de4, PlansKeepTheirHashesAndTheirTexts)
+TEST_P(NotedRelease, PlansKeepTheirHashesAndTheirTexts)
 {
-    expectPlan("plan.yaml", "0f399851ce582ade6acbb2cad6a8a6cfa2f2145a05e8af1e9b56261835879436");
-    expectPlan("home/etcd-plan.yaml",
-               "1126c0ae2c24facf059e6512e0ff221fe7f1f6385efcff204476bedf672f51bb");
+    expectPlan("plan.yaml", GetParam().practicePlanHash);
+    expectPlan("home/etcd-plan.yaml", GetParam().etcdPlanHash);
 }
 
-TEST_F(Release04b68de4, DefinitionsOfTheUserLoadWithTheirProcedures)
+TEST_P(NotedRelease, DefinitionsOfTheUserLoadWithTheirProcedures)
 {
     const QByteArray listed = ctl(text("system list --json")).output;
     for (const auto& [system, procedures] :
