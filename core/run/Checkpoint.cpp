@@ -101,7 +101,12 @@ public:
     {
         m_state.lineage = m_inherited.lineage;
         m_state.values = m_inherited.values;
-        require(m_in.integer("engine") == qint64(EngineVersion::Current), "engine");
+        const qint64 engine = m_in.integer("engine");
+        if (require(engine >= qint64(EngineVersion::First)
+                        && engine <= qint64(EngineVersion::Current),
+                    "engine")) {
+            m_state.engine = EngineVersion(engine);
+        }
         each("postponed", &CheckpointReader::readPostponement);
         m_state.current = -1;
         each("steps", &CheckpointReader::readStep);

@@ -91,17 +91,18 @@ bool Engine::handle(const event::Started& started)
     }
     m_state.id = m_state.lineage.origin = started.run;
     m_state.acceptedWarnings = started.acceptedWarnings;
+    m_state.engine = started.engine;
     if (started.inherited) {
         auto state =
             inheritedState(m_flow.planAsMade(), started.run, *started.inherited, m_flow.now());
-        if (!state) {
+        // The run keeps the engine that began it, which the journal's writer must have known.
+        if (!state || state->engine > started.engine) {
             return false;
         }
         m_state = *std::move(state);
         m_state.live.lastEventAt = m_flow.now();
     }
     m_state.startedBy = started.startedBy;
-    m_state.engine = started.engine;
     m_state.watch.inspects = started.inspects;
     for (const QString& check : started.overrides) {
         if (isOverridable(check)) {

@@ -85,18 +85,38 @@ TEST_F(Checkpoint, KeepsTheOrderAfterALeaderChange)
 TEST_F(Checkpoint, IsRefusedUnlessItFitsThePlan)
 {
     sendInstall();
-    for (const char* edit :
-         {R"({"engine": 99})", R"({"steps": []})", R"({"steps": [{"state": "done"}]})",
-          R"({"stage": "compare"})", R"({"nodeOut": "stranger"})", R"({"generation": -1})",
-          R"({"postponed": [{"step": 1}]})", R"({"postponed": [{"step": 999}]})",
-          R"({"jobs": ["other/0001/0"]})", R"({"cleanup": [{"id": "unknown"}]})",
-          R"({"hosts": [{"node": "node-1", "disturbedAt": 999}]})"}) {
+    for (const char* edit : {R"({"engine": 99})", R"({"engine": 0})", R"({"steps": []})",
+                             R"({"steps": [{"state": "done"}]})", R"({"stage": "compare"})",
+                             R"({"nodeOut": "stranger"})", R"({"generation": -1})",
+                             R"({"postponed": [{"step": 1}]})", R"({"postponed": [{"step": 999}]})",
+                             R"({"jobs": ["other/0001/0"]})", R"({"cleanup": [{"id": "unknown"}]})",
+                             R"({"hosts": [{"node": "node-1", "disturbedAt": 999}]})"}) {
         Inheritance edited = inheritance();
         ASSERT_TRUE(inheritedState(bench.plan, {}, edited, bench.now));
         const QJsonObject field = QJsonDocument::fromJson(edit).object();
         edited.checkpoint[field.begin().key()] = field.begin().value();
         EXPECT_FALSE(inheritedState(bench.plan, {}, edited, bench.now)) << edit;
     }
+}
+
+TEST_F(Checkpoint, OfAnEarlierEngineIsTakenOverAndReplayedWithThatEngine)
+{
+    const auto earlier = EngineVersion(int(EngineVersion::Current) - 1);
+    sendInstall();
+    const auto engineAfterStart = [this](const Inheritance& inherited, EngineVersion ofJournal) {
+        event::Started started{RunId{u"second"_qs}, u"ben"_qs, {}};
+        started.inherited = inherited;
+        started.engine = ofJournal;
+        bench.state = initialState(bench.plan, started.run);
+        return bench.feed(started).accepted ? std::optional(bench.state.engine) : std::nullopt;
+    };
+    const Inheritance current = inheritance();
+    bench.state.engine = earlier;
+    const Inheritance old = inheritance();
+
+    EXPECT_EQ(engineAfterStart(old, earlier), earlier);
+    EXPECT_EQ(engineAfterStart(old, EngineVersion::Current), earlier);
+    EXPECT_EQ(engineAfterStart(current, earlier), std::nullopt);
 }
 
 TEST_F(Checkpoint, AHandedOverRunDoesNothingUntilItIsTakenBack)
