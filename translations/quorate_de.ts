@@ -6660,8 +6660,8 @@
         <translation>Geben Sie sie in der Schreibweise des Herstellers oder des Paketmanagers ein, zum Beispiel 22.7R2.3 oder 3.5.16-4</translation>
     </message>
     <message>
-        <source>The parameter &quot;%1&quot; must be between 10 s and 60 min</source>
-        <translation>Der Parameter „%1“ muss zwischen 10 s und 60 min liegen</translation>
+        <source>The parameter &quot;%1&quot; must be between 10 s and 60 min, or between 1 s and 60 min in the environments test and practice</source>
+        <translation>Der Parameter „%1“ muss zwischen 10 s und 60 min liegen, in den Umgebungen „test“ und „practice“ zwischen 1 s und 60 min</translation>
     </message>
     <message>
         <source>The plan would have more than %1 steps</source>

@@ -337,13 +337,19 @@ Result<void> setStabilisation(Plan& plan, const Procedure& procedure, const Para
     if (procedure.stabilisationFrom.isEmpty()) {
         return {};
     }
+    constexpr Millis kStabilisationMinForTests = Seconds(1); // docs/limits.md
+    const bool isForTests = plan.cluster.environment == Environment::Test
+                            || plan.cluster.environment == Environment::Practice;
+    const Millis least = isForTests ? kStabilisationMinForTests : kStabilisationMin;
     const auto time = durationFrom(values.at(procedure.stabilisationFrom));
-    if (!time || *time < kStabilisationMin || *time > kStabilisationMax) {
+    if (!time || *time < least || *time > kStabilisationMax) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
-                    Text::tr("The parameter \"%1\" must be between 10 s and 60 min")
+                    Text::tr("The parameter \"%1\" must be between 10 s and 60 min, or between 1 s "
+                             "and 60 min in the environments test and practice")
                         .arg(procedure.stabilisationFrom));
     }
     plan.stabilisation = detail::Scale(plan.speed).stabilisation(*time);
+    plan.greenInterval = std::min(plan.greenInterval, plan.stabilisation);
     return {};
 }
 

@@ -184,7 +184,29 @@ TEST(SystemActions, AChosenStabilisationTimeFitsIntoTheWait)
     const procedure::Plan plan = dbPlan(upgrade, {{key("calm"), key("30 min")}}).value();
     EXPECT_EQ(plan.stabilisation, std::chrono::minutes(30));
     EXPECT_EQ(plan.steps.back().limit, std::chrono::minutes(35));
-    EXPECT_FALSE(dbPlan(upgrade, {{key("calm"), key("9 s")}}));
+}
+
+TEST(SystemActions, OnlyTestAndPracticeClustersMayStabiliseForLessThanTenSeconds)
+{
+    const procedure::Procedure upgrade = dbProcedure({}).value();
+    ClusterSnapshot snapshot = dbSnapshot();
+    const auto planWith = [&](const char* time) {
+        return dbPlan(upgrade, {{key("calm"), key(time)}}, snapshot);
+    };
+    for (const Environment environment :
+         {Environment::Production, Environment::Staging, Environment::Untagged}) {
+        snapshot.identity.environment = environment;
+        EXPECT_FALSE(planWith("9 s"));
+        EXPECT_TRUE(planWith("10 s"));
+    }
+    for (const Environment environment : {Environment::Test, Environment::Practice}) {
+        snapshot.identity.environment = environment;
+        EXPECT_FALSE(planWith("0 s"));
+        const procedure::Plan plan = planWith("1 s").value();
+        EXPECT_EQ(plan.stabilisation, Seconds(1));
+        EXPECT_EQ(plan.greenInterval, Seconds(1));
+        EXPECT_EQ(planWith("30 s").value().greenInterval, Seconds(10));
+    }
 }
 
 TEST(SystemActions, AChangedDefinitionIsRefused)
