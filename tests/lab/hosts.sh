@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Debian 12 hosts with systemd and sshd on one machine, for tests of everything that Quorate does over SSH.
+# Debian hosts with systemd and sshd on one machine, for tests of everything that Quorate does over SSH.
 # See README.md, and `hosts.sh help` for the commands.
 set -euo pipefail
 
@@ -16,11 +16,12 @@ source "$here/lib/host-hardened.sh"
 usage() {
   cat <<'HELP'
 Preparation (root on Debian 12; the results are cached in $QUORATE_LAB_CACHE, by default ~/.cache/quorate-lab)
+  QUORATE_LAB_PROFILE              selects the hosts for build, download and up: debian-12 (the default) or newest
   hosts.sh check                   succeed if this machine can run a lab; otherwise print the reason
   hosts.sh build                   build the hosts' root file system and download the packages (2 minutes, once)
   hosts.sh packages SET            print the paths of a set of packages, the main one first:
                                    etcd (3.5), etcd-old (3.4), haproxy, haproxy-old, patroni (4), tcsh
-  hosts.sh download PACKAGE…       print the paths of other Debian packages and their dependencies (NAME, NAME=oldest, NAME/trixie)
+  hosts.sh download PACKAGE…       print the paths of other Debian packages and their dependencies (NAME, NAME=oldest, NAME/trixie, NAME/sid)
 
 A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
   hosts.sh up DIR [N] [--owner PID]   boot host-1 … host-N (default 3) at 10.78.0.11 …; shut down when PID ends
@@ -31,6 +32,7 @@ A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
   hosts.sh run DIR I COMMAND…      run a command on host I as root, without SSH
   hosts.sh put DIR I FOLDER FILE…  copy files to host I
   hosts.sh install DIR I PACKAGE…  install what `download` prints on host I
+  hosts.sh old-etcd DIR            install Debian 12's etcd 3.4 on every host that has another; `setup DIR etcd` does this
   hosts.sh harden DIR              require a password for sudo, with pam_faillock; mount /var noexec; allow SSH and apt only
                                    through the last host, a jump host with one-time codes and a proxy
   hosts.sh repository DIR FILE…    make these deb files the only apt repository of every host
@@ -56,15 +58,17 @@ HELP
 main() {
   local verb=${1:-help}
   shift || true
+  select_profile "${QUORATE_LAB_PROFILE:-debian-12}"
   case $verb in
     help | -h | --help) usage ;;
     check | build | packages | download) "verb_$verb" "$@" ;;
-    up | down | setup | in | run | put | install | harden | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot)
+    up | down | setup | in | run | put | install | old-etcd | harden | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot)
       (($# > 0)) || die "$verb needs the lab's folder"
       dir=$(readlink -m "$1")
       lab=qh-$(printf %s "$dir" | sha256sum | cut -c 1-8)
       shift
-      [[ $verb == up ]] || recall
+      [[ $verb == up && ! -e $dir/settings ]] || recall
+      select_profile "${profile:-$QUORATE_LAB_PROFILE}"
       case $verb in run | put | install | off | on | cut | unplug | mend) require_host "${1:-}" ;; esac
       case $verb in setup | repository | load | leader) hosts=$((hosts - ${spare:-0})) ;; esac
       "verb_$verb" "$@" ;;

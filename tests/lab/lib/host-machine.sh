@@ -80,7 +80,9 @@ verb_machine() { # host
 # Becomes PID 1 of a host. /sys and /proc/sys are read-only, so that systemd leaves the machine's kernel alone.
 verb_boot() { # host
   local place=$dir/host-$1 device
-  mount -t overlay overlay -o "lowerdir=$root,upperdir=$place/upper,workdir=$place/work" "$place/merged"
+  # A power cut here loses no unsynced write anyway, so the disk is volatile: it ignores fsync.
+  rm -rf "$place/work/work/incompat/volatile"
+  mount -t overlay overlay -o "volatile,lowerdir=$root,upperdir=$place/upper,workdir=$place/work" "$place/merged"
   cd "$place/merged" || exit
   mount -t proc proc proc
   mount --bind proc/sys proc/sys
@@ -179,7 +181,11 @@ verb_up() {
   verb_build
   umask 022
   mkdir -p "$dir"
-  if [[ -e $dir/settings ]]; then recall; else remember hosts $((count + extra)) && remember spare "$extra"; fi
+  if [[ ! -e $dir/settings ]]; then
+    remember hosts $((count + extra))
+    remember spare "$extra"
+    remember profile "$QUORATE_LAB_PROFILE"
+  fi
   [[ -f $dir/key ]] || ssh-keygen -q -t ed25519 -N '' -C '' -f "$dir/key"
   trap '(($? == 0)) || verb_down' EXIT
   if [[ -n $owner ]]; then

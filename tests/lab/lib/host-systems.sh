@@ -25,7 +25,15 @@ CONFIG
 # The cluster version is agreed a moment after the first election.
 has_cluster_version() { [[ $(lab_get "http://$(host_address "$1"):2379/version") == *'"etcdcluster":"3.'[4-9]* ]]; }
 
+# Gives the hosts Debian 12's etcd on either profile, so that there is a newer one to upgrade to.
+verb_old-etcd() { [[ $profile == debian-12 ]] || on_all_hosts verb_install etcd-{server,client}/bookworm; }
+
 setup_etcd() {
+  verb_old-etcd
+  start_etcd
+}
+
+start_etcd() {
   local i
   on_all_hosts start_etcd_member
   for i in $(all_hosts); do
@@ -35,8 +43,7 @@ setup_etcd() {
 }
 
 start_balancer_host() { # host
-  verb_put "$1" /var/tmp "$debs"/haproxy-old/*.deb
-  verb_run "$1" sh -ec 'dpkg -i /var/tmp/haproxy_*.deb >/var/tmp/dpkg.log 2>&1 || { cat /var/tmp/dpkg.log; exit 1; }'
+  [[ $profile == newest ]] || install_files "$1" "$debs"/haproxy-old/*.deb
   write_file "$1" /etc/haproxy/haproxy.cfg <<CONFIG
 global
   maxconn 200
@@ -107,7 +114,7 @@ postgresql:
   listen: 0.0.0.0:5432
   connect_address: $address:5432
   data_dir: /var/lib/postgresql/pg
-  bin_dir: /usr/lib/postgresql/15/bin
+  bin_dir: /usr/lib/postgresql/$(ls "$root/usr/lib/postgresql")/bin
   basebackup: [no-sync, {checkpoint: fast}]
   pg_hba: [local all all peer, host all all all md5, host replication all all md5]
   authentication:
@@ -126,21 +133,23 @@ all_replicas_stream() {
 }
 
 setup_patroni() {
-  setup_etcd
+  start_etcd
   on_all_hosts start_patroni_member
   await 240 "a primary with streaming replicas" all_replicas_stream
 }
 
 install_galera_member() { # host cluster-addresses
+  local packages=(mariadb-{server,client}{,-core} mariadb-common libmariadb3)
   if (($1 > load_hosts)); then
     verb_install "$1" galera-arbitrator-4
     printf 'GALERA_NODES="%s"\nGALERA_GROUP=lab\n' "$2" | write_file "$1" /etc/default/garb
     return
   fi
-  verb_run "$1" sh -ec 'mkdir -p /etc/mysql/mariadb.conf.d; echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab
+  verb_run "$1" sh -ec 'mkdir -p /etc/mysql/mariadb.conf.d
     echo "exit 101" >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d'
   printf '[mysqld]\ninnodb_log_file_size=8M\n' | write_file "$1" /etc/mysql/mariadb.conf.d/98-small.cnf
-  verb_install "$1" {mariadb-{server,client}{,-core},mariadb-common,libmariadb3}=oldest
+  [[ $profile == newest ]] || packages=("${packages[@]/%/=oldest}")
+  verb_install "$1" "${packages[@]}"
   verb_run "$1" rm /usr/sbin/policy-rc.d
   write_file "$1" /etc/mysql/mariadb.conf.d/99-cluster.cnf <<CONFIG
 [mysqld]
@@ -156,7 +165,7 @@ wsrep_node_address=$(host_address "$1")
 CONFIG
 }
 
-# The oldest MariaDB that Debian 12 offers. With the argument "arbiter", the last host runs garbd instead.
+# The oldest MariaDB of Debian 12, or the newest of Debian 13. With the argument "arbiter", the last host runs garbd instead.
 setup_galera() {
   local members='' i
   remember load_hosts $((hosts - $#))
