@@ -55,6 +55,7 @@ endforeach()
 add_subdirectory(installer)
 
 if(QUORATE_TESTS)
+  set(CTEST_RESOURCE_SPEC_FILE ${CMAKE_SOURCE_DIR}/tests/lab/slots.json)
   enable_testing()
   add_subdirectory(tests)
 endif()

@@ -9,7 +9,7 @@ quorate_library(NAME lab
 quorate_test(NAME lab_smoke LABEL integration TIMEOUT 1500 LAB
   SOURCES AccessTest.cpp SmokeTest.cpp WorkloadTest.cpp
   LINKS quorate::lab)
-quorate_schedule_lab(lab_smoke kubernetes)
+quorate_schedule_lab(lab_smoke)
 
 # Builds the Kubernetes, unless that is done.
 add_test(NAME lab_kubernetes COMMAND ${CMAKE_SOURCE_DIR}/dev lab)
@@ -17,5 +17,6 @@ set_tests_properties(lab_kubernetes PROPERTIES LABELS "integration;lab" TIMEOUT 
 
 if(CMAKE_SYSTEM_NAME STREQUAL Linux)
   add_test(NAME schedule_of_labs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/schedule-test.sh ${quorate_test_list})
-  set_tests_properties(schedule_of_labs PROPERTIES LABELS tidy TIMEOUT 60)
+  add_test(NAME memory_of_labs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run-test.sh)
+  set_tests_properties(schedule_of_labs memory_of_labs PROPERTIES LABELS tidy TIMEOUT 60)
 endif()

@@ -1,20 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Labels a test that needs a lab, and puts it into one of two lanes, so that no more than two labs run at once. A test that is
-# not daily in schedule.txt is rare, and `./dev test --full PART` runs it. Those that are not listed take the lanes in turn.
-function(quorate_schedule_lab name part)
+# Labels a test that needs a lab, and gives it one of the two slots in slots.json. A test that is not daily in schedule.txt is
+# rare. The longest start first, and before them those whose duration is not known.
+function(quorate_schedule_lab name)
   set(schedule ${CMAKE_SOURCE_DIR}/tests/lab/schedule.txt)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${schedule})
   file(STRINGS ${schedule} row REGEX "^${name} ")
-  if(row MATCHES "^[^ ]+ +([12]) ")
-    set(lane ${CMAKE_MATCH_1})
-  else()
-    get_property(former GLOBAL PROPERTY quorate_lab_lane)
-    math(EXPR lane "0${former} % 2 + 1")
-    set_property(GLOBAL PROPERTY quorate_lab_lane ${lane})
+  set(seconds 1000)
+  if(row MATCHES "^[^ ]+ +[^ ]+ +([0-9]+)")
+    set(seconds ${CMAKE_MATCH_1})
   endif()
+  math(EXPR cost "5000 + ${seconds}") # above any test without a lab
   set(labels integration lab)
   if(NOT row MATCHES " daily$")
-    list(APPEND labels rare part-${part})
+    list(APPEND labels rare)
   endif()
-  set_tests_properties(${name} PROPERTIES LABELS "${labels}" RESOURCE_LOCK lab_lane_${lane})
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" RESOURCE_GROUPS labs:1 COST ${cost})
 endfunction()

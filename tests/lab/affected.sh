@@ -5,7 +5,7 @@ set -euo pipefail
 
 paths=$(cat)
 while read -r name _ _ when; do
-  if [[ $name == [a-z]* && $when != daily ]] && grep -qE -- "$when" <<<"$paths"; then
+  if [[ $name == [a-z]* && -n $when && $when != daily ]] && grep -qE -- "$when" <<<"$paths"; then
     echo "$name"
   fi
 done <"$(dirname "$0")/schedule.txt"

@@ -24,7 +24,8 @@ for system in "$here"/../../resources/systems/*/; do
   expect "the number of tests for $path" "$("$here/affected.sh" <<<"$path" | wc -l)" 1
 done
 
-# The list has no line for the rare cases of a program.
-expect "unknown tests" "$(rows | awk 'NR == FNR { known[$1]; known[$1 "_rare"]; next } !($1 in known) { print $1 }' "$1" -)" ''
-expect "lanes over 420 s" "$(rows | awk '{ sum[$2 ($4 == "daily" ? " daily" : " added")] += $3 }
-  END { for (lane in sum) if (sum[lane] > 420) print lane }')" ''
+# The list has no line for the rare cases of a program, nor for the test that builds Kubernetes.
+unknown=$(rows | awk 'NR == FNR { known[$1]; known[$1 "_rare"]; next } !($1 in known) && $1 != "lab_kubernetes" { print $1 }' "$1" -)
+expect "unknown tests" "$unknown" ''
+too_long=$(rows | awk '$4 != "" { sum[$4 == "daily" ? "daily" : "added"] += $3 } END { for (kind in sum) if (sum[kind] > 900) print kind }')
+expect "kinds of tests that take more than 900 s together" "$too_long" ''

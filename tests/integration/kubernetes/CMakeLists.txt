@@ -30,5 +30,5 @@ quorate_test(NAME kubernetes_disturbance_integration LABEL integration TIMEOUT 1
 
 get_directory_property(names TESTS)
 foreach(name IN LISTS names)
-  quorate_schedule_lab(${name} kubernetes)
+  quorate_schedule_lab(${name})
 endforeach()
