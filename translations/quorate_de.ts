@@ -18776,6 +18776,14 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>$%1 ist hier nicht verfügbar</translation>
     </message>
     <message>
+        <source>the library also has a function named &quot;%1&quot;; only your own scripts call yours</source>
+        <translation>auch die Bibliothek hat eine Funktion namens „%1“; nur Ihre eigenen Skripte rufen Ihre Funktion auf</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is a private function of the library, and may change in a later release</source>
+        <translation>„%1“ ist eine private Funktion der Bibliothek und kann sich in einer späteren Version ändern</translation>
+    </message>
+    <message>
         <source>one line of text for &quot;%1&quot;</source>
         <translation>eine Textzeile für „%1“</translation>
     </message>

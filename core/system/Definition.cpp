@@ -39,17 +39,34 @@ yaml::Node withIncluded(const yaml::Node& root, yaml::Report& report)
     return yaml::overlaid(shared, root);
 }
 
-/// Puts the standard parts that the file asks for under it.
-yaml::Node withStandardParts(yaml::Node root)
+/// Keeps the scripts of a standard part from calling the definition's functions.
+yaml::Node withStandardCalls(yaml::Node part, const Library& library)
 {
+    static const QStringList scripts =
+        detail::fields({"run", "check", "accept", "verify", "updates", "logs"});
+    for (yaml::Entry& entry : part.entries) {
+        entry.value = withStandardCalls(std::move(entry.value), library);
+        if (scripts.contains(entry.key)) {
+            entry.value.text = library.withStandardCalls(entry.value.text);
+        }
+    }
+    return part;
+}
+
+/// Puts the standard parts that the file asks for under it.
+yaml::Node withStandardParts(yaml::Node root, const Library& library)
+{
+    const auto part = [&library](const char* name) {
+        return withStandardCalls(standardPart(word(name)), library);
+    };
     const yaml::Node* script = root.findPath(word("actions/replace-certificates/run"));
     if (script != nullptr && script->text.contains(u"certificates_replace")) {
-        root = yaml::overlaid(standardPart(word("certificates")), root);
+        root = yaml::overlaid(part("certificates"), root);
     }
     if (root.find(word("service")) == nullptr) {
         return root;
     }
-    yaml::Node base = standardPart(word("service"));
+    yaml::Node base = part("service");
     for (yaml::Entry& entry : base.entries) {
         if (entry.key == word("discover") && root.find(entry.key) != nullptr) {
             entry.value = {}; // it is replaced, not merged
@@ -57,7 +74,7 @@ yaml::Node withStandardParts(yaml::Node root)
     }
     if (const yaml::Node* package = root.find(word("package"));
         package != nullptr && package->find(word("kind")) != nullptr) {
-        base = yaml::overlaid(base, standardPart(word("package")));
+        base = yaml::overlaid(base, part("package"));
     }
     return yaml::overlaid(base, root);
 }
@@ -80,8 +97,9 @@ Definition readSections(yaml::Report& report, const yaml::Node& root, const QByt
     if (const yaml::Node* format = root.find(word("format"));
         format != nullptr && format->text.toInt() >= 2) {
         out.format = 2;
-        out.source = withStandardParts(withIncluded(root, report));
+        out.source = withIncluded(root, report);
         library = libraryWith(functions, report);
+        out.source = withStandardParts(out.source, library);
     }
     const detail::Reading file{report, out, library};
     yaml::MapReader in(

@@ -58,7 +58,7 @@ public:
         m_spared +=
             check::captures(
                 script,
-                R"re((?:\bhave|command -v|\bwhich|\btype| -[xef]|<<-?) *['"]?([$\w./-]+))re")
+                R"re((?:[\W_]have|^have|command -v|\bwhich|\btype| -[xef]|<<-?) *['"]?([$\w./-]+))re")
             + check::captures(script, R"((?<![\w-])(\w+) *\(\))");
         m_assigned += check::captures(script, R"((?<![\w-])(\w+)=)");
         // This is not a full parser, so a line is at the top level only if its indentation agrees.

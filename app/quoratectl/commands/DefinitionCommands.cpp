@@ -62,6 +62,7 @@ void reportCheck(Session& session, const systems::check::Outcome& outcome)
     TextList warnings;
     (definition.format > 1 || session.arguments().has("--strict") ? problems : warnings) +=
         outcome.mistakes;
+    warnings += outcome.notes;
     if (definition.isUnfinished) {
         warnings.append(Text::tr("Nothing can be planned until you complete the definition and "
                                  "remove \"unfinished: true\"."));

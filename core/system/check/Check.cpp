@@ -181,7 +181,7 @@ private:
         for (const auto lint : {lintPrograms, lintScripts, lintActions, lintProcedures}) {
             lint(m_subject, m_out);
         }
-        for (TextList* list : {&m_out.errors, &m_out.mistakes}) {
+        for (TextList* list : {&m_out.errors, &m_out.mistakes, &m_out.notes}) {
             for (const Text& text : std::exchange(*list, {})) {
                 if (!list->contains(text)) {
                     list->append(text);

@@ -13,6 +13,7 @@ struct Outcome {
     int recordings = 0;
     TextList errors{};   ///< all others
     TextList mistakes{}; ///< in files that load, but probably do not do what was meant
+    TextList notes{};    ///< never a reason to fail
 };
 
 /// Checks the definition in `folder` and its procedures, and replays the files in the folder

@@ -10,6 +10,12 @@
 namespace quorate::systems::check {
 namespace {
 
+Text inFunctionsFile(const Subject& subject, qsizetype at, const Text& message)
+{
+    return Text::layout("%1/functions.sh:%2:1: %3")
+        .arg(subject.definition->folder, subject.functions.left(at).count(u'\n') + 1, message);
+}
+
 struct Script {
     const Subject& subject;
     QString field;
@@ -20,12 +26,9 @@ struct Script {
     void flag(const QString& excerpt, const Text& message) const
     {
         const qsizetype at = subject.functions.indexOf(excerpt);
-        const Text located = at < 0 || subject.file.text(field).contains(excerpt)
-                                 ? subject.file.at(field, message, excerpt)
-                                 : Text::layout("%1/functions.sh:%2:1: %3")
-                                       .arg(subject.definition->folder,
-                                            subject.functions.left(at).count(u'\n') + 1, message);
-        out.mistakes.append(located);
+        out.mistakes.append(at < 0 || subject.file.text(field).contains(excerpt)
+                                ? subject.file.at(field, message, excerpt)
+                                : inFunctionsFile(subject, at, message));
     }
 };
 
@@ -192,6 +195,46 @@ void lintRequests(const Script& script, const Instruction& instruction)
     }
 }
 
+struct Note {
+    QString name;
+    qsizetype at = 0;
+    Text message;
+};
+
+/// The first place at which the code reuses each name of the library, or calls a private function.
+std::vector<Note> libraryNotes(const QString& code, const QStringList& ownFunctions)
+{
+    static const QStringList standard = Library::standard().names();
+    static const QRegularExpression mention =
+        regex(R"((?<![\w$./{-])(\w+)(?![\w=./-])( *\( *\))?)");
+    QStringList done = ownFunctions + functionsDefinedIn(code) + Library::publicNames();
+    std::vector<Note> notes;
+    for (const QRegularExpressionMatch& match : mention.globalMatch(scanShell(code).commands)) {
+        const QString name = match.captured(1);
+        const bool defines = match.hasCaptured(2);
+        if (standard.contains(name) && (defines || !done.contains(name))) {
+            const Text message =
+                defines ? Text::tr("the library also has a function named \"%1\"; only your own "
+                                   "scripts call yours")
+                        : Text::tr("\"%1\" is a private function of the library, and may change "
+                                   "in a later release");
+            notes.push_back({name, match.capturedStart(), message.arg(name)});
+            done.append(name);
+        }
+    }
+    return notes;
+}
+
+void noteLibraryUse(const Script& script, const QStringList& ownFunctions)
+{
+    const SourceFile& file = script.subject.file;
+    if (script.subject.definition->format > 1) {
+        for (const Note& note : libraryNotes(file.text(script.field), ownFunctions)) {
+            script.out.notes.append(file.at(script.field, note.message, note.name));
+        }
+    }
+}
+
 } // namespace
 
 void lintScripts(const Subject& subject, Outcome& out)
@@ -205,6 +248,10 @@ void lintScripts(const Subject& subject, Outcome& out)
     const QString inFunctions = syntaxError(subject.functions);
     if (!inFunctions.isEmpty()) {
         out.errors.append(Text::layout("%1/functions.sh: %2").arg(definition.folder, inFunctions));
+    }
+    const QStringList ownFunctions = functionsDefinedIn(subject.functions);
+    for (const Note& note : libraryNotes(subject.functions, ownFunctions)) {
+        out.notes.append(inFunctionsFile(subject, note.at, note.message));
     }
     for (const auto& [path, instruction] : all) {
         const QString run = path + word(".run");
@@ -220,6 +267,7 @@ void lintScripts(const Subject& subject, Outcome& out)
                 lintVariables(script, text);
                 lintDialect(script, text);
                 lintCalls(script, text);
+                noteLibraryUse(script, ownFunctions);
             }
         }
     }

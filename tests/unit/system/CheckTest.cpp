@@ -73,6 +73,7 @@ TEST_F(SystemCheck, ShippedDefinitionsHaveNoMistakesAndMatchTheirRecordings)
     QStringList replayed;
     for (const auto& [id, shipped] : definitionFolders(folder.path())) {
         EXPECT_EQ(report(shipped, recordings.filePath(id)), "");
+        EXPECT_EQ(english(outcome.notes), QStringList());
         if (outcome.recordings > 0) {
             replayed.append(id);
         }
@@ -84,6 +85,25 @@ TEST_F(SystemCheck, ShippedDefinitionsHaveNoMistakesAndMatchTheirRecordings)
 TEST_F(SystemCheck, TheTemplateHasNoMistakes)
 {
     EXPECT_EQ(report(createDefinition(folder.path(), u"own"_qs, {}).value(), folder.path()), "");
+    EXPECT_EQ(english(outcome.notes), QStringList());
+}
+
+TEST_F(SystemCheck, NamesOfTheLibraryAreOnlyNoted)
+{
+    folder.write(u"functions.sh"_qs,
+                 "# check_exec\nfirst() { check_space; has_systemd; }\ncheck_space() { :; }\n");
+    EXPECT_EQ(reportWith({{"SCRIPT", "first; check_space; have ls; echo 'host_ports'\n"
+                                     "      die() { exit 1; }\n      path_chain /"}}),
+              "");
+    const auto note = [](const char* pattern) { return testing::ContainsRegex(pattern); };
+    std::vector<std::string> notes;
+    for (const Text& text : outcome.notes) {
+        notes.push_back(text.english().toStdString());
+    }
+    EXPECT_THAT(notes, testing::ElementsAre(note("functions.sh:2:1: .has_systemd. is a private"),
+                                            note("functions.sh:3:1: .* also has .*check_space"),
+                                            note("system.yaml:22:1: .* also has .*die"),
+                                            note("system.yaml:23:1: .*path_chain. is a private")));
 }
 
 TEST_F(SystemCheck, LookAlikesAreNotMistakes)
