@@ -8,7 +8,8 @@ readonly rounds=${QUORATE_BENCH_ROUNDS:-5}
 readonly many_hosts=${QUORATE_BENCH_HOSTS:-50}
 rows=$(readlink -m "${QUORATE_BENCH_ROWS:-/dev/null}")
 readonly rows
-ssh_options=() # OpenSSH's defaults
+ssh_options=()       # OpenSSH's defaults
+stabilisation='10 s' # as in production; bench_upgrade subtracts it
 declare -A series
 
 # ---------------------------------------------------------------------------------------------------- figures

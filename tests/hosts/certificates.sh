@@ -10,7 +10,7 @@ source "$(dirname "$0")/etcd-layout.sh"
 readonly both=serverAuth,clientAuth cluster=(--for shop)
 
 write() { lab run "$1" sh -c "mkdir -p ${2%/*}; cat >$2"; } # host path
-replace() { ctl cert replace "$@" "${cluster[@]}" --yes; }
+replace() { with_stabilisation ctl cert replace "$@" "${cluster[@]}" --yes; }
 fingerprint() { openssl x509 -noout -fingerprint -sha256; }
 attributes() { on_each "$hosts" "find $* ! -type d -printf '%p %y %u %g %m\n' | sort"; } # folders…
 contents() { on_each "$hosts" "find $* -type f -exec sha256sum {} + | sort"; }         # folders…
@@ -73,7 +73,7 @@ case_etcd() {
   issue_for_members new peer peer-ca "$both"
   trace switch mv '*/next\ *'
   hold switch
-  ctl_start cert replace new "${cluster[@]}" --yes
+  with_stabilisation ctl_start cert replace new "${cluster[@]}" --yes
   await_event switch
   ctl_kill
   is_healthy
@@ -124,7 +124,7 @@ case_etcd_ca() {
   trace switch mv '*/next\ *'
   trace restart systemctl 'restart\ *'
   lab load
-  ctl_start cert replace new "${cluster[@]}" --change-ca --yes --accept manual-steps
+  with_stabilisation ctl_start cert replace new "${cluster[@]}" --change-ca --yes --accept manual-steps
   for event in 'restart '{1,2,3} 'switch '{2,4,6}; do await_event "${event% *}" "${event#* }"; done
   await "the confirmation" is_guided_or_driver_ended 1
   move_clients
@@ -214,7 +214,7 @@ case_proxies() {
   expect_served 443 new/shop.crt -servername shop.example.com
   expect_served 443 old/blog.crt
   expect_keys_secret new
-  ctl cert rollback "${cluster[@]}" --yes
+  with_stabilisation ctl cert rollback "${cluster[@]}" --yes
   expect_served 443 old/shop.crt -servername shop.example.com
   expect_unharmed 0
 

@@ -156,7 +156,7 @@ case_partition_and_full_database() {
   expect_output etcd-reclaim-space
   expect_refused_run 'quota after a restart' etcd-restart
   on_each "$hosts" 'mv /usr/bin/etcdctl /opt' # the gateway has to do it
-  ctl recover etcd-reclaim-space --yes
+  with_stabilisation ctl recover etcd-reclaim-space --yes
   on_each "$hosts" 'mv /opt/etcdctl /usr/bin'
   on 1 'etcdctl put after compaction; etcdctl get --keys-only filler | grep filler'
   ctl status

@@ -238,7 +238,7 @@ case_upgrade() {
   lab load
   refused package-sha256-mismatch package stage "$deb" --sha256 "$(printf %064d 0)"
   ctl package stage "$deb" --sha256 "$(sha256 "$deb")"
-  ctl plan --procedure etcd-upgrade --package "$deb" --param stabilisation="10 s" -o plan.yaml
+  ctl plan --procedure etcd-upgrade --package "$deb" --param stabilisation="$stabilisation" -o plan.yaml
   grep -q 'force-confold' plan.yaml || fail "the plan does not show the commands"
   local leader
   leader=$(lab leader)

@@ -154,6 +154,7 @@ case_colleague_runs_plan_through_power_cut() {
 
 case_power_cut_of_bystander() {
   local first bystander
+  stabilisation=$stabilisation_window # the power is cut before the next member's turn
   start_upgrade
   await_event install
   first=$(events install)

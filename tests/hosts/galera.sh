@@ -159,7 +159,7 @@ case_bootstrap() {
   for host in $hosts; do expect_equal "the rows on host-$host" "$(sql "$host" 'select count(*) from lab.writes')" 2; done
 
   on 1 'systemctl stop mariadb; systemctl start mariadb.socket'
-  ctl recover galera-start --yes
+  with_stabilisation ctl recover galera-start --yes
   ctl status
 }
 

@@ -183,7 +183,7 @@ case_tasks() {
   ctl cert list
   expect_output 'server.crt on host-3'
   issue_new_certificate
-  ctl cert replace new.crt new.key lab/ca.crt --for key-manager@host-1 --yes
+  with_stabilisation ctl cert replace new.crt new.key lab/ca.crt --for key-manager@host-1 --yes
   hosts='1 3' expect_new_certificate
 
   note "a server with a running job is not rebooted"

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Shared by the tests on real hosts. A test script defines functions named case_NAME and ends with `run_case "$@"`.
 # Usage: SCRIPT QUORATECTL NAME. Set QUORATE_KEEP_LAB=1 to keep the hosts' disks and the console's home folder.
-# Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority.
+# Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority, and QUORATE_TEST_STABILISATION="10 s" for a production cluster's minimum.
 #
 # `set -e` misses three kinds of failure, which lib-test.sh shows to fail a case all the same:
 # - In a subshell, such as $(…) in an argument: see on_error. Keep $(…) out of `[[ … ]] || fail`, where nothing notices.
@@ -13,6 +13,9 @@ set -euo pipefail
 source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
 readonly source_dir lab_script=$source_dir/tests/lab/hosts.sh
 readonly patience=180 # seconds; generous, because the tests share the machine with others
+stabilisation=${QUORATE_TEST_STABILISATION:-1 s} # in seconds; a case that acts during this time sets $stabilisation_window
+# shellcheck disable=SC2034 # the cases use it
+readonly stabilisation_window='10 s'
 ssh_options=('Host *' '  KexAlgorithms curve25519-sha256') # the default key exchange costs far more processor time
 
 note() { printf '[%3d s] %s\n' "$SECONDS" "$*"; }
@@ -246,7 +249,9 @@ connect() { # system [options…]
 }
 colleague() { home=$folder/colleague "$@"; }
 stage() { ctl package stage "$1" --sha256 "$(sha256 "$1")" "${@:2}"; }
-plan() { ctl plan --procedure "$@" --param stabilisation="10 s" -o plan.yaml; }
+with_stabilisation() { "$@" --param stabilisation="$stabilisation"; } # command…
+beyond_stabilisation() { echo $((${stabilisation% s} + $1)); }         # seconds
+plan() { with_stabilisation ctl plan --procedure "$@" -o plan.yaml; }
 
 # Makes an editable copy of a shipped definition, which replaces the shipped one, and prints its folder.
 copy_definition() {

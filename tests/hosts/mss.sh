@@ -13,7 +13,7 @@ operator() { # title host
     'Install the online updates'* | 'Install the new updates'*) on "$2" 'appliance-console update-now' ;;
     'Install the upgrade'*) on "$2" 'appliance-console upgrade' ;;
     # This node stays Ready for longer than the stabilisation time after the step is confirmed.
-    'Reboot host-1') on 1 'systemd-run -q --on-active=15 --timer-property=AccuracySec=100ms appliance-console reboot' ;;
+    'Reboot host-1') on 1 "systemd-run -q --on-active=$(beyond_stabilisation 5) --timer-property=AccuracySec=100ms appliance-console reboot" ;;
     Reboot*) on "$2" 'systemd-run -q appliance-console reboot' ;;
     Check*) value=$(on "$2" 'appliance-console updates' | sed 's/^0$/no/; s/^[0-9]\+$/yes/') ;;
     'Start SSH'*) on "$2" 'appliance-console start-ssh' ;;
@@ -100,7 +100,7 @@ case_vm_update() {
   on 1 'touch /run/fail-scale'
   (
     await "the reboot of host-2" on 2 'test ! -e /run/fail-boot'
-    sleep 20 # twice the stabilisation time; a run that goes on meanwhile is recorded as a violation
+    sleep "$(beyond_stabilisation 10)" # a run that goes on meanwhile is recorded as a violation
     on 2 'cspctl start; cspctl enable'
   ) &
   ends_with=1 operate operator run resume
@@ -187,6 +187,7 @@ case_linux_cancelled() {
 
   note "after the last node, only the scaling is left"
   on 2 'touch /etc/csp/vendor-key'
+  stabilisation=$stabilisation_window # the run is cancelled before it gets to the scaling
   plan mss-linux-upgrade --package "$installer"
   ctl_start upgrade --plan plan.yaml --yes "${warnings[@]}" --accept mixed-versions
   guided 'Remove obsolete activation files'

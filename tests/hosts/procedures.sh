@@ -27,7 +27,7 @@ patch_os() { # system hosts package most-down
   for host in $hosts; do
     boots[host]=$(boot_id "$host")
     # The host keeps answering for a while after the reboot command. That must not count as being back.
-    on "$host" 'systemd-run -q --unit slow-stop -p RemainAfterExit=yes -p After="ssh.service etcd.service" -p ExecStop="/bin/sleep 12" true'
+    on "$host" "systemd-run -q --unit slow-stop -p RemainAfterExit=yes -p After='ssh.service etcd.service' -p ExecStop='/bin/sleep $(beyond_stabilisation 4)' true"
   done
   before=$(on 1 "dpkg-query -W $3")
   connect "$1"

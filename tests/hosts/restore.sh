@@ -188,7 +188,7 @@ case_refused_cancelled_and_host_off() {
   refused checks-failed recover etcd-start --yes
   expect_output recovery-flags
   on 2 'sed -i /FORCE_NEW/d /etc/default/etcd'
-  ctl recover etcd-start --yes
+  with_stabilisation ctl recover etcd-start --yes
   expect_keys 'a b later' '2 3'
   on 1 '[ ! -e /var/lib/etcd/default ]' || fail "the member without data was started"
 
@@ -215,7 +215,7 @@ case_full_database() {
   exits 1 ctl "${restore[@]}"
   expect_stop '.*' 'database is full'
   ctl backup create --yes # beside the stopped run
-  ctl recover etcd-reclaim-space --yes
+  with_stabilisation ctl recover etcd-reclaim-space --yes
   kv 1 'put b 2'
   expect_keys 'a b'
 }

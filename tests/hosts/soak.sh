@@ -7,6 +7,7 @@
 source "$(dirname "$0")/lib.sh"
 
 readonly seeds=${QUORATE_SOAK_SEEDS:-1 2 3 4 5 6} runs=${QUORATE_SOAK_RUNS:-5} # runs for each seed
+stabilisation=$stabilisation_window # for the faults and the cancellation in the step "Wait until"
 readonly seconds_per_run_max=300 # on average; this only ends a batch that hangs
 readonly notice_seconds=5        # after this time, Quorate has to know that a member is down
 readonly stops_max=4             # after one fault

@@ -132,7 +132,7 @@ case_hardened_upgrade() {
   lab load
   typed package stage "$deb" --sha256 "$(sha256 "$deb")"
   expect_prompts 1 1
-  typed plan --procedure etcd-upgrade --package "$deb" --param stabilisation="10 s" -o plan.yaml
+  typed plan --procedure etcd-upgrade --package "$deb" --param stabilisation="$stabilisation" -o plan.yaml
   typed upgrade --plan plan.yaml --yes
   expect_prompts 1 1
   expect_etcd_version 3.5
@@ -155,7 +155,7 @@ case_hardened_patch_os() {
   done
   trace reboot systemctl reboot
   connect_typed
-  typed plan --procedure etcd-patch-os --param stabilisation="10 s" -o plan.yaml
+  typed plan --procedure etcd-patch-os --param stabilisation="$stabilisation" -o plan.yaml
   typed upgrade --plan plan.yaml --yes
   expect_prompts 1 1
   expect_once_each reboot
