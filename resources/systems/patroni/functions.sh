@@ -184,14 +184,17 @@ patroni_configure() (
 )
 
 # Prints "RANK PRIORITY URL HOST:PORT NAME" for the leader (rank 0), synchronous standbys (1), other candidates (2) and the rest (3).
-patroni_members() {
-  patroni_api -f --url "$endpoint/cluster" | json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
+patroni_members() { patroni_api -f --url "$endpoint/cluster" | patroni_listed | sort -k 1,1n -k 2,2nr; }
+
+# The same for the list on standard input, unsorted. A missing URL becomes "-".
+patroni_listed() {
+  json_flatten | awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
     END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
       priority = v[m "tags.failover_priority"] == "" ? 1 : v[m "tags.failover_priority"] + 0
       barred = priority <= 0 || (v[m "tags.nofailover"] v[m "tags.noloadbalance"]) !~ /^(false)*$/
       sub(/\/patroni$/, "", v[m "api_url"])
-      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] == "replica" ? 2 : 1), priority, v[m "api_url"],
-        v[m "host"] ":" v[m "port"], v[m "name"] } }' | sort -k 1,1n -k 2,2nr
+      print (v[m "role"] ~ /leader/ ? 0 : barred ? 3 : v[m "role"] == "replica" ? 2 : 1), priority, (v[m "api_url"] == "" ? "-" : v[m "api_url"]),
+        v[m "host"] ":" v[m "port"], v[m "name"] } }'
 }
 
 # URL. Prints the names of those that stream from this member.
@@ -335,14 +338,10 @@ patroni_ask_each() (
 patroni_cluster() (
   both=$(patroni_api -f --fail-early -w '\n' --url "$endpoint/cluster" --url "$endpoint/config") || [ -n "$both" ] || exit
   printf '%s\n' "$both" | sed -En '1p; 2s/.*"(synchronous_mode)": "?([[:alnum:]]+).*/\1=\2/p'
-  set -f --
-  IFS='"' key=''
-  for word in $both; do
-    case $key:$word in *:': ') continue ;; name:*) name=$word ;; api_url:*) [ "$name" = "$member_name" ] || set -- "$@" "${word%/patroni}/liveness" ;; esac
-    key=$word
-  done
-  unset IFS
-  patroni_ask_each '%{time_connect} %{url_effective}' "$@"
+  set -f
+  # shellcheck disable=SC2046 # URLs have no spaces
+  patroni_ask_each '%{time_connect} %{url_effective}' $(printf '%s\n' "$both" | head -n 1 | patroni_listed |
+    while read -r _ _ url _ name; do [ "$name" = "$member_name" ] || [ "$url" = - ] || echo "$url/liveness"; done)
 )
 
 # Connects to the member that holds the leader lock. This runs twice a second, so it does not read the configuration.
@@ -351,17 +350,17 @@ patroni_probe() (
   if ! list=$(patroni_api -f -m 0.8 --url "$endpoint/cluster"); then
     case $(patroni_api -m 0.2 --url "$endpoint/patroni") in
       *'"pause"'* | *failsafe_mode_is_active*) ;;
-      *'"role": "replica"'*cluster_unlocked*) die "This host knows of no primary." ;;
+      *'"role": "replica"'*cluster_unlocked* | *cluster_unlocked*'"role": "replica"'*) die "This host knows of no primary." ;;
     esac
     not_verified "Patroni does not list its members."
   fi
-  primary=${list#*'leader", "state"'}
-  [ "$primary" != "$list" ] || die "The cluster has no primary."
-  primary=${primary%%\}*}
-  host=${primary#*'"host": "'} number=${primary#*'"port": '}
-  [ "$number" != "$primary" ] || not_verified "Patroni does not give the primary's address."
+  set -f
+  # shellcheck disable=SC2046 # the fields of one line
+  set -- $(printf '%s\n' "$list" | patroni_listed | grep '^0 ')
+  [ $# -gt 0 ] || die "The cluster has no primary."
+  case $4 in *: | :[0-9]*) not_verified "Patroni does not give the primary's address." ;; esac
   export HOME=/
-  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres -h "${host%%\"*}" -p "${number%%,*}" -t 1
+  exec setpriv --reuid nobody --regid 65534 --clear-groups --no-new-privs "$bin_dir/pg_isready" -U postgres -h "${4%:*}" -p "${4##*:}" -t 1
 )
 
 # Prints the name of the best replica that streams from this primary, confirms that it is in sync, and accepts connections.
