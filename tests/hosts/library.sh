@@ -9,13 +9,14 @@ start_host() { # packages…
   (($# == 0)) || lab install 1 "$@"
   lab put 1 /opt/library "$source_dir"/resources/standard/*.sh
   lab put 1 /opt/node "$source_dir"/resources/node/*.sh
+  for name in keepalived patroni; do lab put 1 "/opt/systems/$name" "$source_dir/resources/systems/$name"/{functions.sh,system.yaml}; done
   lab put 1 /opt/tests "$source_dir"/tests/library/*.sh
 }
 try() { on 1 "sh /opt/tests/on-host.sh /opt/library $*"; }
 
 case_debian() {
   start_host
-  try job_environment service_ends service_stops service_starts
+  try job_environment service_ends service_stops systems_stop service_starts
   try look_alikes container rights tarball_owner failed_start one_restart apt_files apt_interrupted apt_repository
 }
 

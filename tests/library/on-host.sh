@@ -61,6 +61,28 @@ test_service_stops() {
   prints '' etcd_find
 }
 
+# NAME FOUND SCRIPT. The script prints FOUND while the service of that name runs, but not while it is stopping.
+ignores_stopping() {
+  cp /bin/sleep "$1"
+  start_unit "stopping-$1" Type=exec "ExecStart=$work/$1 600" KillSignal=SIGCONT
+  children=$(systemctl show -p MainPID --value "$unit")
+  succeeds eval "set +u; $3"
+  says "$2"
+  systemctl stop --no-block "$unit"
+  await is_in_state deactivating
+  said=$(call eval "set +u; $3" 2>&1) || true
+  kill "$children"
+  case $said in *"$2"*) fail "$1 was examined: $said" ;; esac
+}
+
+test_systems_stop() {
+  ignores_stopping patroni "program=$work/patroni" ". $library/../systems/patroni/functions.sh; patroni_find"
+  system=$library/../systems/keepalived
+  ignores_stopping keepalived Runs=yes ". $system/functions.sh; $(sed '1,/^    vrrp:/d; /^      as:/,$d; /^      run: |/d' "$system/system.yaml")"
+  ignores_stopping haproxy "program=$work/haproxy" \
+    ". $system/functions.sh; $(call yaml_flatten <"$system/system.yaml" | call value_of discover.answers.proxy.run)"
+}
+
 test_service_starts() {
   mkfifo unread
   start_unit forked 'ExecStart=/bin/sleep 600' "StandardOutput=file:$work/unread"

@@ -106,6 +106,27 @@ TEST_F(SystemCheck, NamesOfTheLibraryAreOnlyNoted)
                                             note("system.yaml:23:1: .*path_chain. is a private")));
 }
 
+TEST_F(SystemCheck, WithoutAProgramTheSecuredSettingsCountOnlyWhileNothingIsFound)
+{
+    ASSERT_TRUE(QDir().mkpath(folder.path(u"tests"_qs)));
+    folder.write(u"tests/running.yaml"_qs, R"yaml(node: host-1
+discover:
+  answers: {own: {text: dir=/now}, secured: {text: data-dir=/then}}
+  expect: {found: true, settings: {data-dir: /now}}
+)yaml");
+    folder.write(u"tests/stopped.yaml"_qs, R"yaml(node: host-1
+discover:
+  answers: {own: {}, secured: {text: data-dir=/then}}
+  expect: {found: false, settings: {data-dir: /then}}
+)yaml");
+    EXPECT_EQ(reportWith({{"SCRIPT", "true"}, {"poll:", R"yaml(discover:
+  answers: {own: {run: queuectl where, as: pairs}}
+  jq: '.own.pairs.dir | {found: (. != null), settings: {"data-dir": .}}'
+poll:)yaml"}}),
+              "");
+    EXPECT_EQ(outcome.recordings, 2);
+}
+
 TEST_F(SystemCheck, LookAlikesAreNotMistakes)
 {
     EXPECT_EQ(reportWith({{".state.pairs",
