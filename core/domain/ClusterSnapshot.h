@@ -39,6 +39,8 @@ struct NodeRecord {
 
     /// True if the last attempt succeeded.
     [[nodiscard]] bool isReachable() const { return last.has_value() && !error.has_value(); }
+    /// False for a member that only its peers report: it has no address and is never polled.
+    [[nodiscard]] bool isInClusterFile() const { return !address.isEmpty() || last || attemptedAt; }
     /// Needs `last`.
     [[nodiscard]] TimePoint heardAt() const { return unchangedAt.value_or(last->observedAt); }
     [[nodiscard]] bool cannotBeAsked() const { return error && error->code == kCannotAsk; }

@@ -117,7 +117,7 @@ Text peersWait(const PeerWords& words)
 Said tellSilence(const NodeRecord* record, const PeerWords& words)
 {
     const Text waiting = words.ready > 0 && words.graceEndsAt ? peersWait(words) : Text();
-    if (!record || (record->address.isEmpty() && !record->last && !record->attemptedAt)) {
+    if (!record || !record->isInClusterFile()) {
         return {{QT_TRANSLATE_NOOP("Text", "%1 is not in the cluster file"),
                  QT_TRANSLATE_NOOP("Text", "%1 are not in the cluster file")},
                 Text::tr("Quorate cannot query it")};

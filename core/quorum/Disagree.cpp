@@ -43,7 +43,7 @@ void membership(const Evidence& evidence, List& list)
             continue; // workers are never queried directly; there may be thousands
         }
         const Observation* answer = evidence.freshOf(record.id);
-        const bool inFile = !record.address.isEmpty() || record.last || record.attemptedAt;
+        const bool inFile = record.isInClusterFile();
         if (!role) {
             if (inFile && (!answer || !answer->viewOf(record.id))) {
                 list.push_back({DisagreementKind::Membership, Severity::Info,

@@ -96,9 +96,8 @@ Sentence cutOff(const Evidence& evidence)
     if (nodes.empty()) {
         return withUnknown(Text::tr("No nodes are known"), {});
     }
-    const bool allFail = std::ranges::all_of(nodes, [](const NodeRecord& r) {
-        return r.error.has_value() || (!r.last && !r.attemptedAt && r.address.isEmpty());
-    });
+    const bool allFail = std::ranges::all_of(
+        nodes, [](const NodeRecord& r) { return r.error.has_value() || !r.isInClusterFile(); });
     if (const auto unasked = std::ranges::find_if(nodes, &NodeRecord::cannotBeAsked);
         allFail && unasked != nodes.end()) {
         return withUnknown(

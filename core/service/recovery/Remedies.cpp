@@ -25,7 +25,7 @@ QStringList presentTroubles(const ClusterStatus& status)
     for (const quorum::Problem& problem : verdict.problems) {
         const NodeRecord* node = status.snapshot->node(problem.node);
         const bool awaitsFirstPoll =
-            node != nullptr && !node->address.isEmpty() && !node->attemptedAt;
+            node != nullptr && node->isInClusterFile() && !node->attemptedAt;
         if (!awaitsFirstPoll) {
             ids.append(problem.id);
         }
