@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/Time.h"
 
-#include "core/base/UpperBound.h"
-
 #include <QDateTime>
 #include <QRegularExpression>
 #include <QTimeZone>

@@ -17,5 +17,7 @@ QString toIso(TimePoint time);
 [[nodiscard]] Result<TimePoint> fromIso(const QString& text);
 /// "48 s", "12 min", "2 h 05 min", "6 d". For display: rounded down, in one or two units.
 QString toDurationText(Millis duration);
+/// The same, rounded up, so that the true duration stays within a range.
+[[nodiscard]] QString upperBoundText(Millis duration);
 
 } // namespace quorate

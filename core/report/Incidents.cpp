@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Incidents.h"
 
-#include "core/base/UpperBound.h"
 #include "core/report/ReportText.h"
 #include "core/run/Availability.h"
 #include "core/run/Checkpoint.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Outage.h"
 
-#include "core/base/UpperBound.h"
 #include "core/domain/Observation.h"
 #include "core/service/alert/IncidentStates.h"
 #include "core/service/connection/HistoryKeeper.h"
