@@ -89,11 +89,26 @@ Library libraryWith(const QByteArray& functions, yaml::Report& report)
     return library;
 }
 
+std::map<QString, JqPlace> jqPlacesIn(const yaml::Node& root)
+{
+    std::map<QString, JqPlace> places;
+    for (const yaml::Entry& section : root.entries) {
+        if (const yaml::Node* program = section.value.find(word("jq"))) {
+            const QString& text = program->text;
+            places[section.key] = {program->line - (text.contains(u'\n') ? 0 : 1),
+                                   text.count(u'\n') + (text.endsWith(u'\n') ? 0 : 1),
+                                   section.value.find(word("finish")) != nullptr};
+        }
+    }
+    return places;
+}
+
 Definition readSections(yaml::Report& report, const yaml::Node& root, const QByteArray& functions)
 {
     Definition out;
     Library library;
-    out.source = out.ownSource = root;
+    out.source = root;
+    out.jqPlaces = jqPlacesIn(root);
     if (const yaml::Node* format = root.find(word("format"));
         format != nullptr && format->text.toInt() >= 2) {
         out.format = 2;

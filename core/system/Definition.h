@@ -116,6 +116,13 @@ struct Hold {
 /// The health gate that runs over a new connection to Hold::fallbackPort.
 inline constexpr QLatin1String kVerifyFallbackPort("verify-fallback-port");
 
+/// Where the `jq` of a section is in system.yaml.
+struct JqPlace {
+    qsizetype lineBefore = 0;
+    qsizetype lines = 0;
+    bool hasFinish = false;
+};
+
 /// A system.yaml (docs/guide/systems.md). Immutable once loaded.
 struct Definition : procedure::SystemActions {
     QString id{};
@@ -156,7 +163,7 @@ struct Definition : procedure::SystemActions {
     Query properties{};
     /// The file with the standard parts merged in, and its scripts as they were written.
     procedure::yaml::Node source{};
-    procedure::yaml::Node ownSource{}; ///< without the standard and included parts
+    std::map<QString, JqPlace> jqPlaces{}; ///< by section, for the programs in the file itself
 
     [[nodiscard]] bool signsIn() const { return https && !https->signIn.isEmpty(); }
 };

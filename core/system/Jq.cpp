@@ -35,16 +35,13 @@ QString firstError(const QJsonObject& reply)
 /// "LINE:1: FIELD" for a line of the compiled program, in which `finish` follows `jq`.
 QString placeOfLine(const Definition& definition, const QString& section, qsizetype line)
 {
-    const procedure::yaml::Node* parent = definition.ownSource.find(section);
-    const procedure::yaml::Node* program =
-        parent != nullptr ? parent->find(QStringLiteral("jq")) : nullptr;
-    if (program == nullptr) {
+    const auto found = definition.jqPlaces.find(section);
+    if (found == definition.jqPlaces.end()) {
         return QStringLiteral("1:1: %1.jq").arg(section);
     }
-    const qsizetype last = program->text.count(u'\n') + (program->text.endsWith(u'\n') ? 0 : 1);
-    const qsizetype before = program->line - (program->text.contains(u'\n') ? 0 : 1);
+    const auto [before, last, hasFinish] = found->second;
     // An unclosed bracket in `jq` also shows only after its end.
-    const bool mayBeFinish = line > last && parent->find(QStringLiteral("finish")) != nullptr;
+    const bool mayBeFinish = line > last && hasFinish;
     return QStringLiteral("%1:1: %2%3")
         .arg(QString::number(before + std::clamp<qsizetype>(line, 1, last)), section,
              QLatin1String(mayBeFinish ? "" : ".jq"));
