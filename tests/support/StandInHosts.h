@@ -46,8 +46,7 @@ public:
     /// Empty if there is no such file.
     [[nodiscard]] QByteArray read(const QByteArray& name) const
     {
-        const QString file = QString::fromUtf8(name);
-        return QFile::exists(m_folder.path(file)) ? m_folder.read(file) : QByteArray();
+        return m_folder.readIfPresent(QString::fromUtf8(name));
     }
     [[nodiscard]] qsizetype logins(const QByteArray& host) const
     {

@@ -29,6 +29,11 @@ QString TempDir::write(const QString& relative, const QByteArray& content) const
     return full;
 }
 
+QByteArray TempDir::readIfPresent(const QString& relative) const
+{
+    return QFile::exists(path(relative)) ? read(relative) : QByteArray();
+}
+
 QByteArray TempDir::read(const QString& relative) const
 {
     QFile file(path(relative));

@@ -17,6 +17,8 @@ public:
     /// Makes missing folders; returns the full path.
     QString write(const QString& relative, const QByteArray& content) const;
     [[nodiscard]] QByteArray read(const QString& relative) const;
+    /// Empty if there is no such file.
+    [[nodiscard]] QByteArray readIfPresent(const QString& relative) const;
     /// Keeps the folder, for looking at it after a failure.
     void keep() { m_dir.setAutoRemove(false); }
 

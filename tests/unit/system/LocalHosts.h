@@ -68,7 +68,7 @@ protected:
     /// Empty if there is no such file.
     [[nodiscard]] QByteArray read(const char* name) const
     {
-        return QFile::exists(path(name)) ? m_folder.read(test::text(name)) : QByteArray();
+        return m_folder.readIfPresent(test::text(name));
     }
 
     /// Follows the action on host "a" until `isWanted`, by default until it has ended.
