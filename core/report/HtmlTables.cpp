@@ -50,29 +50,37 @@ QString preformatted(const QString& name, const QString& text)
 
 } // namespace
 
-QString actionsList(const run::RunView& view, const procedure::Plan& plan,
-                    const ActionLabels& labels)
+std::vector<StartedCommand> startedCommands(const run::RunView& view, const procedure::Plan& plan)
 {
-    QString out;
+    std::vector<StartedCommand> out;
     for (const run::StepView& step : view.steps) {
         const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
         const act::Command* command =
             planned == plan.steps.end() ? nullptr : commandIn(planned->act);
-        if (command == nullptr || step.attempts == 0) {
-            continue;
+        if (command != nullptr && step.attempts > 0) {
+            out.push_back({&step, command});
         }
+    }
+    return out;
+}
+
+QString actionsList(const run::RunView& view, const procedure::Plan& plan,
+                    const ActionLabels& labels)
+{
+    QString out;
+    for (const auto& [step, command] : startedCommands(view, plan)) {
         QStringList variables;
         for (const auto& [name, value] : command->variables) {
             variables.append(name + u'=' + value);
         }
         out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
-                   .arg(escaped(step.id.value), escaped(step.title.english()))
-               + fact(labels.node, step.node.value_or(NodeId{}).value)
+                   .arg(escaped(step->id.value), escaped(step->title.english()))
+               + fact(labels.node, step->node.value_or(NodeId{}).value)
                + preformatted(QStringLiteral("Ran on"), command->host)
                + preformatted(labels.variables, variables.join(u'\n'))
                + preformatted(labels.command, command->run.text)
                + preformatted(labels.check, command->check.text)
-               + preformatted(labels.output, step.output) + QStringLiteral("</dl>\n");
+               + preformatted(labels.output, step->output) + QStringLiteral("</dl>\n");
     }
     return out;
 }

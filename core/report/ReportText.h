@@ -16,6 +16,13 @@ struct NodeLine {
 };
 std::vector<NodeLine> nodeLines(const procedure::Plan& plan, const History& history);
 
+struct StartedCommand {
+    const run::StepView* step;
+    const act::Command* command;
+};
+/// The steps that have sent a command at least once. Points into the arguments.
+std::vector<StartedCommand> startedCommands(const run::RunView& view, const procedure::Plan& plan);
+
 /// What kind of step: the word that plans use for it ("gate", "reboot").
 QString stepWordOf(const procedure::Plan& plan, const StepId& step);
 /// The texts of the accepted warnings, by id. Falls back to the id if the plan has no such warning.

@@ -263,24 +263,18 @@ void addOutput(doc::Document& out, const run::RunView& view, const procedure::Pl
 {
     detail::ScriptListing scripts;
     bool isFirst = true;
-    for (const run::StepView& step : view.steps) {
-        const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
-        const act::Command* command =
-            planned == plan.steps.end() ? nullptr : commandIn(planned->act);
-        if (command == nullptr || step.attempts == 0) {
-            continue;
-        }
+    for (const auto& [step, command] : detail::startedCommands(view, plan)) {
         if (std::exchange(isFirst, false)) {
             out.add(doc::Heading{u"Commands and their output"_qs});
         }
         out.add(
-            doc::Heading{step.id.value + u' ' + step.title.english(), doc::Heading::Level::Item},
-            doc::Facts{{{u"Node"_qs, step.node.value_or(NodeId{}).value},
+            doc::Heading{step->id.value + u' ' + step->title.english(), doc::Heading::Level::Item},
+            doc::Facts{{{u"Node"_qs, step->node.value_or(NodeId{}).value},
                         {u"Ran on"_qs, command->host},
                         {u"Variables"_qs, detail::variableLines(command->variables), true},
                         {u"Command"_qs, scripts.ownPart(command->run), true},
                         {u"Check"_qs, scripts.ownPart(command->check), true},
-                        {u"Output"_qs, step.output, true}}});
+                        {u"Output"_qs, step->output, true}}});
     }
     scripts.addFunctions(out);
 }
