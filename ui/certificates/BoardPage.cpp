@@ -347,8 +347,7 @@ void BoardPage::showActions()
                     return;
                 }
                 m_exchange->setEnabled(pairs && !pairs->empty());
-                m_restore->setEnabled(
-                    pairs && std::ranges::any_of(*pairs, &platform::CertificatePair::isOnHosts));
+                m_restore->setEnabled(pairs && platform::areOnHosts(*pairs));
                 if (!pairs) {
                     m_exchange->setToolTip(describe(pairs.error()).translated());
                 }

@@ -294,7 +294,7 @@ void ExchangeController::previewRestore(
     // `m_pairs` may not have arrived yet.
     deliver(m_exchanges.pairs(m_cluster), this,
             [this, use](const Result<std::vector<platform::CertificatePair>>& pairs) {
-                if (pairs && std::ranges::any_of(*pairs, &platform::CertificatePair::isOnHosts)) {
+                if (pairs && platform::areOnHosts(*pairs)) {
                     clear();
                     m_isRollback = true;
                     rehearse();

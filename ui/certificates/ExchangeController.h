@@ -58,7 +58,7 @@ public:
     [[nodiscard]] bool canGoBack() const;
     /// Whether the user installs the certificate; Quorate only writes the files and watches.
     [[nodiscard]] bool isByHand() const { return m_preview && m_preview->isByHand; }
-    [[nodiscard]] bool isOnHosts() const { return !m_pairs.empty() && m_pairs.front().isOnHosts; }
+    [[nodiscard]] bool isOnHosts() const { return platform::areOnHosts(m_pairs); }
     [[nodiscard]] bool isRollback() const { return m_isRollback; }
     [[nodiscard]] const QStringList& allowed() const { return m_allowed; }
     /// The rehearsal as text, for saving.

@@ -335,7 +335,7 @@ void restoreCertificate(Session& session)
         const ClusterId id = cluster.status()->identity.id;
         session.whenReady<Pairs>(session.services().exchanges().pairs(id), [&session, id](
                                                                                const Pairs& pairs) {
-            if (std::ranges::any_of(pairs, &platform::CertificatePair::isOnHosts)) {
+            if (platform::areOnHosts(pairs)) {
                 rehearseWish(session, {.cluster = id, .isRollback = true},
                              [&session](const ExchangeWish& wish, const ExchangePreview& preview) {
                                  apply(session, wish, preview);

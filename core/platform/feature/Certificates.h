@@ -5,6 +5,8 @@
 #include "core/net/Handshake.h"
 #include "core/platform/Platform.h"
 
+#include <algorithm>
+
 namespace quorate::platform {
 
 /// A part of a cluster that presents a certificate.
@@ -33,6 +35,12 @@ struct CertificatePair {
     TextList steps{};       ///< how a person installs it, if the id is "by-hand"; may be empty
     bool isOnHosts = false; ///< it stands for files on hosts, which a run replaces
 };
+
+/// Whether a run replaces and rolls back these pairs, rather than a single change.
+[[nodiscard]] inline bool areOnHosts(const std::vector<CertificatePair>& pairs)
+{
+    return std::ranges::any_of(pairs, &CertificatePair::isOnHosts);
+}
 
 struct CertificateExchange {
     QString id{};
