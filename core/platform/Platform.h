@@ -98,6 +98,11 @@ public:
     virtual ~Platform() = default;
 
     [[nodiscard]] virtual Capabilities capabilities() const = 0;
+    /// Capabilities::definition, without the cost of resolving every host's settings.
+    [[nodiscard]] virtual systems::DefinitionPtr definition() const
+    {
+        return capabilities().definition;
+    }
     /// Asks the cluster what this user may do; `capabilities` is complete afterwards. Does nothing
     /// on a platform with fixed capabilities.
     [[nodiscard]] virtual Async<bool> prepare(std::stop_token stop)

@@ -54,6 +54,9 @@ struct HostSetting {
     Source source = Source::Default;
 };
 
+/// The value of kKindSetting among hostSettings.
+[[nodiscard]] QString kindOfHost(const Findings& findings, const Variables& cluster,
+                                 const Variables& host);
 /// Every setting that is not a secret, in the definition's order. `cluster` and `host` are the
 /// values that the operator gave, by id.
 [[nodiscard]] std::vector<HostSetting> hostSettings(const Definition& definition,

@@ -67,6 +67,16 @@ Result<void> checkKind(const Definition& definition, const QString& kind)
                 Text::tr("Choose one of these: %1").arg(known.join(QStringLiteral(", "))));
 }
 
+QString kindOfHost(const Findings& findings, const Variables& cluster, const Variables& host)
+{
+    for (const Variables* values : {&host, &cluster, &findings.settings}) {
+        if (const auto found = values->find(kKindSetting); found != values->end()) {
+            return found->second;
+        }
+    }
+    return kOrdinaryKind;
+}
+
 std::vector<HostSetting> hostSettings(const Definition& definition, const Findings& findings,
                                       const Variables& cluster, const Variables& host)
 {
@@ -83,7 +93,7 @@ std::vector<HostSetting> hostSettings(const Definition& definition, const Findin
         }
         return {id, fallback};
     };
-    if (const auto kind = definition.kinds.find(resolved(kKindSetting, kOrdinaryKind).value);
+    if (const auto kind = definition.kinds.find(kindOfHost(findings, cluster, host));
         kind != definition.kinds.end()) {
         ofKind = kind->second.settings;
     }

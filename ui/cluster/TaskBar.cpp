@@ -64,7 +64,7 @@ bool TaskBar::hasTasks(const QString& page) const
 void TaskBar::readTasks()
 {
     const systems::DefinitionPtr definition =
-        m_cluster ? m_cluster->platform().capabilities().definition : nullptr;
+        m_cluster ? m_cluster->platform().definition() : nullptr;
     if (std::exchange(m_definition, definition) == definition) {
         return;
     }

@@ -57,6 +57,11 @@ public:
         : m_hosts(request, connections)
     {}
 
+    [[nodiscard]] systems::DefinitionPtr definition() const override
+    {
+        return m_hosts.problem() ? nullptr : m_hosts.definition();
+    }
+
     [[nodiscard]] Capabilities capabilities() const override
     {
         Capabilities able{.acts = {actName(act::Command{})},
@@ -70,7 +75,7 @@ public:
                 able.acts.insert(actName(act));
             }
         }
-        able.definition = m_hosts.problem() ? nullptr : m_hosts.definition();
+        able.definition = definition();
         able.variables = m_hosts.clusterVariables();
         for (const ClusterFileNode& node : m_hosts.file().nodes) {
             const auto refusals = m_hosts.findings(node.id).refusals;

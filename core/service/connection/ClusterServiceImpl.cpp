@@ -206,7 +206,7 @@ SnapshotPtr ClusterServiceImpl::makeSnapshot(TimePoint now) const
 {
     auto snapshot = std::make_shared<ClusterSnapshot>();
     snapshot->identity = identityOf(m_link.profile());
-    if (const systems::DefinitionPtr definition = m_link.platform().capabilities().definition) {
+    if (const systems::DefinitionPtr definition = m_link.platform().definition()) {
         snapshot->identity.rules = definition->rules;
         snapshot->identity.definitionSha256 = definition->sha256;
     }

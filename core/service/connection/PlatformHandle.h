@@ -37,6 +37,10 @@ public:
     [[nodiscard]] bool isSet() const { return m_inner != nullptr; }
 
     [[nodiscard]] platform::Capabilities capabilities() const override;
+    [[nodiscard]] systems::DefinitionPtr definition() const override
+    {
+        return m_inner ? m_inner->definition() : nullptr;
+    }
     [[nodiscard]] Async<bool> prepare(std::stop_token stop) override;
     [[nodiscard]] bool isSigningIn() const override { return m_inner && m_inner->isSigningIn(); }
     [[nodiscard]] Async<std::vector<ClusterFileNode>> findNodes(std::stop_token stop) override;

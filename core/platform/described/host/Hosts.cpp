@@ -117,7 +117,8 @@ std::vector<ClusterFileNode> Hosts::nodesWithKinds() const
     std::vector<ClusterFileNode> nodes = file().nodes;
     if (!m_definition->kinds.empty()) {
         for (ClusterFileNode& node : nodes) {
-            node.settings[kKindSetting] = variables(node.id).at(kKindSetting);
+            node.settings[kKindSetting] =
+                systems::kindOfHost(findings(node.id), file().settings, node.settings);
         }
     }
     return nodes;
