@@ -81,6 +81,17 @@ void put(Node& map, const char* key, const QString& text)
     put(map, key, Node{yaml::Kind::Scalar, text, false, map.line, map.column, {}, {}});
 }
 
+bool namesUnknownAction(const Node& steps, const Definition& definition)
+{
+    const auto names = [&definition](const Node& part) {
+        return namesUnknownAction(part, definition);
+    };
+    const Node& action = at(steps, "action");
+    return (isSet(action) && !definition.actions.contains(action.text))
+           || std::ranges::any_of(steps.items, names)
+           || std::ranges::any_of(steps.entries, names, &yaml::Entry::value);
+}
+
 /// Builds the YAML of one procedure, which the ordinary loader then validates.
 class Derivation {
 public:
@@ -102,9 +113,8 @@ public:
                 addCleanupTask();
             }
             addSteps();
-        } else if (m_base == word("rollback-offline")) {
-            m_lacksAction = !m_definition.actions.contains(word("roll-back-offline"))
-                            || !m_definition.actions.contains(word("start-stopped"));
+        } else {
+            m_lacksAction = namesUnknownAction(at(m_root, "steps"), m_definition);
         }
         if (m_lacksAction && !isSet(m_own)) {
             return std::nullopt;
@@ -337,6 +347,17 @@ private:
 
 } // namespace
 } // namespace derived
+
+const act::Command* actionInSlot(const Definition& definition, const char* slot)
+{
+    using derived::at;
+    const derived::Node* own =
+        at(at(at(definition.source, "procedures"), "all"), "use").find(procedure::word(slot));
+    const derived::Node& name =
+        own != nullptr ? *own : at(at(derived::standard("all"), "use"), slot);
+    const auto found = definition.actions.find(name.text);
+    return found == definition.actions.end() ? nullptr : &found->second;
+}
 
 std::map<ProcedureId, Result<procedure::Procedure>>
 standardProcedures(const Definition& definition, const std::set<ProcedureId>& except,

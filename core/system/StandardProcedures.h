@@ -14,4 +14,8 @@ namespace quorate::systems {
 standardProcedures(const Definition& definition, const std::set<ProcedureId>& except = {},
                    std::vector<Error>* errors = nullptr);
 
+/// The action that all standard procedures use for the slot, such as "drain"; null if there is
+/// none.
+[[nodiscard]] const act::Command* actionInSlot(const Definition& definition, const char* slot);
+
 } // namespace quorate::systems

@@ -6,6 +6,7 @@
 #include "core/domain/HostName.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/system/Folders.h"
+#include "core/system/StandardProcedures.h"
 
 #include <algorithm>
 
@@ -89,15 +90,6 @@ std::optional<Sharer> sharerIn(const Context& context, ClusterService& other,
     return doubtful;
 }
 
-/// The action that the standard procedures use for the slot, or null.
-const act::Command* actionInSlot(const systems::Definition& definition, const char* slot)
-{
-    const procedure::yaml::Node* use =
-        definition.source.findPath(QLatin1String("procedures/all/use/") + QLatin1String(slot));
-    const auto found = definition.actions.find(use == nullptr ? QLatin1String(slot) : use->text);
-    return found == definition.actions.end() ? nullptr : &found->second;
-}
-
 } // namespace
 
 SameMachine compareMachines(const QString& one, const QString& other)
@@ -173,7 +165,7 @@ std::vector<HostDuty> dutiesOf(ClusterService& cluster, const NodeId& node)
         return {};
     }
     const systems::Definition& definition = *able.definition;
-    const act::Command* handOver = actionInSlot(definition, "hand-over");
+    const act::Command* handOver = systems::actionInSlot(definition, "hand-over");
     for (const auto& [name, action] : definition.actions) {
         if (handOver == nullptr && action.handsOver && !action.takesNodeAway) {
             handOver = &action;
@@ -182,9 +174,9 @@ std::vector<HostDuty> dutiesOf(ClusterService& cluster, const NodeId& node)
     std::vector<HostDuty> duties;
     for (const auto& [slot, action] :
          {std::pair{HostDuty::Slot::HandOver, handOver},
-          {HostDuty::Slot::Drain, actionInSlot(definition, "drain")},
-          {HostDuty::Slot::Rejoin, actionInSlot(definition, "rejoin")},
-          {HostDuty::Slot::Resume, actionInSlot(definition, "resume")}}) {
+          {HostDuty::Slot::Drain, systems::actionInSlot(definition, "drain")},
+          {HostDuty::Slot::Rejoin, systems::actionInSlot(definition, "rejoin")},
+          {HostDuty::Slot::Resume, systems::actionInSlot(definition, "resume")}}) {
         if (action == nullptr) {
             continue;
         }
