@@ -91,6 +91,7 @@ struct TaskSpec {
     Nodes nodes = Nodes::One; ///< where the actions run
     QString role{};
     bool takesNodeAway = false;
+    QString publicAddress{}; ///< the ID of the value that is the cluster's new address for users
     bool operator==(const TaskSpec&) const = default;
 };
 

@@ -45,9 +45,7 @@ struct TaskWork {
     /// Where users are to reach the cluster, if the task changes that.
     [[nodiscard]] QString publicAddress() const
     {
-        const auto found = input.values.find(QLatin1String(task.id == u"web-server" ? "url-origin"
-                                                           : task.id == u"dns-name" ? "name"
-                                                                                    : ""));
+        const auto found = input.values.find(task.publicAddress);
         return found == input.values.end() ? QString() : found->second;
     }
     [[nodiscard]] bool onlyChecks() const
