@@ -51,6 +51,10 @@ enum class Purpose { Maintenance, Rollback, Restore, Recovery, Setup };
     return purpose != Purpose::Maintenance && purpose != Purpose::Setup;
 }
 
+/// Whether such a run begins without the product, so that it has no version to replace, no quorum
+/// to keep and no clients to serve.
+[[nodiscard]] constexpr bool createsCluster(Purpose purpose) { return purpose == Purpose::Setup; }
+
 /// The installation after which an upgrade cannot be rolled back.
 struct NoReturn {
     bool isMajorOnly = false; ///< otherwise a change of the minor version has one too

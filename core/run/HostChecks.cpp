@@ -56,7 +56,7 @@ std::vector<NodeId> nodesToInspect(const procedure::Plan& plan)
         // A service that is not running cannot be disturbed, but starting it can do harm.
         const procedure::PlanStep& step = detail::stepAt(plan, index);
         if (step.node
-            && (plan.purpose == procedure::Purpose::Setup
+            && (procedure::createsCluster(plan.purpose)
                 || (plan.purpose == procedure::Purpose::Recovery
                     && commandIn(step.act) != nullptr))) {
             nodes.insert(*step.node);

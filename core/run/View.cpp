@@ -538,7 +538,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         forecastFrom(plan, state, now, view);
     }
     view.sentence = sentenceOf(plan, state, view);
-    if (plan.purpose != procedure::Purpose::Setup) { // which has no cluster to keep up
+    if (!procedure::createsCluster(plan.purpose)) {
         view.quorumNotice = quorumNoticeOf(view);
     }
     return view;

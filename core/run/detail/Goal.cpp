@@ -47,7 +47,7 @@ QStringList mustBeGone(Flow& flow)
     QStringList problems = flow.plan().policy.repairs;
     if (flow.state().watch.inspects && flow.guards().service
         && flow.plan().purpose != procedure::Purpose::Recovery
-        && flow.plan().purpose != procedure::Purpose::Setup) {
+        && !procedure::createsCluster(flow.plan().purpose)) {
         problems.append(quorum::kNotServing);
     }
     return problems;

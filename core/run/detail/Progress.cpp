@@ -542,7 +542,7 @@ std::vector<NodeId> targetNodes(const procedure::Plan& plan)
         return {};
     }
     const std::vector<NodeId> installed = nodesWithInstall(plan);
-    if (installed.empty() && plan.purpose == procedure::Purpose::Setup) {
+    if (installed.empty() && procedure::createsCluster(plan.purpose)) {
         return {}; // it replaces no version
     }
     std::vector<NodeId> nodes = plan.order;

@@ -73,7 +73,7 @@ Async<CheckResults> inspectPlan(Context& context, ClusterService& cluster,
     std::vector<procedure::InspectionRequest> requests;
     for (const NodeId& node : run::nodesToInspect(plan)) {
         requests.push_back(run::inspectionRequest(plan, node));
-        if (plan.purpose == procedure::Purpose::Setup) {
+        if (procedure::createsCluster(plan.purpose)) {
             requests.back().variables[QStringLiteral("ssh_aliases")] =
                 sshAliasLines(*cluster.status()->snapshot);
         }

@@ -22,7 +22,7 @@ constexpr Millis kJournalIntervalPaused = Seconds(60);
 
 void ClientWatch::follow()
 {
-    if (m_run.plan.purpose == procedure::Purpose::Setup) { // the product need not be there
+    if (procedure::createsCluster(m_run.plan.purpose)) {
         return;
     }
     if (m_isTicking) {
