@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The runner alone, for its tests and for programs without the rest.
 quorate_library(NAME runner
-  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Pace.cpp run/Runner.cpp team/RecordOf.cpp team/RunPublisher.cpp
+  SOURCES run/RunLog.cpp run/ClientWatch.cpp run/Pace.cpp run/Runner.cpp run/RunPolls.cpp team/RecordOf.cpp team/RunPublisher.cpp
   LINKS quorate::run quorate::procedure quorate::platform Qt6::Network)
 quorate_library(NAME service
   SOURCES cluster/Account.cpp alert/ActivityFeed.cpp change/ActWords.cpp alert/AlertCommand.cpp alert/AlertNews.cpp alert/Alerts.cpp alert/Attention.cpp connection/ClusterActs.cpp connection/ClusterLink.cpp cluster/ClusterRegistry.h connection/ClusterRegistryImpl.cpp cluster/ClusterService.h connection/ClusterServiceImpl.cpp connection/ConfirmedVoters.cpp cluster/ConnectFlow.cpp cluster/Doors.cpp cluster/Environments.cpp connection/HistoryKeeper.cpp cluster/KeptPassword.cpp cluster/KnownClusters.cpp connection/NodeChanges.cpp alert/NodeNeeds.cpp connection/NodePolls.cpp plan/PlanNow.cpp alert/PoolWatch.cpp connection/PlatformHandle.cpp Pool.h run/ReportGlue.cpp run/RunService.cpp

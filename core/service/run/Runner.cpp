@@ -5,12 +5,12 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/detail/Commands.h"
-#include "core/run/detail/StepStart.h"
 #include "core/service/cluster/LeaseRelease.h"
 #include "core/service/run/ClientWatch.h"
 #include "core/service/run/Pace.h"
 #include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"
+#include "core/service/run/RunPolls.h"
 #include "core/service/team/RunPublisher.h"
 
 #include <QPointer>
@@ -56,6 +56,14 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     , m_awakeSince(m_clock.awakeSince())
     , m_self(std::make_shared<Runner*>(this))
 {
+    const auto observe = [this](const NodeId& node, const RunPolls::Answered& answered) {
+        whenAnswered(m_platform.observe(node, m_stop.get_token()), answered);
+    };
+    m_polls = std::make_unique<RunPolls>(
+        RunPolls::Options{
+            m_clock, m_plan, m_state, std::bind_front(&Runner::later, this), observe,
+            [this](SnapshotPtr seen) { feed(run::event::Observed{std::move(seen)}); }},
+        options.nodes.empty() ? plannedNodes(m_plan) : options.nodes);
     const auto journalSamples = [this] {
         if (!noticeGap()) {
             feed(run::event::Sampled{m_clients->take()});
@@ -66,9 +74,6 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     m_publisher = std::make_unique<RunPublisher>(
         RunPublisher::Options{m_platform, m_clock, m_plan, m_state, m_planHash, m_home,
                               options.computer, std::bind_front(&Runner::onPublished, this)});
-    for (NodeRecord& node : options.nodes.empty() ? plannedNodes(m_plan) : options.nodes) {
-        m_polls.push_back(NodePoll{.record = std::move(node)});
-    }
 }
 
 Runner::~Runner()
@@ -274,7 +279,7 @@ bool Runner::feed(run::EventBody body)
     m_publisher->follow(transition.record.has_value());
     startEffects(transition.effects);
     scheduleWake();
-    schedulePolls();
+    m_polls->schedule();
     if (!takeWish()) {
         report();
     }
@@ -358,10 +363,7 @@ bool Runner::noticeGap()
     m_stop.request_stop();
     m_stop = std::stop_source();
     m_wakeAt.reset();
-    for (NodePoll& poll : m_polls) {
-        const NodeRecord& known = poll.record;
-        poll = {.record = {.id = known.id, .name = known.name, .address = known.address}};
-    }
+    m_polls->forget();
     if ((m_state.phase != run::RunPhase::Paused || m_state.schedule) && !m_state.live.overlay) {
         feed(run::event::Resumed{m_driver});
         return true;
@@ -392,95 +394,7 @@ void Runner::scheduleWake()
     });
 }
 
-SnapshotPtr Runner::snapshot() const
-{
-    auto made = std::make_shared<ClusterSnapshot>();
-    made->identity = m_plan.cluster;
-    made->takenAt = m_clock.now();
-    for (const NodePoll& poll : m_polls) {
-        made->nodes.push_back(poll.record);
-    }
-    return made;
-}
-
-void Runner::start(const run::effect::LookNow&)
-{
-    const bool sharesPoll = run::detail::sharesPoll(m_state);
-    if (sharesPoll) {
-        later(Millis(0), [this] { feed(run::event::Observed{snapshot()}); });
-    }
-    for (std::size_t index = 0; index < m_polls.size(); ++index) {
-        if (const NodePoll& poll = m_polls[index];
-            poll.askedAt
-            && ((sharesPoll && *poll.askedAt >= m_state.stageSince)
-                || !needsFreshPoll(m_plan, m_state, poll.record.id))) {
-            continue;
-        }
-        if (m_polls[index].asking) {
-            m_polls[index].askAgain = true; // the request in flight is too old for this effect
-        } else {
-            ask(index);
-        }
-    }
-}
-
-void Runner::schedulePolls()
-{
-    for (std::size_t index = 0; index < m_polls.size(); ++index) {
-        NodePoll& poll = m_polls[index];
-        if (!poll.answeredAt) {
-            continue;
-        }
-        const TimePoint due = nextPollAt(m_plan, m_state, poll.record, *poll.answeredAt);
-        if (std::exchange(poll.dueAt, due) == due) {
-            continue;
-        }
-        later(std::max(Millis(0), due - m_clock.now()), [this, index, round = ++poll.round] {
-            if (m_polls[index].round == round && !run::isEnded(m_state.phase)) {
-                ask(index);
-            }
-        });
-    }
-}
-
-void Runner::ask(std::size_t index)
-{
-    NodePoll& poll = m_polls[index];
-    ++poll.round;
-    poll.answeredAt = poll.dueAt = std::nullopt;
-    poll.askedAt = m_clock.now();
-    poll.asking = true;
-    poll.askAgain = false;
-    whenAnswered(m_platform.observe(poll.record.id, m_stop.get_token()),
-                 [this, index, askedAt = m_clock.now()](Result<Observation> answer) {
-                     answered(index, askedAt, std::move(answer));
-                 });
-}
-
-void Runner::answered(std::size_t index, TimePoint askedAt, Result<Observation> answer)
-{
-    NodePoll& poll = m_polls[index];
-    poll.asking = false;
-    poll.record.attemptedAt = askedAt;
-    if (answer) {
-        poll.record.last = *std::move(answer);
-        poll.record.error.reset();
-        poll.record.failingSince.reset();
-    } else {
-        poll.record.error = std::move(answer).error();
-        poll.record.failingSince = poll.record.failingSince.value_or(askedAt);
-    }
-    if (run::isEnded(m_state.phase)) {
-        return;
-    }
-    if (poll.askAgain) {
-        ask(index);
-    } else {
-        poll.answeredAt = m_clock.now();
-        schedulePolls();
-    }
-    feed(run::event::Observed{snapshot()});
-}
+void Runner::start(const run::effect::LookNow&) { m_polls->pollNow(); }
 
 void Runner::onPublished(const Result<bool>& written)
 {

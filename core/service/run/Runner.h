@@ -15,13 +15,14 @@
 namespace quorate::service {
 
 class ClientWatch;
+class RunPolls;
 class RunPublisher;
 
 /// The owner name for a run's lease. A process that resumes the run from the same home folder gets
 /// the same name. A copy of that folder does not, or both could drive the run.
 [[nodiscard]] QString leaseOwnerOf(const run::RunState& state, const QString& home);
 
-/// Carries out one run: observes the nodes, feeds the state machine, writes its records to the
+/// Carries out one run: has the nodes polled, feeds the state machine, writes its records to the
 /// journal, and only then starts the requested effects through the platform. After a gap
 /// (Clock::awakeSince) it resumes its own run, as a new process would. Lives on the GUI thread and
 /// blocks only to write the journal. Destroying it cancels local work (not work on the nodes) and
@@ -86,16 +87,6 @@ Q_SIGNALS:
     void ended(); ///< emitted once, after the run ends and the lease release succeeds or fails
 
 private:
-    struct NodePoll {
-        NodeRecord record;
-        bool asking = false;
-        bool askAgain = false;
-        int round = 0; ///< polls scheduled in an older round are ignored
-        std::optional<TimePoint> askedAt{};
-        std::optional<TimePoint> answeredAt{}; ///< set between two polls
-        std::optional<TimePoint> dueAt{};
-    };
-
     /// A command deferred while the run is being resumed.
     struct Wish {
         run::RunCommand command = run::RunCommand::Resume;
@@ -120,11 +111,8 @@ private:
     void start(const run::effect::AcquireLease& effect);
     void start(const run::effect::RenewLease& effect);
     void start(const run::effect::ReleaseLease& effect);
-    void schedulePolls();
     void send(const run::effect::Perform& effect);
     void onPublished(const Result<bool>& written);
-    void ask(std::size_t index);
-    void answered(std::size_t index, TimePoint askedAt, Result<Observation> answer);
     void acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked);
     void feedLease(bool renewal, TimePoint askedAt, Result<platform::Lease> answer);
     void scheduleWake();
@@ -142,7 +130,6 @@ private:
         });
     }
     void report();
-    [[nodiscard]] SnapshotPtr snapshot() const;
 
     platform::Platform& m_platform;
     run::Journal& m_journal;
@@ -158,7 +145,6 @@ private:
     std::optional<run::JournalRecord> m_lastRecord;
     std::optional<Error> m_journalError;
     std::optional<Wish> m_wish;
-    std::vector<NodePoll> m_polls;
     std::optional<TimePoint> m_wakeAt;
     TimePoint m_awakeSince;
     int m_life = 0;     ///< counts the gaps
@@ -171,6 +157,7 @@ private:
     bool m_leaseLeft = false;
     bool m_endReported = false;
     std::stop_source m_stop;
+    std::unique_ptr<RunPolls> m_polls;
     std::unique_ptr<ClientWatch> m_clients;
     std::unique_ptr<RunPublisher> m_publisher;
     std::shared_ptr<Runner*> m_self; ///< expires with the runner; scheduled work checks it first
