@@ -11,7 +11,7 @@ start_etcd() {
   trace move-leader etcdctl '*move-leader*'
   # This kills every process that a job leaves in the SSH session.
   for host in $hosts; do
-    on "$host" 'echo KillUserProcesses=yes >>/etc/systemd/logind.conf; systemctl restart systemd-logind'
+    on "$host" 'printf "[Login]\nKillUserProcesses=yes\n" >>/etc/systemd/logind.conf; systemctl restart systemd-logind'
   done
   connect etcd
   lab load
@@ -247,7 +247,7 @@ case_resumed_upload() {
   local before after
   start_lab 1 etcd
   connect etcd
-  repack "$(packages etcd)" "$folder/big/etcd-server_3.5.16-4_amd64.deb" 'head -c 60M /dev/urandom >usr/share/filler'
+  repack "$(packages etcd)" "$folder/big/$(basename "$(packages etcd)")" 'head -c 60M /dev/urandom >usr/share/filler'
   deb=$(echo "$folder"/big/*.deb)
   lab in tc qdisc add dev v1 root tbf rate 80mbit burst 256kb latency 100ms
   ctl_start package stage "$deb" --sha256 "$(sha256 "$deb")"

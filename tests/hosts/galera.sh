@@ -33,6 +33,7 @@ upgrade_under_load() { # hosts
 
 # The manual's own text upgrades two servers, whose arbiter is left alone.
 case_upgrade() {
+  needs_old_versions
   local definition=$home/systems/galera/system.yaml arbiter
   mkdir -p "${definition%/*}"
   awk '/^```/ { if (text ~ /(^|\n)id: galera/) { printf "%s", text; exit } text = ""; next } { text = text $0 "\n" }' \
@@ -47,6 +48,7 @@ case_upgrade() {
 }
 
 case_three_servers() {
+  needs_old_versions
   start_lab 3 galera
   connect galera
   upgrade_under_load "$hosts"
@@ -147,7 +149,7 @@ case_bootstrap() {
   sql 2 "set global wsrep_provider_options = 'pc.weight=3'"
   lab off 3
   sql 2 "insert into lab.writes values ('crash', 2); flush engine logs"
-  on 2 'rm /var/lib/mysql/gvwstate.dat' # or it would form the cluster again by itself
+  on 2 "rm $(sql 2 'select @@datadir')/gvwstate.dat" # or it would form the cluster again by itself
   lab off 2
   lab on 3
   refused host-missing recover galera-bootstrap --yes

@@ -85,9 +85,8 @@ case_nginx() {
   record_host keepalived nginx 2
   ctl cert list
   expect_output shop.example
-  deb=$("$lab_script" download nginx | grep /nginx_)
-  version=$(dpkg-deb --field "$deb" Version)+b1
-  repack "$deb" "$folder/nginx_${version}_amd64.deb" "sed -i 's/^Version: .*/&+b1/' DEBIAN/control"
+  deb=$(next_revision_of nginx)
+  version=$(dpkg-deb --field "$deb" Version)
   trace_install
   stage nginx_*.deb
   plan keepalived-upgrade --package nginx_*.deb

@@ -3,9 +3,8 @@
 # The keepalived definition on a real pair of hosts.
 source "$(dirname "$0")/lib.sh"
 
-start_pair() {
-  deb=$(packages haproxy)
-  [[ ${deb##*/} != "$(basename "$(packages haproxy-old)")" ]] || skip "Debian 12 currently offers only one version of HAProxy"
+start_pair() { # package
+  deb=$1
   start_lab 2 keepalived
   trace_install
   connect keepalived --setting probe-url=http://10.78.0.100/
@@ -16,7 +15,9 @@ start_pair() {
 }
 
 case_upgrade() {
-  start_pair
+  needs_old_versions
+  [[ $(basename "$(packages haproxy)") != "$(basename "$(packages haproxy-old)")" ]] || skip "Debian 12 currently offers only one version of HAProxy"
+  start_pair "$(packages haproxy)"
   lab load
   ctl upgrade --plan plan.yaml --yes
   expect_once_each install "$owner"
@@ -36,7 +37,7 @@ expect_no_upgrade() { # pattern of the cause
 }
 
 case_unfit_pair() {
-  start_pair
+  start_pair "$(next_revision_of haproxy)"
   note "the standby is held in the FAULT state"
   on "$standby" 'echo 1 >/etc/keepalived/hold'
   await "the fault to be seen" is_unhealthy
@@ -65,7 +66,7 @@ case_unfit_pair() {
 
 # keepalived is started again when a run is cancelled after a failed installation.
 case_cancel() {
-  start_pair
+  start_pair "$(next_revision_of haproxy)"
   lab load
   repack "$deb" "$folder/failing/${deb##*/}" "printf '#!/bin/sh\necho The preinst script gave up. >&2; exit 1\n' >DEBIAN/preinst; chmod 755 DEBIAN/preinst"
   stage "$folder"/failing/*.deb

@@ -6,7 +6,7 @@ source "$(dirname "$0")/appliance.sh"
 readonly package=lab/sshmgr-7.0.0-118.x86_64.tar
 readonly warnings=(--accept={users-cut-off,outage,held-connection,manual-steps})
 
-sql() { lab run 1 /usr/lib/postgresql/15/bin/psql -Atq -h host-1 -U postgres -c "$1"; }
+sql() { lab run 1 sh -c '/usr/lib/postgresql/*/bin/psql -Atq -h host-1 -U postgres -c "$0"' "$1"; }
 # Like a browser, it knows nothing of the SSH aliases under which the hosts are connected.
 gui() { lab in curl --noproxy '*' -fsS --cacert lab/ca.crt "$link$1" "${@:2}"; } # page [options of curl…]
 has_running_job() { [[ $(sql "select count(*) from jobs where state = 'running'") == 1 ]]; }

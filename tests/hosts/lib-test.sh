@@ -93,6 +93,11 @@ quoratectl=$folder/guiding ends_with=1 rejects 'lib-test.sh.*: false' operate cl
 quoratectl=$folder/guiding ends_with=1 rejects 'has left' operate leaving upgrade
 quoratectl=$folder/guiding rejects 'called in a condition' exits 1 operate clumsy upgrade
 
+note "the host profile"
+on_profile() { QUORATE_LAB_PROFILE=$1 bash -c 'source "$0"; needs_old_versions' "$source_dir/tests/hosts/lib.sh"; }
+on_profile debian-12
+rejects "needs Debian 12's old versions" on_profile newest
+
 note "a crash"
 # This program prints the right code, and then dies.
 printf '#!/bin/sh\n"%s" "$@"\nkill -KILL $$\n' "$quoratectl" >crashing

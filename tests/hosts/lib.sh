@@ -12,6 +12,7 @@ set -euo pipefail
 
 source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
 readonly source_dir lab_script=$source_dir/tests/lab/hosts.sh
+readonly profile=${QUORATE_LAB_PROFILE:-debian-12}
 readonly patience=180 # seconds; generous, because the tests share the machine with others
 stabilisation=${QUORATE_TEST_STABILISATION:-1 s} # in seconds; a case that acts during this time sets $stabilisation_window
 # shellcheck disable=SC2034 # the cases use it
@@ -81,6 +82,15 @@ start_lab() { # hosts [system [arguments…]]
   note "the lab is up"
 }
 
+# The first line of a case that upgrades from Debian 12's Patroni, PostgreSQL, MariaDB or HAProxy.
+needs_old_versions() {
+  [[ $profile == debian-12 ]] || fail "this case needs Debian 12's old versions, which the host profile $profile does not have"
+}
+
+# For hosts on which `lab setup etcd` does not run.
+install_old_etcd() { [[ $profile == debian-12 ]] || lab old-etcd; }
+postgresql_programs() { on 1 'ls -d /usr/lib/postgresql/*/bin'; }
+
 # Prints the hosts other than the leader.
 followers() { grep -vx "$(lab leader)" <<<"$hosts"; }
 
@@ -143,6 +153,15 @@ repack() { # source target script
   (cd "$tree/deb" && rm -f DEBIAN/md5sums && bash -ec "$3")
   mkdir -p "${2%/*}"
   dpkg-deb -Znone --build "$tree/deb" "$2" >/dev/null
+}
+
+# Copies a package of the hosts' release with a higher revision, and prints the copy's path.
+next_revision_of() { # package
+  local deb copy
+  deb=$("$lab_script" download "$1" | grep "/$1_")
+  copy=$folder/$1_$(dpkg-deb --field "$deb" Version)+b1_amd64.deb
+  repack "$deb" "$copy" "sed -i 's/^Version: .*/&+b1/' DEBIAN/control"
+  echo "$copy"
 }
 
 # ---------------------------------------------------------------------------------------------------- quoratectl

@@ -29,6 +29,7 @@ start_etcd() { # hosts
 
 install_version_four() { # hosts
   local host debs
+  [[ $profile == debian-12 ]] || return 0
   mapfile -t debs < <(packages patroni)
   for host in $1; do lab put "$host" /var/tmp/four "${debs[@]}"; done
   on_each "$1" 'dpkg --force-unsafe-io -i /var/tmp/four/*.deb >/dev/null'
@@ -36,7 +37,8 @@ install_version_four() { # hosts
 
 # host-1 leads. The service is named db, and only its environment has the API's password.
 start_databases() { # hosts
-  local host
+  local host programs
+  programs=$(postgresql_programs)
   echo system=patroni >>lab/settings
   for host in $1; do
     write "$host" "$config" <<CONFIG
@@ -53,7 +55,7 @@ postgresql:
   listen: 0.0.0.0:5432
   connect_address: 10.78.0.1$host:5432
   data_dir: /var/lib/postgresql/shop
-  bin_dir: /usr/lib/postgresql/15/bin
+  bin_dir: $programs
   basebackup: [no-sync, {checkpoint: fast}]
   pg_hba: [local all all peer, host all all all md5, host replication all all md5]
   authentication:
@@ -98,6 +100,7 @@ make_wheel() { # deb files…
 
 # A virtual environment that belongs to postgres, an API with mutual TLS, and a preferred successor.
 case_pip_and_tls() {
+  needs_old_versions
   local host name old new debs options=(-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 300)
   mapfile -t debs < <(packages patroni)
   old=$(make_wheel "$("$lab_script" download patroni | grep /patroni_)") new=$(make_wheel "${debs[@]}")
@@ -200,7 +203,7 @@ case_standby_and_remote_etcd() {
   start_lab 3
   install_version_four '1 2'
   start_etcd 3
-  on 3 'cd /; runuser -u postgres -- sh -ec "PATH=/usr/lib/postgresql/15/bin:\$PATH; export PGDATA=/var/lib/postgresql/source
+  on 3 'cd /; runuser -u postgres -- sh -ec "PATH=$(ls -d /usr/lib/postgresql/*/bin):\$PATH; export PGDATA=/var/lib/postgresql/source
     initdb -kN -A trust; echo host all,replication all all trust >>\$PGDATA/pg_hba.conf
     pg_ctl start -l /dev/null -o \"-h 0.0.0.0\"; createuser --replication repl; echo \"alter role repl password :'\''p'\''; alter role postgres password :'\''p'\''\" | psql -v p=lab"' >/dev/null
   more_dcs=', standby_cluster: {host: 10.78.0.13}' start_databases '1 2'

@@ -20,6 +20,7 @@ start_patroni() {
 }
 
 case_upgrade() {
+  needs_old_versions
   start_patroni
   lab load
   ctl upgrade --plan plan.yaml --yes
@@ -34,6 +35,7 @@ case_upgrade() {
 }
 
 case_unfit_cluster() {
+  needs_old_versions
   start_patroni
   lab load
   local other victim
@@ -60,6 +62,7 @@ case_unfit_cluster() {
 
 # Patroni refuses the switchover, because the primary cannot reach the candidates' REST API.
 case_switchover_refused() {
+  needs_old_versions
   start_patroni
   lab load
   hold switchover
@@ -227,15 +230,15 @@ case_sessions() {
   expect_output 'nearly full'
 
   note "a service's version, start and restarts"
-  local before
-  before=$(date +%s)
+  local before major
+  before=$(date +%s) major=$(on 1 "dpkg-query -W -f '\${Version}' patroni" | cut -c 1-2)
   on "$second" 'ln -sf /usr/share/zoneinfo/Asia/Tokyo /etc/localtime; mkdir -p /run/systemd/system/patroni.service.d
     printf "[Service]\nRestart=always\n" >/run/systemd/system/patroni.service.d/z.conf; systemctl daemon-reload; systemctl kill --kill-who=main -s KILL patroni'
   await "the restart" on "$second" 'systemctl show -p NRestarts patroni | grep -v =0'
   await_healthy
   ctl service list
   expect_equal "the service" "$(ctl_json service list | jq -c --argjson before "$before" '.workloads[] | select(.name == "patroni")
-    | [.images[0][:2], .restarts, (.since[:19] + "Z" | fromdate | . >= $before and . <= now)]')" '["3.",1,true]'
+    | [.images[0][:2], .restarts, (.since[:19] + "Z" | fromdate | . >= $before and . <= now)]')" "[\"$major\",1,true]"
 
   note "without a primary, nothing is recorded"
   on_each "$primary $second $first" 'systemctl stop patroni'

@@ -191,6 +191,7 @@ case_tarball() {
 
 # A finished upgrade goes back, the primary last.
 case_patroni() {
+  needs_old_versions
   local debs order
   start_lab 3 patroni
   connect patroni
@@ -207,6 +208,7 @@ case_patroni() {
 
 # The stopped run has left keepalived stopped. A later upgrade must not overwrite the edited configuration.
 case_haproxy() {
+  needs_old_versions
   local configuration
   [[ $(basename "$(packages haproxy)") != "$(basename "$(packages haproxy-old)")" ]] || skip "Debian 12 currently offers only one version of HAProxy"
   start_lab 2 keepalived
@@ -242,6 +244,7 @@ start_galera() {
 }
 
 case_galera() {
+  needs_old_versions
   local installed query='dpkg-query --show --showformat "\${Package} \${Version} \${Status}\n" "*mariadb*" | grep " installed"'
   start_galera
   installed=$(on 1 "$query")
@@ -257,6 +260,7 @@ case_galera() {
 
 # The first server does not start, and the other one, which has the later writes, is then stopped.
 case_galera_down() {
+  needs_old_versions
   start_galera
   reject_new_version "$first" mariadb /usr/sbin/mariadbd
   lab load

@@ -98,7 +98,7 @@ expect_prompts() { # codes passwords
     "$(awk '/One-time/ { ++codes } /^sudo password/ { ++passwords } END { print codes + 0, passwords + 0 }' "$output")" "$*"
 }
 
-has_no_login() { on "$1" '! pgrep -f "^sudo |^sshd: admin"'; }
+has_no_login() { on "$1" '! pgrep -f "^sudo |^sshd(-session)?: admin"'; }
 
 # Compares the failed logins on all hosts since the last call.
 expect_failed_logins() {
@@ -293,7 +293,7 @@ case_jump_host() {
   await "the other login" on 4 'test -e /run/busy'
   ctl_start status
   # shellcheck disable=SC2016
-  await "a dropped connection" on 4 'journalctl _PID="$(cat /run/sshd.pid)" | grep "past MaxStartups"'
+  await "a dropped connection" on 4 'journalctl _PID="$(cat /run/sshd.pid)" | grep -i "drop connection.*MaxStartups"'
   on 4 'systemctl stop other'
   ctl_wait
 }

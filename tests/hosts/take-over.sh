@@ -156,6 +156,7 @@ YAML
 }
 
 case_pair_with_one_host_off() {
+  needs_old_versions
   local other
   start_lab 2 keepalived
   begin_upgrade keepalived "$(packages haproxy)"

@@ -50,6 +50,7 @@ case_pinned() {
 sql() { on "$1" "cd /; PGPASSWORD=lab psql -XAtq -h 127.0.0.1 -U postgres -c \"$2\""; } # host statement
 
 case_postgresql() {
+  needs_old_versions
   local primary files new
   start_lab 3
   mapfile -t files < <("$lab_script" download postgresql-15 postgresql-client-15 libpq5)
@@ -85,6 +86,7 @@ case_postgresql() {
 }
 
 case_patroni_repository() {
+  needs_old_versions
   local files
   start_lab 3 patroni
   mapfile -t files < <(packages patroni)

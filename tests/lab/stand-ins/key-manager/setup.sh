@@ -48,9 +48,10 @@ SCRIPT
 
 start_database() {
   verb_run 1 sh -es <<'SCRIPT'
-printf "listen_addresses = '*'\nssl = off\nfsync = off\n" >/etc/postgresql/15/main/conf.d/lab.conf
-echo 'host all all 10.78.0.0/24 trust' >>/etc/postgresql/15/main/pg_hba.conf
-systemctl enable -q --now postgresql@15-main
+major=$(ls /etc/postgresql)
+printf "listen_addresses = '*'\nssl = off\nfsync = off\n" >"/etc/postgresql/$major/main/conf.d/lab.conf"
+echo 'host all all 10.78.0.0/24 trust' >>"/etc/postgresql/$major/main/pg_hba.conf"
+systemctl enable -q --now "postgresql@$major-main"
 psql -q -v ON_ERROR_STOP=1 -h host-1 -U postgres <<'SQL'
 create table settings (name text primary key, value text);
 insert into settings values ('Maximum processes', '12'), ('schema', '6.2.0'), ('licence', '7.0.0'), ('hotfix', '');
