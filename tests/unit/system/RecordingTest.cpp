@@ -61,6 +61,16 @@ TEST_F(SystemCommands, MistakesInFormat1AreWarningsUnlessStrict)
     ctl(u"system check x"_qs, 1);
 }
 
+TEST_F(SystemCommands, NamesOfTheLibraryAreWarningsEvenIfStrict)
+{
+    write("home/systems/x/system.yaml",
+          definitionText("logs: check_space; has_systemd").replace("format: 1", "format: 2"));
+    write("home/systems/x/functions.sh", "check_space() { :; }\n");
+    EXPECT_THAT(ctl(u"system check x --strict"_qs, 0),
+                testing::AllOf(testing::ContainsRegex("Warning: .*also has .*check_space"),
+                               testing::ContainsRegex("Warning: .*has_systemd. is a private")));
+}
+
 TEST_F(SystemCommands, RecordsAHostWithoutItsSecretsAndReplaysIt)
 {
     QByteArray yaml =
