@@ -64,7 +64,8 @@ test_service_stops() {
 # NAME FOUND SCRIPT. The script prints FOUND while the service of that name runs, but not while it is stopping.
 ignores_stopping() {
   cp /bin/sleep "$1"
-  start_unit "stopping-$1" Type=exec "ExecStart=$work/$1 600" KillSignal=SIGCONT
+  start_unit "stopping-$1" "ExecStart=sh -c 'trap \"\" USR1; exec $work/$1 600'" KillSignal=SIGCONT
+  await count_is "$1" 1
   children=$(systemctl show -p MainPID --value "$unit")
   succeeds eval "set +u; $3"
   says "$2"
