@@ -105,17 +105,27 @@ verb_boot() { # host
   hash -r
   umount -l /.machine
   mount --make-rshared /
-  exec setpriv --bounding-set "$dropped_capabilities" env -i container=quorate-lab /sbin/init
+  # Not through the host's env: that of uutils would stay PID 1 itself.
+  exec -c setpriv --bounding-set "$dropped_capabilities" /bin/sh -c 'container=quorate-lab exec /sbin/init'
+}
+
+# Sets $init to the ID of the host's systemd, the grandchild of verb_machine. Tests ask all the time, so this starts no program.
+find_init() { # host
+  local name
+  read -r init <"$dir/host-$1/pid" &&
+    read -rd ' ' init <"/proc/$init/task/$init/children" &&
+    read -rd ' ' init <"/proc/$init/task/$init/children" &&
+    read -r name <"/proc/$init/comm" && [[ $name == systemd ]]
 }
 
 verb_run() { # host command…
   local init
-  init=$(pgrep -P "$(pgrep -P "$(cat "$dir/host-$1/pid")" -x unshare)" -x systemd) 2>/dev/null || {
+  find_init "$1" 2>/dev/null || {
     say "host-$1 is not running"
     return 1
   }
-  nsenter -t "$init" -m -p -u -i -n -C -r -w setpriv --bounding-set "$dropped_capabilities" \
-    env -i HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "${@:2}"
+  env -i HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin \
+    nsenter -t "$init" -m -p -u -i -n -C -r -w setpriv --bounding-set "$dropped_capabilities" "${@:2}"
 }
 
 verb_put() { # host folder files…

@@ -7,6 +7,12 @@ readonly virtual_address=10.78.0.100
 write_file() { verb_run "$1" tee "$2" >/dev/null; } # host path; the text is on standard input
 lab_get() { nsenter --net="/run/netns/$lab" curl --noproxy '*' -fsS -m 2 "$1"; }
 
+install_stopped() { # host packages…
+  verb_run "$1" sh -ec 'echo "exit 101" >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d'
+  verb_install "$@"
+  verb_run "$1" rm /usr/sbin/policy-rc.d
+}
+
 start_etcd_member() { # host
   local address members='' i
   address=$(host_address "$1")
@@ -26,7 +32,7 @@ CONFIG
 has_cluster_version() { [[ $(lab_get "http://$(host_address "$1"):2379/version") == *'"etcdcluster":"3.'[4-9]* ]]; }
 
 # Gives the hosts Debian 12's etcd on either profile, so that there is a newer one to upgrade to.
-verb_old-etcd() { [[ $profile == debian-12 ]] || on_all_hosts verb_install etcd-{server,client}/bookworm; }
+verb_old-etcd() { [[ $profile == debian-12 ]] || on_all_hosts install_stopped etcd-{server,client}/bookworm; }
 
 setup_etcd() {
   verb_old-etcd
@@ -145,12 +151,10 @@ install_galera_member() { # host cluster-addresses
     printf 'GALERA_NODES="%s"\nGALERA_GROUP=lab\n' "$2" | write_file "$1" /etc/default/garb
     return
   fi
-  verb_run "$1" sh -ec 'mkdir -p /etc/mysql/mariadb.conf.d
-    echo "exit 101" >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d'
+  verb_run "$1" mkdir -p /etc/mysql/mariadb.conf.d
   printf '[mysqld]\ninnodb_log_file_size=8M\n' | write_file "$1" /etc/mysql/mariadb.conf.d/98-small.cnf
   [[ $profile == newest ]] || packages=("${packages[@]/%/=oldest}")
-  verb_install "$1" "${packages[@]}"
-  verb_run "$1" rm /usr/sbin/policy-rc.d
+  install_stopped "$1" "${packages[@]}"
   write_file "$1" /etc/mysql/mariadb.conf.d/99-cluster.cnf <<CONFIG
 [mysqld]
 bind_address=0.0.0.0
