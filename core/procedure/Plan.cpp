@@ -3,6 +3,7 @@
 
 #include "core/base/VisibleText.h"
 #include "core/procedure/Duration.h"
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/Words.h"
 
 #include <QCryptographicHash>
@@ -65,11 +66,8 @@ QString workOf(const PlanStep& step)
 bool Plan::installs() const
 {
     return (package && purpose != Purpose::Restore)
-           || std::ranges::any_of(steps, [](const PlanStep& step) {
-                  const act::Command* command = commandIn(step.act);
-                  return command != nullptr ? command->installs
-                                            : step.guide.installs.value_or(false);
-              });
+           || std::ranges::any_of(
+               steps, [](const PlanStep& step) { return effectsOf(step).declaresInstall; });
 }
 
 int Plan::readyWithout(const std::vector<NodeId>& nodes) const

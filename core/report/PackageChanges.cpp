@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/PackageChanges.h"
 
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 
 #include <QRegularExpression>
@@ -41,9 +42,9 @@ PackageChanges packageChanges(const run::RunView& view, const procedure::Plan& p
             }
             if (procedure::takesUpdates(source->act)) {
                 output += u'\n' + step.output;
-                hasBegun = hasBegun || command->takesNodeAway;
+                hasBegun = hasBegun || effectsOf(*source).takesAway;
             }
-            if (command->restarts == act::Command::Restarts::Host) {
+            if (effectsOf(*source).reboots) {
                 reboot = step.state == run::StepState::Done ? "rebooted" : "reboot not confirmed";
             }
         }

@@ -16,13 +16,14 @@ Act inspectedAct(const procedure::Plan& plan, const procedure::PlanStep& step)
     if (step.kind != procedure::StepKind::Manual) {
         return *step.act;
     }
-    const bool rollsBack = plan.purpose == procedure::Purpose::Rollback && detail::isInstall(step);
+    const procedure::StepEffects effects = effectsOf(step);
+    const bool rollsBack = plan.purpose == procedure::Purpose::Rollback && effects.installs;
     return act::Command{.action = rollsBack ? QStringLiteral("roll-back") : QString(),
                         .isJob = false,
-                        .takesNodeAway = step.takesVoterAway,
-                        .installs = detail::isInstall(step),
-                        .restarts = step.guide.restarts ? act::Command::Restarts::Host
-                                                        : act::Command::Restarts::Nothing};
+                        .takesNodeAway = effects.takesAway,
+                        .installs = effects.installs,
+                        .restarts = effects.restarts ? act::Command::Restarts::Host
+                                                     : act::Command::Restarts::Nothing};
 }
 
 Text missingItemText(const QString& item)

@@ -36,27 +36,27 @@ bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
     case StepKind::Manual: return true;
     case StepKind::Act: break;
     }
-    if (detail::takesBackup(step) && insistsOnBackup(plan)) {
+    if (effectsOf(step).backsUp && insistsOnBackup(plan)) {
         return false;
     }
     // While the node is out after an install, it may need the reboot to come back.
-    return !(detail::isReboot(step) && state.nodeOut == step.node) && !plan.steps.empty();
+    return !(effectsOf(step).reboots && state.nodeOut == step.node) && !plan.steps.empty();
 }
 
 Text skipConsequence(const Plan& plan, const RunState& state, const PlanStep& step)
 {
     const QString node = detail::placeOf(plan, step);
-    if (detail::isInstall(step) && detail::progressAt(state, state.current).attempts > 0) {
+    if (effectsOf(step).installs && detail::progressAt(state, state.current).attempts > 0) {
         return Text::tr("The installation on %1 may be incomplete, so its version is uncertain. "
                         "The run continues with the next step, which may restart the node")
             .arg(node);
     }
-    if (detail::isInstall(step) && step.span != procedure::Span::Spread) {
+    if (effectsOf(step).installs && step.span != procedure::Span::Spread) {
         return Text::tr("%1 will stay on its current version. The cluster will be on mixed "
                         "versions until it is upgraded")
             .arg(node);
     }
-    if (detail::takesBackup(step)) {
+    if (effectsOf(step).backsUp) {
         return Text::join({Text::tr("There will be no backup to restore"), plan.undo}, ". ");
     }
     if (step.kind == StepKind::WaitAllReady) {
@@ -136,7 +136,7 @@ bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId
         if (step.node == node && step.kind == StepKind::WaitBack) {
             return false; // once the node is back, a cancel leaves out its later restarts
         }
-        if (index > state.current && step.node == node && detail::restarts(step)
+        if (index > state.current && step.node == node && effectsOf(step).restarts
             && detail::isWantedWhenCancelling(plan, state, index)) {
             return true;
         }
@@ -281,7 +281,7 @@ std::vector<CommandOffer> failureOffers(const Plan& plan, const RunState& state)
              step.node ? Text::tr("Retry on %1").arg(step.node->value) : Text::tr("Retry step"),
              isJob ? Text::tr("The action runs again from the start") : retriesAfterCheck()});
     }
-    if (isJob && detail::isInstall(step)) {
+    if (isJob && effectsOf(step).installs) {
         offers.push_back(
             {RunCommand::ConfirmDone, Text::tr("Mark as done"),
              Text::tr("Choose this only if you have completed the installation manually. The run "
@@ -312,7 +312,7 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
             detail::takesAway(*step)
                 ? Text::tr("The action runs again from the start, after a new quorum check")
                 : Text::tr("The action runs again from the start"));
-        if (!detail::takesBackup(*step)) { // the backup of a lost job has not been downloaded
+        if (!effectsOf(*step).backsUp) { // the backup of a lost job has not been downloaded
             add(RunCommand::ConfirmDone, Text::tr("Mark as done"), overrules);
         }
     } else if (code == QLatin1String("warnings-not-accepted")) {

@@ -27,17 +27,17 @@ std::optional<StepPhase> phaseByItself(const PlanStep& step)
         || performsOneOf<act::Resume>(step)) {
         return StepPhase::Verify;
     }
-    if (detail::isInstall(step) || performsOneOf<act::InstallUpdates>(step)) {
+    const procedure::StepEffects effects = effectsOf(step);
+    if (effects.changesSoftware()) {
         return StepPhase::Install;
     }
-    if (detail::restarts(step)) {
+    if (effects.restarts) {
         return StepPhase::Restart;
     }
-    const act::Command* command = commandIn(step.act);
-    if (performsOneOf<act::Drain, act::Cordon>(step)
-        || (command != nullptr && command->handsOver)) {
+    if (performsOneOf<act::Drain, act::Cordon>(step) || effects.handsOver) {
         return StepPhase::Drain;
     }
+    const act::Command* command = commandIn(step.act);
     const bool onlyLooks = step.isProof || performsOneOf<act::LookForUpdates>(step)
                            || (command != nullptr && command->run.isEmpty());
     return onlyLooks ? std::nullopt : std::optional(StepPhase::Own);
@@ -60,7 +60,7 @@ std::vector<StepPhase> phasesOf(const procedure::Plan& plan)
     const auto lastBack =
         std::find_if(plan.steps.rbegin(), plan.steps.rend(), [](const PlanStep& step) {
             return step.kind == StepKind::WaitBack || step.endsSpan() || step.takesVoterAway
-                   || detail::isInstall(step);
+                   || effectsOf(step).installs;
         });
     const auto finish = lastBack == plan.steps.rend() ? plan.steps.end() : lastBack.base();
     std::vector<StepPhase> phases;

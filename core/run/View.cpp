@@ -251,7 +251,7 @@ Text leftBehind(const Plan& plan, const RunState& state)
     for (std::size_t at = 0; at < state.steps.size(); ++at) {
         const PlanStep& step = plan.steps[at];
         if (state.engine < EngineVersion::Verifies && state.steps[at].state == StepState::Failed
-            && commandIn(step.act) != nullptr && detail::isInstall(step)) {
+            && commandIn(step.act) != nullptr && effectsOf(step).installs) {
             parts.append(Text::tr("The installation on %1 may be incomplete")
                              .arg(detail::placeOf(plan, step)));
         }

@@ -246,7 +246,8 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
     }
     ModelOperation begun{OperationId{key}, key, target, own, act, now + durationOf(act), false, {}};
     if (own != nullptr) {
-        begun.fails = (installs(act) && own->diskFull) || std::exchange(own->failNext, 0) > 0;
+        begun.fails = (procedure::effectsOf(act).installs && own->diskFull)
+                      || std::exchange(own->failNext, 0) > 0;
     }
     if (std::holds_alternative<act::Command>(act)) {
         ModelJobs(*this).prepare(begun, now);
@@ -307,7 +308,7 @@ void ModelCluster::boot(ModelNode& node, TimePoint now)
     node.readyAt = now + kStarting;
     std::erase_if(m_running, [&](std::size_t index) {
         ModelOperation& operation = m_operations[index];
-        if (operation.own != &node || !rebootsHost(operation.act)) {
+        if (operation.own != &node || !procedure::effectsOf(operation.act).reboots) {
             return false;
         }
         if (hasDefinition()) {

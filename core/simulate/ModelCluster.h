@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/procedure/Plan.h"
+#include "core/procedure/StepEffects.h"
 #include "core/simulate/Simulate.h"
 
 #include <random>
@@ -14,9 +15,6 @@ inline constexpr Millis kGrace = Seconds(40);
 
 /// The error for a node or cluster that does not answer.
 Error silent(const ActTarget& target);
-
-[[nodiscard]] bool installs(const Act& act);
-[[nodiscard]] bool rebootsHost(const Act& act);
 
 /// What the model prints, and its operator types, for a captured value.
 [[nodiscard]] QString modelValue(const QString& id, const std::optional<NodeId>& node);
@@ -99,7 +97,7 @@ struct ModelOperation {
     /// A reboot ends when the node next starts. A shutdown never ends.
     [[nodiscard]] bool endsByItself() const
     {
-        return (!rebootsHost(act) || (step != nullptr && fails))
+        return (!procedure::effectsOf(act).reboots || (step != nullptr && fails))
                && !std::holds_alternative<act::Shutdown>(act) && (own == nullptr || !own->dead);
     }
 };

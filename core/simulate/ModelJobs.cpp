@@ -11,8 +11,6 @@ namespace quorate::simulate {
 
 namespace {
 
-using Restarts = act::Command::Restarts;
-
 /// For a step without an expected time. Our own choice; shorter than any limit of an action.
 constexpr Millis kJobNominal = Seconds(10);
 
@@ -20,28 +18,11 @@ bool isRestartedLater(const procedure::Plan& plan, const procedure::PlanStep& in
 {
     return std::any_of(&install, plan.steps.data() + plan.steps.size(),
                        [&install](const procedure::PlanStep& step) {
-                           const act::Command* command = commandIn(step.act);
-                           return step.node == install.node
-                                  && (command != nullptr ? command->restarts != Restarts::Nothing
-                                                         : step.guide.restarts);
+                           return step.node == install.node && effectsOf(step).restarts;
                        });
 }
 
 } // namespace
-
-bool installs(const Act& act)
-{
-    const auto* command = std::get_if<act::Command>(&act);
-    return command != nullptr ? command->installs
-                              : std::holds_alternative<act::InstallPackage>(act);
-}
-
-bool rebootsHost(const Act& act)
-{
-    const auto* command = std::get_if<act::Command>(&act);
-    return command != nullptr ? command->restarts == Restarts::Host
-                              : std::holds_alternative<act::Reboot>(act);
-}
 
 void ModelJobs::prepare(ModelOperation& job, TimePoint now)
 {
@@ -57,7 +38,8 @@ void ModelJobs::prepare(ModelOperation& job, TimePoint now)
         job.output = modelValue(step->data.capture, step->node);
     }
     // A reboot is proved by the boot ID, so its outcome cannot be lost.
-    if (job.own != nullptr && !rebootsHost(job.act) && std::exchange(job.own->losesJob, false)) {
+    if (job.own != nullptr && !procedure::effectsOf(job.act).reboots
+        && std::exchange(job.own->losesJob, false)) {
         job.isLost = true;
         job.fails = job.fails || m_cluster.m_random() % 2 == 0;
     }
@@ -69,7 +51,9 @@ void ModelJobs::begin(const ModelOperation& job, TimePoint now)
     if (job.step->opensObligation) {
         m_cluster.m_owed.insert(*job.step->opensObligation);
     }
-    own.spreads = own.spreads || (installs(job.act) && job.step->span == procedure::Span::Spread);
+    own.spreads =
+        own.spreads
+        || (procedure::effectsOf(job.act).installs && job.step->span == procedure::Span::Spread);
     if (!takesVoterAway(job.act)) {
         return;
     }
@@ -77,11 +61,11 @@ void ModelJobs::begin(const ModelOperation& job, TimePoint now)
     if (job.step->opensObligation) {
         own.stopped.insert(*job.step->opensObligation);
     }
-    if (!rebootsHost(job.act)) {
+    if (!procedure::effectsOf(job.act).reboots) {
         m_cluster.setState(own, NodeState::NotReady, now);
         return;
     }
-    if (installs(job.act)) {
+    if (procedure::effectsOf(job.act).installs) {
         own.installed = m_plan.targetVersion;
         own.upgraded = true;
     }
@@ -93,34 +77,34 @@ void ModelJobs::begin(const ModelOperation& job, TimePoint now)
 void ModelJobs::end(const ModelOperation& job, TimePoint now)
 {
     ModelNode& own = *job.own;
-    const auto& command = std::get<act::Command>(job.act);
+    const procedure::StepEffects effects = procedure::effectsOf(job.act);
     ModelSteps(m_cluster).settle(*job.step, now);
-    if (command.installs) {
+    if (effects.installs) {
         own.installed = m_plan.targetVersion;
         own.upgraded = own.upgraded || !job.isLost;
     }
     if (const ModelNode* standby = ModelRules(m_cluster).standbyFor(own);
-        command.handsOver && m_cluster.m_leader == own.id && standby != nullptr) {
+        effects.handsOver && m_cluster.m_leader == own.id && standby != nullptr) {
         m_cluster.m_leader = standby->id;
     }
-    if (command.takesNodeAway && own.neverReturns) {
+    if (effects.takesAway && own.neverReturns) {
         return;
     }
     // If no action claims to restart anything, the package manager does it.
-    if (command.restarts == Restarts::Service
-        || (command.installs && !isRestartedLater(m_plan, *job.step))) {
+    if ((effects.restarts && !effects.reboots)
+        || (effects.installs && !isRestartedLater(m_plan, *job.step))) {
         m_cluster.boot(own, now);
         return;
     }
-    own.rebootNeeded = own.rebootNeeded || command.takesNodeAway;
-    m_cluster.setState(own, command.takesNodeAway ? NodeState::Ready : own.state, now);
+    own.rebootNeeded = own.rebootNeeded || effects.takesAway;
+    m_cluster.setState(own, effects.takesAway ? NodeState::Ready : own.state, now);
 }
 
 void ModelJobs::lose(const ModelNode& node)
 {
     std::erase_if(m_cluster.m_running, [&](std::size_t index) {
         ModelOperation& job = m_cluster.m_operations[index];
-        if (job.own != &node || job.step == nullptr || rebootsHost(job.act)) {
+        if (job.own != &node || job.step == nullptr || procedure::effectsOf(job.act).reboots) {
             return false;
         }
         job.isLost = true;

@@ -153,9 +153,8 @@ void ModelRules::checkHandover(const ModelOperation& job, std::vector<QString>& 
     }
     bool isDue = false;
     for (const procedure::PlanStep& earlier : std::span(m_plan.steps.data(), job.step)) {
-        const act::Command* command = commandIn(earlier.act);
         isDue = earlier.node == job.own->id && earlier.kind != procedure::StepKind::WaitBack
-                && (isDue || (command != nullptr && command->handsOver));
+                && (isDue || effectsOf(earlier).handsOver);
     }
     if (isDue) {
         violations.push_back(QStringLiteral("no-handover"));

@@ -107,7 +107,8 @@ void ModelSteps::settle(const procedure::PlanStep& step, TimePoint now)
 
 void ModelSteps::workOn(ModelNode& own, const procedure::PlanStep& step, TimePoint now)
 {
-    const bool installs = step.guide.installs.value_or(false);
+    const procedure::StepEffects effects = effectsOf(step);
+    const bool installs = effects.installs;
     own.upgraded = own.upgraded || installs;
     own.spreads = own.spreads || (installs && step.span == Span::Spread);
     if (!step.takesVoterAway) {
@@ -119,14 +120,14 @@ void ModelSteps::workOn(ModelNode& own, const procedure::PlanStep& step, TimePoi
     if (installs) {
         own.installed = m_cluster.m_plan->targetVersion;
     }
-    if (step.guide.restarts) {
+    if (effects.restarts) {
         own.stopped.clear(); // its services start with the host
     }
     const bool stops = m_cluster.hasDefinition() && step.opensObligation;
     if (stops) {
         own.stopped.insert(*step.opensObligation);
     }
-    if (stops && !installs && !step.guide.restarts) {
+    if (stops && !installs && !effects.restarts) {
         m_cluster.setState(own, own.state, now);
     } else {
         own.readyAt.reset();

@@ -20,12 +20,11 @@ bool canMatter(FaultKind kind, const PlanStep& step)
     case FaultKind::NotServing:
     case FaultKind::LosesService:
     case FaultKind::NeverReturns:
-        return (isAct && std::holds_alternative<act::Reboot>(*step.act))
+        return (isAct && command == nullptr && effectsOf(step).reboots)
                || ((step.kind == StepKind::Manual || command != nullptr) && step.takesVoterAway);
     case FaultKind::ReturnsOld:
-    case FaultKind::VerifyFails:
-        return (isAct && installs(*step.act)) || step.guide.installs.value_or(false);
-    case FaultKind::DiskFull: return isAct && installs(*step.act);
+    case FaultKind::VerifyFails: return effectsOf(step).installs;
+    case FaultKind::DiskFull: return isAct && effectsOf(step).installs;
     case FaultKind::JobLost: return command != nullptr;
     case FaultKind::NoOutput: return command != nullptr && !step.data.capture.isEmpty();
     case FaultKind::OperationFails:

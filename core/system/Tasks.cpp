@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/Tasks.h"
 
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/Words.h"
 
 #include <QRegularExpression>
@@ -96,8 +97,7 @@ Support supportBy(const procedure::Procedure& of)
         return step.kind == procedure::StepKind::Manual;
     };
     const auto installs = [](const procedure::StepTemplate& step) {
-        const act::Command* command = commandIn(step.act);
-        return command != nullptr && command->installs;
+        return step.kind == procedure::StepKind::Act && effectsOf(step).installs;
     };
     return hasStepThat(of.blocks, isManual) && !hasStepThat(of.blocks, installs)
                ? Support::Guided

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The simulation that precedes every run, and the target version as a condition of success.
+#include "core/procedure/StepEffects.h"
 #include "core/simulate/Scenarios.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
@@ -15,8 +16,9 @@ using procedure::PlanStep;
 Plan installOnlyPlan()
 {
     Plan plan = test::primaryPlan(2);
-    std::erase_if(plan.steps,
-                  [](const PlanStep& step) { return !step.act || !installs(*step.act); });
+    std::erase_if(plan.steps, [](const PlanStep& step) {
+        return !step.act || !procedure::effectsOf(*step.act).installs;
+    });
     for (PlanStep& step : plan.steps) {
         auto& command = std::get<act::Command>(*step.act);
         command.takesNodeAway = false;

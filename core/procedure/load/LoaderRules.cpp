@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/load/LoaderRules.h"
 
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/Words.h"
 
 #include <algorithm>
@@ -18,24 +19,6 @@ bool isUnconditional(const StepTemplate& step)
 bool isAlwaysDone(const StepTemplate& step)
 {
     return isUnconditional(step) && step.onlyWith.isEmpty() && step.onlyWithout.isEmpty();
-}
-
-bool takesNodeAway(const StepTemplate& step)
-{
-    return step.takesNodeAway || (step.act && takesVoterAway(*step.act));
-}
-
-bool installsVersion(const StepTemplate& step)
-{
-    const act::Command* command = commandIn(step.act);
-    return command != nullptr ? command->installs : step.guide.installs.value_or(false);
-}
-
-bool restartsNode(const StepTemplate& step)
-{
-    const act::Command* command = commandIn(step.act);
-    return command != nullptr ? command->restarts != act::Command::Restarts::Nothing
-                              : step.guide.restarts;
 }
 
 } // namespace
@@ -86,10 +69,11 @@ void LoaderRules::followOutage(yaml::MapReader& in, const StepTemplate& step)
     if (step.closesObligation && m_stops.erase(*step.closesObligation) > 0) {
         m_starts = true;
     }
-    if (takesNodeAway(step) && step.opensObligation) {
+    const StepEffects effects = effectsOf(step);
+    if (effects.takesAway && step.opensObligation) {
         m_stops.insert(*step.opensObligation);
-    } else if (takesNodeAway(step) && !step.closesObligation && !installsVersion(step)
-               && !restartsNode(step)) {
+    } else if (effects.takesAway && !step.closesObligation && !effects.installs
+               && !effects.restarts) {
         refuse(Text::tr(
             "stops something during an outage, so it must open a cleanup task with \"opens\""));
     }
@@ -109,10 +93,10 @@ void LoaderRules::followSpread(yaml::MapReader& in, const StepTemplate& step)
 {
     if (m_out
         && (step.kind == StepKind::Gate || step.kind == StepKind::Checks
-            || step.kind == StepKind::WaitBack || takesNodeAway(step))) {
+            || step.kind == StepKind::WaitBack || effectsOf(step).takesAway)) {
         in.reject(word("do"),
                   Text::tr("cannot run while the product is upgrading the other nodes"));
-    } else if (takesNodeAway(step) && !installsVersion(step)) {
+    } else if (effectsOf(step).takesAway && !effectsOf(step).declaresInstall) {
         in.reject(
             word("do"),
             Text::tr("takes the node offline in a spread block, so it must install a version"));
@@ -186,7 +170,7 @@ void LoaderRules::followNode(yaml::MapReader& in, const StepTemplate& step)
     } else if (step.kind == StepKind::WaitBack && isUnconditional(step)) {
         m_asked = false;
         m_out = false;
-    } else if (takesNodeAway(step)) {
+    } else if (effectsOf(step).takesAway) {
         if (!m_asked) {
             in.reject(
                 word("do"),

@@ -2,6 +2,7 @@
 #include "core/procedure/load/LoaderSteps.h"
 
 #include "core/procedure/Parameters.h"
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/load/LoaderGuided.h"
 #include "core/procedure/load/LoaderRules.h"
@@ -251,8 +252,7 @@ void StepReader::refuseMisplaced(yaml::MapReader& in, const StepTemplate& step, 
             word("do"),
             Text::tr("depends on a node's facts, so it must be in a block that selects nodes"));
     }
-    if ((step.takesNodeAway || (step.act && takesVoterAway(*step.act))) && !place.inEach
-        && !place.inOutage && !place.inSpread) {
+    if (effectsOf(step).takesAway && !place.inEach && !place.inOutage && !place.inSpread) {
         in.reject(word("do"), Text::tr("takes a voter offline, so it must be in an each block"));
     }
     if (step.warnAfter >= step.limit && step.warnAfter.count() > 0) {

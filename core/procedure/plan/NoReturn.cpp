@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/NoReturn.h"
 
+#include "core/procedure/StepEffects.h"
+
 #include <algorithm>
 
 namespace quorate::procedure {
@@ -18,10 +20,7 @@ void markNoReturn(Plan& plan, const NoReturn& point)
 {
     PlanStep* marked = nullptr;
     for (PlanStep& step : plan.steps) {
-        const act::Command* command = commandIn(step.act);
-        const bool installs =
-            command != nullptr ? command->installs : step.guide.installs.value_or(false);
-        if (installs && step.node && plan.purpose == Purpose::Maintenance
+        if (effectsOf(step).installs && step.node && plan.purpose == Purpose::Maintenance
             && (marked == nullptr || (point.isAtLast && marked->node != step.node))
             && crossesSeries(point, plan.sourceVersions.at(*step.node), plan.targetVersion)) {
             marked = &step;

@@ -2,6 +2,7 @@
 #include "core/procedure/plan/Notices.h"
 
 #include "core/procedure/Paths.h"
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/NoReturn.h"
 
 #include <algorithm>
@@ -15,11 +16,10 @@ constexpr QLatin1String kVersionFormat("version-format");
 Text aboutHandover(const Plan& plan, const NodeId& leader)
 {
     for (const PlanStep& step : plan.steps) {
-        const act::Command* command = commandIn(step.act);
-        if (command == nullptr || step.node != leader || step.span == Span::Outage) {
+        if (commandIn(step.act) == nullptr || step.node != leader || step.span == Span::Outage) {
             continue;
         }
-        if (command->handsOver) {
+        if (effectsOf(step).handsOver) {
             break;
         }
         if (step.takesVoterAway) {

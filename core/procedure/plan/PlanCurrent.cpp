@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlanFields.h"
 #include "core/procedure/plan/PlannedUpdates.h"
@@ -187,6 +189,24 @@ Plan withCurrentInstructions(Plan plan, const Plan& now, Origin origin)
     return plan;
 }
 
+/// Release 0.4 applied `no-return` only to steps that say `installs: true`. Its other plans stay as
+/// they were approved.
+void takeMissingNoReturn(Plan& now, const Plan& saved)
+{
+    const auto hasNotice = [](const Plan& plan) {
+        return std::ranges::count(plan.warnings, kNoReturnNotice, &PlanWarning::id) > 0;
+    };
+    if (!hasNotice(now) || hasNotice(saved)) {
+        return;
+    }
+    visitPairs(now.steps, saved.steps, [](PlanStep& step, const PlanStep& then) {
+        if (const StepEffects effects = effectsOf(step);
+            effects.installs && !effects.declaresInstall) {
+            step.pointOfNoReturn = step.pointOfNoReturn && then.pointOfNoReturn;
+        }
+    });
+}
+
 /// Gives a plan made now what records when and from which files the saved one was made.
 void takeHistory(Plan& now, const Plan& saved)
 {
@@ -198,6 +218,7 @@ void takeHistory(Plan& now, const Plan& saved)
             }
         });
     }
+    takeMissingNoReturn(now, saved);
     now.procedureSha256 = saved.procedureSha256;
     now.cluster.definitionSha256 = saved.cluster.definitionSha256;
     now.definitionDigest = saved.definitionDigest;

@@ -3,6 +3,7 @@
 
 #include "core/domain/HostName.h"
 #include "core/procedure/Duration.h"
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/Duties.h"
 #include "core/procedure/plan/ManualText.h"
 #include "core/procedure/plan/NodeChoices.h"
@@ -335,7 +336,7 @@ private:
             step.limit += m_plan.stabilisation;
         }
         if (from.act) {
-            setAct(step, concrete(from, step.node), from.takesNodeAway);
+            setAct(step, concrete(from, step.node), effectsOf(from).takesAway);
         }
         step.span = m_span;
         step.guide = from.guide;
@@ -352,8 +353,8 @@ private:
 
     void setAct(PlanStep& step, const Act& act, bool takesNodeAway) const
     {
-        step.takesVoterAway = (step.node ? isVoter(*step.node) : m_span == Span::Outage)
-                              && (takesNodeAway || quorate::takesVoterAway(act));
+        step.takesVoterAway =
+            (step.node ? isVoter(*step.node) : m_span == Span::Outage) && takesNodeAway;
         step.repeatable = isRepeatable(act);
         step.act = act;
         if (const act::Command* command = commandIn(step.act)) {

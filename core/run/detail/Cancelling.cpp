@@ -45,7 +45,7 @@ bool returnsToService(const Plan& plan, const PlanStep& step)
             return true;
         }
     }
-    return step.kind == StepKind::WaitBack || restarts(step)
+    return step.kind == StepKind::WaitBack || effectsOf(step).restarts
            || (step.act && std::holds_alternative<act::Resume>(*step.act));
 }
 
@@ -58,7 +58,7 @@ bool completesCluster(const Plan& plan, const PlanStep& step)
     }
     return !command->run.isEmpty() && command->cluster.isEmpty() && !step.opensObligation
            && !step.closesObligation && !hasCondition(step) && step.data.onlyIf.isEmpty()
-           && !takesBackup(step)
+           && !effectsOf(step).backsUp
            && std::ranges::count_if(plan.steps, [command](const PlanStep& other) {
                   return commandIn(other.act) != nullptr
                          && commandIn(other.act)->action == command->action;
@@ -71,7 +71,8 @@ std::vector<int> stepsOwed(const Plan& plan, const RunState& state)
     int last = -1;
     bool hasChanged = false;
     for (int index = 0; index < std::ssize(plan.steps); ++index) {
-        if (const PlanStep& step = stepAt(plan, index); changesSoftware(step) || restarts(step)) {
+        if (const PlanStep& step = stepAt(plan, index);
+            effectsOf(step).changesSoftware() || effectsOf(step).restarts) {
             last = index;
             hasChanged = hasChanged || progressAt(state, index).attempts > 0;
         }
@@ -97,7 +98,7 @@ bool hasFailedWork(const Plan& plan, const RunState& state, const NodeId& node)
         // A failed drain or stop has broken nothing, and a cleanup step may be retried.
         return hasStepFailed(progressAt(state, index))
                && (index != state.current || !step.closesObligation)
-               && (changesSoftware(step) || returnsToService(plan, step)
+               && (effectsOf(step).changesSoftware() || returnsToService(plan, step)
                    || (step.takesVoterAway && !step.opensObligation));
     });
 }
@@ -105,7 +106,8 @@ bool hasFailedWork(const Plan& plan, const RunState& state, const NodeId& node)
 bool hasFailedInstall(const Plan& plan, const RunState& state, const NodeId& node)
 {
     return std::ranges::any_of(stepsOfHold(plan, state, node), [&](int index) {
-        return changesSoftware(stepAt(plan, index)) && hasStepFailed(progressAt(state, index));
+        return effectsOf(stepAt(plan, index)).changesSoftware()
+               && hasStepFailed(progressAt(state, index));
     });
 }
 
@@ -134,7 +136,7 @@ bool leavesNodeAlone(Flow& flow)
         || !hasFailedWork(flow.plan(), state, record->id)) {
         return false;
     }
-    if (restarts(step) && hasFailedInstall(flow.plan(), state, record->id)) {
+    if (effectsOf(step).restarts && hasFailedInstall(flow.plan(), state, record->id)) {
         return drop(Text::tr("Not restarted because the installation failed"));
     }
     if (record->isReachable() && !returnsToService(flow.plan(), step)) {
@@ -163,7 +165,7 @@ std::vector<ObligationView> tasksLeft(const Plan& plan, const RunState& state, T
         bool isHalfInstalled = false;
         for (int index = 0; index <= state.current; ++index) {
             if (const PlanStep& step = stepAt(plan, index);
-                step.node == node && changesSoftware(step)) {
+                step.node == node && effectsOf(step).changesSoftware()) {
                 isHalfInstalled =
                     isHalfInstalled || progressAt(state, index).state == StepState::Failed;
             }

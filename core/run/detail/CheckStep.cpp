@@ -27,7 +27,7 @@ bool hasBackups(const procedure::Plan& plan, const RunState& state)
         return at < state.steps.size() && state.steps[at].state == StepState::Done;
     };
     for (std::size_t at = 0; at < plan.steps.size(); ++at) {
-        if (takesBackup(plan.steps[at]) && !isDone(at)
+        if (effectsOf(plan.steps[at]).backsUp && !isDone(at)
             && !(state.engine >= EngineVersion::Verifies && isDone(at + 1)
                  && isGuidedAlternative(plan.steps[at + 1], plan.steps[at]))) {
             return false;

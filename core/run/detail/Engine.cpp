@@ -214,7 +214,7 @@ bool Engine::handle(const event::Followed& followed)
         const bool isSilent =
             error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout;
         m_state.live.progressText =
-            isSilent && isReboot(m_flow.step())
+            isSilent && effectsOf(m_flow.step()).reboots
                 ? Text::tr("Waiting for %1 to restart").arg(placeOf(m_plan, m_flow.step()))
                 : describe(error);
         again(); // a restarting node is silent for minutes; the step's limit bounds the retries
@@ -447,7 +447,7 @@ bool Engine::pausesForConnection()
     }
     const NodeRecord* lost = lostConnection(m_plan, m_state).node;
     if (lost == nullptr || m_flow.step().node != lost->id
-        || m_flow.step().kind != procedure::StepKind::Act || isReboot(m_flow.step())
+        || m_flow.step().kind != procedure::StepKind::Act || effectsOf(m_flow.step()).reboots
         || lost->attemptedAt < m_state.stageSince
         || m_flow.now() - lost->failingSince.value_or(m_flow.now()) < kHeldSilenceMax) {
         return false;

@@ -144,11 +144,12 @@ void Flow::finishStep(StepState outcome, const Text& result)
         done.startedAt = m_at;
     }
     if (outcome != StepState::Done && done.attempts > 0
-        && (commandIn(step().act) != nullptr || step().guide.restarts) && restarts(step())) {
+        && (commandIn(step().act) != nullptr || step().kind == StepKind::Manual)
+        && effectsOf(step()).restarts) {
         m_state.bootIdBeforeReboot.clear(); // a restart that was given up is not waited for
     }
     if (m_state.engine >= EngineVersion::Verifies && outcome != StepState::Done && done.attempts > 0
-        && !done.onTarget && changesSoftware(step())) {
+        && !done.onTarget && effectsOf(step()).changesSoftware()) {
         m_state.installedInHold = false;
     }
     m_state.stage = Stage::Between;
@@ -472,7 +473,7 @@ void Flow::capture(const QString& output)
         // A postponed node repeats its turn, and would then read what this run has set.
         m_state.values.try_emplace(step().id, *value);
     }
-    if (value || takesBackup(step())) {
+    if (value || effectsOf(step()).backsUp) {
         m_state.jobKeys.try_emplace(step().id, keyOf(m_state, step()));
     }
 }

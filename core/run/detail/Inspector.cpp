@@ -89,7 +89,7 @@ bool Inspector::inspectsBefore()
     if (!m_watch.inspects) {
         return false;
     }
-    const bool reboots = isReboot(m_flow.step()) && m_flow.progress().attempts == 0;
+    const bool reboots = effectsOf(m_flow.step()).reboots && m_flow.progress().attempts == 0;
     // Half-done work would fail checks that the remaining steps are about to satisfy.
     const bool isMidway =
         m_state.nodeOut || !m_state.nodesDown.empty() || m_state.phase == RunPhase::Cancelling;

@@ -79,10 +79,11 @@ int endOfTurns(const Plan& made, int from)
 /// The point of no return belongs to the first or the last installation, whichever node that is on.
 void keepNoReturnInPlace(const Plan& before, Plan& after)
 {
+    const auto installs = [](const procedure::PlanStep& step) { return effectsOf(step).installs; };
     auto old = before.steps.begin();
     for (procedure::PlanStep& step : after.steps) {
-        if (isInstall(step)) {
-            old = std::find_if(old, before.steps.end(), isInstall);
+        if (installs(step)) {
+            old = std::find_if(old, before.steps.end(), installs);
             step.pointOfNoReturn = (old++)->pointOfNoReturn;
         }
     }

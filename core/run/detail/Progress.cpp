@@ -76,8 +76,7 @@ bool takesAway(const PlanStep& step)
         || step.span == procedure::Span::Outage) {
         return false;
     }
-    return step.node.has_value()
-           && (step.takesVoterAway || (step.act && quorate::takesVoterAway(*step.act)));
+    return step.node.has_value() && effectsOf(step).takesAway;
 }
 
 bool drainsOnly(const Plan& plan, int index)
@@ -101,20 +100,6 @@ bool drainsOnly(const Plan& plan, int index)
     return drains;
 }
 
-bool isInstall(const PlanStep& step)
-{
-    if (const act::Command* command = commandIn(step.act)) {
-        return command->installs;
-    }
-    if (step.guide.installs) {
-        return *step.guide.installs;
-    }
-    // If the platform cannot install, a manual step with the same condition takes its place.
-    const bool byHand = step.kind == StepKind::Manual && step.when == procedure::When::NotOnTarget;
-    return step.node
-           && (byHand || (step.act && std::holds_alternative<act::InstallPackage>(*step.act)));
-}
-
 std::vector<NodeId> installedBy(const Plan& plan, const PlanStep& step)
 {
     return step.node && step.span != procedure::Span::Spread ? std::vector{*step.node} : plan.order;
@@ -132,32 +117,6 @@ bool isVersionUnverified(const Plan& plan)
            > 0;
 }
 
-bool changesSoftware(const PlanStep& step)
-{
-    return isInstall(step) || (step.act && std::holds_alternative<act::InstallUpdates>(*step.act));
-}
-
-bool takesBackup(const PlanStep& step)
-{
-    const act::Command* command = commandIn(step.act);
-    return command != nullptr ? !command->backup.isEmpty()
-                              : step.act && std::holds_alternative<act::TakeBackup>(*step.act);
-}
-
-bool isReboot(const PlanStep& step)
-{
-    const act::Command* command = commandIn(step.act);
-    return command != nullptr ? command->restarts == act::Command::Restarts::Host
-                              : step.act && std::holds_alternative<act::Reboot>(*step.act);
-}
-
-bool restarts(const PlanStep& step)
-{
-    const act::Command* command = commandIn(step.act);
-    return command != nullptr ? command->restarts != act::Command::Restarts::Nothing
-                              : isReboot(step) || step.guide.restarts;
-}
-
 bool hasCondition(const PlanStep& step)
 {
     return step.node
@@ -170,8 +129,7 @@ bool followsHandover(const Plan& plan, int index)
     const std::optional<NodeId>& node = stepAt(plan, index).node;
     while (--index >= 0 && stepAt(plan, index).node == node
            && stepAt(plan, index).kind != StepKind::WaitBack) {
-        const act::Command* command = commandIn(stepAt(plan, index).act);
-        if (command != nullptr && command->handsOver) {
+        if (effectsOf(stepAt(plan, index)).handsOver) {
             return true;
         }
     }
@@ -206,8 +164,7 @@ bool isHandingOver(const Plan& plan, const RunState& state, TimePoint now)
     }
     for (int index = state.current; index >= 0; --index) {
         const StepProgress& progress = progressAt(state, index);
-        const act::Command* command = commandIn(stepAt(plan, index).act);
-        if (progress.attempts > 0 && command != nullptr && command->handsOver) {
+        if (progress.attempts > 0 && effectsOf(stepAt(plan, index)).handsOver) {
             return progress.state == StepState::Done
                        ? now - progress.endedAt.value_or(now) < kSettleLimit
                        : progress.state == StepState::Running && state.stage != Stage::Look
@@ -291,7 +248,7 @@ std::vector<NodeId> doneNodes(const Plan& plan, const RunState& state)
     std::vector<NodeId> nodes;
     for (int index = 0; index < sizeOf(plan); ++index) {
         const StepProgress& progress = progressAt(state, index);
-        if (isInstall(stepAt(plan, index))
+        if (effectsOf(stepAt(plan, index)).installs
             && (progress.state == StepState::Done || progress.onTarget)) {
             for (const NodeId& node : installedBy(plan, stepAt(plan, index))) {
                 if (std::ranges::count(nodes, node) == 0) {
@@ -305,17 +262,15 @@ std::vector<NodeId> doneNodes(const Plan& plan, const RunState& state)
 
 namespace {
 
-bool installsUpdates(const PlanStep& step)
-{
-    return step.act && std::holds_alternative<act::InstallUpdates>(*step.act);
-}
-
 bool looksForUpdates(const PlanStep& step)
 {
     return step.act && std::holds_alternative<act::LookForUpdates>(*step.act);
 }
 
-bool isOfUpdates(const PlanStep& step) { return installsUpdates(step) || looksForUpdates(step); }
+bool isOfUpdates(const PlanStep& step)
+{
+    return effectsOf(step).installsUpdates || looksForUpdates(step);
+}
 
 /// True if a later round made up for the skipped update check or update install.
 bool isMadeGood(const Plan& plan, const RunState& state, int skipped)
@@ -339,9 +294,9 @@ Text leftOutText(const Plan& plan, const RunState& state, int index)
         return {};
     }
     // A skipped install is reported by its node, and a skipped handover leaves no work undone.
-    const act::Command* command = commandIn(planned.act);
-    const bool isWork =
-        command != nullptr && command->takesNodeAway && !command->installs && !command->handsOver;
+    const procedure::StepEffects effects = effectsOf(planned);
+    const bool isWork = commandIn(planned.act) != nullptr && effects.takesAway && !effects.installs
+                        && !effects.handsOver;
     if ((isWork || planned.isProof || isOfUpdates(planned)) && planned.node) {
         return Text::tr("\"%1\" was skipped on %2").arg(planned.title, planned.node->value);
     }
@@ -371,8 +326,8 @@ TextList leftOut(const Plan& plan, const RunState& state)
     TextList parts;
     for (int index = 0; index < sizeOf(plan); ++index) {
         const PlanStep& planned = stepAt(plan, index);
-        for (const NodeId& node : isInstall(planned) && plan.installs() ? installedBy(plan, planned)
-                                                                        : std::vector<NodeId>()) {
+        const bool installs = effectsOf(planned).installs && plan.installs();
+        for (const NodeId& node : installs ? installedBy(plan, planned) : std::vector<NodeId>()) {
             if (!old.contains(node.value) && std::ranges::find(done, node) == done.end()) {
                 old.append(node.value);
             }
@@ -455,8 +410,9 @@ bool isWantedInSpan(const Plan& plan, const RunState& state, int index)
         return candidate.endsSpan() && state.nodeOut;
     }
     const bool completesInstall =
-        candidate.node && (restarts(candidate) || candidate.kind == StepKind::WaitBack)
-        && !isInstall(candidate) && std::ranges::count(doneNodes(plan, state), *candidate.node) > 0;
+        candidate.node && (effectsOf(candidate).restarts || candidate.kind == StepKind::WaitBack)
+        && !effectsOf(candidate).installs
+        && std::ranges::count(doneNodes(plan, state), *candidate.node) > 0;
     return (candidate.endsSpan() || completesInstall) && hasStopped(plan, state, index);
 }
 
@@ -481,11 +437,12 @@ bool isWantedWhenCancelling(const Plan& plan, const RunState& state, int index, 
     if (candidate.kind == StepKind::WaitBack) {
         return true;
     }
-    if ((candidate.kind != StepKind::Act && !candidate.guide.restarts) || !candidate.act) {
+    if ((candidate.kind != StepKind::Act && !effectsOf(candidate).restarts) || !candidate.act) {
         return false;
     }
     return std::holds_alternative<act::Resume>(*candidate.act)
-           || (restarts(candidate) && !isInstall(candidate) && state.installedInHold);
+           || (effectsOf(candidate).restarts && !effectsOf(candidate).installs
+               && state.installedInHold);
 }
 
 std::optional<NodeId> nextToLeave(const Plan& plan, const RunState& state)
@@ -528,7 +485,7 @@ std::vector<NodeId> nodesWithInstall(const procedure::Plan& plan)
 {
     std::set<NodeId> nodes;
     for (const procedure::PlanStep& step : plan.steps) {
-        if (detail::isInstall(step)) {
+        if (effectsOf(step).installs) {
             const std::vector<NodeId> own = detail::installedBy(plan, step);
             nodes.insert(own.begin(), own.end());
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/StepEffects.h"
 #include "core/run/Machine.h"
 
 namespace quorate::run::detail {
@@ -42,7 +43,6 @@ bool takesAway(const procedure::PlanStep& step);
 /// True if this step is a drain, or a gate after which only a drain takes the node away (up to the
 /// next gate).
 bool drainsOnly(const procedure::Plan& plan, int index);
-bool isInstall(const procedure::PlanStep& step);
 /// The nodes that an install step upgrades: its own, or all of them in a spread or at cluster
 /// level.
 std::vector<NodeId> installedBy(const procedure::Plan& plan, const procedure::PlanStep& step);
@@ -55,11 +55,6 @@ Wait offTarget(const procedure::Plan& plan, const RunState& state);
 /// Whether a cancelled run still carries out this step.
 bool isWantedWhenCancelling(const procedure::Plan& plan, const RunState& state, int index,
                             bool restores = true);
-bool changesSoftware(const procedure::PlanStep& step); ///< an installation or an update
-bool takesBackup(const procedure::PlanStep& step);
-/// Whether the node is back only once its boot id has changed.
-bool restarts(const procedure::PlanStep& step);
-bool isReboot(const procedure::PlanStep& step);
 /// Whether the step depends on what its node reports.
 bool hasCondition(const procedure::PlanStep& step);
 /// True if an earlier step of this node's turn was meant to move the leader's role away from it.

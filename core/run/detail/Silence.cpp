@@ -13,7 +13,7 @@ namespace {
 bool maySilenceHost(const procedure::PlanStep& step)
 {
     const act::Command* command = commandIn(step.act);
-    return isReboot(step) || step.kind == procedure::StepKind::Manual
+    return effectsOf(step).reboots || step.kind == procedure::StepKind::Manual
            || step.span == procedure::Span::Spread
            || (command != nullptr
                    ? step.takesVoterAway && (!command->isJob || !command->host.isEmpty())

@@ -69,14 +69,15 @@ std::vector<NodeId> disturbedBy(const Plan& plan, int index)
     if (!step.act) {
         return {};
     }
-    if (step.takesVoterAway || takesAway(step) || restarts(step) || isInstall(step)) {
+    const procedure::StepEffects effects = effectsOf(step);
+    if (step.takesVoterAway || takesAway(step) || effects.restarts || effects.installs) {
         return installedBy(plan, step);
     }
     const act::Command* command = commandIn(step.act);
     if (command == nullptr || !step.node || step.closesObligation) {
         return {};
     }
-    bool prepares = command->handsOver;
+    bool prepares = effects.handsOver;
     if (!command->cluster.isEmpty() || (step.opensObligation && step.span == Span::None)) {
         const std::span<const PlanStep> rest(plan.steps.begin() + index,
                                              plan.steps.begin() + endOfWork(plan, index) + 1);

@@ -465,7 +465,7 @@ void StepStart::prepareAct()
         pauseOnceSettled(m_flow, QStringLiteral("still-leader"), {});
         return;
     }
-    if (isInstall(m_flow.step()) && m_flow.step().kind == StepKind::Act && m_plan.package
+    if (effectsOf(m_flow.step()).installs && m_flow.step().kind == StepKind::Act && m_plan.package
         && own != nullptr && !isStagedAsPlanned(*own)) {
         return;
     }
@@ -512,8 +512,8 @@ void StepStart::send()
     if (sending.span == Span::Outage) {
         procedure::addStopped(m_plan, sending, m_state.nodesDown);
     } else if (sending.act && own != nullptr) {
-        m_state.installedInHold = m_state.installedInHold || changesSoftware(sending);
-        if (restarts(sending)) {
+        m_state.installedInHold = m_state.installedInHold || effectsOf(sending).changesSoftware();
+        if (effectsOf(sending).restarts) {
             m_state.bootIdBeforeReboot = own->self.bootId;
         }
         m_state.bootIdAtGate.try_emplace(*sending.node, own->self.bootId);

@@ -17,9 +17,9 @@ bool mayStillInstall(const procedure::Plan& plan, const procedure::PlanStep& wai
     return wait.span == procedure::Span::Spread
            || std::ranges::any_of(plan.steps, [&wait](const procedure::PlanStep& step) {
                   const act::Command* command = commandIn(step.act);
-                  return command != nullptr ? wait.span == procedure::Span::Outage
-                                                  && command->installs && !command->isJob
-                                            : step.guide.installs.value_or(false);
+                  return effectsOf(step).declaresInstall
+                         && (command == nullptr
+                             || (wait.span == procedure::Span::Outage && !command->isJob));
               });
 }
 

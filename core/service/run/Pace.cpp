@@ -2,6 +2,7 @@
 #include "core/service/run/Pace.h"
 
 #include "core/platform/PollRest.h"
+#include "core/procedure/StepEffects.h"
 #include "core/run/detail/Progress.h"
 
 #include <algorithm>
@@ -64,9 +65,9 @@ bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, con
         return true;
     }
     const procedure::PlanStep& step = run::detail::stepAt(run::planOf(made, state), state.current);
-    const act::Command* command = commandIn(step.act);
-    return command == nullptr || command->handsOver || run::detail::takesAway(step)
-           || step.span != procedure::Span::None || step.node.value_or(node) == node;
+    return commandIn(step.act) == nullptr || effectsOf(step).handsOver
+           || run::detail::takesAway(step) || step.span != procedure::Span::None
+           || step.node.value_or(node) == node;
 }
 
 Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state, Millis usual,

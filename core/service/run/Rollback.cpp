@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/Rollback.h"
 
+#include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/report/LinkedRuns.h"
 
@@ -38,9 +39,8 @@ std::vector<NodeId> nodesChangedBy(const procedure::Plan& plan, const run::RunVi
         if (step == plan.steps.end() || !mayHaveActed(shown)) {
             continue;
         }
-        const act::Command* command = commandIn(step->act);
-        if (!step->takesVoterAway
-            && !(command != nullptr ? command->installs : step->guide.installs.value_or(false))) {
+        if (const procedure::StepEffects effects = effectsOf(*step);
+            !effects.takesAway && !effects.installs) {
             continue;
         }
         const bool isOnOne = shown.node && step->span != procedure::Span::Spread;

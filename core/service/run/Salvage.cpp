@@ -3,6 +3,7 @@
 
 #include "core/platform/feature/KeptBackups.h"
 #include "core/procedure/Parameters.h"
+#include "core/procedure/StepEffects.h"
 #include "core/product/BackupRecord.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
@@ -99,7 +100,7 @@ Async<Salvage> salvage(ClusterService& cluster, const procedure::Plan& made,
     Async<bool> done = ready<bool>(true);
     for (std::size_t at = 0; at < plan->steps.size(); ++at) {
         const procedure::PlanStep& step = plan->steps[at];
-        const bool isBackup = run::detail::takesBackup(step);
+        const bool isBackup = effectsOf(step).backsUp;
         const bool hasKey = state.jobKeys.contains(step.id);
         if ((!hasKey && state.steps[at].state != run::StepState::Done)
             || (!isBackup && step.data.capture.isEmpty()) || found.values.contains(step.id)

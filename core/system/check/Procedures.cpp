@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/StepEffects.h"
 #include "core/system/check/Lint.h"
 
 namespace quorate::systems::check {
@@ -16,16 +17,20 @@ Steps stepsIn(const std::vector<procedure::Block>& blocks)
     return steps;
 }
 
+/// A person may do anything, so no mistake is inferred from a manual step.
+bool isManual(const procedure::StepTemplate& step)
+{
+    return step.kind == procedure::StepKind::Manual;
+}
+
 bool takesOffline(const procedure::StepTemplate& step)
 {
-    const act::Command* command = commandIn(step.act);
-    return command != nullptr && command->takesNodeAway;
+    return !isManual(step) && effectsOf(step).takesAway;
 }
 
 bool mayInstall(const procedure::StepTemplate& step)
 {
-    const act::Command* command = commandIn(step.act);
-    return command != nullptr ? command->installs : step.kind == procedure::StepKind::Manual;
+    return isManual(step) || effectsOf(step).installs;
 }
 
 bool lacksHandover(const procedure::Block& block)
@@ -37,11 +42,8 @@ bool lacksHandover(const procedure::Block& block)
     }
     const Steps steps = stepsIn({block});
     return std::ranges::any_of(steps, takesOffline)
-           && std::ranges::none_of(steps, [](const auto& step) {
-                  const act::Command* command = commandIn(step.act);
-                  return command != nullptr ? command->handsOver
-                                            : step.kind == procedure::StepKind::Manual;
-              });
+           && std::ranges::none_of(
+               steps, [](const auto& step) { return isManual(step) || effectsOf(step).handsOver; });
 }
 
 /// The loader rejects unknown placeholders, but takes {target_version} for ordinary text.
