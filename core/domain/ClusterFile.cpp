@@ -91,14 +91,14 @@ Variables readGivenSettings(JsonReader& in)
 
 void readSystem(JsonReader& in, ClusterFile& file)
 {
-    const bool usesSsh = factsOf(file.platform).usesSsh;
-    const auto system = (usesSsh ? anySystemFrom : systemKindFrom)(keywordIn(in, "system"));
+    const bool hasDefinition = factsOf(file.platform).hasDefinitions;
+    const auto system = (hasDefinition ? anySystemFrom : systemKindFrom)(keywordIn(in, "system"));
     if (!system) {
-        in.reject("system", usesSsh ? Text::tr("the id of a system definition")
-                                    : Text::tr("mss, cm or generic"));
+        in.reject("system", hasDefinition ? Text::tr("the id of a system definition")
+                                          : Text::tr("mss, cm or generic"));
     }
     file.system = system.value_or(SystemKind::Generic);
-    if (!usesSsh) {
+    if (!hasDefinition) {
         return;
     }
     file.sshConfig = in.stringOr("sshConfig", {});
@@ -113,7 +113,7 @@ std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
         node.id = NodeId{entry.string("id").trimmed()};
         node.name = entry.stringOr("name", node.id.value).trimmed();
         node.address = QUrl(entry.string("address").trimmed(), QUrl::StrictMode);
-        if (factsOf(file.platform).usesSsh) {
+        if (factsOf(file.platform).hasDefinitions) {
             node.settings = readGivenSettings(entry);
         }
         in.absorb(entry);

@@ -22,8 +22,20 @@ struct PlatformFacts {
     bool listsWorkloads = false; ///< with namespace and image; others have services
     /// Default port when only a host name is given; 0: one address is not enough to connect.
     int nodePort = 0;
-    /// Its nodes are SSH hosts with a system definition. Quorate keeps no account for them.
+    /// Its nodes are reached through ssh, which signs in. Quorate keeps no account for them.
     bool usesSsh = false;
+    bool hasDefinitions = false;   ///< a cluster names its system definition, and has its settings
+    bool hasEditableHosts = false; ///< a cluster stays the same one when its hosts are edited
+    /// A cluster offers only the actions and tasks of its system. The rest is hidden, not disabled.
+    bool offersTasks = false;
+    bool takesVendorFiles = false; ///< instead of a signed package
+    bool keepsRunRecords = false;  ///< on the hosts, for other consoles (docs/run-record.md)
+    bool backsUpByAction = false;  ///< from the node's own data, and without encryption
+    /// Its endpoints and certificate files are found on the hosts, not at the nodes' addresses.
+    bool findsCertificates = false;
+    bool testsLinks = false;           ///< each node tests its connections to the others
+    bool checksOwnSpace = false;       ///< its procedures know how much disk space they need
+    bool listsUpdatesOnDemand = false; ///< no poll will find updates by itself
 };
 
 /// All platforms in this build, by the names used in cluster files, plans and the store.

@@ -41,10 +41,13 @@ struct Capabilities {
     /// Acts that the stop token of `perform` can stop, even after it has returned a result. Work
     /// already done is not undone.
     std::set<QString> stoppable{};
-    std::vector<NodeDoor> doors{};       ///< offered by every node; at most one of each kind
-    systems::DefinitionPtr definition{}; ///< null on a platform without system definitions
-    Variables variables{};               ///< the cluster's values for that definition's actions
-    HostProfiles hosts{};                ///< and those of each host
+    std::vector<NodeDoor> doors{};        ///< offered by every node; at most one of each kind
+    systems::DefinitionPtr definition{};  ///< null on a platform without system definitions
+    Variables variables{};                ///< the cluster's values for that definition's actions
+    HostProfiles hosts{};                 ///< and those of each host
+    bool areFixed = false;                ///< `prepare` would not change these capabilities
+    bool sharesHosts = false;             ///< other known clusters may run on the same hosts
+    bool changesMembersByActions = false; ///< a newcomer is any host, not a spare that it lists
     [[nodiscard]] bool isByHand(const Act& value) const { return byHand.contains(actName(value)); }
     [[nodiscard]] bool canStop(const Act& value) const
     {

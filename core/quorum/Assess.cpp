@@ -25,7 +25,7 @@ Judgement judgeOwnWord(const Evidence& evidence, const Observation& answer)
     }
     // A node that just proved contact with a majority is voting, whatever its peers last saw.
     const bool isAlone =
-        !answer.cluster.majority && !hasDefinition(evidence)
+        !answer.cluster.majority && evidence.traits().judgesPeers
         && (wordsOfDown(evidence, answer.node).mostSayDown() || lacksMajority(evidence, answer));
     return isAlone ? Judgement{VoterState::Unknown, VoterReason::IsolatedFromPeers}
                    : Judgement{VoterState::Ready, VoterReason::SaysReady};
@@ -318,7 +318,7 @@ Assessment assess(const ClusterSnapshot& snapshot, TimePoint now, const Policy& 
     a.sentence = detail::makeSentence(evidence, a, judged, leavingPlanned);
     addReasons(evidence, a);
     if (a.state == ClusterState::Quorate && !a.service.headline.isEmpty()
-        && detail::hasDefinition(evidence)) {
+        && evidence.traits().reportsService) {
         a.state = ClusterState::AtRisk;
     }
     return a;
@@ -349,7 +349,7 @@ Assessment findFaults(const Reading& reading)
                                  : detail::tell(evidence, voter, judgement).verdict);
     }
     a.disagreements = detail::findConflicts(evidence);
-    if (detail::hasDefinition(evidence) || !evidence.policy.repairs.isEmpty()) {
+    if (evidence.traits().reportsService || !evidence.policy.repairs.isEmpty()) {
         a.service = detail::judgeService(evidence, a);
     }
     return a;

@@ -82,7 +82,7 @@ void readPeers(const Evidence& evidence, const Observation& answer, const QStrin
                                                     : Text::tr("%1 is not a voter yet"))
                                    .arg(name));
     }
-    if (evidence.members.size() < 2 || detail::hasDefinition(evidence)) {
+    if (evidence.members.size() < 2 || !evidence.traits().judgesPeers) {
         return;
     }
     const detail::PeerWords words = detail::wordsAbout(evidence, answer.node);
@@ -172,7 +172,7 @@ BackReading readBack(const Reading& look, const BackCriteria& criteria)
     readServices(evidence, known, name, reading);
     readPeers(evidence, *answer, name, reading);
     readLag(evidence, *answer, criteria, name, reading);
-    if (detail::hasDefinition(evidence)) {
+    if (evidence.traits().reportsService) {
         readService(look, criteria, reading);
     }
     reading.green = reading.missing.isEmpty();

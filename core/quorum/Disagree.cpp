@@ -181,7 +181,7 @@ void inventory(const Evidence& evidence, List& list)
 void conflicts(const Evidence& evidence, List& list)
 {
     membership(evidence, list);
-    if (hasDefinition(evidence)) {
+    if (evidence.traits().hasListedHosts) {
         inventory(evidence, list);
         return;
     }

@@ -227,7 +227,7 @@ bool mayOthersServe(const Evidence& evidence)
     const auto silent = std::ranges::count_if(evidence.voters, [&](const Known& voter) {
         return !voter.answer && !isOff(evidence, voter);
     });
-    return !hasDefinition(evidence) && evidence.haveMajority.empty()
+    return evidence.traits().judgesPeers && evidence.haveMajority.empty()
            && silent >= majorityOf(static_cast<int>(evidence.voters.size()));
 }
 
@@ -280,7 +280,7 @@ Evidence gather(const ClusterSnapshot& snapshot, TimePoint now, const Policy& po
             evidence.fresh.push_back(&*record.last);
         }
     }
-    if (hasDefinition(evidence)) {
+    if (evidence.traits().hasListedHosts) {
         evidence.kinds = snapshot.kinds();
     }
     chooseMembers(evidence);

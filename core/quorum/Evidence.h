@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ClusterTraits.h"
 #include "core/quorum/Members.h"
 #include "core/quorum/Reading.h"
 #include "core/quorum/Words.h"
@@ -38,6 +39,7 @@ struct Evidence {
     TextList inventoryConflicts{}; ///< see Rules.h
     NodeKinds kinds{};
 
+    [[nodiscard]] ClusterTraits traits() const { return traitsOf(snapshot->identity); }
     [[nodiscard]] const Observation* freshOf(const NodeId& node) const;
     [[nodiscard]] Known known(const NodeId& node) const;
     [[nodiscard]] bool isVoter(const NodeId& node) const { return members.isVoter(node); }

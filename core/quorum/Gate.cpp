@@ -445,7 +445,7 @@ GateVerdict decideLeave(const Reading& reading, const GateRequest& request)
         c.rules ? GateReason{GateRule::KeepsMajority, c.rules->verdict, c.rules->text}
                 : keepsMajority(c);
     if (const Observation* own = evidence.freshOf(request.leaving);
-        own != nullptr && detail::hasDefinition(evidence) && !c.isDownAlready()) {
+        own != nullptr && evidence.traits().reportsService && !c.isDownAlready()) {
         c.problems = problemsInTheWay(reading, request.leaving);
         if (const Text why = detail::whyNoSuccessor(evidence, *own); !why.isEmpty()) {
             available = {GateRule::KeepsMajority, Verdict::No, why};

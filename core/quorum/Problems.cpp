@@ -296,7 +296,7 @@ bool lacksOnlyStandbys(const Evidence& evidence, const Assessment& a)
 bool dependsOnSilentNode(const Evidence& evidence, const Problems& list)
 {
     const auto proves = [](const Observation* one) { return testsService(one) && isServing(one); };
-    return hasDefinition(evidence) && isAnySilent(evidence)
+    return evidence.traits().reportsService && isAnySilent(evidence)
            && (std::ranges::count(list, kNoOwner, &Problem::id) > 0
                || (std::ranges::count(list, kNotServing, &Problem::id) > 0
                    && std::ranges::none_of(evidence.fresh, proves)));
@@ -391,7 +391,7 @@ ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)
         && evidence.inventoryConflicts.isEmpty()) {
         addNotInstalled(evidence, list);
         addReported(evidence, list);
-        if (hasDefinition(evidence)) {
+        if (evidence.traits().reportsService) {
             addOwners(evidence, a, list);
             addPartition(evidence, list);
             doubtConflicts(evidence, list);
@@ -409,7 +409,7 @@ ServiceVerdict judgeService(const Evidence& evidence, const Assessment& a)
     // A lesser problem must not hide that quorum is lost or unknown.
     if (!list.empty()
         && (list.front().isOutage || a.state == ClusterState::Quorate
-            || (a.state == ClusterState::AtRisk && hasDefinition(evidence)))) {
+            || (a.state == ClusterState::AtRisk && evidence.traits().reportsService))) {
         verdict.headline = list.front().text;
     }
     for (const VoterVerdict& voter : a.verdicts) {

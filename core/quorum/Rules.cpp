@@ -116,8 +116,6 @@ Text readyText(const Assessment& a)
 
 } // namespace
 
-bool hasDefinition(const Evidence& evidence) { return !evidence.snapshot->identity.rules.empty(); }
-
 void countRules(const Evidence& evidence, const std::vector<Judgement>& judgements, Assessment& a)
 {
     const AvailabilityRules& rules = evidence.snapshot->identity.rules;
@@ -155,7 +153,7 @@ TextList findInventoryConflicts(const Evidence& evidence)
             texts.append(text);
         }
     };
-    if (!hasDefinition(evidence)) {
+    if (!evidence.traits().hasListedHosts) {
         return texts;
     }
     const Observation* first = nullptr;

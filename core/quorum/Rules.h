@@ -7,8 +7,6 @@
 /// because member lists go on calling a dead peer healthy.
 namespace quorate::quorum::detail {
 
-[[nodiscard]] bool hasDefinition(const Evidence& evidence);
-
 /// Replaces the majority count in `a` with that of the rules, if there are others.
 void countRules(const Evidence& evidence, const std::vector<Judgement>& judgements, Assessment& a);
 

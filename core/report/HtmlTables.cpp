@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/VisibleText.h"
+#include "core/domain/ClusterTraits.h"
 #include "core/procedure/Words.h"
 #include "core/report/ReportText.h"
 
@@ -131,7 +132,7 @@ std::vector<NodeLine> nodeLines(const procedure::Plan& plan, const History& hist
         const NodeRecord* record = history.seen ? history.seen->node(id) : nullptr;
         // A node whose service is down has no running version.
         if (record != nullptr && record->last
-            && (plan.cluster.rules.empty() || !line.kind.isUpgraded
+            && (!traitsOf(plan.cluster).needsServiceForVersion || !line.kind.isUpgraded
                 || !record->last->self.version.isNull())) {
             line.after =
                 line.kind.isUpgraded ? std::optional(record->last->self.version) : std::nullopt;

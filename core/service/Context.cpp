@@ -51,7 +51,7 @@ void usePlatforms(Context& context, QObject* root)
         return found == all->end() ? nullptr : &*found;
     };
     context.makePlatform = [find, &context](PlatformRequest request) {
-        if (factsOf(request.file.platform).usesSsh
+        if (factsOf(request.file.platform).hasDefinitions
             && request.definition == systems::DefinitionPtr()) {
             request.definition = Systems(context).findAccepted(request.file.system.id);
         }

@@ -97,7 +97,7 @@ bool Driver::waits() const
 /// cannot tell their outcome.
 bool Driver::isDoneByHand() const
 {
-    return (!m_plan.package || m_cluster.hasDefinition()) && m_state.stage == run::Stage::Ask
+    return (!m_plan.package || m_cluster.traits().runsJobs) && m_state.stage == run::Stage::Ask
            && m_state.phase != run::RunPhase::Paused;
 }
 
@@ -121,7 +121,7 @@ void Driver::start(std::optional<run::Inheritance> inherited)
     feed(run::event::Started{.run = m_state.id,
                              .startedBy = QStringLiteral("simulator"),
                              .acceptedWarnings = accepted,
-                             .inspects = m_cluster.hasDefinition(),
+                             .inspects = m_cluster.traits().inspectsHosts,
                              .inherited = std::move(inherited)});
 }
 
@@ -480,7 +480,7 @@ void Driver::poll()
 /// Unless a person gave up on something, a run that has ended has undone what it changed.
 void Driver::checkRestored(std::vector<QString>& violations) const
 {
-    if (!run::isEnded(m_state.phase) || m_commands > 0 || !m_cluster.hasDefinition()) {
+    if (!run::isEnded(m_state.phase) || m_commands > 0 || !m_cluster.traits().stopsServices) {
         return;
     }
     if (!m_cluster.owed().empty()) {

@@ -65,7 +65,7 @@ void ModelAnswers::view(TimePoint now, ClusterView& seen) const
             seen.members.push_back({.id = peer.id, .name = peer.id.value, .voter = true});
         }
     }
-    if (m_cluster.hasDefinition()) {
+    if (!m_cluster.traits().judgesPeers) {
         return;
     }
     seen.leader = m_cluster.leader();
@@ -139,7 +139,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.conditions.push_back({QStringLiteral("verification-failed"), Severity::Error,
                                    QStringLiteral("the verification of the installation failed")});
     }
-    if (m_cluster.hasDefinition()) {
+    if (m_cluster.traits().reportsService) {
         self.state = node.serves() ? NodeState::Ready : NodeState::NotReady;
         self.version = node.state == NodeState::NotReady ? Version{} : node.version;
         self.roles = ModelRules(m_cluster).rolesOf(node);

@@ -311,7 +311,7 @@ void ModelCluster::boot(ModelNode& node, TimePoint now)
         if (operation.own != &node || !procedure::effectsOf(operation.act).reboots) {
             return false;
         }
-        if (hasDefinition()) {
+        if (traits().stopsServices) {
             node.stopped.clear(); // its services start with the host
         }
         operation.state = OperationStatus::State::Succeeded;

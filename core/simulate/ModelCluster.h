@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ClusterTraits.h"
 #include "core/procedure/Plan.h"
 #include "core/procedure/StepEffects.h"
 #include "core/simulate/Simulate.h"
@@ -128,8 +129,7 @@ public:
     [[nodiscard]] qint64 term() const { return m_term; }
     [[nodiscard]] const std::vector<StagedPackage>& staged() const { return m_staged; }
     [[nodiscard]] const std::set<QString>& services() const { return m_services; }
-    /// Whether this is a system with a definition, whose nodes report only about themselves.
-    [[nodiscard]] bool hasDefinition() const { return !m_plan->cluster.rules.empty(); }
+    [[nodiscard]] ClusterTraits traits() const { return traitsOf(m_plan->cluster); }
     [[nodiscard]] const procedure::Plan& plan() const { return *m_plan; }
     /// When the nodes' answers last changed, ignoring timestamps.
     [[nodiscard]] TimePoint sameSince(TimePoint now) const;

@@ -62,8 +62,9 @@ int ModelRules::holdersOf(const AvailabilityRule& rule) const
 
 bool ModelRules::canLead(const ModelNode& node) const
 {
-    return m_cluster.hasDefinition() ? node.serves() && mayOwn(node)
-                                     : node.answersPeers() && node.state == NodeState::Ready;
+    return m_cluster.traits().reportsService
+               ? node.serves() && mayOwn(node)
+               : node.answersPeers() && node.state == NodeState::Ready;
 }
 
 const ModelNode* ModelRules::standbyFor(const ModelNode& leaving) const
@@ -117,8 +118,7 @@ int ModelRules::spare(const AvailabilityRule& rule) const
 
 int ModelRules::margin() const
 {
-    int lowest =
-        m_cluster.hasDefinition() ? m_cluster.ready() : m_cluster.ready() - m_cluster.majority();
+    int lowest = m_cluster.ready() - (m_plan.cluster.rules.empty() ? m_cluster.majority() : 0);
     for (const AvailabilityRule& rule : m_plan.cluster.rules) {
         lowest = std::min(lowest, spare(rule));
     }
@@ -136,7 +136,7 @@ void ModelRules::checkLeaving(const ModelNode& leaving, std::vector<QString>& vi
         violations.push_back(QStringLiteral("no-standby"));
     }
     for (const AvailabilityRule& rule :
-         m_cluster.hasDefinition() ? m_plan.cluster.rules : majorityOnly) {
+         m_plan.cluster.rules.empty() ? majorityOnly : m_plan.cluster.rules) {
         // When the owner leaves, one of its replicas is promoted.
         if (rule.kind != RuleKind::ExactlyOne
             && ((owns && isAbout(leaving, rule)) || counts(leaving, rule)) && spare(rule) < 1) {

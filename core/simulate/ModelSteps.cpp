@@ -123,7 +123,7 @@ void ModelSteps::workOn(ModelNode& own, const procedure::PlanStep& step, TimePoi
     if (effects.restarts) {
         own.stopped.clear(); // its services start with the host
     }
-    const bool stops = m_cluster.hasDefinition() && step.opensObligation;
+    const bool stops = m_cluster.traits().stopsServices && step.opensObligation;
     if (stops) {
         own.stopped.insert(*step.opensObligation);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Scenarios.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/run/detail/Progress.h"
 
 namespace quorate::simulate {
@@ -94,7 +95,8 @@ std::vector<Scenario> cancels(const procedure::Plan& plan, quint64 seed)
     std::vector<Scenario> scenarios;
     for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
         // At once, and when the step is under way, which takes longer if hosts are inspected first.
-        for (const Millis after : {Millis(0), Millis(plan.cluster.rules.empty() ? 500 : 1500)}) {
+        for (const Millis after :
+             {Millis(0), Millis(traitsOf(plan.cluster).inspectsHosts ? 1500 : 500)}) {
             scenarios.push_back({.seed = seed, .cancelAt = step, .cancelAfter = after});
         }
     }
@@ -106,16 +108,15 @@ std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan)
     const auto before = [](FaultKind kind) {
         return std::span(kFaultKinds.begin(), std::ranges::find(kFaultKinds, kind));
     };
-    return plan.cluster.rules.empty() ? before(FaultKind::JobLost)
-           : plan.values.empty()      ? before(FaultKind::NoOutput)
-                                      : std::span<const FaultKind>(kFaultKinds);
+    return !traitsOf(plan.cluster).runsJobs ? before(FaultKind::JobLost)
+           : plan.values.empty()            ? before(FaultKind::NoOutput)
+                                            : std::span<const FaultKind>(kFaultKinds);
 }
 
 bool isObservable(const procedure::Plan& plan, FaultKind kind)
 {
-    // A system definition has no way to say that a node has failed its own verification.
     return kind == FaultKind::VerifyFails
-               ? plan.cluster.rules.empty()
+               ? traitsOf(plan.cluster).verifiesInstalls
                : kind != FaultKind::ReturnsOld || !run::detail::isVersionUnverified(plan);
 }
 
@@ -149,7 +150,7 @@ std::vector<Scenario> singleFaults(const procedure::Plan& plan, quint64 seed, in
             scenarios.push_back(
                 {.seed = seed, .faults = {{kind, step, victim(plan, kind, planned, 0), lasting}}});
         }
-        if (planned.node && !plan.cluster.rules.empty()) { // it may undo a handover
+        if (planned.node && traitsOf(plan.cluster).runsJobs) { // it may undo a handover
             scenarios.push_back(
                 {.seed = seed, .faults = {{FaultKind::LeaderMoves, step, *planned.node}}});
         }

@@ -93,6 +93,13 @@ const std::vector<Ban>& seamBans()
         {"dialog-facade", R"(\b(QMessageBox|QFileDialog|QInputDialog|QColorDialog)\s*::)",
          "ask through the dialog façade of ui/common, so that tests can answer", Reading::Code,
          inProgramOutside("ui/common/")},
+        {"platform-guess",
+         R"(\b(cluster|identity)\.rules\.empty\(|\busesSsh\b|\bdefinition(Sha256|Digest)\.isEmpty\()",
+         "ask traitsOf for what the code needs to know", Reading::Code,
+         [](const SourceText& source) {
+             return source.folder() == QStringLiteral("core/run")
+                    || source.folder() == QStringLiteral("core/quorum");
+         }},
         {"singleton",
          R"((?<!QCoreApplication::)(?<!QApplication::)(?<!QGuiApplication::)\binstance\(\))",
          "no singletons: pass it to the constructor", Reading::Code, inProgram},

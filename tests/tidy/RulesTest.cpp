@@ -288,6 +288,14 @@ TEST(BanRulesTest, CommentsAndMessagesAreNotCode)
                 ElementsAre("coroutine:2"));
 }
 
+TEST(BanRulesTest, TheEngineAsksForTraits)
+{
+    EXPECT_THAT(
+        broken("core/run/A.cpp", "bool a = plan.cluster.rules.empty();\nbool b = facts.usesSsh;\n"),
+        ElementsAre("platform-guess:2", "platform-guess:3"));
+    EXPECT_THAT(broken("core/run/A.cpp", "bool a = assessment.rules.empty();\n"), IsEmpty());
+}
+
 TEST(BanRulesTest, ExceptionsByPlace)
 {
     EXPECT_THAT(broken("core/base/Clock.cpp", "auto a = std::chrono::steady_clock::now();\n"),

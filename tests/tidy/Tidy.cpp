@@ -26,6 +26,8 @@ const std::vector<Allowance>& allowances()
     static const std::vector<Allowance> list = {
         {"ssl-errors", "core/net/CurlTrust.cpp",
          "is the trust store's judge inside the handshake, for every connection"},
+        {"platform-guess", "core/run/detail/Order.cpp",
+         "replays the engines that made this distinction"},
         {"open-file", "core/os/Linux.cpp", "reads /proc, and lies below core/base"},
         {"open-file", "core/metering/workbook/SheetChoice.cpp", "opens buffers, not files"},
         {"clock", "core/os/", "is the source of quorate::SystemClock"},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/BoardPage.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/ExchangeService.h"
 #include "core/service/cluster/ClusterRegistry.h"
@@ -322,7 +323,8 @@ void BoardPage::showActions()
     const service::ClusterService* cluster = m_context.clusters.service(target());
     const QString name = cluster == nullptr ? QString() : cluster->status()->identity.name;
     const bool isPossible = cluster != nullptr && m_context.exchanges != nullptr;
-    const bool isOnHosts = isPossible && usesSsh(cluster->status()->identity);
+    const bool isOnHosts =
+        isPossible && factsOf(cluster->status()->identity.platform).findsCertificates;
     const bool isSame = std::exchange(m_offeredFor, target()) == target();
     if (isOnHosts && isSame && (m_shown->waiting > 0 || m_shown->takenAt == m_offeredAt)) {
         return; // asking again would examine the hosts again

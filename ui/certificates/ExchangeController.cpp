@@ -5,6 +5,7 @@
 #include "core/certificate/Files.h"
 #include "core/certificate/LastKnown.h"
 #include "core/certificate/Summary.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/net/TrustStore.h"
 #include "core/service/certificate/ByHand.h"
 #include "core/service/certificate/CertificateService.h"
@@ -287,7 +288,7 @@ void ExchangeController::previewRestore(
         return;
     }
     const service::ClusterService* cluster = m_context.clusters.service(m_cluster);
-    if (cluster == nullptr || !usesSsh(cluster->status()->identity)) {
+    if (cluster == nullptr || !factsOf(cluster->status()->identity.platform).findsCertificates) {
         previewSavedPair(use);
         return;
     }

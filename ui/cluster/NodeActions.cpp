@@ -242,8 +242,9 @@ void NodeActions::refreshEnabled()
         const bool isRare =
             std::holds_alternative<act::Cordon>(act) || std::holds_alternative<act::ClearLogs>(act);
         // Only some platforms have the rare acts, and a system definition has only its own.
-        const bool isOptional =
-            isRare || (m_cluster != nullptr && usesSsh(m_cluster->status()->identity));
+        const bool isOptional = isRare
+                                || (m_cluster != nullptr
+                                    && factsOf(m_cluster->status()->identity.platform).offersTasks);
         m_actions[index]->setVisible(!isOptional || able.can(act) || isDoneByTask(act, able)
                                      || able.forbidden.contains(actName(act)));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/NodeTable.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/domain/Workers.h"
 #include "ui/common/Format.h"
 
@@ -81,8 +82,8 @@ void showAnswer(const service::ClusterStatus& status, const NodeRecord& record,
         row.version = self.version;
         row.versionDiffers = !self.version.isNull() && self.version < newest;
         row.diskFreeBytes = self.diskFreeBytes;
-        row.diskLow =
-            self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes && !usesSsh(cluster);
+        row.diskLow = self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes
+                      && !factsOf(cluster.platform).checksOwnSpace;
         row.load = self.load;
         row.answeredAt = record.last->observedAt;
         // Round to whole seconds, as displayed, so rows that look the same compare equal and are

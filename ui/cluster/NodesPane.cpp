@@ -2,6 +2,7 @@
 #include "ui/cluster/NodesPane.h"
 
 #include "core/base/VisibleText.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/quorum/Service.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
@@ -189,7 +190,7 @@ std::vector<KeyValueItem> peersOf(const service::ClusterStatus& status, const No
             continue;
         }
         if (const NodeRecord* record = status.snapshot->node(node);
-            record != nullptr && usesSsh(status.identity)) {
+            record != nullptr && quorate::factsOf(status.identity.platform).testsLinks) {
             const auto tested = quorum::reaches(*other.last, *record);
             items.push_back({other.name,
                              !tested   ? NodesPane::tr("not verified")
@@ -364,7 +365,8 @@ void NodesPane::refreshDetail()
     m_detailCard->setTitle(record->name);
     auto facts =
         factsOf(*status, *record, m_context.timeline.lastKnown(status->identity.id, id), now);
-    if (usesSsh(status->identity) && record->last && !record->last->self.updatesAvailable) {
+    if (quorate::factsOf(status->identity.platform).listsUpdatesOnDemand && record->last
+        && !record->last->self.updatesAvailable) {
         // No search for updates will follow.
         std::erase_if(facts, [](const KeyValueItem& fact) { return fact.key == tr("Updates"); });
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewFacts.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
 #include "core/service/connection/ConfirmedVoters.h"
@@ -121,7 +122,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
                      QStringLiteral("%1: %2").arg(record.name, condition.text.translated())));
         }
         const auto disk = record.last->self.diskFreeBytes;
-        if (disk && *disk < kDiskLowBytes && !usesSsh(status.identity)) {
+        if (disk && *disk < kDiskLowBytes && !factsOf(status.identity.platform).checksOwnSpace) {
             items.push_back(
                 item("nodes", {Glyph::Triangle, Tone::Warn, {}},
                      QObject::tr("%1 has %2 of free disk space; an upgrade requires 12 GB")
@@ -239,8 +240,10 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
             if (!isMember[from] || !isMember[to]) {
                 continue;
             }
-            const auto forth = hear(nodes[from], nodes[to], usesSsh(status.identity));
-            const auto back = hear(nodes[to], nodes[from], usesSsh(status.identity));
+            const auto forth =
+                hear(nodes[from], nodes[to], factsOf(status.identity.platform).testsLinks);
+            const auto back =
+                hear(nodes[to], nodes[from], factsOf(status.identity.platform).testsLinks);
             const bool known = forth.has_value() || back.has_value();
             const bool ok = known && forth.value_or(true) && back.value_or(true);
             data.links.push_back({static_cast<int>(from), static_cast<int>(to), ok, known});

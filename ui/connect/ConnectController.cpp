@@ -338,7 +338,7 @@ void ConnectController::pollHosts(std::shared_ptr<platform::Platform> opened)
 
 void ConnectController::tryConnect()
 {
-    if (m_context.systems != nullptr && factsOf(m_request.file.platform).usesSsh
+    if (m_context.systems != nullptr && factsOf(m_request.file.platform).hasDefinitions
         && !checkDefinition()) {
         return;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/ProductsPane.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Products.h"
 #include "core/platform/feature/Workloads.h"
@@ -27,7 +28,7 @@ bool replicates(service::ClusterService* cluster)
                       return service.id == QLatin1String("replication");
                   });
     };
-    return cluster != nullptr && !usesSsh(cluster->status()->identity)
+    return cluster != nullptr && !factsOf(cluster->status()->identity.platform).offersTasks
            && std::ranges::any_of(cluster->status()->snapshot->nodes, runsIt);
 }
 
@@ -51,7 +52,7 @@ ProductsPane::ProductsPane(const UiContext& context, QWidget* parent)
     addPage(
         "servicesPage", tr("Services"), services,
         [](service::ClusterService* cluster) {
-            return cluster == nullptr || !usesSsh(cluster->status()->identity)
+            return cluster == nullptr || !factsOf(cluster->status()->identity.platform).offersTasks
                    || offers<platform::Workloads>(cluster);
         },
         "services");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/PropertyDialog.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/service/change/ServiceChanges.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "ui/cluster/ChangeQuestion.h"
@@ -73,7 +74,7 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
     column->addWidget(m_diff);
     makeButtons();
     // A system definition has no dry run, and its redeploy is a task of its own.
-    m_try->setHidden(usesSsh(cluster.status()->identity));
+    m_try->setHidden(factsOf(cluster.status()->identity.platform).offersTasks);
     m_redeploy->setEnabled(!m_try->isHidden());
 
     connect(m_editor, &PropertyEditor::changed, this, &PropertyDialog::refill,

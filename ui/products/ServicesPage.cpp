@@ -277,13 +277,14 @@ void ServicesPage::refreshAge()
     m_logs->setEnabled(tells);
     m_properties->setEnabled(tells);
     // A system definition provides the rest as tasks.
-    const bool isOverSsh = cluster() != nullptr && usesSsh(cluster()->status()->identity);
-    m_redeploy->setVisible(!isOverSsh);
-    const auto definition = isOverSsh ? cluster()->platform().capabilities().definition : nullptr;
-    m_properties->setVisible(!isOverSsh
+    const bool offersTasks =
+        cluster() != nullptr && factsOf(cluster()->status()->identity.platform).offersTasks;
+    m_redeploy->setVisible(!offersTasks);
+    const auto definition = offersTasks ? cluster()->platform().capabilities().definition : nullptr;
+    m_properties->setVisible(!offersTasks
                              || (definition && !definition->properties.source.isEmpty()));
-    m_logs->setVisible(!isOverSsh || (definition && !definition->logs.isEmpty()));
-    m_webServer->setVisible(cluster() != nullptr && !isOverSsh
+    m_logs->setVisible(!offersTasks || (definition && !definition->logs.isEmpty()));
+    m_webServer->setVisible(cluster() != nullptr && !offersTasks
                             && hasServices(*cluster()->status()->snapshot));
     showAge(*m_age, m_inventory.readAt(), m_context.clock.now());
 }
@@ -297,7 +298,8 @@ std::optional<product::ServiceId> ServicesPage::chosenService() const
 
 std::optional<Workload> ServicesPage::pendingRedeploy() const
 {
-    if (cluster() == nullptr || usesSsh(cluster()->status()->identity) || !m_inventory.value()) {
+    if (cluster() == nullptr || factsOf(cluster()->status()->identity.platform).offersTasks
+        || !m_inventory.value()) {
         return std::nullopt;
     }
     const std::vector<Workload>& all = m_inventory.value()->workloads;

@@ -155,8 +155,9 @@ void ClusterHeader::refresh()
     m_tag->setTag(tag.word.toUpper(), tag.tone);
     m_tag->setVisible(!tag.word.isEmpty());
     const char* const platform = factsOf(status->identity.platform).title;
-    const systems::DefinitionPtr definition =
-        usesSsh(status->identity) ? m_cluster->platform().capabilities().definition : nullptr;
+    const systems::DefinitionPtr definition = factsOf(status->identity.platform).hasDefinitions
+                                                  ? m_cluster->platform().capabilities().definition
+                                                  : nullptr;
     m_where->setText(
         dotted({definition ? definition->title
                 : status->identity.system == SystemKind::Generic && *platform != '\0'

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/MenuBar.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/service/connection/ConfirmedVoters.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
@@ -157,7 +158,9 @@ void MenuBar::onOtherCluster()
                                           || m_panes.entry(number).worksAlone);
     }
     const bool reconnects = isCluster && usesSsh(m_actions.cluster()->status()->identity);
-    findChild<QAction*>(QStringLiteral("editConnectionAction"))->setVisible(reconnects);
+    findChild<QAction*>(QStringLiteral("editConnectionAction"))
+        ->setVisible(isCluster
+                     && factsOf(m_actions.cluster()->status()->identity.platform).hasEditableHosts);
     findChild<QAction*>(QStringLiteral("signInAction"))
         ->setText(reconnects ? tr("Reco&nnect…") : tr("&Sign in…"));
 }

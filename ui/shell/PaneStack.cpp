@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/PaneStack.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/PageScroll.h"
 
@@ -28,7 +29,8 @@ int PaneStack::indexOfName(const QString& name) const
 bool PaneStack::isOffered(int index) const
 {
     const auto& hasContent = entry(index).hasContent;
-    return m_cluster == nullptr || !hasContent || !usesSsh(m_cluster->status()->identity)
+    return m_cluster == nullptr || !hasContent
+           || !factsOf(m_cluster->status()->identity.platform).offersTasks
            || hasContent(*m_cluster);
 }
 

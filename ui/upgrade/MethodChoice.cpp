@@ -2,6 +2,7 @@
 #include "ui/upgrade/MethodChoice.h"
 
 #include "core/domain/FindStaged.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/procedure/Paths.h"
 #include "core/service/certificate/HostExchange.h"
 #include "core/service/recovery/Remedies.h"
@@ -39,7 +40,7 @@ std::vector<procedure::Procedure> methodsFor(const service::UpgradeService& upgr
     });
     std::erase_if(methods, service::replacesCertificates);
     std::erase_if(methods, service::restoresBackup); // these start on the Backups page
-    if (usesSsh(cluster)) {                          // upgrades first
+    if (factsOf(cluster.platform).hasDefinitions) {  // upgrades first
         std::ranges::stable_sort(methods, std::greater(), [](const procedure::Procedure& each) {
             return std::tuple(!each.isDowngrade, each.needsPackage, !each.targetFrom.isEmpty());
         });

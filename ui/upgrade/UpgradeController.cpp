@@ -2,6 +2,7 @@
 #include "ui/upgrade/UpgradeController.h"
 
 #include "core/base/VisibleText.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/plan/SavedPlan.h"
@@ -112,7 +113,10 @@ bool UpgradeController::needsPackage() const
                      || std::ranges::any_of(m_methods, &procedure::Procedure::needsPackage);
 }
 
-bool UpgradeController::takesVendorFiles() const { return usesSsh(m_cluster.status()->identity); }
+bool UpgradeController::takesVendorFiles() const
+{
+    return factsOf(m_cluster.status()->identity.platform).takesVendorFiles;
+}
 
 std::vector<UpgradeController::Page> UpgradeController::pages() const
 {

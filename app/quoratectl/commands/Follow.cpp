@@ -7,6 +7,7 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
+#include "core/domain/ClusterTraits.h"
 #include "core/run/Availability.h"
 #include "core/service/run/Rollback.h"
 
@@ -110,7 +111,8 @@ private:
         }
         const Shown shown = shownOf(*view);
         m_underWay = m_underWay || view->phase == run::RunPhase::Scheduled;
-        if (!json() && !view->cluster.rules.empty() && view->phase != run::RunPhase::Scheduled) {
+        if (!json() && traitsOf(view->cluster).runsJobs
+            && view->phase != run::RunPhase::Scheduled) {
             m_log.print(*view);
         } else if (shown != m_shown) {
             m_shown = shown;

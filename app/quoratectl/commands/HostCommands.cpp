@@ -96,7 +96,7 @@ void discoverHost(Session& session)
 
 Result<systems::DefinitionPtr> definitionOfHosts(Session& session, const ClusterFile& file)
 {
-    if (!factsOf(file.platform).usesSsh) {
+    if (!factsOf(file.platform).hasEditableHosts) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
                     Text::tr("%1 has no system definition, so it has no hosts or settings to edit")
                         .arg(file.name),

@@ -108,7 +108,8 @@ void change(Session& session, const QString& leaving, const QString& joining)
             });
         if (newcomer != found.end()) {
             wish.newcomer = *newcomer;
-        } else if (!joining.isEmpty() && cluster.platform().capabilities().definition) {
+        } else if (!joining.isEmpty()
+                   && cluster.platform().capabilities().changesMembersByActions) {
             wish.newcomer = service::hostCandidate(joining);
         }
         if ((!leaving.isEmpty() && !wish.leaving) || (!joining.isEmpty() && !wish.newcomer)) {

@@ -133,7 +133,7 @@ void sayIfUntested(Session& session, const service::ClusterService& cluster)
 {
     const ClusterFile file = cluster.clusterFile();
     const auto definition =
-        factsOf(file.platform).usesSsh
+        factsOf(file.platform).hasDefinitions
             ? session.services().systems().find(file.system.id).value_or(nullptr)
             : nullptr;
     if (definition && definition->isTestedOnStandIns && cluster.status()->readOnly) {
@@ -194,7 +194,7 @@ Result<void> acceptKnownSystem(Session& session)
     const std::vector<ClusterId> all = session.services().clusters().clusters();
     const auto profile = session.known(
         arguments.value("--cluster", all.size() == 1 ? all.front().value : QString()));
-    if (!profile || !*profile || !factsOf((*profile)->file.platform).usesSsh) {
+    if (!profile || !*profile || !factsOf((*profile)->file.platform).hasDefinitions) {
         return arguments.has("--accept-system") && !arguments.has("--cluster") && all.size() > 1
                    ? fail(usage(Text::tr(
                        "--accept-system needs --cluster when more than one cluster is known")))

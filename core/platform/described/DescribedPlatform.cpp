@@ -76,6 +76,7 @@ public:
             }
         }
         able.definition = definition();
+        able.areFixed = able.sharesHosts = able.changesMembersByActions = !m_hosts.problem();
         able.variables = m_hosts.clusterVariables();
         for (const ClusterFileNode& node : m_hosts.file().nodes) {
             const auto refusals = m_hosts.findings(node.id).refusals;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ClusterTraits.h"
 #include "core/procedure/check/Checks.h"
 
 namespace quorate::procedure::detail {
@@ -20,7 +21,7 @@ struct CheckInput {
     /// Its nodes report only what their system definition polls.
     [[nodiscard]] bool isPolled() const
     {
-        return !snapshot.identity.rules.empty() && context.policy.judgesService;
+        return traitsOf(snapshot.identity).reportsService && context.policy.judgesService;
     }
     /// An integer parameter of the spec; 0 if absent.
     [[nodiscard]] qint64 number(const char* key) const;

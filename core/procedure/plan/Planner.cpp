@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/Planner.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
@@ -26,10 +27,10 @@ Text versionAdvice(const ClusterSnapshot& snapshot, const NodeRecord& node)
     if (node.cannotBeAsked()) {
         return node.error->message;
     }
-    if (!snapshot.identity.rules.empty() && node.address.isEmpty() && !node.last) {
+    if (traitsOf(snapshot.identity).hasListedHosts && node.address.isEmpty() && !node.last) {
         return Text::tr("Add every member to the connection, including any witness or arbiter");
     }
-    if (!snapshot.identity.rules.empty() && node.isReachable()
+    if (traitsOf(snapshot.identity).needsServiceForVersion && node.isReachable()
         && node.last->self.state == NodeState::Ready) {
         return Text::tr("Check the settings from which the system definition reads the version");
     }

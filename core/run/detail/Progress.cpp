@@ -159,7 +159,7 @@ Millis probeLimit(const Plan& plan, const RunState& state)
 
 bool isHandingOver(const Plan& plan, const RunState& state, TimePoint now)
 {
-    if (state.engine < EngineVersion::Verifies || plan.cluster.rules.empty()) {
+    if (state.engine < EngineVersion::Verifies) {
         return false;
     }
     for (int index = state.current; index >= 0; --index) {
@@ -180,7 +180,7 @@ bool isHandingOver(const Plan& plan, const RunState& state, TimePoint now)
 TextList changedKinds(const Plan& plan, const RunState& state)
 {
     TextList texts;
-    if (state.engine < EngineVersion::Verifies || plan.cluster.rules.empty()) {
+    if (state.engine < EngineVersion::Verifies) {
         return texts;
     }
     const NodeKinds kinds = state.live.snapshot->kinds();

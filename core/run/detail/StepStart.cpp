@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/StepStart.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/domain/FindStaged.h"
 #include "core/procedure/check/Checks.h"
 #include "core/quorum/Service.h"
@@ -28,10 +29,11 @@ namespace {
 /// How old a poll may be for the next step to use it too. Source: docs/limits.md.
 constexpr Millis kSharedPollAgeMax = Seconds(2);
 
-/// A poll of a definition runs programs on every host, so it is not repeated without need.
+/// A costly poll is not repeated without need.
 bool reusesPolls(Flow& flow)
 {
-    return flow.state().engine >= EngineVersion::Verifies && !flow.plan().cluster.rules.empty();
+    return flow.state().engine >= EngineVersion::Verifies
+           && traitsOf(flow.plan().cluster).hasCostlyPolls;
 }
 
 /// The verdict, unless the simulator has injected a defect.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/ClusterTraits.h"
 #include "core/procedure/Plan.h"
 
 #include <algorithm>
@@ -40,8 +41,8 @@ constexpr Millis kSlowStartGrace = Seconds(30);
 /// that notices it, this stays below 30 s.
 constexpr Millis kUnplannedSilence = Seconds(10);
 
-/// A system definition's jobs often take under a second, and a held connection makes a poll cheap.
-constexpr Millis kPollOverSsh = Millis(500);
+/// Jobs often take under a second, and a held connection makes a poll cheap.
+constexpr Millis kPollOfJobs = Millis(500);
 
 inline Millis scaled(Millis nominal, double speed, Millis least)
 {
@@ -55,7 +56,7 @@ inline Millis lookLimit(const procedure::Plan& plan)
 }
 inline Millis pollPause(const procedure::Plan& plan)
 {
-    return plan.cluster.rules.empty() ? scaled(kPoll, plan.speed, kPollMin) : kPollOverSsh;
+    return traitsOf(plan.cluster).runsJobs ? kPollOfJobs : scaled(kPoll, plan.speed, kPollMin);
 }
 inline Millis stepLimit(const procedure::Plan& plan, const procedure::PlanStep& step)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Waits.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Timing.h"
 
@@ -168,7 +169,7 @@ void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
         return;
     }
     const quorum::VoterCount now = quorum::countVoters(m_flow.reading());
-    if (m_flow.step().span == procedure::Span::None && m_plan.cluster.rules.empty()
+    if (m_flow.step().span == procedure::Span::None && !traitsOf(m_plan.cluster).reportsService
         && isInService(m_state, record.id) && now.ready >= now.majority
         && now.state != quorum::ClusterState::Unknown) {
         m_state.attention->unharmed =

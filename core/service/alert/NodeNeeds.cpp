@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/NodeNeeds.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/quorum/Standing.h"
 
 namespace quorate::service {
@@ -79,8 +80,8 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
             !verdict.isCounted || (node != nullptr && node->cannotBeAsked())) {
             continue;
         }
-        // The peers of a node with a system definition never say that it is down.
-        const bool isSilent = !status.snapshot->identity.rules.empty()
+        // Unless its peers can say that it is down, silence is all there is to go by.
+        const bool isSilent = !traitsOf(status.snapshot->identity).judgesPeers
                               && verdict.state == quorum::VoterState::Unknown;
         const Outage* outage = verdict.state == quorum::VoterState::Down || isSilent
                                    ? timeline.outageOf(status.identity.id, verdict.node)

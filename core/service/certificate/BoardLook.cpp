@@ -21,7 +21,7 @@ using Sites = std::vector<platform::CertificateSite>;
 Sites nodesOf(const ClusterFile& file)
 {
     Sites sites;
-    if (factsOf(file.platform).usesSsh) {
+    if (factsOf(file.platform).findsCertificates) {
         return sites; // only the system definition knows which ports speak TLS
     }
     for (const ClusterFileNode& node : file.nodes) {
@@ -147,7 +147,7 @@ void BoardLook::learn(const ClusterService& service)
 void BoardLook::askCluster(const ClusterId& id)
 {
     ClusterService* service = m_registry.service(id);
-    if (service == nullptr || factsOf(service->clusterFile().platform).usesSsh
+    if (service == nullptr || factsOf(service->clusterFile().platform).findsCertificates
         || factsOf(service->clusterFile().platform).listsWorkloads) {
         listSites(id);
         return;

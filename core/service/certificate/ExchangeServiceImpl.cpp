@@ -132,7 +132,7 @@ Async<std::vector<CertificatePair>> ExchangeServiceImpl::pairs(ClusterId cluster
                        [hosts](bool) { return hosts.pairs(); });
     };
     const ClusterService* service = m_clusters.service(cluster);
-    if (service == nullptr || !factsOf(service->clusterFile().platform).usesSsh) {
+    if (service == nullptr || !factsOf(service->clusterFile().platform).findsCertificates) {
         return servedPairs(cluster);
     }
     return andThen(
@@ -170,7 +170,7 @@ Async<std::vector<CertificatePair>> ExchangeServiceImpl::servedPairs(const Clust
                     && service != nullptr) {
                     out.resolve(Pairs{pairByHand(service->clusterFile(), typedEndpoints())});
                 } else if (pairs && pairs->empty() && service != nullptr
-                           && factsOf(service->clusterFile().platform).usesSsh) {
+                           && factsOf(service->clusterFile().platform).findsCertificates) {
                     out.resolve(pairsAtTyped(service->clusterFile(), typedEndpoints()));
                 } else {
                     out.resolve(std::move(pairs));

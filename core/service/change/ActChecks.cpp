@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/ActChecks.h"
 
+#include "core/platform/feature/Inspections.h"
 #include "core/procedure/plan/Duties.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
@@ -132,7 +133,7 @@ Async<CheckResults> checksBeforeAct(Context& context, ClusterService& cluster, c
 void addHostChecks(Context& context, ClusterService& cluster, const QStringList& overrides,
                    ChangeStep& step)
 {
-    if (!step.leaving || !cluster.platform().capabilities().definition) {
+    if (!step.leaving || !cluster.platform().offered<platform::Inspections>()) {
         return;
     }
     const auto host = std::make_shared<HostReturn>(HostReturn{step.leaving->leaving, overrides});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/ActWords.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/domain/PlatformFacts.h"
 
 #include <algorithm>
@@ -89,7 +90,7 @@ quorum::GateVerdict judgeAct(const ClusterStatus& status, TimePoint now,
                              const quorum::Policy& policy, const NodeId& node, const Act& act)
 {
     if (auto leaving = leavingBy(node, act, status.speed)) {
-        if (!status.identity.rules.empty()) {
+        if (traitsOf(status.identity).runsJobs) {
             leaving->expected = Millis(0); // the estimate is for appliances
         }
         return quorum::decideLeave(*status.snapshot, now, *leaving, policy);

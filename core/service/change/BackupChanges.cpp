@@ -82,7 +82,8 @@ std::optional<Error> sourceRefusal(const ClusterStatus& status, const NodeId& no
     const auto isBetter = [&status](const NodeRecord& other) {
         return holdsAllData(status, other.id) && hasCurrentData(&other);
     };
-    if (factsOf(status.identity.platform).usesSsh && !hasCurrentData(status.snapshot->node(node))
+    if (factsOf(status.identity.platform).backsUpByAction
+        && !hasCurrentData(status.snapshot->node(node))
         && std::ranges::any_of(status.snapshot->nodes, isBetter)) {
         return refusal(Text::tr("%1 is not ready, so its data may be out of date").arg(node.value));
     }
@@ -182,20 +183,21 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
     change.title = nodes.size() == 1 ? Text::tr("Create a backup")
                                      : Text::tr("Back up %1 nodes").arg(nodes.size());
     change.isHarmless = true;
-    const bool usesSsh = factsOf(status.identity.platform).usesSsh;
+    const bool isByAction = factsOf(status.identity.platform).backsUpByAction;
     change.consequence =
-        (usesSsh ? Text::tr("The service is not interrupted. The backup will be downloaded to %1. "
-                            "Quorate does not encrypt it.")
-                 : Text::tr("No users are disconnected. The backup and its key will be downloaded "
-                            "to %1. Anyone with both files can read the backup."))
+        (isByAction
+             ? Text::tr("The service is not interrupted. The backup will be downloaded to %1. "
+                        "Quorate does not encrypt it.")
+             : Text::tr("No users are disconnected. The backup and its key will be downloaded "
+                        "to %1. Anyone with both files can read the backup."))
             .arg(folder);
     for (const NodeId& id : nodes) {
         const NodeRecord* node = status.snapshot->node(id);
         const QString name = node == nullptr || node->name.isEmpty() ? id.value : node->name;
         ChangeStep step;
         step.title = Text::tr("Back up %1").arg(name);
-        step.request = usesSsh ? Text::tr("Run the take-backup action on %1").arg(name)
-                               : QStringLiteral("POST /backups → %1").arg(name);
+        step.request = isByAction ? Text::tr("Run the take-backup action on %1").arg(name)
+                                  : QStringLiteral("POST /backups → %1").arg(name);
         step.target.node = id;
         step.act = act::TakeBackup{folder};
         step.whom = name;

@@ -508,8 +508,8 @@ void ChangeRun::releaseLease()
                                   : ready<bool>(fail(cancelledError()));
                   }),
             this, [this](const Result<bool>&) { tellEnd(); });
-    const bool usesSsh = m_environment.platform.capabilities().definition != nullptr;
-    QTimer::singleShot(usesSsh ? kReleaseLimitOverSsh : kReleaseLimit, this, [this] { tellEnd(); });
+    QTimer::singleShot(m_environment.usesSsh ? kReleaseLimitOverSsh : kReleaseLimit, this,
+                       [this] { tellEnd(); });
 }
 
 void ChangeRun::tellOutcome()

@@ -20,6 +20,7 @@ struct ChangeEnvironment {
     const Clock& clock;
     QString leaseOwner{};
     double speed = 1;                   ///< a practice cluster's speed
+    bool usesSsh = false;               ///< as in PlatformFacts
     Millis renewInterval = Seconds(60); ///< a third of the lease lifetime: docs/limits.md
     /// Observes every node. Resolves to a refusal, or to nullopt if the step may be sent.
     std::function<Async<std::optional<Error>>(const ChangeStep&)> askGate{};

@@ -258,7 +258,7 @@ quorum::Candidate hostCandidate(const QString& host)
 
 Async<MemberWish> prepareWish(ClusterService& cluster, MemberWish wish)
 {
-    if (cluster.platform().capabilities().definition) {
+    if (cluster.platform().capabilities().changesMembersByActions) {
         return prepareHostWish(cluster, std::move(wish));
     }
     using Pairs = std::vector<platform::CertificatePair>;

@@ -130,7 +130,7 @@ Change changeProperties(const product::ServiceId& service, const product::Proper
                            return succeeded({}, {});
                        });
     };
-    if (factsOf(status.identity.platform).usesSsh) {
+    if (factsOf(status.identity.platform).offersTasks) {
         change.consequence = Text::tr("The change applies to the whole cluster. Most properties "
                                       "take effect at once; some need a restart.");
         step.request = product::diffText(changes);

@@ -87,7 +87,7 @@ void ConnectFlow::begin()
     for (const store::PinnedCertificate& pin : m_connected.pins) {
         addPin(pin);
     }
-    if (factsOf(m_connected.file.platform).usesSsh) {
+    if (factsOf(m_connected.file.platform).hasDefinitions) {
         beginWithHosts();
         return;
     }
@@ -137,7 +137,7 @@ bool ConnectFlow::mayTrust()
     if (known == nullptr) {
         return true;
     }
-    if (factsOf(known->file.platform).usesSsh) {
+    if (factsOf(known->file.platform).hasEditableHosts) {
         m_before = *known;
     }
     if (auto question = trustQuestion(known->file)) {
@@ -470,7 +470,7 @@ void ConnectFlow::askWhoItIs()
     deliver(m_platform->prepare(m_stop.get_token()), this, [this](const Result<bool>&) {
         m_connected.ownId = m_platform->capabilities().clusterId;
         ConnectOutcome outcome;
-        if (factsOf(m_connected.file.platform).usesSsh) {
+        if (factsOf(m_connected.file.platform).hasDefinitions) {
             outcome.reason = m_error;
             for (const ClusterFileNode& node : m_connected.file.nodes) {
                 outcome.hosts.push_back(

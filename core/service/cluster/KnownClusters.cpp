@@ -37,7 +37,7 @@ bool isAtSamePlace(const ClusterProfile& known, const ClusterProfile& found)
 {
     // Hosts can be edited, and the id stays that of the first ones.
     const bool hasSameNodes =
-        (factsOf(known.file.platform).usesSsh ? clusterIdOf(known.file) : known.id)
+        (factsOf(known.file.platform).hasEditableHosts ? clusterIdOf(known.file) : known.id)
         == clusterIdOf(found.file);
     if (known.file.platform != found.file.platform || !tellsItsId(known)) {
         return known.file.platform == found.file.platform && hasSameNodes;

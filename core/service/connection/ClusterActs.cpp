@@ -2,6 +2,7 @@
 #include "core/service/connection/ClusterActs.h"
 
 #include "core/base/Log.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/os/Workstation.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/quorum/Service.h"
@@ -237,7 +238,7 @@ Async<OperationStatus> ClusterActs::perform(NodeId node, Act act, const QStringL
                 return ready<OperationStatus>(fail(cancelledError()));
             }
             self->m_link.onPrepared();
-            if (!affectsHost(act) || !self->m_link.platform().capabilities().definition) {
+            if (!affectsHost(act) || !self->m_link.platform().capabilities().sharesHosts) {
                 return self->performPrepared(node, act, overrides);
             }
             return andThen(refreshSharers(self->m_context, self->m_service),
@@ -401,6 +402,7 @@ ChangeRun* ClusterActs::newRun(const QString& kind, Change change, const QString
         .clock = *m_context.clock,
         .leaseOwner = QStringLiteral("%1, %2 %3").arg(m_context.actor(), kind, id),
         .speed = status()->speed,
+        .usesSsh = factsOf(status()->identity.platform).usesSsh,
         .askGate = [this, overrides](const ChangeStep& step) { return askGate(step, overrides); },
         .lastObservation =
             [this](const NodeId& node) {

@@ -390,7 +390,7 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
 void ClusterLink::followHosts(const ClusterFile& stored)
 {
     ClusterFile& known = m_profile.file;
-    if (!factsOf(known.platform).usesSsh || connectionChanges(known, stored).isEmpty()
+    if (!factsOf(known.platform).hasEditableHosts || connectionChanges(known, stored).isEmpty()
         || m_isAtWork() || (m_context.isRunMoving && m_context.isRunMoving(m_profile.id))) {
         return;
     }
@@ -435,8 +435,8 @@ void ClusterLink::learnOwnId()
 /// need not wait.
 void ClusterLink::askRightsLater()
 {
-    if (m_platform.capabilities().definition) {
-        m_rightsKnown = true; // they are fixed, and `prepare` would only repeat the discovery
+    if (m_platform.capabilities().areFixed) {
+        m_rightsKnown = true; // `prepare` would only repeat the discovery
         return;
     }
     deliver(m_polls->pollAll(), this, [this](const Result<bool>&) {

@@ -112,7 +112,7 @@ Async<ConnectOutcome> ClusterRegistryImpl::connectCluster(ConnectRequest request
 /// Whether the request may replace the hosts and settings of a known cluster.
 Result<void> ClusterRegistryImpl::checkHosts(const ConnectRequest& request) const
 {
-    if (!factsOf(request.file.platform).usesSsh) {
+    if (!factsOf(request.file.platform).hasEditableHosts) {
         return {};
     }
     const std::vector<store::ClusterProfile> all = profiles();
@@ -169,7 +169,7 @@ const store::ClusterProfile* ClusterRegistryImpl::knownAs(const ConnectRequest& 
 {
     if (const auto* again = request.known ? profile(*request.known) : nullptr) {
         found.server = again->server;
-        if (factsOf(again->file.platform).usesSsh || service::knownAs({*again}, found)) {
+        if (factsOf(again->file.platform).hasEditableHosts || service::knownAs({*again}, found)) {
             return again;
         }
     }
@@ -339,7 +339,7 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
     }
     if (const store::ClusterProfile* before = this->profile(profile.id)) {
         const TextList changes = connectionChanges(before->file, profile.file);
-        if (factsOf(profile.file.platform).usesSsh && !changes.isEmpty()) {
+        if (factsOf(profile.file.platform).hasEditableHosts && !changes.isEmpty()) {
             return m_context.store.log().addActivity(
                 m_context.actor(), profile.id, QStringLiteral("setting"),
                 Text::tr("Connection changed: %1").arg(Text::join(changes, "; ")));
@@ -404,12 +404,13 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
         m_services.erase(running);
     }
     // Best effort: anything left in a locked or missing keychain is never used again.
-    const bool usesSsh = factsOf(profile.file.platform).usesSsh;
-    if (!usesSsh || !profile.user.isEmpty()) {
+    const PlatformFacts& facts = factsOf(profile.file.platform);
+    if (!facts.usesSsh || !profile.user.isEmpty()) {
         deliver(m_context.secrets.remove(secretKeyOf(id)), this, [](const Result<bool>&) {});
     }
-    const auto system =
-        usesSsh ? Systems(m_context).find(profile.file.system.id).value_or(nullptr) : nullptr;
+    const auto system = facts.hasDefinitions
+                            ? Systems(m_context).find(profile.file.system.id).value_or(nullptr)
+                            : nullptr;
     for (const systems::Setting& setting :
          system ? system->settings : std::vector<systems::Setting>()) {
         if (setting.isSecret) {

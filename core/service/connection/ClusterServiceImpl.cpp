@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/connection/ClusterServiceImpl.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/quorum/Service.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/StatusWords.h"
@@ -151,7 +152,7 @@ bool ClusterServiceImpl::holdsBack(const ClusterStatus& status)
     const auto isAskedAgain = [this](const NodeRecord& node) {
         return !node.isReachable() || node.attemptedAt >= m_doubtSince;
     };
-    if (m_status == nullptr || status.identity.rules.empty()
+    if (m_status == nullptr || !traitsOf(status.identity).reportsService
         || std::ranges::none_of(status.assessment.service.problems, isNew)
         || (m_doubtSince
             && (status.assessedAt < m_doubtSince
@@ -177,7 +178,7 @@ void ClusterServiceImpl::publish()
     if (holdsBack(*status)) {
         return;
     }
-    if (activeChange() && !status->identity.rules.empty()) {
+    if (activeChange() && traitsOf(status->identity).hasListedHosts) {
         explainMembers(status->assessment, activeChange()->title);
     }
     status->nodesReachable = static_cast<int>(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/plan/Preflight.h"
 
+#include "core/platform/feature/Inspections.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/load/LoaderChecks.h"
 #include "core/run/HostChecks.h"
@@ -69,7 +70,7 @@ Async<CheckResults> routinePreflight(Context& context, const ProcedureLibrary& l
     procedure::Procedure general;
     general.checks = procedure::detail::generalChecks();
     CheckResults results = clusterChecks(general, request, *status, context.clock->now());
-    if (!cluster.platform().capabilities().definition) {
+    if (!cluster.platform().offered<platform::Inspections>()) {
         return ready<CheckResults>(results);
     }
     std::vector<procedure::InspectionRequest> hosts;
@@ -116,7 +117,7 @@ Async<CheckResults> preflight(Context& context, const ProcedureLibrary& library,
     }
     CheckResults results =
         clusterChecks(**usable, request, *cluster.status(), context.clock->now());
-    if (cluster.platform().capabilities().definition) {
+    if (cluster.platform().offered<platform::Inspections>()) {
         const auto plan = planNow(context, library, cluster, request);
         if (plan) {
             return inspectPlan(context, cluster, *plan, results);

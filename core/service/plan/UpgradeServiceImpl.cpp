@@ -77,7 +77,7 @@ Async<Package> inspectPlanned(Pool& pool, Context& context, const ClusterRegistr
                               const procedure::PlanPackage& planned, const ClusterId& cluster)
 {
     const store::ClusterProfile* profile = registry.profile(cluster);
-    if (profile && factsOf(profile->file.platform).usesSsh) {
+    if (profile && factsOf(profile->file.platform).takesVendorFiles) {
         return inspectVendorFiles(pool, context, profile->file, {}, planned, {}, {});
     }
     return inspectOnPool(pool, context, registry, planned.path, cluster, {}, {});
@@ -258,7 +258,7 @@ Async<Package> UpgradeServiceImpl::inspectFiles(const PackageRequest& request,
         cluster ? std::vector{*cluster} : m_registry.clusters();
     const store::ClusterProfile* profile =
         candidates.size() == 1 ? m_registry.profile(candidates.front()) : nullptr;
-    if (profile && factsOf(profile->file.platform).usesSsh) {
+    if (profile && factsOf(profile->file.platform).takesVendorFiles) {
         return inspectVendorFiles(m_pool, m_context, profile->file, request, request.planned,
                                   throttled(m_pool, *m_context.clock, std::move(progress)),
                                   std::move(stop));
@@ -283,7 +283,7 @@ Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest
     }
     ClusterService* cluster = *service;
     const auto fresh =
-        cluster->platform().capabilities().definition
+        cluster->platform().capabilities().sharesHosts
             ? andThen(cluster->platform().prepare({}),
                       [this, cluster](bool) { return refreshSharers(m_context, *cluster); })
             : cluster->refresh();

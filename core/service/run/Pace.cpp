@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/Pace.h"
 
+#include "core/domain/ClusterTraits.h"
 #include "core/platform/PollRest.h"
 #include "core/procedure/StepEffects.h"
 #include "core/run/detail/Progress.h"
@@ -32,7 +33,7 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
                      const NodeRecord& node, TimePoint answeredAt)
 {
     const procedure::Plan& plan = run::planOf(made, state);
-    if (plan.cluster.rules.empty()) {
+    if (!traitsOf(plan.cluster).hasCostlyPolls) {
         return answeredAt + run::observeInterval(plan);
     }
     const TimePoint askedAt = node.attemptedAt.value_or(answeredAt);
@@ -79,7 +80,7 @@ Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& st
         && std::ranges::all_of(state.live.snapshot->nodes, [](const NodeRecord& node) {
                return node.isReachable() || node.cannotBeAsked();
            });
-    if (plan.cluster.rules.empty() || !isConnected) {
+    if (!traitsOf(plan.cluster).runsJobs || !isConnected) {
         return usual;
     }
     return std::min(usual,

@@ -2,6 +2,7 @@
 #include "core/service/run/RunServiceImpl.h"
 
 #include "core/base/Log.h"
+#include "core/domain/ClusterTraits.h"
 #include "core/os/Workstation.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/change/Inspect.h"
@@ -42,7 +43,8 @@ bool stagesPackage(const procedure::Plan& plan)
 /// Only a system definition has checks that run on its hosts.
 Runner::Inspect inspectorOf(Context& context, ClusterService& cluster, const procedure::Plan& plan)
 {
-    if (plan.cluster.rules.empty()) { // the status has none until the keychain has answered
+    if (!traitsOf(plan.cluster)
+             .inspectsHosts) { // the status has none until the keychain has answered
         return {};
     }
     return std::bind_front(inspect, std::ref(context), std::ref(cluster));

@@ -219,7 +219,7 @@ Async<Inspection> withSharedChecks(Context& context, ClusterService& cluster,
                                    const InspectionRequest& request, const Inspection& own)
 {
     if (std::ranges::none_of(request.acts, affectsHost)
-        || !cluster.platform().capabilities().definition) {
+        || !cluster.platform().capabilities().sharesHosts) {
         return ready<Inspection>(own);
     }
     return andThen(

@@ -43,6 +43,7 @@ protected:
         open(fixtures::gatewayProd());
         auto& platform = clusters->at(0).offline();
         platform.hostsSay = test::text("Its data will be moved aside.");
+        platform.able.changesMembersByActions = true;
         platform.able.definition = std::make_shared<const systems::Definition>(
             systems::parseDefinition(
                 "format: 2\nid: kv\ntitle: KV\nrules: [{majority: voters}]\n"

@@ -150,7 +150,7 @@ void routeToTask(Session& session, service::ClusterService& cluster,
 {
     const TaskRoute* route = routeWith(&TaskRoute::command, session.arguments().command());
     if (route == nullptr || route->use == TaskRoute::Use::Own
-        || !factsOf(cluster.status()->identity.platform).usesSsh) {
+        || !factsOf(cluster.status()->identity.platform).offersTasks) {
         carryOn();
         return;
     }

@@ -21,7 +21,8 @@ std::vector<service::ClusterService*> clustersWithRecords(Session& session)
     std::vector<service::ClusterService*> found;
     for (const ClusterId& id : session.services().clusters().clusters()) {
         service::ClusterService* cluster = session.services().clusters().service(id);
-        if (named.value_or(id) == id && factsOf(cluster->status()->identity.platform).usesSsh) {
+        if (named.value_or(id) == id
+            && factsOf(cluster->status()->identity.platform).keepsRunRecords) {
             found.push_back(cluster);
         }
     }
