@@ -628,36 +628,8 @@
         <translation>ohne Stimmrecht</translation>
     </message>
     <message>
-        <source>Ready, cordoned</source>
-        <translation>Bereit, gesperrt</translation>
-    </message>
-    <message>
         <source>Ready</source>
         <translation>Bereit</translation>
-    </message>
-    <message>
-        <source>Restarting</source>
-        <translation>Startet neu</translation>
-    </message>
-    <message>
-        <source>Joining</source>
-        <translation>Tritt bei</translation>
-    </message>
-    <message>
-        <source>Leaving</source>
-        <translation>Verlässt den Cluster</translation>
-    </message>
-    <message>
-        <source>Down</source>
-        <translation>Ausgefallen</translation>
-    </message>
-    <message>
-        <source>Overdue</source>
-        <translation>Überfällig</translation>
-    </message>
-    <message>
-        <source>No recent status</source>
-        <translation>Kein aktueller Status</translation>
     </message>
     <message>
         <source>worker</source>
@@ -828,52 +800,8 @@
         <translation>Produkte anzeigen</translation>
     </message>
     <message>
-        <source>Draining</source>
-        <translation>Wird evakuiert</translation>
-    </message>
-    <message>
-        <source>Drained</source>
-        <translation>Evakuiert</translation>
-    </message>
-    <message>
-        <source>Updating</source>
-        <translation>Wird aktualisiert</translation>
-    </message>
-    <message>
-        <source>Starting</source>
-        <translation>Startet</translation>
-    </message>
-    <message>
-        <source>Not ready</source>
-        <translation>Nicht bereit</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>Gestoppt</translation>
-    </message>
-    <message>
         <source>Unreachable</source>
         <translation>Nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Not serving</source>
-        <translation>Dienst ausgefallen</translation>
-    </message>
-    <message>
-        <source>Unreachable, peers waiting</source>
-        <translation>Nicht erreichbar, Wartezeit läuft</translation>
-    </message>
-    <message>
-        <source>No response yet</source>
-        <translation>Noch keine Antwort</translation>
-    </message>
-    <message>
-        <source>No contact with majority</source>
-        <translation>Kein Kontakt zur Mehrheit</translation>
-    </message>
-    <message>
-        <source>Isolated from peers</source>
-        <translation>Von den anderen isoliert</translation>
     </message>
     <message>
         <source>leader</source>
@@ -1370,10 +1298,6 @@
     <message>
         <source>%1 (from %2)</source>
         <translation>%1 (von %2)</translation>
-    </message>
-    <message>
-        <source>Not a member</source>
-        <translation>Kein Mitglied</translation>
     </message>
     <message>
         <source>Action failed</source>
@@ -14457,10 +14381,6 @@
         <translation>gesperrt, nimmt keine neue Last an</translation>
     </message>
     <message>
-        <source>Not polled yet</source>
-        <translation>Noch nicht abgefragt</translation>
-    </message>
-    <message>
         <source>voter</source>
         <translation>stimmberechtigt</translation>
     </message>
@@ -26119,6 +26039,30 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>After a switchover or a restart, a replica needs time to catch up. If it does not, check its host and Patroni&apos;s log.</source>
         <translation>Nach einem Switchover oder Neustart braucht ein Replikat Zeit zum Aufholen. Holt es nicht auf, prüfen Sie seinen Host und das Protokoll von Patroni.</translation>
+    </message>
+    <message>
+        <source>No contact with majority</source>
+        <translation>Kein Kontakt zur Mehrheit</translation>
+    </message>
+    <message>
+        <source>Isolated from peers</source>
+        <translation>Von den anderen isoliert</translation>
+    </message>
+    <message>
+        <source>Ready, cordoned</source>
+        <translation>Bereit, gesperrt</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>Überfällig</translation>
+    </message>
+    <message>
+        <source>No recent status</source>
+        <translation>Kein aktueller Status</translation>
+    </message>
+    <message>
+        <source>Unreachable, peers waiting</source>
+        <translation>Nicht erreichbar, Wartezeit läuft</translation>
     </message>
 </context>
 <context>

@@ -116,22 +116,6 @@ std::vector<PeerCount> seenByMembers(const service::ClusterStatus& status)
     return seenByPeers(members ? *members : snapshot);
 }
 
-StateMark workerMark(PeerState state, bool cordoned)
-{
-    switch (state) {
-    case PeerState::Ready:
-        return {Glyph::Check, Tone::Ok,
-                cordoned ? QObject::tr("Ready, cordoned") : QObject::tr("Ready")};
-    case PeerState::Busy: return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
-    case PeerState::Joining: return {Glyph::Turning, Tone::Accent, QObject::tr("Joining")};
-    case PeerState::Leaving: return {Glyph::Turning, Tone::Accent, QObject::tr("Leaving")};
-    case PeerState::Down: return {Glyph::Cross, Tone::Bad, QObject::tr("Down")};
-    case PeerState::Grace: return {Glyph::Ring, Tone::Unknown, QObject::tr("Overdue")};
-    case PeerState::Unknown: break;
-    }
-    return {Glyph::Ring, Tone::Unknown, QObject::tr("No recent status")};
-}
-
 /// Caches the texts that worker rows share; there may be thousands of rows.
 class WorkerWords {
 public:
@@ -139,7 +123,7 @@ public:
     {
         const auto [place, isNew] = m_marks.try_emplace({view.state, view.cordoned});
         if (isNew) {
-            place->second = workerMark(view.state, view.cordoned);
+            place->second = ui::markOf(quorum::labelOfWorker(view));
         }
         return place->second;
     }
@@ -271,18 +255,6 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
 }
 
 } // namespace
-
-StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict,
-                 quorum::Standing standing)
-{
-    switch (standing) {
-    case quorum::Standing::NotMember:
-        return {Glyph::Triangle, Tone::Warn, QObject::tr("Not a member")};
-    case quorum::Standing::Joining: return {Glyph::Turning, Tone::Accent, QObject::tr("Joining")};
-    case quorum::Standing::Member: break;
-    }
-    return markOf(record, verdict);
-}
 
 std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint now)
 {

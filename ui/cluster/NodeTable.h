@@ -33,9 +33,6 @@ struct NodeRow {
 /// Free space below this is marked. Source: docs/domain.md, CM (12 GB free beside the package).
 inline constexpr qint64 kDiskLowBytes = 12'000'000'000;
 
-/// The node's state, unless it is not a member or is still joining.
-[[nodiscard]] StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict,
-                               quorum::Standing standing);
 [[nodiscard]] std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint now);
 
 /// Fills in the last known values for nodes that have not responded since the program started.

@@ -14,24 +14,6 @@ namespace {
 
 constexpr Seconds kFreshFor{10}; ///< docs/limits.md: "late" after 10 s
 
-StateMark ownState(NodeState state, const Text& ownWord)
-{
-    switch (state) {
-    case NodeState::Ready: return {Glyph::Check, Tone::Ok, QObject::tr("Ready")};
-    case NodeState::Draining: return {Glyph::Turning, Tone::Accent, QObject::tr("Draining")};
-    case NodeState::Drained: return {Glyph::Pause, Tone::Warn, QObject::tr("Drained")};
-    case NodeState::Updating: return {Glyph::Turning, Tone::Accent, QObject::tr("Updating")};
-    case NodeState::Restarting: return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
-    case NodeState::Starting: return {Glyph::Turning, Tone::Accent, QObject::tr("Starting")};
-    case NodeState::Joining: return {Glyph::Turning, Tone::Accent, QObject::tr("Joining")};
-    case NodeState::NotReady: return {Glyph::Triangle, Tone::Warn, QObject::tr("Not ready")};
-    case NodeState::Stopped: return {Glyph::Cross, Tone::Bad, QObject::tr("Stopped")};
-    case NodeState::Unrecognised: break;
-    }
-    return {Glyph::Ring, Tone::Unknown,
-            ownWord.isEmpty() ? QObject::tr("Unknown") : ownWord.translated()};
-}
-
 } // namespace
 
 QString clusterName(service::ClusterRegistry& clusters, const ClusterIdentity& identity)
@@ -51,45 +33,26 @@ StateMark markOf(const quorum::Assessment& assessment)
     return {Glyph::Ring, Tone::Unknown, word};
 }
 
-StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
+StateMark markOf(const quorum::NodeLabel& label)
 {
-    using quorum::VoterReason;
-    if (record.cannotBeAsked()) {
-        return ownState(NodeState::Unrecognised, {});
+    using enum quorum::NodeLabel::Kind;
+    const QString word = label.name.translated();
+    switch (label.kind) {
+    case Ready: return {Glyph::Check, Tone::Ok, word};
+    case Changing: return {Glyph::Turning, Tone::Accent, word};
+    case Drained: return {Glyph::Pause, Tone::Warn, word};
+    case Impaired: return {Glyph::Triangle, Tone::Warn, word};
+    case CutOff: return {Glyph::Triangle, Tone::Bad, word};
+    case Down: return {Glyph::Cross, Tone::Bad, word};
+    case Unknown: break;
     }
-    if (verdict == nullptr) {
-        return record.isReachable()
-                   ? ownState(record.last->self.state, record.last->self.stateText)
-                   : StateMark{Glyph::Ring, Tone::Unknown, QObject::tr("Unreachable")};
-    }
-    switch (verdict->reason) {
-    case VoterReason::SaysReady:
-        return record.last && !record.last->self.service.serving.value_or(true)
-                   ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Not serving")}
-                   : ownState(NodeState::Ready, {});
-    case VoterReason::SaysNotReady: {
-        if (!record.last) {
-            return {Glyph::Triangle, Tone::Warn, QObject::tr("Not ready")};
-        }
-        const bool claimsReady = record.last->self.state == NodeState::Ready;
-        return claimsReady ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Not serving")}
-                           : ownState(record.last->self.state, record.last->self.stateText);
-    }
-    case VoterReason::PeersSayDown: return {Glyph::Cross, Tone::Bad, QObject::tr("Down")};
-    case VoterReason::PeersSayBusy:
-        return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
-    case VoterReason::InGrace:
-        return {Glyph::Ring, Tone::Unknown, QObject::tr("Unreachable, peers waiting")};
-    case VoterReason::CannotReach: return {Glyph::Ring, Tone::Unknown, QObject::tr("Unreachable")};
-    case VoterReason::Stale: return {Glyph::Ring, Tone::Unknown, QObject::tr("No recent status")};
-    case VoterReason::NeverSeen:
-        return {Glyph::Ring, Tone::Unknown, QObject::tr("No response yet")};
-    case VoterReason::NoMajority:
-        return {Glyph::Triangle, Tone::Bad, QObject::tr("No contact with majority")};
-    case VoterReason::IsolatedFromPeers:
-        return {Glyph::Triangle, Tone::Bad, QObject::tr("Isolated from peers")};
-    }
-    return {};
+    return {Glyph::Ring, Tone::Unknown, word};
+}
+
+StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict,
+                 quorum::Standing standing)
+{
+    return markOf(quorum::labelOf(record, verdict, standing));
 }
 
 bool usesSsh(const ClusterIdentity& identity)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/quorum/NodeLabel.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/cluster/ClusterService.h"
 #include "ui/common/theme/Glyph.h"
@@ -23,8 +24,10 @@ struct StateMark {
 [[nodiscard]] QString clusterName(service::ClusterRegistry& clusters,
                                   const ClusterIdentity& identity);
 [[nodiscard]] StateMark markOf(const quorum::Assessment& assessment);
-/// "✓ Ready", "⟳ Updating", "◌ Cannot be reached", "✕ Down": what we know, and how.
-[[nodiscard]] StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict);
+[[nodiscard]] StateMark markOf(const quorum::NodeLabel& label);
+/// "✓ Ready", "⟳ Updating", "◌ Unreachable", "✕ Down": what we know, and how.
+[[nodiscard]] StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict,
+                               quorum::Standing standing = quorum::Standing::Member);
 
 [[nodiscard]] bool usesSsh(const ClusterIdentity& identity);
 /// False for hosts whose system definition does not say how they see each other.

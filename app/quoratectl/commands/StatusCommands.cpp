@@ -7,6 +7,7 @@
 #include "core/domain/Figures.h"
 #include "core/domain/Workers.h"
 #include "core/platform/feature/Licences.h"
+#include "core/quorum/NodeLabel.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
 #include "core/service/team/OtherRuns.h"
@@ -53,18 +54,6 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
 {
     const quorum::Assessment& assessment = status.assessment;
     const quorum::VoterVerdict* verdict = assessment.verdictOf(record.id);
-    Text state = Text::tr("Unreachable");
-    if (record.isReachable()) {
-        const NodeSelf& self = record.last->self;
-        state = self.state == NodeState::Unrecognised ? self.stateText : displayName(self.state);
-        if (self.state == NodeState::Ready && !self.service.serving.value_or(true)) {
-            state = Text::tr("Not serving");
-        }
-    } else if (record.error && !status.identity.rules.empty() && !record.error->retryable) {
-        state = Text::tr("Unknown"); // it was reached; the note says what went wrong
-    } else if (!record.attemptedAt) {
-        state = Text::tr("Not polled yet");
-    }
     TextList roles;
     if (!assessment.rules.empty()) {
         const AvailabilityRule* owner = ownerRule(status.identity.rules);
@@ -88,14 +77,11 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
     Text note = noteOf(record, verdict);
     const quorum::Standing standing = quorum::standingOf(*status.snapshot, assessment, record);
     if (standing == quorum::Standing::NotMember) {
-        state = Text::tr("Not a member");
         role = Text::layout("-");
         note = record.error ? note : Text();
-    } else if (standing == quorum::Standing::Joining) {
-        state = displayName(NodeState::Joining);
     }
     return {record.name.isEmpty() ? record.id.value : record.name,
-            state,
+            quorum::labelOf(record, verdict, standing).name,
             role,
             record.last && !record.last->self.version.isNull()
                 ? record.last->self.version.toString()
@@ -109,7 +95,7 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
 TextList workerRow(const PeerView& view, TimePoint seenAt, TimePoint now)
 {
     return {view.name,
-            displayState(view.stateText),
+            quorum::labelOfWorker(view).name,
             view.roles.isEmpty() ? Text::tr("worker") : Text(view.roles),
             view.version ? view.version->toString() : QStringLiteral("-"),
             view.address.isEmpty() ? QStringLiteral("-") : view.address,

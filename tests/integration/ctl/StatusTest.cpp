@@ -90,6 +90,11 @@ TEST(CtlStatus, hasAnExitCodeForEachState)
 
     cluster.power(3, "off");
     EXPECT_TRUE(sandboxtest::eventually([&] { return seesNode3Down(ctl, cluster); }, 30'000));
+    const QByteArray table = test::runProgram(Ctl::program(), {QStringLiteral("--home"), ctl.home(),
+                                                               QStringLiteral("status")})
+                                 .output;
+    EXPECT_THAT(table.toStdString(), testing::ContainsRegex("\nnode-3 +Down "))
+        << "as in the window";
 
     cluster.power(2, "off");
     EXPECT_TRUE(sandboxtest::eventually(

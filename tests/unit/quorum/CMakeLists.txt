@@ -2,4 +2,4 @@
 if(NOT TARGET quorate_fixtures) # they belong to the window's tests
   return()
 endif()
-quorate_test(NAME membership_unit LABEL unit SOURCES MembershipTest.cpp ServiceTest.cpp LINKS quorate::fixtures)
+quorate_test(NAME membership_unit LABEL unit SOURCES MembershipTest.cpp NodeLabelTest.cpp ServiceTest.cpp LINKS quorate::fixtures)
