@@ -3795,26 +3795,6 @@
         <translation>Das Paket kann nicht gelesen werden: %1</translation>
     </message>
     <message>
-        <source>The file %1 does not exist</source>
-        <translation>Die Datei %1 existiert nicht</translation>
-    </message>
-    <message>
-        <source>%1 has changed since it was verified: %2</source>
-        <translation>%1 wurde seit der Verifizierung geändert: %2</translation>
-    </message>
-    <message>
-        <source>Download the package again, or create a new plan with the current file</source>
-        <translation>Laden Sie das Paket erneut herunter oder erstellen Sie einen neuen Plan mit der aktuellen Datei</translation>
-    </message>
-    <message>
-        <source>its size in bytes is %1 instead of %2</source>
-        <translation>Die Größe in Bytes beträgt %1 statt %2</translation>
-    </message>
-    <message>
-        <source>its SHA-256 is different</source>
-        <translation>Die SHA-256-Prüfsumme weicht ab</translation>
-    </message>
-    <message>
         <source>Download the package and its signature from the publisher again</source>
         <translation>Laden Sie das Paket und seine Signatur erneut beim Herausgeber herunter</translation>
     </message>

@@ -13,7 +13,7 @@ using ChunkSink = std::function<void(const QByteArray&)>;
 /// Our own limit; a CMS with a long chain is 10 KB.
 inline constexpr qint64 kSignatureBytesMax = qint64{1024} * 1024;
 
-/// Like rehash, and also passes every chunk to `sink`.
+/// The SHA-256 of a file, read once. Passes every chunk to `sink`.
 [[nodiscard]] Result<QByteArray> hashFile(const QString& path, const ChunkSink& sink,
                                           const Progress& progress, const std::stop_token& stop);
 

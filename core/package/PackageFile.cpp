@@ -232,21 +232,6 @@ Result<Package> inspectPackage(const QString& path, const PublisherTrust& trust,
     return package;
 }
 
-Result<FileStamp> stampOf(const QString& path)
-{
-    const QFileInfo info(path);
-    if (!info.isFile()) {
-        return fail(unreadable(Text::tr("The file %1 does not exist").arg(path)));
-    }
-    return FileStamp{info.size(), TimePoint(Millis(info.lastModified().toMSecsSinceEpoch()))};
-}
-
-Result<QByteArray> rehash(const QString& path, const std::function<void(qint64, qint64)>& progress,
-                          std::stop_token stop)
-{
-    return detail::hashFile(path, {}, progress, stop);
-}
-
 Result<QByteArray> detail::hashFile(const QString& path, const ChunkSink& sink,
                                     const Progress& progress, const std::stop_token& stop)
 {
@@ -260,38 +245,6 @@ Result<QByteArray> detail::hashFile(const QString& path, const ChunkSink& sink,
         return fail(*pass.error());
     }
     return pass.sha256();
-}
-
-Result<void> confirmUnchanged(const QString& path, const PackageFacts& facts,
-                              const std::function<void(qint64, qint64)>& progress,
-                              std::stop_token stop)
-{
-    const auto changed = [&](const Text& what) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("package-changed"),
-            Text::tr("%1 has changed since it was verified: %2").arg(path, what),
-            Text::tr("Download the package again, or create a new plan with the current file"));
-    };
-    const auto stamp = stampOf(path);
-    if (!stamp) {
-        return fail(stamp.error());
-    }
-    if (stamp->sizeBytes != facts.sizeBytes) {
-        return changed(Text::tr("its size in bytes is %1 instead of %2")
-                           .arg(stamp->sizeBytes)
-                           .arg(facts.sizeBytes));
-    }
-    if (facts.stamp && *stamp == *facts.stamp) {
-        return {};
-    }
-    const auto sha256 = rehash(path, progress, std::move(stop));
-    if (!sha256) {
-        return fail(sha256.error());
-    }
-    if (*sha256 != facts.sha256) {
-        return changed(Text::tr("its SHA-256 is different"));
-    }
-    return {};
 }
 
 } // namespace quorate::package

@@ -26,30 +26,4 @@ struct PublisherTrust {
 inspectPackage(const QString& path, const PublisherTrust& trust, const Clock& clock,
                const std::function<void(qint64, qint64)>& progress = {}, std::stop_token stop = {});
 
-/// A cheap way to tell whether a file was modified.
-struct FileStamp {
-    qint64 sizeBytes = 0;
-    TimePoint modifiedAt;
-    bool operator==(const FileStamp&) const = default;
-};
-[[nodiscard]] Result<FileStamp> stampOf(const QString& path);
-
-/// The SHA-256 of a file, read once. Blocking; errors "package-unreadable", "cancelled".
-[[nodiscard]] Result<QByteArray> rehash(const QString& path,
-                                        const std::function<void(qint64, qint64)>& progress = {},
-                                        std::stop_token stop = {});
-
-/// The state of a package file when it was verified.
-struct PackageFacts {
-    qint64 sizeBytes = 0;
-    QByteArray sha256;
-    std::optional<FileStamp> stamp; ///< taken by this process; a match skips rehashing
-};
-/// Checks at the start of a run that the file has not changed since verification. Cheapest first:
-/// size, stamp, then SHA-256. Errors: "package-changed", "package-unreadable".
-[[nodiscard]] Result<void>
-confirmUnchanged(const QString& path, const PackageFacts& facts,
-                 const std::function<void(qint64, qint64)>& progress = {},
-                 std::stop_token stop = {});
-
 } // namespace quorate::package

@@ -5,6 +5,7 @@
 #include "core/log/LogFile.h"
 #include "core/log/Redact.h"
 #include "core/os/Os.h"
+#include "core/quorum/Quorum.h"
 #include "core/report/Zip.h"
 #include "core/ssh/Program.h"
 #include "core/store/Store.h"
@@ -124,7 +125,7 @@ QJsonObject bundledCluster(const store::ClusterProfile& profile)
             {QStringLiteral("server"), originOf(profile.server)},
             {QStringLiteral("user"), profile.user},
             {QStringLiteral("readOnly"), profile.readOnly},
-            {QStringLiteral("reserve"), profile.reserve},
+            {QStringLiteral("reserve"), quorum::Policy{}.reserve}, // only a plan has another
             {QStringLiteral("leaseNamespace"), profile.leaseNamespace},
             {QStringLiteral("nodes"), nodes},
             {QStringLiteral("settings"), settings}};

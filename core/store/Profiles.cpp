@@ -67,9 +67,9 @@ QByteArray toText(const ClusterFile& file)
 
 const QString& profileSource()
 {
-    static const QString source = QStringLiteral(
-        "id, file, user, read_only, reserve, lease_namespace, keeps_etcd, server, own_id, "
-        "environment FROM profiles LEFT JOIN identities ON cluster = id");
+    static const QString source =
+        QStringLiteral("id, file, user, read_only, lease_namespace, keeps_etcd, server, own_id, "
+                       "environment FROM profiles LEFT JOIN identities ON cluster = id");
     return source;
 }
 
@@ -84,16 +84,15 @@ Result<ClusterProfile> profileOf(const QSqlQuery& row)
             Text::tr("Restore the database from a backup, or use another data folder")));
     }
     // Schema 4 stored the environment only in the cluster file.
-    file->environment = environmentFrom(row.value(9).toString()).value_or(file->environment);
+    file->environment = environmentFrom(row.value(8).toString()).value_or(file->environment);
     return ClusterProfile{.id = ClusterId{id},
                           .file = *std::move(file),
                           .user = row.value(2).toString(),
                           .readOnly = row.value(3).toBool(),
-                          .reserve = row.value(4).toInt(),
-                          .leaseNamespace = row.value(5).toString(),
-                          .keepsEtcd = row.value(6).toBool(),
-                          .server = row.value(7).toString(),
-                          .ownId = row.value(8).toString()};
+                          .leaseNamespace = row.value(4).toString(),
+                          .keepsEtcd = row.value(5).toBool(),
+                          .server = row.value(6).toString(),
+                          .ownId = row.value(7).toString()};
 }
 
 } // namespace
@@ -149,18 +148,19 @@ Result<void> Profiles::saveProfile(const ClusterProfile& profile)
     });
 }
 
+/// The column `reserve` is unused, but earlier releases read it.
 Result<void> Profiles::writeProfile(const ClusterProfile& profile)
 {
     return m_file.write(
         QStringLiteral(
             "INSERT INTO profiles (id, position, file, user, read_only, reserve, "
             "lease_namespace, keeps_etcd) "
-            "VALUES (?, (SELECT ifnull(max(position), 0) + 1 FROM profiles), ?, ?, ?, ?, ?, "
+            "VALUES (?, (SELECT ifnull(max(position), 0) + 1 FROM profiles), ?, ?, ?, 0, ?, "
             "?) "
             "ON CONFLICT (id) DO UPDATE SET file = excluded.file, user = excluded.user, "
-            "read_only = excluded.read_only, reserve = excluded.reserve"),
+            "read_only = excluded.read_only"),
         {profile.id.value, QString::fromUtf8(toText(profile.file)), profile.user, profile.readOnly,
-         profile.reserve, profile.leaseNamespace, profile.keepsEtcd});
+         profile.leaseNamespace, profile.keepsEtcd});
 }
 
 Result<void> Profiles::setLeaseNamespace(const ClusterId& id, const QString& nameSpace)

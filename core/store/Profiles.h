@@ -13,7 +13,6 @@ struct ClusterProfile {
     ClusterFile file{}; ///< with the environment that the operator last set
     QString user{};
     bool readOnly = false;
-    int reserve = 0;
     QString leaseNamespace{}; ///< for the maintenance lease; empty: the platform's default
     bool keepsEtcd = false;   ///< the keychain holds a certificate for its etcd
     /// The address used to connect, if it may differ from the nodes' addresses (kubeconfig).

@@ -117,7 +117,7 @@ bool ClusterActs::isCordoned(const NodeId& node) const
 ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
 {
     ActPreview preview;
-    preview.gate = judgeAct(*status(), m_context.clock->now(), m_link.policy(), node, act);
+    preview.gate = judgeAct(*status(), m_context.clock->now(), {}, node, act);
     preview.title = titleOf(nameOf(node), act);
     const platform::Capabilities able = m_link.platform().capabilities();
     preview.byHand = able.isByHand(act);
@@ -351,8 +351,8 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
         }
         if (step.leaving
             && std::exchange(isFirst, false)) { // later steps depend on this one's result
-            const auto gate = quorum::decideLeave(*status()->snapshot, m_context.clock->now(),
-                                                  *step.leaving, m_link.policy());
+            const auto gate =
+                quorum::decideLeave(*status()->snapshot, m_context.clock->now(), *step.leaving);
             preview.sentence = gate.sentence;
             preview.refusal = gate.refusal;
         }
@@ -480,7 +480,7 @@ Async<std::optional<Error>> ClusterActs::askGate(const ChangeStep& step,
                            return refusal;
                        }
                        return judgeStep(step, *fresh, m_context.clock->now(),
-                                        quorum::withOverrides(m_link.policy(), overrides));
+                                        quorum::withOverrides({}, overrides));
                    });
 }
 

@@ -27,7 +27,6 @@ public:
     ~ClusterLink() override;
 
     [[nodiscard]] const store::ClusterProfile& profile() const { return m_profile; }
-    [[nodiscard]] quorum::Policy policy() const { return {.reserve = m_profile.reserve}; }
     [[nodiscard]] const Account& account() const { return m_account; }
     [[nodiscard]] const std::optional<Error>& accountError() const { return m_accountError; }
     [[nodiscard]] const std::optional<Error>& etcdError() const { return m_etcdError; }

@@ -210,7 +210,6 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
             m_context.store.setting(chosenNameKey(profile.id), {}).value_or(QString());
         profile.file.name = chosen.isEmpty() ? profile.file.name : chosen;
         profile.readOnly = before->readOnly;
-        profile.reserve = before->reserve;
         profile.keepsEtcd = before->keepsEtcd;
         const QString kept =
             m_context.store.clusters().leaseNamespace(profile.id).value_or(QString());

@@ -173,7 +173,7 @@ void ClusterServiceImpl::publish()
     auto status = std::make_shared<ClusterStatus>();
     status->snapshot = makeSnapshot(now);
     status->identity = status->snapshot->identity;
-    status->assessment = quorum::assess(*status->snapshot, now, m_link.policy());
+    status->assessment = quorum::assess(*status->snapshot, now);
     status->assessedAt = now;
     if (holdsBack(*status)) {
         return;

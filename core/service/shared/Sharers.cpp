@@ -153,9 +153,7 @@ quorum::GateVerdict sharerGate(const Context& context, const ClusterService& clu
                                const NodeId& node)
 {
     const StatusPtr status = cluster.status();
-    return quorum::decideLeave(
-        *status->snapshot, context.clock->now(), {.leaving = node},
-        {.reserve = context.clusters->profile(status->identity.id)->reserve});
+    return quorum::decideLeave(*status->snapshot, context.clock->now(), {.leaving = node});
 }
 
 std::vector<HostDuty> dutiesOf(ClusterService& cluster, const NodeId& node)

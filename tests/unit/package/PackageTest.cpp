@@ -356,29 +356,5 @@ TEST_F(PackageInspection, ReportsProgressAndStops)
     EXPECT_EQ(read.error().kind, ErrorKind::Cancelled);
 }
 
-TEST_F(PackageInspection, ChangedOnDiskIsNoticed)
-{
-    const QString path = m_dir.write(key("sample.qpkg"), m_file);
-    package::PackageFacts facts{m_file.size(), *package::rehash(path), std::nullopt};
-    EXPECT_EQ(facts.sha256, QCryptographicHash::hash(m_file, QCryptographicHash::Sha256));
-    EXPECT_TRUE(confirmUnchanged(path, facts));
-    int reads = 0;
-    const auto count = [&](qint64, qint64) { ++reads; };
-    facts.stamp = *package::stampOf(path);
-    EXPECT_TRUE(confirmUnchanged(path, facts, count));
-    EXPECT_EQ(reads, 0) << "an equal stamp spares the read";
-
-    QByteArray changed = m_file;
-    changed[100] = char(changed[100] ^ 1);
-    m_dir.write(key("sample.qpkg"), changed);
-    facts.stamp.reset();
-    EXPECT_EQ(confirmUnchanged(path, facts).error().code, key("package-changed"));
-    m_dir.write(key("sample.qpkg"), m_file + "x");
-    EXPECT_EQ(confirmUnchanged(path, facts, count).error().code, key("package-changed"));
-    EXPECT_EQ(reads, 0) << "another size is enough";
-    QFile::remove(path);
-    EXPECT_EQ(confirmUnchanged(path, facts).error().code, key("package-unreadable"));
-}
-
 } // namespace
 } // namespace quorate::test

@@ -22,11 +22,7 @@ ClusterProfile sampleProfile(const QString& id)
     file.practice = PracticeSettings{
         .speed = 60,
         .credentialsFile = QDir::rootPath() + QStringLiteral("srv/practice/credentials")};
-    return {.id = ClusterId{id},
-            .file = file,
-            .user = QStringLiteral("admin"),
-            .readOnly = true,
-            .reserve = 1};
+    return {.id = ClusterId{id}, .file = file, .user = QStringLiteral("admin"), .readOnly = true};
 }
 
 TEST_F(StoreTest, ProfilesComeBackInTheirOrder)
