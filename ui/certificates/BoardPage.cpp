@@ -324,7 +324,7 @@ void BoardPage::showActions()
     const QString name = cluster == nullptr ? QString() : cluster->status()->identity.name;
     const bool isPossible = cluster != nullptr && m_context.exchanges != nullptr;
     const bool isOnHosts =
-        isPossible && factsOf(cluster->status()->identity.platform).findsCertificates;
+        isPossible && quorate::factsOf(cluster->status()->identity.platform).findsCertificates;
     const bool isSame = std::exchange(m_offeredFor, target()) == target();
     if (isOnHosts && isSame && (m_shown->waiting > 0 || m_shown->takenAt == m_offeredAt)) {
         return; // asking again would examine the hosts again

@@ -288,7 +288,8 @@ void ExchangeController::previewRestore(
         return;
     }
     const service::ClusterService* cluster = m_context.clusters.service(m_cluster);
-    if (cluster == nullptr || !factsOf(cluster->status()->identity.platform).findsCertificates) {
+    if (cluster == nullptr
+        || !quorate::factsOf(cluster->status()->identity.platform).findsCertificates) {
         previewSavedPair(use);
         return;
     }

@@ -50,7 +50,8 @@ QStringList addFindings(const service::CheckResults& checks, Confirmation& quest
 /// Extra costs of a drain on a platform that moves pods. By design, consent is never assumed.
 std::vector<Consent> consentsFor(const Act& act, const ClusterIdentity& identity)
 {
-    if (!std::holds_alternative<act::Drain>(act) || !factsOf(identity.platform).drainMovesPods) {
+    if (!std::holds_alternative<act::Drain>(act)
+        || !quorate::factsOf(identity.platform).drainMovesPods) {
         return {};
     }
     return {{kUnmanaged,
@@ -242,9 +243,10 @@ void NodeActions::refreshEnabled()
         const bool isRare =
             std::holds_alternative<act::Cordon>(act) || std::holds_alternative<act::ClearLogs>(act);
         // Only some platforms have the rare acts, and a system definition has only its own.
-        const bool isOptional = isRare
-                                || (m_cluster != nullptr
-                                    && factsOf(m_cluster->status()->identity.platform).offersTasks);
+        const bool isOptional =
+            isRare
+            || (m_cluster != nullptr
+                && quorate::factsOf(m_cluster->status()->identity.platform).offersTasks);
         m_actions[index]->setVisible(!isOptional || able.can(act) || isDoneByTask(act, able)
                                      || able.forbidden.contains(actName(act)));
     }

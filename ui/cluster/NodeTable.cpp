@@ -83,7 +83,7 @@ void showAnswer(const service::ClusterStatus& status, const NodeRecord& record,
         row.versionDiffers = !self.version.isNull() && self.version < newest;
         row.diskFreeBytes = self.diskFreeBytes;
         row.diskLow = self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes
-                      && !factsOf(cluster.platform).checksOwnSpace;
+                      && !quorate::factsOf(cluster.platform).checksOwnSpace;
         row.load = self.load;
         row.answeredAt = record.last->observedAt;
         // Round to whole seconds, as displayed, so rows that look the same compare equal and are

@@ -122,7 +122,8 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
                      QStringLiteral("%1: %2").arg(record.name, condition.text.translated())));
         }
         const auto disk = record.last->self.diskFreeBytes;
-        if (disk && *disk < kDiskLowBytes && !factsOf(status.identity.platform).checksOwnSpace) {
+        if (disk && *disk < kDiskLowBytes
+            && !quorate::factsOf(status.identity.platform).checksOwnSpace) {
             items.push_back(
                 item("nodes", {Glyph::Triangle, Tone::Warn, {}},
                      QObject::tr("%1 has %2 of free disk space; an upgrade requires 12 GB")
@@ -241,9 +242,9 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
                 continue;
             }
             const auto forth =
-                hear(nodes[from], nodes[to], factsOf(status.identity.platform).testsLinks);
+                hear(nodes[from], nodes[to], quorate::factsOf(status.identity.platform).testsLinks);
             const auto back =
-                hear(nodes[to], nodes[from], factsOf(status.identity.platform).testsLinks);
+                hear(nodes[to], nodes[from], quorate::factsOf(status.identity.platform).testsLinks);
             const bool known = forth.has_value() || back.has_value();
             const bool ok = known && forth.value_or(true) && back.value_or(true);
             data.links.push_back({static_cast<int>(from), static_cast<int>(to), ok, known});

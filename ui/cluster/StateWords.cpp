@@ -63,7 +63,7 @@ bool usesSsh(const ClusterIdentity& identity)
 bool reportsPeers(const ClusterSnapshot& snapshot)
 {
     const auto isKnown = [](const PeerView& view) { return view.state != PeerState::Unknown; };
-    return !factsOf(snapshot.identity.platform).testsLinks
+    return !quorate::factsOf(snapshot.identity.platform).testsLinks
            || std::ranges::any_of(snapshot.nodes, [&](const NodeRecord& record) {
                   const auto isTested = [&record](const NodeRecord& peer) {
                       return quorum::reaches(*record.last, peer).has_value();
@@ -179,7 +179,7 @@ std::vector<PeerCount> seenByPeers(const ClusterSnapshot& snapshot)
     std::vector<Tally> tallies(snapshot.nodes.size());
     NodePlaces places(snapshot.nodes);
     int reachable = 0;
-    const bool isPolled = factsOf(snapshot.identity.platform).testsLinks;
+    const bool isPolled = quorate::factsOf(snapshot.identity.platform).testsLinks;
     for (size_t observer = 0; observer < snapshot.nodes.size(); ++observer) {
         const NodeRecord& record = snapshot.nodes[observer];
         if (!record.isReachable()) {

@@ -28,7 +28,7 @@ bool replicates(service::ClusterService* cluster)
                       return service.id == QLatin1String("replication");
                   });
     };
-    return cluster != nullptr && !factsOf(cluster->status()->identity.platform).offersTasks
+    return cluster != nullptr && !quorate::factsOf(cluster->status()->identity.platform).offersTasks
            && std::ranges::any_of(cluster->status()->snapshot->nodes, runsIt);
 }
 
@@ -52,7 +52,8 @@ ProductsPane::ProductsPane(const UiContext& context, QWidget* parent)
     addPage(
         "servicesPage", tr("Services"), services,
         [](service::ClusterService* cluster) {
-            return cluster == nullptr || !factsOf(cluster->status()->identity.platform).offersTasks
+            return cluster == nullptr
+                   || !quorate::factsOf(cluster->status()->identity.platform).offersTasks
                    || offers<platform::Workloads>(cluster);
         },
         "services");

@@ -74,7 +74,7 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
     column->addWidget(m_diff);
     makeButtons();
     // A system definition has no dry run, and its redeploy is a task of its own.
-    m_try->setHidden(factsOf(cluster.status()->identity.platform).offersTasks);
+    m_try->setHidden(quorate::factsOf(cluster.status()->identity.platform).offersTasks);
     m_redeploy->setEnabled(!m_try->isHidden());
 
     connect(m_editor, &PropertyEditor::changed, this, &PropertyDialog::refill,

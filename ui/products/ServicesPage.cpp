@@ -179,7 +179,8 @@ void ServicesPage::focusFilter() { m_filter->focusField(); }
 void ServicesPage::onOtherCluster()
 {
     const bool hasWorkloads =
-        cluster() != nullptr && factsOf(cluster()->status()->identity.platform).listsWorkloads;
+        cluster() != nullptr
+        && quorate::factsOf(cluster()->status()->identity.platform).listsWorkloads;
     if (std::exchange(m_hasWorkloads, hasWorkloads) != hasWorkloads) {
         makeTable();
     }
@@ -278,7 +279,8 @@ void ServicesPage::refreshAge()
     m_properties->setEnabled(tells);
     // A system definition provides the rest as tasks.
     const bool offersTasks =
-        cluster() != nullptr && factsOf(cluster()->status()->identity.platform).offersTasks;
+        cluster() != nullptr
+        && quorate::factsOf(cluster()->status()->identity.platform).offersTasks;
     m_redeploy->setVisible(!offersTasks);
     const auto definition = offersTasks ? cluster()->platform().capabilities().definition : nullptr;
     m_properties->setVisible(!offersTasks
@@ -298,7 +300,7 @@ std::optional<product::ServiceId> ServicesPage::chosenService() const
 
 std::optional<Workload> ServicesPage::pendingRedeploy() const
 {
-    if (cluster() == nullptr || factsOf(cluster()->status()->identity.platform).offersTasks
+    if (cluster() == nullptr || quorate::factsOf(cluster()->status()->identity.platform).offersTasks
         || !m_inventory.value()) {
         return std::nullopt;
     }

@@ -159,8 +159,9 @@ void MenuBar::onOtherCluster()
     }
     const bool reconnects = isCluster && usesSsh(m_actions.cluster()->status()->identity);
     findChild<QAction*>(QStringLiteral("editConnectionAction"))
-        ->setVisible(isCluster
-                     && factsOf(m_actions.cluster()->status()->identity.platform).hasEditableHosts);
+        ->setVisible(
+            isCluster
+            && quorate::factsOf(m_actions.cluster()->status()->identity.platform).hasEditableHosts);
     findChild<QAction*>(QStringLiteral("signInAction"))
         ->setText(reconnects ? tr("Reco&nnect…") : tr("&Sign in…"));
 }

@@ -30,7 +30,7 @@ bool PaneStack::isOffered(int index) const
 {
     const auto& hasContent = entry(index).hasContent;
     return m_cluster == nullptr || !hasContent
-           || !factsOf(m_cluster->status()->identity.platform).offersTasks
+           || !quorate::factsOf(m_cluster->status()->identity.platform).offersTasks
            || hasContent(*m_cluster);
 }
 

@@ -39,8 +39,8 @@ std::vector<procedure::Procedure> methodsFor(const service::UpgradeService& upgr
         return !each.platform.isEmpty() && each.platform != cluster.platform;
     });
     std::erase_if(methods, service::replacesCertificates);
-    std::erase_if(methods, service::restoresBackup); // these start on the Backups page
-    if (factsOf(cluster.platform).hasDefinitions) {  // upgrades first
+    std::erase_if(methods, service::restoresBackup);         // these start on the Backups page
+    if (quorate::factsOf(cluster.platform).hasDefinitions) { // upgrades first
         std::ranges::stable_sort(methods, std::greater(), [](const procedure::Procedure& each) {
             return std::tuple(!each.isDowngrade, each.needsPackage, !each.targetFrom.isEmpty());
         });

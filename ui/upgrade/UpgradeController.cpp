@@ -115,7 +115,7 @@ bool UpgradeController::needsPackage() const
 
 bool UpgradeController::takesVendorFiles() const
 {
-    return factsOf(m_cluster.status()->identity.platform).takesVendorFiles;
+    return quorate::factsOf(m_cluster.status()->identity.platform).takesVendorFiles;
 }
 
 std::vector<UpgradeController::Page> UpgradeController::pages() const

@@ -6,15 +6,15 @@
 namespace quorate::quorum {
 namespace {
 
-std::string nameOf(const NodeRecord& record, std::optional<VoterReason> reason,
-                   Standing standing = Standing::Member)
+std::string labelName(const NodeRecord& record, std::optional<VoterReason> reason,
+                      Standing standing = Standing::Member)
 {
     VoterVerdict verdict;
     verdict.reason = reason.value_or(VoterReason::NeverSeen);
     return labelOf(record, reason ? &verdict : nullptr, standing).name.english().toStdString();
 }
 
-NodeRecord ready(bool serves = true)
+NodeRecord answering(bool serves = true)
 {
     Observation answer;
     answer.self.state = NodeState::Ready;
@@ -29,27 +29,27 @@ NodeRecord failing(ErrorKind kind)
 
 TEST(NodeLabel, TheVerdictOverrulesWhatANodeSaysOfItself)
 {
-    EXPECT_EQ(nameOf(ready(), VoterReason::SaysReady), "Ready");
-    EXPECT_EQ(nameOf(ready(), VoterReason::IsolatedFromPeers), "Isolated from peers");
-    EXPECT_EQ(nameOf(ready(), VoterReason::NoMajority), "No contact with majority");
-    EXPECT_EQ(nameOf(ready(), VoterReason::Stale), "No recent status");
-    EXPECT_EQ(nameOf(ready(), VoterReason::SaysNotReady), "Not serving");
-    EXPECT_EQ(nameOf(ready(), std::nullopt, Standing::NotMember), "Not a member");
-    EXPECT_EQ(nameOf(ready(), std::nullopt, Standing::Joining), "Joining");
+    EXPECT_EQ(labelName(answering(), VoterReason::SaysReady), "Ready");
+    EXPECT_EQ(labelName(answering(), VoterReason::IsolatedFromPeers), "Isolated from peers");
+    EXPECT_EQ(labelName(answering(), VoterReason::NoMajority), "No contact with majority");
+    EXPECT_EQ(labelName(answering(), VoterReason::Stale), "No recent status");
+    EXPECT_EQ(labelName(answering(), VoterReason::SaysNotReady), "Not serving");
+    EXPECT_EQ(labelName(answering(), std::nullopt, Standing::NotMember), "Not a member");
+    EXPECT_EQ(labelName(answering(), std::nullopt, Standing::Joining), "Joining");
 }
 
 TEST(NodeLabel, ANodeThatDoesNotServeIsNotReadyWithOrWithoutAVerdict)
 {
-    EXPECT_EQ(nameOf(ready(false), VoterReason::SaysReady), "Not serving");
-    EXPECT_EQ(nameOf(ready(false), std::nullopt), "Not serving");
+    EXPECT_EQ(labelName(answering(false), VoterReason::SaysReady), "Not serving");
+    EXPECT_EQ(labelName(answering(false), std::nullopt), "Not serving");
 }
 
 TEST(NodeLabel, SilenceIsNamedByItsCause)
 {
-    EXPECT_EQ(nameOf({}, VoterReason::NeverSeen), "No response yet");
-    EXPECT_EQ(nameOf(failing(ErrorKind::Timeout), VoterReason::NeverSeen), "Unreachable");
-    EXPECT_EQ(nameOf(failing(ErrorKind::Timeout), VoterReason::PeersSayDown), "Down");
-    EXPECT_EQ(nameOf(failing(ErrorKind::Unauthorized), VoterReason::NeverSeen), "Unknown");
+    EXPECT_EQ(labelName({}, VoterReason::NeverSeen), "No response yet");
+    EXPECT_EQ(labelName(failing(ErrorKind::Timeout), VoterReason::NeverSeen), "Unreachable");
+    EXPECT_EQ(labelName(failing(ErrorKind::Timeout), VoterReason::PeersSayDown), "Down");
+    EXPECT_EQ(labelName(failing(ErrorKind::Unauthorized), VoterReason::NeverSeen), "Unknown");
 }
 
 } // namespace
