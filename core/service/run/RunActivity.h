@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/run/RunView.h"
+
+// What the activity log says about a run.
+namespace quorate::service {
+
+class Runner;
+
+/// `what`, after the run's title and ID.
+[[nodiscard]] Text activityLine(const run::RunView& view, const Text& what);
+/// How the run began: started, scheduled or taken over.
+[[nodiscard]] Text startText(const run::RunView& view);
+/// A whole line. Call it before the command is given. An answer names its step.
+[[nodiscard]] Text commandText(const Runner& runner, run::RunCommand command,
+                               const std::optional<QString>& value);
+
+} // namespace quorate::service
