@@ -4,8 +4,7 @@
 #include "core/report/ReportText.h"
 #include "core/run/Availability.h"
 #include "core/run/Checkpoint.h"
-#include "core/run/detail/Progress.h"
-#include "core/run/detail/Timing.h"
+#include "core/run/Queries.h"
 
 #include <algorithm>
 
@@ -25,7 +24,7 @@ bool isUnplannedStop(const run::RunState& state)
 bool isUnexplained(const procedure::Plan& plan, const run::RunState& state, const NodeRecord& node)
 {
     const bool hasFailed = state.attention && state.attention->isFailure();
-    if (run::detail::isHeld(state, node.id)) {
+    if (run::isHeld(state, node.id)) {
         return hasFailed || std::ranges::count(state.watch.silent, node.id) > 0;
     }
     if (state.current < 0 || state.current >= std::ssize(plan.steps)) {
@@ -196,11 +195,11 @@ void IncidentFinder::after(const procedure::Plan& plan, const run::RunEvent& hap
 void IncidentFinder::watchNode(const procedure::Plan& plan, const run::RunState& state,
                                const NodeRecord& node, TimePoint at)
 {
-    if (run::detail::isInService(state, node.id)) {
+    if (run::isInService(state, node.id)) {
         m_seenInService.insert(node.id);
         if (const auto over = m_absent.extract(node.id);
             over && over.mapped().isUnplanned
-            && (at - over.mapped().from) * plan.speed >= run::detail::kUnplannedSilence) {
+            && (at - over.mapped().from) * plan.speed >= run::kUnplannedSilence) {
             m_ended.push_back(over.mapped().until(node.id, at, true, run::gapsOf(state)));
         }
         return;

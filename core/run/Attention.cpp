@@ -149,6 +149,10 @@ Text unharmedOf(const procedure::Plan& plan, const RunState& state)
 
 } // namespace
 
+} // namespace quorate::run::detail
+
+namespace quorate::run {
+
 Attention attentionFor(const procedure::Plan& plan, const RunState& state, const QString& code,
                        const Text& what, std::optional<Error> error)
 {
@@ -157,15 +161,15 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
                                           ? stepAt(plan, state.current)
                                           : none;
     const bool isOfHost = state.stage == Stage::Preflight || state.stage == Stage::Compare;
-    const QString place = isOfHost ? state.watch.asked.value : placeOf(plan, step);
+    const QString place = isOfHost ? state.watch.asked.value : detail::placeOf(plan, step);
     Attention attention;
     attention.code = code;
     attention.error = std::move(error);
     attention.unharmed = code == QLatin1String("drain-undone")
                              ? Text::tr("Its users were not interrupted")
-                             : unharmedOf(plan, state);
+                             : detail::unharmedOf(plan, state);
     attention.title = what; // a gate refusal needs no title
-    for (const Wording& wording : kWordings) {
+    for (const detail::Wording& wording : detail::kWordings) {
         if (code != QLatin1String(wording.code)) {
             continue;
         }
@@ -181,4 +185,4 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
     return attention;
 }
 
-} // namespace quorate::run::detail
+} // namespace quorate::run

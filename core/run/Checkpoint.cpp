@@ -167,10 +167,10 @@ private:
     {
         m_state.current = count(in, "step", std::ssize(m_made.steps)) - 1;
         const procedure::PlanStep* step =
-            m_state.current >= 0 ? &detail::stepAt(plan(), m_state.current) : nullptr;
+            m_state.current >= 0 ? &stepAt(plan(), m_state.current) : nullptr;
         if (require(step != nullptr && step->node && step->span == procedure::Span::None
                         && !m_made.order.empty()
-                        && (step->kind == procedure::StepKind::Gate || detail::takesAway(*step))
+                        && (step->kind == procedure::StepKind::Gate || takesAway(*step))
                         && std::ranges::count(m_state.postponed, *step->node) == 0,
                     "postponed")) {
             detail::postponeTurn(m_made, m_state);
@@ -195,7 +195,7 @@ private:
         require(step.state != StepState::Planned && step.startedAt
                     && (step.endedAt || step.state != StepState::Done),
                 "steps");
-        const auto result = m_inherited.results.find(detail::stepAt(plan(), m_state.current).id);
+        const auto result = m_inherited.results.find(stepAt(plan(), m_state.current).id);
         step.result = result != m_inherited.results.end() ? result->second
                       : step.endedAt                      ? Text::tr("Before the take-over")
                                                           : Text();
@@ -209,7 +209,7 @@ private:
             task->openedAt = time(in, "openedAt");
             task->closedAt = time(in, "closedAt");
             for (int index = 0; index <= m_state.current; ++index) {
-                if (detail::stepAt(plan(), index).opensObligation == task->id) {
+                if (stepAt(plan(), index).opensObligation == task->id) {
                     task->title = detail::withValues(plan(), m_state, index, task->title);
                 }
             }
@@ -247,7 +247,7 @@ private:
         if (stage == toString(Stage::Between) || !require(m_state.current >= 0, "stage")) {
             return;
         }
-        const procedure::PlanStep& step = detail::stepAt(plan(), m_state.current);
+        const procedure::PlanStep& step = stepAt(plan(), m_state.current);
         m_state.tries = count(m_in, "tries");
         m_state.generation = count(m_in, "generation");
         m_state.newKey = m_in.booleanOr("newKey", false);
@@ -299,7 +299,7 @@ private:
         if (m_in.booleanOr("interrupted", false) && require(m_state.current >= 0, "interrupted")
             && !m_in.error()) {
             m_state.phase = RunPhase::Paused;
-            m_state.attention = detail::attentionFor(plan(), m_state, kServiceInterrupted, {});
+            m_state.attention = attentionFor(plan(), m_state, kServiceInterrupted, {});
         }
     }
 

@@ -55,7 +55,7 @@ std::vector<NodeId> nodesToInspect(const procedure::Plan& plan)
         const std::vector<NodeId> own = detail::disturbedBy(plan, index);
         nodes.insert(own.begin(), own.end());
         // A service that is not running cannot be disturbed, but starting it can do harm.
-        const procedure::PlanStep& step = detail::stepAt(plan, index);
+        const procedure::PlanStep& step = stepAt(plan, index);
         if (step.node
             && (procedure::createsCluster(plan.purpose)
                 || (plan.purpose == procedure::Purpose::Recovery
@@ -71,7 +71,7 @@ procedure::InspectionRequest inspectionRequest(const procedure::Plan& plan, cons
 {
     procedure::InspectionRequest request{.node = node};
     for (int index = 0; index < std::ssize(plan.steps); ++index) {
-        const procedure::PlanStep& step = detail::stepAt(plan, index);
+        const procedure::PlanStep& step = stepAt(plan, index);
         if (step.act && (!isWanted || isWanted(index))
             && (step.node == node
                 || std::ranges::count(detail::disturbedBy(plan, index), node) > 0)) {

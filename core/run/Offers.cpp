@@ -132,7 +132,7 @@ Text mixedVersionsText(const Plan& plan, const RunState& state)
 bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId& node)
 {
     for (int index = state.current; index < static_cast<int>(plan.steps.size()); ++index) {
-        const PlanStep& step = detail::stepAt(plan, index);
+        const PlanStep& step = stepAt(plan, index);
         if (step.node == node && step.kind == StepKind::WaitBack) {
             return false; // once the node is back, a cancel leaves out its later restarts
         }
@@ -149,7 +149,7 @@ bool isReturnInDoubt(const Plan& plan, const RunState& state)
     return state.engine >= EngineVersion::Verifies && state.nodeOut
            && (detail::hasFailedWork(plan, state, *state.nodeOut)
                || (state.stage == Stage::WaitBack && state.attention && state.attention->isFailure()
-                   && !detail::isInService(state, *state.nodeOut)));
+                   && !isInService(state, *state.nodeOut)));
 }
 
 Text cancelConsequence(const Plan& plan, const RunState& state)
@@ -164,8 +164,8 @@ Text cancelConsequence(const Plan& plan, const RunState& state)
                               "that is left to you as a cleanup task")
                          .arg(state.nodeOut->value));
     } else if (state.nodeOut) {
-        const bool isBack = detail::stepAt(plan, state.current).kind == StepKind::WaitBack
-                            && detail::isInService(state, *state.nodeOut);
+        const bool isBack = stepAt(plan, state.current).kind == StepKind::WaitBack
+                            && isInService(state, *state.nodeOut);
         parts.append((isBack ? Text::tr("Quorate will verify that %1 is in service, then stop")
                              : Text::tr("Quorate will return %1 to service, then stop"))
                          .arg(state.nodeOut->value));
@@ -214,7 +214,7 @@ CommandOffer cancelOffer(const Plan& plan, const RunState& state)
 
 CommandOffer confirmOffer(const Plan& plan, const RunState& state)
 {
-    const auto* manual = std::get_if<act::Manual>(&*detail::stepAt(plan, state.current).act);
+    const auto* manual = std::get_if<act::Manual>(&*stepAt(plan, state.current).act);
     return {.command = RunCommand::ConfirmDone,
             .title = Text::tr("Mark as done"),
             .consequence = manual != nullptr
@@ -237,7 +237,7 @@ std::vector<CommandOffer> decisionOffers(const Plan& plan, const RunState& state
     if (code != QLatin1String("window-closed") && code != QLatin1String("fact-missing")) {
         return {};
     }
-    const PlanStep& step = detail::stepAt(plan, state.current);
+    const PlanStep& step = stepAt(plan, state.current);
     std::vector<CommandOffer> offers{{RunCommand::Resume, Text::tr("Check again"), rechecks()}};
     if (code == QLatin1String("window-closed")) {
         offers.push_back(
@@ -272,7 +272,7 @@ Text retriesAfterCheck()
 
 std::vector<CommandOffer> failureOffers(const Plan& plan, const RunState& state)
 {
-    const PlanStep& step = detail::stepAt(plan, state.current);
+    const PlanStep& step = stepAt(plan, state.current);
     const bool isJob = commandIn(step.act) != nullptr;
     std::vector<CommandOffer> offers;
     if (step.act) {
@@ -301,7 +301,7 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
         return failureOffers(plan, state);
     }
     std::vector<CommandOffer> offers;
-    const PlanStep* step = state.current >= 0 ? &detail::stepAt(plan, state.current) : nullptr;
+    const PlanStep* step = state.current >= 0 ? &stepAt(plan, state.current) : nullptr;
     const auto add = [&offers](RunCommand command, const Text& title, const Text& consequence) {
         offers.push_back(CommandOffer{command, title, consequence});
     };
@@ -309,7 +309,7 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
         Text::tr("The run continues as if the node had confirmed the step. Your name is recorded");
     if (code == QLatin1String("job-lost")) {
         add(RunCommand::RetryStep, Text::tr("Run step again"),
-            detail::takesAway(*step)
+            takesAway(*step)
                 ? Text::tr("The action runs again from the start, after a new quorum check")
                 : Text::tr("The action runs again from the start"));
         if (!effectsOf(*step).backsUp) { // the backup of a lost job has not been downloaded
@@ -377,8 +377,7 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
     if (offers.empty()) {
         offers = problemOffers(plan, state, code);
     }
-    if (state.current >= 0
-        && mayLeaveToOperator(state, detail::stepAt(plan, state.current), code)) {
+    if (state.current >= 0 && mayLeaveToOperator(state, stepAt(plan, state.current), code)) {
         offers.push_back(
             {RunCommand::SkipStep, Text::tr("Continue without this step"),
              Text::tr("The remaining steps will run. You must complete this one manually")});

@@ -84,13 +84,13 @@ Text heldUpBy(const RunState& state, TimePoint now)
 {
     const bool isQuiet =
         state.stage == Stage::Look
-        && (state.phase == RunPhase::Paused || now - state.stageSince < detail::kUnplannedSilence);
+        && (state.phase == RunPhase::Paused || now - state.stageSince < kUnplannedSilence);
     return isQuiet ? Text() : state.live.memory.missing;
 }
 
 StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoint now)
 {
-    const PlanStep& step = detail::stepAt(plan, index);
+    const PlanStep& step = stepAt(plan, index);
     StepView view;
     view.namedPhase = step.phase;
     view.id = step.id;
@@ -182,7 +182,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
     point();
     for (int index = std::max(state.current, 0); index < static_cast<int>(plan.steps.size());
          ++index) {
-        const PlanStep& step = detail::stepAt(plan, index);
+        const PlanStep& step = stepAt(plan, index);
         const StepState stepState = state.steps[static_cast<std::size_t>(index)].state;
         if (stepState == StepState::Done || stepState == StepState::Skipped
             || stepState == StepState::Failed) {
@@ -193,7 +193,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
         if (down.size() != downBefore) {
             point();
         }
-        if (detail::takesAway(step) && out != step.node
+        if (takesAway(step) && out != step.node
             && (step.when == procedure::When::Always || step.round == 1)) {
             out = step.node;
             point();
@@ -218,8 +218,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
 /// The node that is out. After the run has ended, it may have come back on its own.
 std::optional<NodeId> stillOut(const RunState& state)
 {
-    const bool isBack =
-        isEnded(state.phase) && state.nodeOut && detail::isInService(state, *state.nodeOut);
+    const bool isBack = isEnded(state.phase) && state.nodeOut && isInService(state, *state.nodeOut);
     return isBack ? std::nullopt : state.nodeOut;
 }
 
@@ -318,7 +317,7 @@ Text scheduleText(const RunState& state, const RunView& view)
 
 Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
 {
-    const PlanStep* step = state.current >= 0 ? &detail::stepAt(plan, state.current) : nullptr;
+    const PlanStep* step = state.current >= 0 ? &stepAt(plan, state.current) : nullptr;
     const Text at = step == nullptr ? Text()
                                     : Text::tr("Step %1 of %2: \"%3\" on %4")
                                           .arg(state.current + 1, plan.steps.size(), step->title,
@@ -410,7 +409,7 @@ Text adviceOf(const Plan& plan, const RunState& state)
                 .arg(node.value);
         }
     }
-    if (state.stage != Stage::Ask || !detail::takesAway(detail::stepAt(plan, state.current))) {
+    if (state.stage != Stage::Ask || !takesAway(stepAt(plan, state.current))) {
         return {};
     }
     for (const NodeRecord& record : state.live.snapshot->nodes) {
@@ -422,8 +421,7 @@ Text adviceOf(const Plan& plan, const RunState& state)
                 .arg(record.id.value);
         }
         if (record.id == state.nodeOut && record.last && record.last->self.leader
-            && plan.order.size() > 1
-            && detail::stepAt(plan, state.current).span == procedure::Span::Spread
+            && plan.order.size() > 1 && stepAt(plan, state.current).span == procedure::Span::Spread
             && record.last->self.version != plan.targetVersion) {
             return Text::tr("%1 has the leading role now. If you have not started this step "
                             "yet, move the role to another node first.")
@@ -523,7 +521,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
                          "continue, or end the run now and leave the node as it is.");
         }
     } else if (state.stage == Stage::Ask) {
-        view.attention = detail::attentionFor(plan, state, QStringLiteral("manual"), {});
+        view.attention = attentionFor(plan, state, QStringLiteral("manual"), {});
         view.attention->title = view.steps[static_cast<std::size_t>(state.current)].title;
         view.attention->next = view.steps[static_cast<std::size_t>(state.current)].instructions;
     }

@@ -36,7 +36,7 @@ Millis boundOf(const procedure::Plan& plan)
 bool hasBegunWith(const procedure::Plan& plan, int step, const NodeId& node)
 {
     while (--step >= 0) {
-        if (run::detail::stepAt(plan, step).span == procedure::Span::Outage
+        if (run::stepAt(plan, step).span == procedure::Span::Outage
             || std::ranges::count(run::detail::disturbedBy(plan, step), node) > 0) {
             return true;
         }
@@ -313,7 +313,7 @@ void Driver::injectFor(int step)
 {
     const procedure::Plan& plan = run::planOf(m_plan, m_state);
     if (m_state.stage == run::Stage::WaitBack) {
-        m_cluster.repair(run::detail::stepAt(plan, step).node, m_now);
+        m_cluster.repair(run::stepAt(plan, step).node, m_now);
     } else if (m_state.stage == run::Stage::WaitReady || m_state.stage == run::Stage::Target) {
         m_cluster.repair({}, m_now);
     }

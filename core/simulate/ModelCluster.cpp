@@ -25,7 +25,7 @@ bool beginsDown(const procedure::Plan& plan, const ModelNode& node)
     return run::detail::repairsNodes(plan) && node.version.isNull()
            && kindOf(plan.kinds, node.id).isUpgraded
            && (std::ranges::any_of(plan.sourceVersions, hasVersion)
-               || std::ranges::none_of(plan.steps, run::detail::takesAway));
+               || std::ranges::none_of(plan.steps, run::takesAway));
 }
 
 } // namespace

@@ -147,6 +147,11 @@ QString judge(const SourceText& source, const QString& included)
                          .arg(source.path, included)
                    : QString();
     }
+    if (included.startsWith(QLatin1String("core/run/detail/"))
+        && source.folder() != QLatin1String("core/simulate")) {
+        return QStringLiteral("%1 includes %2, which is private: use core/run/Queries.h")
+            .arg(source.folder(), included);
+    }
     if (target.startsWith(QStringLiteral("tests/"))) {
         return QStringLiteral("%1 includes %2: the program does not know its tests")
             .arg(source.folder(), included);

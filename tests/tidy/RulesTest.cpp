@@ -155,6 +155,15 @@ TEST(LayerRules, ANewSubfolderNeedsARank)
     EXPECT_THAT(broken("core/service/A.cpp", "int a;\n"), IsEmpty());
 }
 
+TEST(LayerRules, OnlyTheSimulatorSeesInsideTheRunMachine)
+{
+    const char* const line = "#include \"core/run/detail/Flow.h\"\n";
+    EXPECT_THAT(broken("core/service/run/A.cpp", line), ElementsAre("layer:2"));
+    EXPECT_THAT(broken("core/report/A.cpp", line), ElementsAre("layer:2"));
+    EXPECT_THAT(broken("core/run/A.cpp", line), IsEmpty());
+    EXPECT_THAT(broken("core/simulate/A.cpp", line), IsEmpty());
+}
+
 TEST(LayerRules, DownwardsIsFine)
 {
     EXPECT_THAT(broken("core/quorum/A.cpp",

@@ -83,24 +83,6 @@ std::optional<ValueSpec> valueAsked(const Plan& plan, const RunState& state)
     return id.isEmpty() ? std::nullopt : std::optional(specOf(plan, id));
 }
 
-std::optional<QString> valueIn(const Plan& plan, const PlanStep& step, QString output)
-{
-    output.remove(u'\r');
-    std::optional<QString> value;
-    if (step.data.pattern.isEmpty()) {
-        value = output.trimmed().section(u'\n', -1).trimmed();
-    } else {
-        const QRegularExpression pattern(step.data.pattern, QRegularExpression::MultilineOption);
-        for (const QRegularExpressionMatch& match : pattern.globalMatch(output)) {
-            value = match.captured(1).trimmed();
-        }
-    }
-    const bool isValid =
-        value && !output.trimmed().isEmpty()
-        && procedure::valueProblem(specOf(plan, step.data.capture), *value).isEmpty();
-    return isValid ? value : std::nullopt;
-}
-
 Text withValues(const Plan& plan, const RunState& state, int index, Text text)
 {
     if (plan.values.empty() || state.steps.size() != plan.steps.size()) {
@@ -154,3 +136,26 @@ std::vector<CapturedValue> capturedValues(const Plan& plan, const RunState& stat
 }
 
 } // namespace quorate::run::detail
+
+namespace quorate::run {
+
+std::optional<QString> valueIn(const procedure::Plan& plan, const procedure::PlanStep& step,
+                               QString output)
+{
+    output.remove(u'\r');
+    std::optional<QString> value;
+    if (step.data.pattern.isEmpty()) {
+        value = output.trimmed().section(u'\n', -1).trimmed();
+    } else {
+        const QRegularExpression pattern(step.data.pattern, QRegularExpression::MultilineOption);
+        for (const QRegularExpressionMatch& match : pattern.globalMatch(output)) {
+            value = match.captured(1).trimmed();
+        }
+    }
+    const bool isValid =
+        value && !output.trimmed().isEmpty()
+        && procedure::valueProblem(detail::specOf(plan, step.data.capture), *value).isEmpty();
+    return isValid ? value : std::nullopt;
+}
+
+} // namespace quorate::run

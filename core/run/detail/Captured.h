@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/run/Machine.h"
+#include "core/run/Queries.h"
 
 namespace quorate::run::detail {
 
@@ -19,9 +19,6 @@ ValueSource sourceOf(const procedure::Plan& plan, const RunState& state, int ind
 QString missingValue(const procedure::Plan& plan, const RunState& state);
 /// The value that has to come with ConfirmDone now.
 std::optional<procedure::ValueSpec> valueAsked(const procedure::Plan& plan, const RunState& state);
-/// The value that the step captures from this output; nullopt if it is absent or malformed.
-std::optional<QString> valueIn(const procedure::Plan& plan, const procedure::PlanStep& step,
-                               QString output);
 
 /// Fills the values that are known at this step into a text.
 Text withValues(const procedure::Plan& plan, const RunState& state, int index, Text text);

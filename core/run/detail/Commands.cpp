@@ -58,24 +58,6 @@ Result<void> checkOverride(const std::vector<CommandOffer>& offers, const QStrin
 
 } // namespace
 
-Result<void> checkCommand(const std::vector<CommandOffer>& offers, RunCommand command,
-                          const std::optional<QString>& value)
-{
-    if (needsNoLease(command)) {
-        return {};
-    }
-    if (command == RunCommand::Override) {
-        return checkOverride(offers, value.value_or(QString()));
-    }
-    const auto offer = std::ranges::find(offers, command, &CommandOffer::command);
-    if (offer == offers.end()) {
-        return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                    Text::tr("The command \"%1\" is not available now").arg(toString(command)),
-                    Text::tr("Check the run's status to see the available commands"));
-    }
-    return checkValue(*offer, value);
-}
-
 bool Commands::takeUp()
 {
     if (m_state.phase == RunPhase::Ready || isEnded(m_state.phase)) {
@@ -375,3 +357,25 @@ void Commands::skipCommanded(const QString& by)
 }
 
 } // namespace quorate::run::detail
+
+namespace quorate::run {
+
+Result<void> checkCommand(const std::vector<CommandOffer>& offers, RunCommand command,
+                          const std::optional<QString>& value)
+{
+    if (needsNoLease(command)) {
+        return {};
+    }
+    if (command == RunCommand::Override) {
+        return detail::checkOverride(offers, value.value_or(QString()));
+    }
+    const auto offer = std::ranges::find(offers, command, &CommandOffer::command);
+    if (offer == offers.end()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                    Text::tr("The command \"%1\" is not available now").arg(toString(command)),
+                    Text::tr("Check the run's status to see the available commands"));
+    }
+    return detail::checkValue(*offer, value);
+}
+
+} // namespace quorate::run

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/run/Queries.h"
 #include "core/run/detail/Flow.h"
 
 namespace quorate::run::detail {
-
-/// Checks a command and its value. Errors: Precondition "not-offered"; Validation "value-needed"
-/// and "bad-value".
-[[nodiscard]] Result<void> checkCommand(const std::vector<CommandOffer>& offers, RunCommand command,
-                                        const std::optional<QString>& value);
 
 /// Handles the operator's commands to a run.
 class Commands {

@@ -14,11 +14,6 @@ using procedure::Plan;
 using procedure::PlanStep;
 using procedure::StepKind;
 
-const PlanStep& stepAt(const Plan& plan, int index)
-{
-    return plan.steps[static_cast<std::size_t>(index)];
-}
-
 const StepProgress& progressAt(const RunState& state, int index)
 {
     return state.steps[static_cast<std::size_t>(index)];
@@ -70,15 +65,6 @@ bool isBetweenSteps(Stage stage)
     return stage == Stage::Between || stage == Stage::Compare || stage == Stage::Target;
 }
 
-bool takesAway(const PlanStep& step)
-{
-    if ((step.kind != StepKind::Act && step.kind != StepKind::Manual)
-        || step.span == procedure::Span::Outage) {
-        return false;
-    }
-    return step.node.has_value() && effectsOf(step).takesAway;
-}
-
 bool drainsOnly(const Plan& plan, int index)
 {
     const auto isDrain = [](const PlanStep& step) {
@@ -103,11 +89,6 @@ bool drainsOnly(const Plan& plan, int index)
 std::vector<NodeId> installedBy(const Plan& plan, const PlanStep& step)
 {
     return step.node && step.span != procedure::Span::Spread ? std::vector{*step.node} : plan.order;
-}
-
-bool isHeld(const RunState& state, const NodeId& node)
-{
-    return state.nodeOut == node || std::ranges::count(state.nodesDown, node) > 0;
 }
 
 bool isVersionUnverified(const Plan& plan)
@@ -156,26 +137,6 @@ Millis probeLimit(const Plan& plan, const RunState& state)
 }
 
 } // namespace
-
-bool isHandingOver(const Plan& plan, const RunState& state, TimePoint now)
-{
-    if (state.engine < EngineVersion::Verifies) {
-        return false;
-    }
-    for (int index = state.current; index >= 0; --index) {
-        const StepProgress& progress = progressAt(state, index);
-        if (progress.attempts > 0 && effectsOf(stepAt(plan, index)).handsOver) {
-            return progress.state == StepState::Done
-                       ? now - progress.endedAt.value_or(now) < kSettleLimit
-                       : progress.state == StepState::Running && state.stage != Stage::Look
-                             && now - state.limitFrom < kLookLimit;
-        }
-        if (progress.attempts > 0 && takesAway(stepAt(plan, index))) {
-            break;
-        }
-    }
-    return false;
-}
 
 TextList changedKinds(const Plan& plan, const RunState& state)
 {
@@ -360,13 +321,6 @@ std::optional<NodeId> nodeAtWork(const Plan& plan, const RunState& state)
     return isLeaving ? stepAt(plan, state.current).node : state.nodeOut;
 }
 
-bool isInService(const RunState& state, const NodeId& node)
-{
-    const NodeRecord* record = state.live.snapshot ? state.live.snapshot->node(node) : nullptr;
-    return record != nullptr && record->isReachable() && record->last
-           && record->last->self.state == NodeState::Ready && !record->last->self.cordoned;
-}
-
 Wait whyNoStatus(const RunState& state, const NodeId& node)
 {
     const NodeRecord* record = state.live.snapshot->node(node);
@@ -505,7 +459,7 @@ std::vector<NodeId> targetNodes(const procedure::Plan& plan)
     std::vector<NodeId> nodes = plan.order;
     std::erase_if(nodes, [&](const NodeId& node) {
         const auto stops = [&node](const procedure::PlanStep& step) {
-            return step.node == node && (step.takesVoterAway || detail::takesAway(step));
+            return step.node == node && (step.takesVoterAway || takesAway(step));
         };
         return !kindOf(plan.kinds, node).isUpgraded
                || (!installed.empty() && std::ranges::count(installed, node) == 0

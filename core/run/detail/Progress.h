@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/procedure/StepEffects.h"
-#include "core/run/Machine.h"
+#include "core/run/Queries.h"
 
 namespace quorate::run::detail {
 
@@ -24,8 +24,6 @@ struct Wait {
 /// The code of a wait for a responsive node's next poll.
 inline constexpr QLatin1String kRefreshing("refreshing");
 
-/// Read-only queries about a plan and a run's position in it.
-const procedure::PlanStep& stepAt(const procedure::Plan& plan, int index);
 const StepProgress& progressAt(const RunState& state, int index);
 /// Whether the plan may work on nodes that are down.
 bool repairsNodes(const procedure::Plan& plan);
@@ -38,16 +36,12 @@ std::vector<int> stepsOfHold(const procedure::Plan& plan, const RunState& state,
                              const NodeId& node);
 /// Whether the current step has ended and the next one has not begun.
 bool isBetweenSteps(Stage stage);
-/// Whether the step takes its node away after a gate. False in an outage.
-bool takesAway(const procedure::PlanStep& step);
 /// True if this step is a drain, or a gate after which only a drain takes the node away (up to the
 /// next gate).
 bool drainsOnly(const procedure::Plan& plan, int index);
 /// The nodes that an install step upgrades: its own, or all of them in a spread or at cluster
 /// level.
 std::vector<NodeId> installedBy(const procedure::Plan& plan, const procedure::PlanStep& step);
-/// Whether this run has taken the node out, after a gate or in an outage.
-bool isHeld(const RunState& state, const NodeId& node);
 /// Whether the plan was made for nodes that report no version.
 bool isVersionUnverified(const procedure::Plan& plan);
 /// Which of the run's nodes were not last seen on its target version; empty if all were.
@@ -59,8 +53,6 @@ bool isWantedWhenCancelling(const procedure::Plan& plan, const RunState& state, 
 bool hasCondition(const procedure::PlanStep& step);
 /// True if an earlier step of this node's turn was meant to move the leader's role away from it.
 bool followsHandover(const procedure::Plan& plan, int index);
-/// Whether a handover has just begun, or has just ended and no node has been taken away since.
-bool isHandingOver(const procedure::Plan& plan, const RunState& state, TimePoint now);
 /// The hosts whose kind is not the planned one. One that has lost a service may look like a healthy
 /// host of a lesser kind. A non-voter may be promoted.
 TextList changedKinds(const procedure::Plan& plan, const RunState& state);
@@ -78,8 +70,6 @@ std::optional<Version> expectedVersion(const procedure::Plan& plan, const RunSta
                                        const NodeId& node);
 /// The node that has to return to service before a requested pause takes effect.
 std::optional<NodeId> nodeAtWork(const procedure::Plan& plan, const RunState& state);
-/// Whether the node was ready and took work when it was last observed.
-bool isInService(const RunState& state, const NodeId& node);
 /// Why there is no current status of the node: it is silent, or has not been polled again yet.
 Wait whyNoStatus(const RunState& state, const NodeId& node);
 /// The node before which a requested pause takes effect; nullopt: before the next step.
@@ -87,9 +77,5 @@ std::optional<NodeId> nextToLeave(const procedure::Plan& plan, const RunState& s
 QString keyOf(const RunState& state, const procedure::PlanStep& step);
 /// The name of the step's node, or else of the cluster.
 QString placeOf(const procedure::Plan& plan, const procedure::PlanStep& step);
-
-/// Builds the texts that explain why a run waits for a person (Attention.cpp).
-Attention attentionFor(const procedure::Plan& plan, const RunState& state, const QString& code,
-                       const Text& what, std::optional<Error> error = {});
 
 } // namespace quorate::run::detail

@@ -168,12 +168,6 @@ const Observation* StepStart::freshOwn() const
     return fresh ? &*record->last : nullptr;
 }
 
-bool sharesPoll(const RunState& state)
-{
-    return state.phase == RunPhase::Running && !state.live.overlay && state.stage == Stage::Look
-           && state.stageSince < state.limitFrom;
-}
-
 void StepStart::judgeLook()
 {
     const int judged = m_state.current;

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/run/Queries.h"
 #include "core/run/detail/Flow.h"
 
 namespace quorate::run::detail {
-
-/// Whether the step uses the poll of the one before it, which has only checked or was skipped.
-[[nodiscard]] bool sharesPoll(const RunState& state);
 
 /// Decides from a fresh snapshot whether the current step may start: its condition, the checks, the
 /// gate and the lease. Every act of a run is sent from here.

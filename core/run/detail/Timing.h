@@ -37,9 +37,6 @@ constexpr Millis kSettleLimit = Seconds(30);
 constexpr Millis kInspectLimit = std::chrono::minutes(10);
 /// How long services, ports and mounts may take to appear once their node is back.
 constexpr Millis kSlowStartGrace = Seconds(30);
-/// A longer silence is unplanned, unless a step restarts the host. With the timeout of the poll
-/// that notices it, this stays below 30 s.
-constexpr Millis kUnplannedSilence = Seconds(10);
 
 /// Jobs often take under a second, and a held connection makes a poll cheap.
 constexpr Millis kPollOfJobs = Millis(500);

@@ -4,7 +4,7 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/platform/PollRest.h"
 #include "core/procedure/StepEffects.h"
-#include "core/run/detail/Progress.h"
+#include "core/run/Queries.h"
 
 #include <algorithm>
 
@@ -43,7 +43,7 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
     if (state.phase == run::RunPhase::Paused || state.live.overlay || !node.isReachable()) {
         return usual;
     }
-    if (worksUndisturbed(state) && !run::detail::isHandingOver(plan, state, answeredAt)) {
+    if (worksUndisturbed(state) && !run::isHandingOver(plan, state, answeredAt)) {
         return std::max(usual, answeredAt + kUndisturbedPause);
     }
     if (state.stage != run::Stage::WaitBack && state.stage != run::Stage::WaitReady) {
@@ -54,8 +54,7 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
         return answeredAt - state.stageSince < kEagerPeriod ? answeredAt + kEagerPause : usual;
     }
     const TimePoint stableAt = *greenSince + std::max(plan.stabilisation, plan.greenInterval);
-    const bool isAwaited =
-        run::detail::stepAt(plan, state.current).node.value_or(node.id) == node.id;
+    const bool isAwaited = run::stepAt(plan, state.current).node.value_or(node.id) == node.id;
     return isAwaited && askedAt < stableAt ? std::min(usual, stableAt) : usual;
 }
 
@@ -65,10 +64,9 @@ bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, con
         || state.stage != run::Stage::Look) {
         return true;
     }
-    const procedure::PlanStep& step = run::detail::stepAt(run::planOf(made, state), state.current);
-    return commandIn(step.act) == nullptr || effectsOf(step).handsOver
-           || run::detail::takesAway(step) || step.span != procedure::Span::None
-           || step.node.value_or(node) == node;
+    const procedure::PlanStep& step = run::stepAt(run::planOf(made, state), state.current);
+    return commandIn(step.act) == nullptr || effectsOf(step).handsOver || run::takesAway(step)
+           || step.span != procedure::Span::None || step.node.value_or(node) == node;
 }
 
 Millis pauseBeforeFollowing(const procedure::Plan& plan, const run::RunState& state, Millis usual,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunForwarding.h"
 
-#include "core/run/detail/Commands.h"
+#include "core/run/Queries.h"
 #include "core/service/run/RunService.h"
 
 #include <algorithm>
@@ -28,9 +28,8 @@ Result<QString> forwardedText(const run::RunView* view, run::RunCommand command,
                               const std::optional<QString>& value)
 {
     // The other process may offer more by the time that it gets the command.
-    if (const auto checked = view != nullptr
-                                 ? run::detail::checkCommand(view->offers, command, value)
-                                 : Result<void>();
+    if (const auto checked =
+            view != nullptr ? run::checkCommand(view->offers, command, value) : Result<void>();
         !checked
         && (checked.error().kind == ErrorKind::Validation
             || command == run::RunCommand::Override)) {

@@ -3,7 +3,7 @@
 
 #include "core/base/HostOutput.h"
 #include "core/base/Log.h"
-#include "core/run/detail/Progress.h"
+#include "core/run/Queries.h"
 
 namespace quorate::service {
 namespace {
@@ -49,7 +49,7 @@ void logGate(const procedure::Plan& plan, const run::RunState& before, const run
     }
     const auto current = static_cast<std::size_t>(after.current);
     const procedure::PlanStep& step = plan.steps[current];
-    const bool takesAway = run::detail::takesAway(step);
+    const bool takesAway = run::takesAway(step);
     const Text& missing = after.live.memory.missing;
     if (after.postponed.size() > before.postponed.size()) {
         qCInfo(log::gate).noquote() << QStringLiteral("%1: no. %2 is the leader and goes last.")

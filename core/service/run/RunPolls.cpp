@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunPolls.h"
 
-#include "core/run/detail/StepStart.h"
+#include "core/run/Queries.h"
 #include "core/service/run/Pace.h"
 
 namespace quorate::service {
@@ -35,7 +35,7 @@ SnapshotPtr RunPolls::snapshot() const
 
 void RunPolls::pollNow()
 {
-    const bool sharesPoll = run::detail::sharesPoll(m_run.state);
+    const bool sharesPoll = run::sharesPoll(m_run.state);
     if (sharesPoll) {
         m_run.scheduler(Millis(0), [this] { m_run.onObserved(snapshot()); });
     }

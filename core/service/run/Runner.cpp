@@ -4,7 +4,7 @@
 #include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/plan/Planner.h"
-#include "core/run/detail/Commands.h"
+#include "core/run/Queries.h"
 #include "core/service/cluster/LeaseRelease.h"
 #include "core/service/run/ClientWatch.h"
 #include "core/service/run/Pace.h"
@@ -157,7 +157,7 @@ Result<void> Runner::command(run::RunCommand command, const QString& by,
                              const std::optional<QString>& value)
 {
     noticeGap();
-    if (auto checked = run::detail::checkCommand(run::offersOf(m_plan, m_state), command, value);
+    if (auto checked = run::checkCommand(run::offersOf(m_plan, m_state), command, value);
         !checked) {
         return checked;
     }

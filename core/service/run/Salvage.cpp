@@ -5,8 +5,7 @@
 #include "core/procedure/Parameters.h"
 #include "core/procedure/StepEffects.h"
 #include "core/product/BackupRecord.h"
-#include "core/run/detail/Captured.h"
-#include "core/run/detail/Progress.h"
+#include "core/run/Queries.h"
 
 #include <QPointer>
 
@@ -122,7 +121,7 @@ Async<Salvage> salvage(ClusterService& cluster, const procedure::Plan& made,
                         gathered->downloaded.insert(step.id);
                     }
                 } else if (const auto value =
-                               run::detail::valueIn(*plan, step, answer.value_or(QString()))) {
+                               run::valueIn(*plan, step, answer.value_or(QString()))) {
                     gathered->values[step.id] = *value;
                 } else if (isNeededFromAll(*plan, current, step.data.capture)) {
                     out.resolve(fail(

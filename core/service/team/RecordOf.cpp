@@ -2,7 +2,7 @@
 #include "core/service/team/RecordOf.h"
 
 #include "core/run/Checkpoint.h"
-#include "core/run/detail/Progress.h"
+#include "core/run/Queries.h"
 
 #include <QRegularExpression>
 
@@ -35,8 +35,7 @@ Text publicCause(const procedure::Plan& plan, const run::RunState& state, const 
     } else if (error.code != why.code && error.httpStatus == 0) {
         details.append(error.code);
     }
-    return run::detail::attentionFor(run::planOf(plan, state), state, why.code,
-                                     Text::join(details, "; "))
+    return run::attentionFor(run::planOf(plan, state), state, why.code, Text::join(details, "; "))
         .title;
 }
 
