@@ -211,23 +211,25 @@ case_moved_to_tls() {
   expect_output '^-1 .*/etc/etcd.crt on host-1'
 }
 
-# Release 04b68de4 was killed while it waited for host-1, which it had upgraded. Its plan pins one package file.
-case_resume_old_release() {
+# The release was killed while it waited for host-1, which it had upgraded. Its plan pins one package file.
+resume_release() { # commit run
   start_etcd
   stage "$deb"
   on 1 'dpkg --force-confold --install /var/lib/quorate/packages/*/*.deb >/dev/null'
-  tar -xf "$source_dir/tests/golden/store/release-04b68de4.tar.xz" home
+  tar -xf "$source_dir/tests/golden/store/release-$1.tar.xz" home
   home=$folder/home
   grep -q "$(sha256 "$deb")" home/etcd-plan.yaml || missing "Debian has replaced the package that the old plan installs"
   python3 -c 'import sqlite3, sys
 with sqlite3.connect("home/quorate.db") as store:
     store.execute("update profiles set file = json_set(file, ?, ?) where id = ?", ["$.sshConfig", *sys.argv[1:]])' "$folder/lab/ssh_config" 377d661de076
   lab load
-  ctl run resume 071c3f8c --cluster kv
+  ctl run resume "$2" --cluster kv
   expect_once_each install
   expect_etcd_version 3.5
   expect_unharmed
 }
+case_resume_old_release() { resume_release 04b68de4 071c3f8c; }
+case_resume_last_release() { resume_release d7009745 b57849dc; }
 
 # The commands of the manual, with the console killed during the first installation.
 case_upgrade() {
