@@ -106,7 +106,7 @@ deploy_etcd() { # [hosts [spare hosts]]
   local host name
   start_lab $((${1:-3} + ${2:-0}))
   hosts=$(seq "${1:-3}")
-  [[ $release != 3.4 ]] || install_old_etcd
+  [[ $release != 3.4 ]] || lab old-etcd
   if [[ -n $tls ]]; then
     for name in ca peer-ca; do make_certificate "pki/$name".{crt,key} "$name"; done
     issue lab/etcd-client/client.{crt,key} writer ca clientAuth

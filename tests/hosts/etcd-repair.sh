@@ -172,7 +172,7 @@ case_partition_and_full_database() {
 case_replace_dead_member() {
   hosts=$(seq 3)
   lab up 3 --spare 1 --owner $$
-  install_old_etcd
+  lab old-etcd
   lab setup etcd
   connect etcd
   lab load

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Shared by the tests on real hosts. A test script defines functions named case_NAME and ends with `run_case "$@"`.
 # Usage: SCRIPT QUORATECTL NAME. Set QUORATE_KEEP_LAB=1 to keep the hosts' disks and the console's home folder.
-# Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority, and QUORATE_TEST_STABILISATION="10 s" for a production cluster's minimum.
+# Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority. The case's row in tests/lab/schedule.txt selects its host profile, and
+# a daily case stabilises for as long as production must; QUORATE_LAB_PROFILE and QUORATE_TEST_STABILISATION override the row.
 #
 # `set -e` misses three kinds of failure, which lib-test.sh shows to fail a case all the same:
 # - In a subshell, such as $(…) in an argument: see on_error. Keep $(…) out of `[[ … ]] || fail`, where nothing notices.
@@ -12,9 +13,12 @@ set -euo pipefail
 
 source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
 readonly source_dir lab_script=$source_dir/tests/lab/hosts.sh
-readonly profile=${QUORATE_LAB_PROFILE:-debian-12}
+read -r profile stabilisation < <(awk -v name="hosts_$(basename "$0" .sh)_${2:-}" '$1 == name { profile = $2; when = $4 }
+  END { print profile ? profile : "debian-12", when == "daily" ? "10 s" : "1 s" }' "$source_dir/tests/lab/schedule.txt")
+readonly profile=${QUORATE_LAB_PROFILE:-$profile}
+export QUORATE_LAB_PROFILE=$profile
 readonly patience=180 # seconds; generous, because the tests share the machine with others
-stabilisation=${QUORATE_TEST_STABILISATION:-1 s} # in seconds; a case that acts during this time sets $stabilisation_window
+stabilisation=${QUORATE_TEST_STABILISATION:-$stabilisation} # in seconds; a case that acts during this time sets $stabilisation_window
 # shellcheck disable=SC2034 # the cases use it
 readonly stabilisation_window='10 s'
 ssh_options=('Host *' '  KexAlgorithms curve25519-sha256') # the default key exchange costs far more processor time
@@ -87,8 +91,6 @@ needs_old_versions() {
   [[ $profile == debian-12 ]] || fail "this case needs Debian 12's old versions, which the host profile $profile does not have"
 }
 
-# For hosts on which `lab setup etcd` does not run.
-install_old_etcd() { [[ $profile == debian-12 ]] || lab old-etcd; }
 postgresql_programs() { on 1 'ls -d /usr/lib/postgresql/*/bin'; }
 
 # Prints the hosts other than the leader.

@@ -27,5 +27,13 @@ done
 # The list has no line for the rare cases of a program, nor for the test that builds Kubernetes.
 unknown=$(rows | awk 'NR == FNR { known[$1]; known[$1 "_rare"]; next } !($1 in known) && $1 != "lab_kubernetes" { print $1 }' "$1" -)
 expect "unknown tests" "$unknown" ''
+scripts=("$here"/../hosts/*.sh)
+old_only=$(awk '/^case_/ { name = FILENAME; gsub(/.*\/|\.sh$/, "", name); name = "hosts_" name substr($1, 5, index($1, "(") - 5) }
+  /^(case_.*\{)? +needs_old_versions/ { print name }' "${scripts[@]}")
+newest=$(rows | awk '$2 == "newest" { print $1 }')
+expect "cases on newest that need old versions" "$(comm -12 <(sort <<<"$old_only") <(sort <<<"$newest"))" ''
+on_newest=$(rows | awk -v all="$(grep -c '^hosts_' "$1")" '$4 == "daily" && /^hosts_/ { all--; daily += $2 == "newest"; next }
+  { others += $2 == "newest" } END { print (daily >= 1), (3 * others >= all) }')
+expect "whether a daily case, and a third of the others, run on newest" "$on_newest" '1 1'
 too_long=$(rows | awk '$4 != "" { sum[$4 == "daily" ? "daily" : "added"] += $3 } END { for (kind in sum) if (sum[kind] > 900) print kind }')
 expect "kinds of tests that take more than 900 s together" "$too_long" ''
