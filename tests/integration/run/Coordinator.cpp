@@ -60,7 +60,11 @@ public:
             }
             return;
         }
-        connectAndStart();
+        if (m_clusterFile.isEmpty()) { // the home folder knows the cluster
+            start();
+        } else {
+            connectAndStart();
+        }
     }
 
 private:
