@@ -363,8 +363,9 @@ Entries releasedEntries(const char* name)
     return entries;
 }
 
-constexpr std::array kReleased{"63e04a1-succeeded", "04b68de4-failed", "04b68de4-waiting",
-                               "04b68de4-interrupted", "04b68de4-quorum-lost"};
+constexpr std::array kReleased{
+    "63e04a1-succeeded",    "04b68de4-failed",     "04b68de4-waiting",   "04b68de4-interrupted",
+    "04b68de4-quorum-lost", "d7009745-taken-over", "d7009745-take-over", "d7009745-rollback"};
 
 /// The verdict after `from` has become `to` in `files`, and a stranger has signed the result.
 EvidenceVerdict judgedWith(Entries entries, const std::vector<const char*>& files, const char* from,

@@ -172,6 +172,16 @@ TEST_F(Release63e04a1, PlanKeepsItsHashItsTextAndItsProcedure)
                                                  testing::Contains(plan.procedureSha256))));
 }
 
+/// The archive has only the home of a colleague who took over an upgrade of etcd, and was killed.
+TEST_F(OldRelease, AnInterruptedTakeOverOfD7009745CanBeResumed)
+{
+    unpack("d7009745-take-over");
+    const auto all = openHome();
+    expectResumableAt(*all, all->clusters().clusters().at(0), 13);
+    expectActivity(*all, 3);
+    EXPECT_EQ(all->runs().view(RunId{text("07f5f42e")})->lineage.previous.value, text("18b00759"));
+}
+
 struct NotedFacts {
     const char* commit;
     int commands;
