@@ -231,9 +231,16 @@ with sqlite3.connect("home/quorate.db") as store:
 case_resume_old_release() { resume_release 04b68de4 071c3f8c; }
 case_resume_last_release() { resume_release d7009745 b57849dc; }
 
+unsupported_path() {
+  cp "$deb" etcd-server_3.6.0-1_amd64.deb
+  refused unsupported-path plan --procedure etcd-upgrade --package etcd-server_3.6.0-1_amd64.deb --sha256 "$(sha256 "$deb")"
+  expect_output '3\.6\.0'
+}
+
 # The commands of the manual, with the console killed during the first installation.
 case_upgrade() {
   start_etcd
+  part unsupported_path
   trace snapshot etcdctl '*snapshot\ save*'
   cp "$deb" .
   deb=${deb##*/}
@@ -259,16 +266,20 @@ case_upgrade() {
   expect_unharmed
 }
 
+# The package also brings another version of a configuration file that the operator has edited.
 case_five_hosts() {
   start_etcd 5
   trace move-leader etcdctl '*move-leader*'
+  repack "$deb" "$folder/changed/${deb##*/}" "echo '# A new default.' >>etc/default/etcd"
   lab load
-  prepare_upgrade
+  prepare_upgrade "$folder"/changed/*.deb
   local leader
   leader=$(lab leader)
   ctl upgrade --plan plan.yaml --yes
   expect_once_each install "$leader"
   expect_equal "handovers" "$(events move-leader)" "$leader"
+  on 1 'grep -q ETCD_INITIAL_CLUSTER=host-1 /etc/default/etcd && test -e /etc/default/etcd.dpkg-dist' ||
+    fail "the operator's configuration was not kept"
   expect_etcd_version 3.5
   expect_unharmed
 }
@@ -362,18 +373,6 @@ case_half_installed() {
   expect_unharmed
 }
 
-# The package brings another version of a configuration file that the operator has edited.
-case_edited_configuration() {
-  start_etcd
-  repack "$deb" "$folder/changed/${deb##*/}" "echo '# A new default.' >>etc/default/etcd"
-  prepare_upgrade "$folder"/changed/*.deb
-  ctl upgrade --plan plan.yaml --yes
-  on 1 'grep -q ETCD_INITIAL_CLUSTER=host-1 /etc/default/etcd && test -e /etc/default/etcd.dpkg-dist' ||
-    fail "the operator's configuration was not kept"
-  expect_once_each install
-  expect_etcd_version 3.5
-}
-
 # The definition installs the package without a restart, so the old process keeps serving.
 case_not_restarted() {
   start_lab 3 etcd
@@ -407,13 +406,6 @@ YAML
   exits 1 ctl upgrade --plan plan.yaml --yes
   expect_stop 'wrong-version|limit-passed' '3\.4|restart'
   expect_equal "number of installations" "$(events install | wc -w)" 1
-}
-
-case_unsupported_path() {
-  start_etcd
-  cp "$deb" etcd-server_3.6.0-1_amd64.deb
-  refused unsupported-path plan --procedure etcd-upgrade --package etcd-server_3.6.0-1_amd64.deb --sha256 "$(sha256 "$deb")"
-  expect_output '3\.6\.0'
 }
 
 # A member that is down, frozen or cut off from its peers is not ready, and then no other member may leave.

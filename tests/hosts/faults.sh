@@ -53,17 +53,29 @@ case_kill_in_each_action() {
   expect_upgraded
 }
 
-# The job ends while the connection is down, for longer than the keepalives allow.
+# Prints the console's end of each SSH connection to a host.
+connections() { lab in ss -Htn state established dst "10.78.0.1$1:22" | awk '{ print $3 }'; }
+is_connected() { connections "$1" | grep .; }
+has_dropped() { # host, file with connections
+  connections "$1" >open
+  awk 'FILENAME == ARGV[1] { former[$0]; next } $0 in former { exit 1 }' "$2" open
+}
+
+# The job ends while the connection is down, and the cut lasts until the console has given that connection up.
+release_during_cut() { # event host [hosts to release]
+  connections "$2" >severed
+  [[ -s severed ]] || fail "the console has no connection to host-$2"
+  cut_ssh "$2"
+  release "$1" "${3:-}"
+  await "the console to lose its connection" has_dropped "$2" severed
+  mend_ssh "$2"
+}
+
 case_cut_in_each_action() {
-  local host
   start_upgrade snapshot install move-leader
   for event in snapshot install move-leader; do
     await_event "$event"
-    host=$(events "$event")
-    cut_ssh "$host"
-    release "$event"
-    sleep 20
-    mend_ssh "$host"
+    release_during_cut "$event" "$(events "$event")"
   done
   ctl_wait
   expect_upgraded
@@ -87,10 +99,8 @@ case_kill_and_cut_in_maintenance() {
       ctl_kill
       ctl_start run resume
       sleep 3
-      cut_ssh "$host"
-      release "$event" "$host"
-      sleep 20
-      mend_ssh "$host"
+      await "the new connection" is_connected "$host"
+      release_during_cut "$event" "$host" "$host"
     done
     ctl_wait
   done

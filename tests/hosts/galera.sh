@@ -58,9 +58,7 @@ case_three_servers() {
   expect_no_false_interruption
 }
 
-case_states() {
-  start_lab 3 galera arbiter
-  connect galera
+unhealthy_states() {
   sql 2 'set global wsrep_desync = on'
   exits 1 ctl status
   expect_output 'host-2 is not ready.*Donor/Desynced'
@@ -93,11 +91,11 @@ case_states() {
   (umask 077 && printf 'in the lab' >password)
   ctl system test galera host-1 --ssh-config "$folder/lab/ssh_config" --secret password=password
   expect_output Synced
+  lab run 1 mariadb --password='in the lab' -e 'alter user root@localhost identified via unix_socket'
+  await_healthy
 }
 
-case_preflight() {
-  start_lab 3 galera arbiter
-  connect galera
+bad_settings() {
   sql 2 "install soname 'server_audit'"
   configure() { on 2 "printf '[mysqld]\\n%s\\n' '$1' >/etc/mysql/mariadb.conf.d/99-zz.cnf"; }
   on 2 'systemctl enable mariadb.socket'
@@ -133,6 +131,13 @@ case_preflight() {
   on 2 'sed -i /wsrep_provider=/d /etc/mysql/mariadb.conf.d/99-cluster.cnf; systemctl restart mariadb'
   ctl system test galera host-2 --ssh-config lab/ssh_config --record -o plain.yaml || true
   grep -q 'found: false' plain.yaml || fail "a plain MariaDB is taken for Galera"
+}
+
+case_states() {
+  start_lab 3 galera arbiter
+  connect galera
+  part unhealthy_states
+  part bad_settings
 }
 
 # The nodes end at three positions. Two of them crash. On the other, any connection would start the stopped server.

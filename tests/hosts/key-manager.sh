@@ -109,8 +109,7 @@ case_script_fails() {
 }
 
 # Missing prerequisites stop the run before the outage.
-case_prerequisites() {
-  start_key_manager second-sshd
+prerequisites() {
   on 1 'mv /usr/local/bin/ssh-mgr-client /var/tmp'
   on 2 'cp -a /opt/sshmgr /var/tmp; mount -t tmpfs -o size=10m small /opt/sshmgr; cp -a /var/tmp/sshmgr /opt'
   on 3 'echo nonsense >/etc/nginx/conf.d/broken.conf; mv /etc/sysconfig/sshmgr /var/tmp/sysconfig'
@@ -127,6 +126,8 @@ case_prerequisites() {
   expect_stop operation-failed 'has 4 servers, but 3 are connected'
   expect_nothing_owed
   on_each '2 3' 'systemctl -q is-active ssh-server-g3'
+  cancel_failed_run
+  sql "delete from servers where name = 'forgotten'"
 }
 
 # Without a second way in, nothing is stopped. With only a console, the run says what to do when its connection is lost.
@@ -150,9 +151,9 @@ case_no_second_way() {
 }
 
 # The upgrade script fails after the database was migrated, while everything is stopped.
-case_rollback() {
+rollback() {
   local upgrade
-  start_key_manager second-sshd
+  plan key-manager-upgrade --package "$package" --backup-folder backups
   on 2 'touch /run/fail-upgrade'
   ends_with=1 operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_equal "migrations" "$(events migrate)" 1
@@ -162,6 +163,12 @@ case_rollback() {
   expect_serving 6.2.0
   expect_equal "the upgrade's open tasks" \
     "$(ctl_json run show "$upgrade" | jq -c '[.run.obligations[] | select(.openedAt and .closedAt == null).id]')" '[]'
+}
+
+case_prerequisites_and_rollback() {
+  start_key_manager second-sshd
+  part prerequisites
+  part rollback
 }
 
 case_tasks() {

@@ -93,6 +93,10 @@ quoratectl=$folder/guiding ends_with=1 rejects 'lib-test.sh.*: false' operate cl
 quoratectl=$folder/guiding ends_with=1 rejects 'has left' operate leaving upgrade
 quoratectl=$folder/guiding rejects 'called in a condition' exits 1 operate clumsy upgrade
 
+note "a failure names its part"
+rejects 'FAILED: fail: on purpose' part fail on purpose
+rejects 'FAILED: in_argument: status 1' part in_argument
+
 note "the host profile"
 on_profile() { QUORATE_LAB_PROFILE=$1 bash -c 'source "$0"; needs_old_versions' "$source_dir/tests/hosts/lib.sh"; }
 on_profile debian-12

@@ -25,20 +25,20 @@ ssh_options=('Host *' '  KexAlgorithms curve25519-sha256') # the default key exc
 
 note() { printf '[%3d s] %s\n' "$SECONDS" "$*"; }
 fail() {
-  note "FAILED: $*" >&2
+  note "FAILED: ${current_part:+$current_part: }$*" >&2
   ((BASH_SUBSHELL == 0)) || record_failure "$*"
   exit 1
 }
 
 # Fails the case at its end, even if the caller ignores the status or tries again.
-record_failure() { [[ -z ${folder:-} ]] || echo "$*" >>"$folder/failures"; }
+record_failure() { [[ -z ${folder:-} ]] || echo "${current_part:+$current_part: }$*" >>"$folder/failures"; }
 expect_no_failure() { [[ ! -e $folder/failures ]] || fail "$(<"$folder/failures")"; }
 
 readonly broken_pipe=141 # the status of a command whose reader, such as head, has had enough
 on_error() { # status command
   local place="${BASH_SOURCE[1]##*/}:${BASH_LINENO[0]}"
   if ((BASH_SUBSHELL == 0)); then
-    note "FAILED at $place: $2" >&2
+    note "FAILED: ${current_part:+$current_part: }$place: $2" >&2
   elif (($1 != broken_pipe)); then
     record_failure "status $1 at $place: $2"
   fi
@@ -100,6 +100,11 @@ followers() { grep -vx "$(lab leader)" <<<"$hosts"; }
 cut_ssh() { on "$1" 'nft "add table ip t; add chain ip t c { type filter hook input priority 0; }; add rule ip t c tcp dport 22 drop"'; }
 mend_ssh() { on "$1" 'nft flush ruleset'; }
 
+# Saves most of the three minutes that a lease lasts.
+shorten_lease() { # hosts, seconds that are left
+  on_each "$1" "sed -i \"1s/[0-9]*\\\$/\$((\$(cut -d . -f 1 /proc/uptime) + $2))/\" /run/quorate/lease"
+}
+
 # The processes are suspended first, because the VRRP child releases the address if it outlives its parent.
 crash_keepalived() { on "$1" 'systemctl kill -s STOP keepalived; systemctl kill -s KILL keepalived'; }
 
@@ -137,6 +142,7 @@ events() {
   { cat "$folder"/lab/host-*/upper/var/log/trace 2>/dev/null || true; } | sort -n |
     awk -v event="$1" '$2 == event { sub(/host-/, "", $3); printf "%s%s", gap, $3; gap = " " }'
 }
+forget_events() { on_each "$hosts" 'rm -f /var/log/trace'; }
 has_occurred() { (($(events "$1" | wc -w) >= ${2:-1})); } # event [times]
 
 # Builds an empty deb file, and prints its path.
@@ -475,6 +481,13 @@ take_precedence() { # arguments of the script
     QUORATE_HAS_PRECEDENCE=1 exec setsid --wait setpriv --pdeathsig TERM nice -n -10 bash "$0" "$@"
   fi
   { echo -10 >/proc/self/autogroup; } 2>/dev/null || true
+}
+
+# Runs one of several functions that share a case's hosts, because their set-up is slow. A failure names the part.
+part() { # function arguments…
+  local current_part=$1
+  note "PART $1"
+  "$@"
 }
 
 run_case() { # quoratectl name

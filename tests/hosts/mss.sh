@@ -353,10 +353,8 @@ case_linux_tasks() {
   expect_no_match "the steps were shown although quorum would be lost" -q graceful "$output"
 }
 
-case_vm_tasks() {
+vm_tasks() {
   local activation=activation.advanced_authentication-14.0.1.jaw
-  start_mss vm 1
-  connect_stand_in mss-vm "${with_kubeconfig[@]}"
   echo opaque >$activation
   exits 1 ctl product add $activation
   expect_output "Activate New, and choose /.*/$activation"
@@ -370,10 +368,7 @@ case_vm_tasks() {
   expect_output 'ping responds'
 }
 
-case_vm_scale_and_restore() {
-  start_mss vm 1
-  take_snapshots
-  connect_stand_in mss-vm "${with_kubeconfig[@]}"
+vm_scale_and_restore() {
   ctl task migrate --dry-run
   expect_output 'Configure Settings > Migration'
   on 1 'appliance-console update-now; appliance-console upgrade'
@@ -385,6 +380,14 @@ case_vm_scale_and_restore() {
   plan mss-vm-restore
   operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   on 1 'rpm -q mss-14.0.1; curl -fksS https://localhost/ping'
+}
+
+case_vm_single() {
+  start_mss vm 1
+  take_snapshots
+  connect_stand_in mss-vm "${with_kubeconfig[@]}"
+  part vm_tasks
+  part vm_scale_and_restore
 }
 
 run_case "$@"

@@ -85,6 +85,9 @@ readonly data=/var/lib/postgresql/pg config=/etc/patroni/config.yml
 start_connected() {
   start_lab 3 patroni
   connect patroni
+  find_roles
+}
+find_roles() {
   primary=$(lab leader) first=$(followers | sed -n 1p) second=$(followers | sed -n 2p)
 }
 sql() { on "$1" "cd /; runuser -u postgres -- psql -qAtc \"$2\""; }
@@ -136,8 +139,7 @@ case_serving() {
   await_status 2 'Writes are refused'
 }
 
-case_cannot_come_back() {
-  start_connected
+cannot_come_back() {
   on_each "$hosts" "echo '# A comment' >>$config; tar -cPf /var/tmp/good.tar $config /etc/default/etcd $data/*.conf"
   ctl preflight
   on 1 "echo 'tags: [' >>$config; echo ETCD_FORCE_NEW_CLUSTER=true >>/etc/default/etcd"
@@ -165,8 +167,8 @@ case_cannot_come_back() {
 }
 
 # One limit falls and another rises, so neither order alone applies both.
-case_pending_settings() {
-  start_connected
+pending_settings() {
+  find_roles
   sql "$second" 'alter system set max_files_per_process = 1000'
   ctl service set patroni postgresql.parameters.{max_connections=60,max_worker_processes=12,max_files_per_process=900,jit=off} --yes
   ctl service properties patroni
@@ -200,9 +202,9 @@ open_sessions() { # host number
 }
 recorded_open() { ctl_json meter sessions --open | jq --arg host "host-$1" '[.sessions[] | select(.host == $host) | .licences // 1] | add // 0'; }
 
-case_sessions() {
-  start_connected
+sessions() {
   await_healthy
+  find_roles
   local peak other limit
   limit=$(sql "$primary" 'show max_connections')
   open_sessions "$primary" $((limit * 85 / 100))
@@ -244,6 +246,13 @@ case_sessions() {
   on_each "$primary $second $first" 'systemctl stop patroni'
   exits 3 ctl meter collect
   expect_output 'was not recorded'
+}
+
+case_maintenance() {
+  start_connected
+  part cannot_come_back
+  part pending_settings
+  part sessions
 }
 
 run_case "$@"

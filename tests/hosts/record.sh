@@ -68,7 +68,8 @@ case_colleague() {
   await_event restart 5
   ctl_kill
   release restart
-  sleep 85 # nearly as long as a coordinator may be silent
+  expect_equal "runs just after the crash" "$(other_runs)" running
+  shorten_lease "$hosts" 95 # as if renewed 85 s ago; a coordinator may be silent for 90 s
   await "the colleague to notice" is_silent
   colleague exits 3 ctl run follow
   expect_output 'has lost contact'

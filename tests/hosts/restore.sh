@@ -72,7 +72,7 @@ case_total_loss() {
 # Quorate is killed, and the power fails on a host whose database has been replaced, but whose log has not.
 cut_power_during_swap() {
   local host
-  on_each "$hosts" 'rm -f /var/log/trace'
+  forget_events
   hold swap
   ctl_start "${restore[@]}"
   await_event swap

@@ -229,10 +229,8 @@ case_haproxy() {
   expect_equal "the configuration" "$(on "$first" 'cat /etc/haproxy/haproxy.cfg')" "$configuration"
 }
 
-start_galera() {
+prepare_galera() {
   local file debs=()
-  start_lab 3 galera arbiter
-  connect galera
   for file in $("$lab_script" download mariadb-server); do
     case ${file##*/} in
       mariadb-server_*) debs=("$file" "${debs[@]}") ;;
@@ -243,10 +241,9 @@ start_galera() {
   prepare_upgrade galera "${debs[@]}"
 }
 
-case_galera() {
-  needs_old_versions
+galera_serving() {
   local installed query='dpkg-query --show --showformat "\${Package} \${Version} \${Status}\n" "*mariadb*" | grep " installed"'
-  start_galera
+  prepare_galera
   installed=$(on 1 "$query")
   reject_new_version "$second" mariadb /usr/sbin/mariadbd
   lab load
@@ -256,12 +253,12 @@ case_galera() {
   expect_rolled_back "$second $first"
   for host in 1 2; do expect_equal "the packages on host-$host" "$(on "$host" "$query")" "$installed"; done
   expect_unharmed
+  on "$second" 'rm /etc/systemd/system/mariadb.service.d/approved.conf; systemctl daemon-reload'
 }
 
 # The first server does not start, and the other one, which has the later writes, is then stopped.
-case_galera_down() {
-  needs_old_versions
-  start_galera
+galera_down() {
+  prepare_galera
   reject_new_version "$first" mariadb /usr/sbin/mariadbd
   lab load
   fail_upgrade
@@ -271,6 +268,14 @@ case_galera_down() {
   expect_output "most advanced node is host-$second"
   expect_rolled_back offline
   expect_no_lost_write
+}
+
+case_galera() {
+  needs_old_versions
+  start_lab 3 galera arbiter
+  connect galera
+  part galera_serving
+  part galera_down
 }
 
 run_case "$@"

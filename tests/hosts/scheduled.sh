@@ -3,7 +3,7 @@
 # A scheduled run, as its owner and a colleague see it.
 source "$(dirname "$0")/lib.sh"
 
-readonly day_seconds=75 evening_seconds=25 # time for the work that is done before each start
+readonly day_seconds=45 evening_seconds=15 # time for the work that is done before each start
 
 plan_for_later() { plan etcd-restart --earliest-start "$(date -d "$1 seconds" +%FT%T)"; }
 run_is() { run_json | jq -e "$1"; }

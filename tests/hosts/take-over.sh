@@ -5,10 +5,6 @@ source "$(dirname "$0")/lib.sh"
 
 readonly lease_left=20 # seconds
 
-# Saves most of the three minutes that a lease lasts.
-shorten_lease() { # hosts
-  on_each "$1" "sed -i \"1s/[0-9]*\\\$/\$((\$(cut -d . -f 1 /proc/uptime) + $lease_left))/\" /run/quorate/lease"
-}
 has_started_or_driver_ended() { grep 'has started' driver.log || ! kill -0 "$driver"; }
 expect_epoch() { expect_equal "epochs" "$(on_each "$1" 'cut -d " " -f 1 /var/lib/quorate/epochs/*' | xargs)" "$2"; } # hosts numbers
 
@@ -43,7 +39,7 @@ case_first_wakes_up() {
   mv driver.log sleeper.log
   snapshot=$(sha256 "$home"/backups/*/*.db)
   rm -r "$home/backups" colleague/backups
-  shorten_lease "$hosts"
+  shorten_lease "$hosts" "$lease_left"
   colleague ctl_start run take-over --yes --report report
   await "the take-over" has_started_or_driver_ended
   expect_epoch "$hosts" '2 2 2'
@@ -165,7 +161,7 @@ case_pair_with_one_host_off() {
   lab off "$first_host"
   colleague refused peer-not-confirmed run take-over --yes
   colleague refused peer-not-confirmed run take-over --yes --off "host-$other"
-  shorten_lease "$other"
+  shorten_lease "$other" "$lease_left"
   colleague ctl_start run take-over --yes --off "host-$first_host"
   await "the take-over" has_started_or_driver_ended
   expect_epoch "$other" 2

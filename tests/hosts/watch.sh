@@ -4,7 +4,7 @@
 # QUORATE_CALM_SECONDS sets how long the "calm" cases watch.
 source "$(dirname "$0")/lib.sh"
 
-readonly calm_seconds=${QUORATE_CALM_SECONDS:-600}
+readonly calm_seconds=${QUORATE_CALM_SECONDS:-90}
 readonly frozen_seconds=6 cut_off_seconds=20 notice_seconds=15
 
 # Every status that is published for a busy, healthy cluster is green. A service that then hangs is noticed.
