@@ -16,13 +16,13 @@ operator() { # title host
   case $1 in
     "${stop_at:-}") walks_away=1 ;;
     'Compare the list of servers') value=$(gui servers) ;;
-    'Uninstall the new version'*) on "$2" 'systemctl stop supervisord; rpm --force-debian -e sshmgr' ;;
+    'Uninstall the new version'*) on "$2" 'systemctl stop supervisord; rpm -e sshmgr' ;;
     'Restore the database')
       sql 'drop table settings, servers, jobs'
       on 1 'psql -q -h host-1 -U postgres -f /var/tmp/database.sql' ;;
     'Install 6.2.0'*)
       lab put "$2" /var/tmp "$(find backups -name "host-$2-*.tar.gz")"
-      on "$2" 'cd /var/tmp; tar -xf old.tar; rpm --force-debian -U --force --noscripts ./*.rpm; tar -xf host-*.tar.gz -C /' ;;
+      on "$2" 'cd /var/tmp; tar -xf old.tar; rpm -U --force --noscripts ./*.rpm; tar -xf host-*.tar.gz -C /' ;;
     'Allow jobs again') link=https://10.78.0.11/ gui maximum-processes -d 12 ;;
     'Remove all hotfixes') sql "update settings set value = '' where name = 'hotfix'" ;;
     'Read Maximum processes') value=$(gui maximum-processes) ;;

@@ -244,7 +244,7 @@ echo '%_dbpath /var/lib/rpm' >/etc/rpm/macros
 printf '%s\n' 'Name: tools' 'Version: 1' 'Release: 1' 'Summary: s' 'License: none' 'BuildArch: noarch' \
   'Provides: gawk wget haveged zip bind-utils sysstat strongswan open-iscsi nfs-utils sos' %description %files >tools.spec
 rpmbuild --quiet -bb -D '_topdir /var/tmp' tools.spec
-rpm --quiet --force-debian -i RPMS/noarch/tools-*.rpm
+rpm --quiet -i RPMS/noarch/tools-*.rpm
 SCRIPT
 }
 
@@ -269,7 +269,7 @@ case_linux_requirements() {
 
   on 1 'sed -i s/8/4/ /usr/local/bin/nproc; echo "MemTotal: 8000000 kB" >/var/tmp/meminfo; mount -o remount,size=20G /var/opt/opentext
     echo "/swapfile none swap sw" >>/etc/fstab; systemd-run -q python3 -m http.server 443'
-  on 2 'sed -i s/9.4/8.10/ /etc/os-release; rpm --force-debian -e tools'
+  on 2 'sed -i s/9.4/8.10/ /etc/os-release; rpm -e tools'
   on 3 'nft "table inet test { chain in { type filter hook input priority 0; ip saddr 10.78.0.11 tcp dport 2380 reject with tcp reset;
     ip saddr 10.78.0.11 tcp dport 6443 drop; ip saddr 10.78.0.12 udp dport 8472 drop; }; }"'
   exits 1 ctl_json preflight --procedure mss-linux-requirements >found.json

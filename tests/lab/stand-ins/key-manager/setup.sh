@@ -111,7 +111,7 @@ SCRIPT
 
 start_server() { # host [second-sshd]
   verb_put "$1" /var/tmp "$dir/old.tar"
-  verb_run "$1" sh -ec 'cd /var/tmp; tar -xf old.tar; rpm --quiet --force-debian -i --noscripts ./*.rpm; rm ./*.rpm'
+  verb_run "$1" sh -ec 'cd /var/tmp; tar -xf old.tar; rpm --quiet -i --noscripts ./*.rpm; rm ./*.rpm'
   supervised redis 'redis-server --save "" --dir /var/lib/sshmgr' | write_file "$1" /etc/sshmgr.d/redis.conf
   ! is_front_end "$1" || configure_front_end "$1"
   ! is_back_end "$1" || configure_back_end "$@"

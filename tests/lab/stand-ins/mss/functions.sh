@@ -34,6 +34,6 @@ begin_change() { # event
 }
 
 install_product() { # rpm file
-  rpm --quiet --force-debian -U --replacepkgs "$1"
+  rpm --quiet -U --replacepkgs "$1"
   rpm -q --queryformat '%{VERSION}\n' mss >"$state/version"
 }

@@ -128,7 +128,7 @@ if [ "$1" = vm ]; then
 fi
 [ "$4" != 0 ] || exec mv /opt/opentext/csp /opt/stand-in/
 touch /etc/csp/vendor-key
-rpm --quiet --force-debian -i /var/tmp/mss-14.0.1-1.noarch.rpm
+rpm --quiet -i /var/tmp/mss-14.0.1-1.noarch.rpm
 systemctl enable -q --now nginx csp
 SCRIPT
 }
