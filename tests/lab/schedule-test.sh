@@ -16,7 +16,7 @@ adds 'resources/systems/etcd/system.yaml tests/hosts/etcd.sh' hosts_etcd_not_rea
 adds tests/lab/stand-ins/mss/cspctl hosts_mss_vm_join
 adds resources/systems/mss-legacy/system.yaml hosts_mss-legacy_installer_fails
 adds tests/lab/stand-ins/appliance.py 'hosts_ciphertrust_panes hosts_pulse-secure_panes'
-adds 'README.md resources/node/job.sh' 'hosts_ssh_oddities hosts_faults_two_consoles'
+adds 'README.md resources/node/job.sh' 'hosts_faults_two_consoles hosts_ssh_oddities'
 adds core/platform/kubernetes/CMakeLists.txt 'kubernetes_integration kubernetes_maintenance_integration_rare'
 
 for system in "$here"/../../resources/systems/*/; do
