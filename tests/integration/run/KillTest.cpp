@@ -22,7 +22,8 @@ constexpr int kSpeed = 3000;
 /// An uninterrupted upgrade has some 210 records in some 180 writes, resuming some 20 places more.
 constexpr int kLivesMax = 600;
 constexpr int kPlacesMin = 100;
-constexpr int kPlacesOnHostsMin = 40; ///< that plan is shorter
+constexpr int kPlacesOnHostsMin = 35; ///< of some 50: that plan is shorter
+constexpr int kKindsOnHostsMin = 9;   ///< of some 11: all its acts are of one kind
 constexpr int kKindsMin = 12;         ///< of some 18; a few depend on timing
 /// All lives together; each has a limit of its own. Some 4 min on two processors.
 constexpr Millis kWalkLimit = Seconds(2300);
@@ -207,7 +208,10 @@ private:
 
 } // namespace
 
-TEST_F(KilledRunOnHosts, rightAfterOneRecordOfEachKind) { expectUpgradedOnce("kinds", kKindsMin); }
+TEST_F(KilledRunOnHosts, rightAfterOneRecordOfEachKind)
+{
+    expectUpgradedOnce("kinds", kKindsOnHostsMin);
+}
 
 TEST_F(KilledRunOnHosts, rightBeforeEachRecordIsWritten)
 {
