@@ -157,12 +157,14 @@ actions:
   hand-over:
     run: |
       echo "hand-over $node" >>"$HOST/../done"
-      echo "a $(($(date +%s) + 3))" >"$HOST/leader"
+      echo "a $(($(date +%s) + 5))" >"$HOST/leader"
       mv "$HOST/leader" "$HOST/../leader"
   install:
     restarts: service
     run: |
-      echo "install $node" >>"$HOST/../done"
+      read -r who since <"$HOST/../leader"
+      [ "$(date +%s)" -ge "$since" ] || who=nobody
+      echo "install $node while $who leads" >>"$HOST/../done"
       echo "$target_version" >"$HOST/new"
       mv "$HOST/new" "$HOST/version"
 procedures:
@@ -189,7 +191,8 @@ procedures:
                                      m_hosts.path("places"), death);
         expectSucceeded(lives, killsMin);
         EXPECT_THAT(lives.places.toStdString(), testing::HasSubstr("inspected"));
-        EXPECT_EQ(m_hosts.read("done").toStdString(), "install a\nhand-over b\ninstall b\n");
+        EXPECT_EQ(m_hosts.read("done").toStdString(),
+                  "install a while b leads\nhand-over b\ninstall b while a leads\n");
         call("clusters remove pair"); // refused while a run is active
     }
 
