@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/Planner.h"
 #include "core/report/EvidenceFiles.h"
+#include "core/report/LinkedRuns.h"
 #include "core/report/Verdict.h"
 #include "core/report/released/ArchivePage.h"
 #include "tests/support/Environment.h"
@@ -422,6 +423,7 @@ TEST(Rewording, PagesOfReleasesNeedNoSentenceOfTheEngine)
         const auto journal =
             detail::journalFromLines(contentOf(entries, detail::kJournalName)).value();
         Replayed run = replayRun(plan, manifest.run, journal, manifest.madeAt).value();
+        markRollback(run.view, manifest.rolledBackBy, manifest.isRolledBack);
         reword(run);
         const QString page = released::archivePage(
             manifest.program == u"quorate 0.1.0" ? released::Layout::First
