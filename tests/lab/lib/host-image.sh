@@ -78,7 +78,7 @@ replace /usr/bin/sh bash
 sed -i 's/^# de_DE.UTF-8/de_DE.UTF-8/' /etc/locale.gen
 locale-gen >/dev/null
 update-locale LANG=de_DE.UTF-8
-uutils=" $(coreutils --list | grep -vx mkdir | xargs) " # this release's mkdir lacks -Z, which MariaDB's package uses
+uutils=" $(coreutils --list | xargs) "
 for path in $(dpkg -L coreutils | grep -E '^/usr/s?bin/'); do
   [[ $uutils != *" ${path##*/} "* ]] || replace "$path" /usr/bin/coreutils
 done
