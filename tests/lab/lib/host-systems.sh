@@ -153,8 +153,11 @@ install_galera_member() { # host cluster-addresses
   fi
   verb_run "$1" mkdir -p /etc/mysql/mariadb.conf.d
   printf '[mysqld]\ninnodb_log_file_size=8M\n' | write_file "$1" /etc/mysql/mariadb.conf.d/98-small.cnf
-  if [[ $profile == newest ]]; then # MariaDB's scripts need mkdir -Z and date +%3N, which Debian 13's uutils lacks
+  if [[ $profile == newest ]]; then
+    # MariaDB's scripts need mkdir -Z and date +%3N, which Debian 13's uutils lacks
     verb_run "$1" sh -ec 'cd /usr/bin; ln -sf mkdir.replaced mkdir; ln -sf date.replaced date'
+    # With this plugin, a case could not set gmcast.isolate.
+    printf '[mysqld]\nplugin_wsrep_provider=OFF\n' | write_file "$1" /etc/mysql/mariadb.conf.d/97-options.cnf
   else
     packages=("${packages[@]/%/=oldest}")
   fi
