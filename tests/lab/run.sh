@@ -49,7 +49,7 @@ remaining() { times_of_passes | sed -n 's/^- //p'; }
 save_times() {
   local rows
   rows=$(times_of_passes | awk '
-    function row(name, profile, seconds, when) { printf "%-48s %-9s %4d%s\n", name, profile, seconds, when == "" ? "" : "  " when }
+    function row(name, profile, seconds, when) { printf "%-48s %-9s %4s%s\n", name, profile, seconds, when == "" ? "" : "  " when }
     FILENAME == "-" { if ($1 != "-") took[$2] = $1; next }
     /^[a-z]/ { row($1, $2, $1 in took ? took[$1] : $3, $4); delete took[$1]; next }
     { print }
