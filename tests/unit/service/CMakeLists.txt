@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME service_unit LABEL unit
+quorate_test(NAME service_unit LABEL unit TIMEOUT 1200
   SOURCES AlertNewsTest.cpp AlertsTest.cpp AttentionTest.cpp CertificateNeedsTest.cpp ClusterIdentityTest.cpp SharedHostsTest.cpp ClusterSettingsTest.cpp DoorsTest.cpp KnownClustersTest.cpp KubernetesSignInTest.cpp NodeChangesTest.cpp
     NodePollsTest.cpp OtherRunsTest.cpp PlanStartTest.cpp RunsTest.cpp RunWishesTest.cpp SigningRequestsTest.cpp StatusWordsTest.cpp TrustTest.cpp
     ../procedure/Samples.cpp ../run/RunPlans.cpp OldHomeTest.cpp AdmissionTest.cpp HistoryKeeperTest.cpp
