@@ -119,6 +119,45 @@ HostCheck standardCheck(const char* id, const char* before, const QString& scrip
     return {word(id), title, {Library::standard().linked(script)}, cure, word(before).split(u' ')};
 }
 
+HostCheck standardNote(const char* id, const char* before, const char* script, const Text& title,
+                       const Text& cure)
+{
+    HostCheck note = standardCheck(id, before, word(script), title, cure);
+    note.severity = Severity::Info;
+    return note;
+}
+
+/// What can change a host without anyone asking for it.
+std::vector<HostCheck> standardNotes()
+{
+    return {standardNote("permanent-firewall", "reboot", "check_permanent_firewall",
+                         Text::tr("Firewall rules that end at a reboot"),
+                         Text::tr("Save the rules that you need before the reboot")),
+            standardNote("permanent-selinux", "reboot", "check_permanent_selinux",
+                         Text::tr("SELinux settings that end at a reboot"),
+                         Text::tr("Use setsebool -P, or correct /etc/selinux/config")),
+            standardNote("automatic-updates", "restart", "check_automatic_updates",
+                         Text::tr("Automatic updates that may restart a member"),
+                         Text::tr("Stop that timer on every host for the maintenance"))};
+}
+
+/// A rollback starts the former program on the former configuration, so each check that tries the
+/// program sees those files. It gets an ID of its own, because a rollback repairs the present ones.
+void useSecuredConfiguration(DueChecks& due)
+{
+    int number = 0;
+    for (HostCheck& check : due.checks) {
+        if (check.run.text.contains(word("with_next_program"))) {
+            const QString name = QStringLiteral("q_trial_%1").arg(++number);
+            due.variables[name] = check.run.text;
+            check.run.text = Library::standard().linked(
+                QStringLiteral(R"(with_secured_configuration sh -ec "$%1")").arg(name));
+            check.id.prepend(word("restored-"));
+            check.cure = Text::tr("Correct the secured copy, or copy the present file over it");
+        }
+    }
+}
+
 std::vector<HostCheck> standardChecks(const Definition& definition, const ComingActions& actions,
                                       const Variables& variables, const Findings& findings)
 {
@@ -168,6 +207,7 @@ std::vector<HostCheck> standardChecks(const Definition& definition, const Coming
             "unit", "restart", word("service_startable"), Text::tr("systemd can start the service"),
             Text::tr("Repair or unmask the unit, then run systemctl daemon-reload")));
     }
+    std::ranges::copy(standardNotes(), std::back_inserter(all));
     return all;
 }
 
@@ -224,11 +264,14 @@ DueChecks dueChecks(const Definition& definition, const procedure::InspectionReq
                                 && !isCheckRemoved(definition, word("certificates"));
     }
     std::erase_if(due.checks, [&](const HostCheck& one) {
-        return (!request.only.isEmpty() && one.id != request.only)
+        return (!request.only.isEmpty() && !request.only.split(u' ').contains(one.id))
                || std::ranges::none_of(
                    isBefore ? one.before : one.after,
                    [&](const QString& occasion) { return occasions.contains(occasion); });
     });
+    if (isBefore && occasions.contains(word("roll-back"))) {
+        useSecuredConfiguration(due);
+    }
     return due;
 }
 

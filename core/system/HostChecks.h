@@ -6,9 +6,10 @@
 
 namespace quorate::systems {
 
-/// The exit statuses of not_verified and not_applicable (resources/standard/checks.sh).
+/// The exit statuses of not_verified, not_applicable and fail_unknown (resources/standard).
 inline constexpr int kNotVerifiedStatus = 213;
 inline constexpr int kNotApplicableStatus = 214;
+inline constexpr int kUnknownStatus = 216;
 
 /// The standard check that prints the inventory.
 inline constexpr QLatin1String kInventoryCheck("inventory");

@@ -3,9 +3,17 @@
 # shellcheck shell=sh disable=SC2154,SC2016,SC2034 # Inspector.cpp sets q_seconds and defines q_checks
 
 q_check() { # MARKER NAME SCRIPT
-  q_script=$3 q_limit=
+  q_script=$3 q_number=$2
+  q_answer "$1" "$2" 'q_run_check 2>&1'
+}
+
+# It uses resources/standard/unknown.sh.
+q_run_check() {
+  q_limit=
+  [ -z "$q_broken" ] || fail_unknown "$q_broken"
   ! command -v timeout >/dev/null || q_limit="timeout -k 2 $q_seconds"
-  q_answer "$1" "$2" '$q_limit sh -ec "$q_script" 2>&1'
+  # shellcheck disable=SC2086 # a program and its options
+  watch_unknowns "${q_folder:+$q_folder/unknown.$q_number}" $q_limit sh -ec "$q_script"
 }
 
 # FOLDER. Waits a moment, then prints the answers or "pending FOLDER".
@@ -14,7 +22,7 @@ q_inspected() {
   while [ $((q_naps_left -= 1)) -ge 0 ]; do
     [ -d "$1" ] || return
     if [ -e "$1/answers" ]; then
-      cat "$1/answers" && rm -f "$1/answers" && rmdir "$1"
+      cat "$1/answers" && rm -f "$1/answers" "$1"/unknown.* && rmdir "$1"
       return
     fi
     sleep 0.025 2>/dev/null || { sleep 1; break; }
@@ -26,6 +34,7 @@ q_inspected() {
 q_inspect() {
   cd / || return
   [ -f "$package_dir/.staged" ] || package='' package_dir=''
+  q_broken=$(need_basic_tools 2>&1)
   q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null || mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || { q_checks; return; }
   (
     exec </dev/null >/dev/null 2>&1

@@ -21,6 +21,15 @@ q_host=$(uname -n)
 { read -r q_machine </etc/machine-id; } 2>/dev/null
 q_boot=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null || { sysctl -n kern.boottime | cksum | tr ' ' -; } 2>/dev/null)
 
+# To log its input, sudo passes it on through a pipe of its own. Only then is its configuration worth a look.
+q_logs_input=
+# shellcheck disable=SC3013 # dash, bash and BusyBox have it
+if [ -n "${SUDO_USER-}" ] && ! [ "/proc/$PPID/fd/0" -ef "/proc/$$/fd/0" ] &&
+  sudo -n -l -U "$SUDO_USER" </dev/null 2>/dev/null | grep -qE '[ ,](log_input|log_stdin|LOG_INPUT)'; then
+  q_logs_input=sudo-input-log
+fi
+export q_logs_input
+
 q_sha256() { # of standard input
   if command -v openssl >/dev/null; then openssl dgst -sha256 -r; else sha256sum; fi | cut -c1-64
 }
@@ -93,6 +102,10 @@ q_facts() { # MARKER SYSTEM
     [ "$q_system" = "$2" ] || continue
     while read -r _ q_name; do [ -f "$q_dir/$q_name" ] || q_line=; done <"$q_dir/.sha256sums"
     printf '%s\n' "$q_line"
+  done
+  printf '\n%s:.notes\n%s\n' "$1" "$q_logs_input"
+  for q_file in "$QUORATE_DIR"/cleanup/*; do # see cleanup_task
+    { read -r q_name && read -r q_line; } 2>/dev/null <"$q_file" && [ -e "$q_name" ] && printf '%s\n' "$q_line"
   done
   { read -r q_load _ </proc/loadavg; } 2>/dev/null
   printf '\n%s:.load\n%s\n%s:.disk\n' "$1" "$q_load" "$1"
@@ -207,9 +220,11 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK ENVIRONMENT
     printf '%s.' "$6" >&8
   fi
   # logind can kill everything that a session started, even after setsid. A unit of its own is safe from that.
+  # needrestart would restart that unit after an update, and the job would count as lost while its commands go on.
   if [ -d /run/systemd/system ] && [ "$q_lease_dir" = /run/quorate ]; then
     # shellcheck disable=SC2046,SC2086 # one option for each name
     systemd-run --quiet --collect --unit="quorate-$1" --property=KillMode=process --property=IgnoreSIGPIPE=no \
+      --property=RefuseManualStop=yes \
       --setenv="PATH=$PATH" --setenv=LC_ALL= $(printf ' --setenv=%s=C' $q_job_locale) /bin/sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}"
   else
     $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" "${#6}" >/dev/null 2>&1 8>&- 9>&- &

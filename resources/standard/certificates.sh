@@ -88,10 +88,26 @@ pem_keep() {
 # HAProxy reads DH parameters from the certificate's file, so they stay.
 pem_install() {
   { awk 1 chain.pem && { [ "$key" != "$file" ] || awk 1 key.pem; } && sed -n '/BEGIN DH PARAMETERS/,/END DH PARAMETERS/p' old-file; } >new-file &&
-    pem_swap new-file key.pem
+    pem_retire_ocsp && pem_swap new-file key.pem
 }
 
-pem_restore() { pem_settle && { { cmp -s old-file "$file" && cmp -s old-key "$key"; } || pem_swap old-file old-key; }; }
+# HAProxy staples the OCSP response that lies beside a certificate. With another certificate, it ignores that or refuses to load.
+pem_retire_ocsp() {
+  [ -s "$(cat file).ocsp" ] && ! cmp -s old-file new-file || return 0
+  cp -p "$(cat file).ocsp" old-ocsp && sync old-ocsp && rm "$(cat file).ocsp"
+}
+
+pem_report_ocsp() {
+  [ -e old-ocsp ] || return 0
+  task="OCSP stapling is off until you fetch a new $(cat file).ocsp and reload. Then delete $PWD/old-ocsp"
+  cleanup_task "$PWD/old-ocsp" "$task"
+  echo "$task."
+}
+
+pem_restore() {
+  pem_settle && { { cmp -s old-file "$file" && cmp -s old-key "$key"; } || pem_swap old-file old-key; } || return
+  [ ! -e old-ocsp ] || mv old-ocsp "$(cat file).ocsp"
+}
 
 pem_fingerprint() { openssl x509 -noout -fingerprint -sha256 2>/dev/null | cut -d = -f 2 | grep .; }
 
@@ -176,6 +192,7 @@ certificates_replace() (
   sync passed
   if said=$(certificates_activate "$reload" "$@" 2>&1); then
     printf '%s\n' "The old files are kept in $PWD." "$said"
+    certificates_each pair pem_report_ocsp
     touch installed && sync . && certificates_discard
     exit
   fi

@@ -37,7 +37,9 @@ etcd_read_disk() {
   esac
   unit_text=$(unit_lines)
   environment=$(unit_environment) && unit_start=$(unit_prefix) || exit 1
-  words=$(unit_command "$environment") nl='
+  words=$(unit_command "$environment")
+  [ -n "$words" ] || fail_unknown "The service $unit names no command."
+  nl='
 '
   work_dir=${unit_start##*"$nl"}
   # Red Hat's unit runs: bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd …"
@@ -72,7 +74,7 @@ etcd_for_each_start() (
   ("$@") || exit
   [ -z "$unsure" ] || not_verified "$unsure"
   [ "$unit_changed" = yes ] || exit 0
-  said=$(exec 2>&1; unit_loaded=yes; etcd_read_disk; "$@") || [ $? != 1 ] ||
+  said=$(exec 2>&1; unit_loaded=yes; etcd_read_disk; need_check "$@") ||
     die "systemd still has an earlier version of the unit; run systemctl daemon-reload. $said"
 )
 
@@ -117,6 +119,7 @@ etcd_check_certificates() (
       [ -e "$file" ] || die "$file does not exist."
       [ -n "$unsure" ] || as_unit test -r "$file" || die "The service $unit cannot read $file."
     done
+    [ -z "$ca" ] || grep -q 'BEGIN .*CERTIFICATE' "$ca" || die "$ca contains no certificate."
     [ -n "$cert" ] || continue
     ! have openssl || [ "$(openssl x509 -noout -pubkey -in "$cert" 2>&1)" = "$(openssl pkey -passin pass: -pubout -in "$key" 2>&1)" ] ||
       die "The key $key does not match the certificate $cert."
@@ -142,12 +145,12 @@ etcd_complaint() {
 etcd_trial_start() (
   trial_seconds=15
   have ip || not_verified "The program ip is not installed."
-  launch=$(etcd_launcher /proc/self/fd/9) addresses=$(ip -o address | awk '$2 != "lo" || $6 != "host" { print $4 }')
+  launch=$(etcd_launcher /proc/self/fd/9) addresses=$(observe ip -o address | awk '$2 != "lo" || $6 != "host" { print $4 }')
   logs=$(printf '%s\n' "$options" | sed -n 's/^log-outputs[.0-9]*=//p' | tr , '\n' | grep ^/ | grep -v ^/dev/ || true)
   exec 9<"$program"
   # The launcher changes to the service's user once the mounts are made.
   # shellcheck disable=SC2016
-  said=$(program='' isolated sh -ec '
+  code=0 said=$(program='' isolated sh -ec '
     echo "$7" >/proc/sys/net/ipv4/ip_nonlocal_bind || true
     for address in $2; do ip address add "${address%/*}" dev lo 2>/dev/null || true; done
     for log in $3; do [ ! -f "$log" ] || mount -n --bind /dev/null "$log"; done
@@ -155,14 +158,18 @@ etcd_trial_start() (
     [ ! -d "$5" ] || { mount -n -t tmpfs none "$5"; : >"$5/0.wal"; }
     echo "trial begins"
     printf "%s\n" "$1" | xargs -d "\n" timeout -s KILL "$6"' \
-    sh "$launch" "$addresses" "$logs" "$data_dir" "$wal_dir" "$trial_seconds" "$(cat /proc/sys/net/ipv4/ip_nonlocal_bind)" 2>&1) || true
+    sh "$launch" "$addresses" "$logs" "$data_dir" "$wal_dir" "$trial_seconds" "$(observe cat /proc/sys/net/ipv4/ip_nonlocal_bind)" 2>&1) || code=$?
   complaint=$(printf '%s\n' "$said" | etcd_complaint)
   case $said in
     *'cannot access data directory'*) ;;
-    *'trial begins') not_verified "etcd logs elsewhere, so the result of a trial start is not known." ;;
+    *'trial begins')
+      printf '%s\n' "$options" | grep -q '^log-output' || fail_unknown "$program printed nothing in a trial start."
+      not_verified "etcd logs elsewhere, so the result of a trial start is not known." ;;
     *'read-only file system'* | *'terminated by signal'* | *"can't find journal"*) not_verified "A trial start ended early: $complaint" ;;
     *'trial begins'*) die "etcd would not start: $complaint" ;;
-    *) not_verified "$complaint" ;;
+    *)
+      [ "$code" = 213 ] || fail_unknown "A trial start could not be prepared: $complaint"
+      not_verified "$complaint" ;;
   esac
 )
 
@@ -170,12 +177,10 @@ etcd_check_start() (
   case $binary in /*) [ -x "$binary" ] || die "The service $unit starts $binary, which is missing or not executable." ;; esac
   [ -z "$unsure" ] || exit 0
   # The others keep calling the URL that is registered with them.
-  if url=$(etcd_members 2>/dev/null | json_flatten | awk -F '[.=]' '$2 == "member_id" { self = $3 } $3 == "ID" && $4 == self "" { own = $2 }
-    $2 == own "" && $3 == "peerURLs" { sub(/[^=]*=/, ""); print; exit }') && [ -n "$url" ] &&
-    ip -o address | grep -qF " $(echo "$url" | sed 's|.*//\[\{0,1\}||; s|]\{0,1\}:[0-9]*$||')/"; then
-    etcd_option listen-peer-urls http://127.0.0.1:2380 | sed s/localhost/127.0.0.1/ |
-      grep -qF -e "$url" -e "${url%%:*}://0.0.0.0:${url##*:}" -e "${url%%:*}://[::]:${url##*:}" ||
-      die "The other members call $url, but listen-peer-urls does not include it."
+  url=$(etcd_read_process && etcd_read_members && echo "$own_url") ||
+    ! etcd_is_up || fail_unknown "etcd did not list its members."
+  if [ -n "$url" ] && have ip && etcd_is_local "$url"; then
+    etcd_listens_at "$url" || die "The other members call $url, but listen-peer-urls does not include it."
   fi
   [ -n "${package:-}" ] && [ -n "${program:-}" ] || program=$(command -v -- "$binary")
   with_next_program etcd_trial_start
@@ -187,7 +192,7 @@ etcd_can_restart() (
   for check in 'etcd_for_each_start etcd_check_flags' 'etcd_for_each_start etcd_check_data' etcd_check_certificates etcd_check_peers \
     'etcd_for_each_start etcd_check_start'; do
     code=0 said=$(package='' target_version='' $check 2>&1) || code=$?
-    case $code in 0 | 214) ;; 213) doubt=$said ;; *) die "$said" ;; esac
+    case $code in 0 | 214) ;; 213) doubt=$said ;; 216) fail_unknown "$said" ;; *) die "$said" ;; esac
   done
   [ -z "$doubt" ] || not_verified "$doubt"
 )
@@ -198,6 +203,7 @@ etcd_move_data_aside() (
   for folder in "$data_dir/member" "$wal_dir"; do
     [ -e "$folder" ] || continue
     mv -T "$folder" "$folder.$suffix" || exit
+    keep_record "$folder.$suffix"
     echo "Moved $folder to $folder.$suffix."
   done
 )

@@ -2,35 +2,70 @@
 # Changing etcd's members. Each of these can be repeated. $cluster_facts and $newcomer_facts are what the first two print.
 # shellcheck shell=sh disable=SC2154,SC2015,SC2030,SC2031,SC2034 # settings are variables, which some functions change for themselves
 
-# Prints the members, and the options that a host without a configuration takes over.
+# Prints FLAG=VALUE lines for $options, with the names and lists that a configuration file spells differently turned into flags.
+etcd_flags() {
+  printf '%s\n' "$options" | awk '
+    (at = index($0, "=")) && at < length($0) {
+      name = substr($0, 1, at - 1); value = substr($0, at + 1)
+      is_item = sub(/\.[0-9]+$/, "", name)
+      sub(/^allowed-/, "client-cert-allowed-", name); sub(/^peer-allowed-/, "peer-cert-allowed-", name)
+      if (is_item && name in given) value = given[name] "," value
+      given[name] = value
+    }
+    END { for (name in given) print name "=" given[name] }' | sort
+}
+
+# Prints the members, and every option except those that name this member, form a cluster or recover one. A list of the options
+# to copy would silently drop the next one that keeps somebody out.
 etcd_describe_cluster() (
-  lines=$(etcd_members | etcd_member_lines) && etcd_read_process || die "etcd did not list its members."
-  printf '%s\n' "$lines" | sed 's/^/member /'
-  printf '%s\n' "version=$(etcd_field version)" "url=$(etcd_own_url)"
-  printf '%s\n' "$options" | grep -E '^([-a-z]*-(urls|auth|auto-tls)|[-a-z]*(cert|key|ca)-file|(quota|auto-compaction|max|election|heartbeat)-[-a-z]*|enable-v2)=' |
-    sed 's/^/option /'
+  etcd_read_process && etcd_read_members || die "etcd did not list its members."
+  version=$(etcd_field version) || die "etcd did not report its version."
+  printf '%s\n' "$member_lines" | sed 's/^/member /'
+  printf '%s\n' "version=$version" "url=$(etcd_own_url)" "name=$(etcd_option name default)"
+  printf '%s\n' "option initial-advertise-peer-urls=$(etcd_own_url)"
+  etcd_flags | grep -vE '^(name|config-file|(initial|discovery|force-new-cluster)[-a-z]*)=' | sed 's/^/option /'
 )
 
-etcd_url_host() { printf '%s\n' "$1" | sed 's|^[a-z]*://||; s/:[0-9]*$//; s/[][]//g'; }
-etcd_addresses() { for name; do printf '%s\n' "$name"; getent ahosts "$name" | cut -d ' ' -f 1; done; }
 etcd_staying() { printf '%s\n' "$cluster_facts" | sed -n 's/^member //p' | awk -v ids=" $staying " 'index(ids, " " $1 " ")'; }
 etcd_new_url() { printf '%s\n' "$newcomer_facts" | sed -n 's/.* will join with the peer URL \([^ ]*\)\.$/\1/p'; }
 etcd_member_at() { awk -v url="$1" '$3 == url'; }
 
-# Like etcd_read_disk. Without a peer URL of its own, the host gets the options of a member, with its own address.
+# Prints the member's options as FLAG=VALUE lines, with this host's name and address in place of the member's. A host that has a
+# peer URL also keeps its own addresses, folders and certificates.
+etcd_options_to_copy() (
+  theirs=$(etcd_url_host "$(printf '%s\n' "$cluster_facts" | value_of url)")
+  shared=$(printf '%s\n' "$cluster_facts" | sed -n 's/^option //p')
+  if [ -n "$(etcd_option initial-advertise-peer-urls)" ]; then
+    printf '%s\n' "$shared" | grep -vE '^([-a-z]*(-urls|cert-file|key-file)|(data|wal)-dir)=' || true
+    exit
+  fi
+  ours=$(ip -o route get "$(etcd_addresses "$theirs" | tail -n 1)" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
+  [ -z "$config_file" ] && [ -n "$ours" ] ||
+    die "Set name, initial-advertise-peer-urls and the other URLs in the configuration of etcd."
+  name=$(etcd_option name "$(uname -n)")
+  echo "name=$name"
+  printf '%s\n' "$shared" | old=$(printf '%s\n' "$cluster_facts" | value_of name) new=$name awk '
+    /^[-a-z]*((cert|key)-file|-dir)=/ && ENVIRON["old"] != "" && (at = index($0, "/" ENVIRON["old"] ".")) {
+      $0 = substr($0, 1, at) ENVIRON["new"] substr($0, at + 1 + length(ENVIRON["old"]))
+    } 1' | sed "s|\([[/]\)$theirs\([]:]\)|\1$ours\2|g"
+)
+
+# Like etcd_read_disk, and sets $etcd_defaults to the variables for the member's options that this host lacks. etcd ignores them
+# if it has a configuration file, and a host that only rejoins stays as it is.
 etcd_read_newcomer() {
-  [ -z "$unit" ] || [ "$(service_property LoadState)" != not-found ] || [ "$(service_property LoadState etcd)" = not-found ] || unit=etcd
+  if [ -n "$unit" ] && [ "$(service_property LoadState)" = not-found ]; then
+    [ "$(service_property LoadState etcd)" = not-found ] || unit=etcd
+  fi
   etcd_defaults=''
   etcd_read_disk
   [ -z "$unsure" ] || die "$unsure Add the member with the tool that deployed etcd."
-  [ -z "$(etcd_option initial-advertise-peer-urls)" ] || return 0
-  theirs=$(etcd_url_host "$(printf '%s\n' "$cluster_facts" | value_of url)")
-  ours=$(ip -o route get "$theirs" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
-  [ -z "$config_file" ] && [ -n "$ours" ] || die "Set name, initial-advertise-peer-urls and the other URLs in the configuration of etcd."
-  etcd_defaults=$({ echo "name=$(uname -n)"; printf '%s\n' "$cluster_facts" | sed -n "s|\([[/]\)$theirs\([]:]\)|\1$ours\2|g; s/^option //p"; } |
-    while IFS='=' read -r name given; do
-      [ -n "$(etcd_option "$name")" ] || printf '%s\n' "ETCD_$(echo "$name" | tr '[:lower:]-' '[:upper:]_')=$given"
-    done)
+  copied=$(etcd_options_to_copy) || exit
+  [ -z "$config_file" ] || return 0
+  [ "${leaving-}" != "$node" ] || [ -z "$(etcd_option initial-advertise-peer-urls)" ] || return 0
+  etcd_defaults=$(printf '%s\n' "$copied" | grep . | while IFS= read -r line; do
+    etcd_lookup "${line%%=*}"
+    [ -n "$value" ] || printf '%s\n' "ETCD_$(echo "${line%%=*}" | tr '[:lower:]-' '[:upper:]_')=${line#*=}"
+  done)
   etcd_read_disk
 }
 
@@ -62,15 +97,21 @@ etcd_check_newcomer() (
   learner=$(printf '%s\n' "$cluster_facts" | awk -v url="$url" -v leaves="$leaving_member" '$3 == "learner" && $4 != url && $2 != leaves "" { print $2; exit }')
   [ -z "$learner" ] || die "etcd already has a learner. Promote it, or run: etcdctl member remove $(printf %x "$learner")"
   [ "$leaving" = "$node" ] || ! etcd_serves_another_cluster || die "Its etcd serves another cluster. If that is no longer needed, stop the service $unit."
+  ! have ip || ! etcd_is_local "$url" || etcd_listens_at "$url" ||
+    die "It would join with the peer URL $url, but listen-peer-urls does not include that."
+  program=$(command -v -- "$binary")
   for check in etcd_check_folders etcd_check_flags etcd_check_certificates etcd_trial_start; do
-    said=$(program=$(command -v -- "$binary"); $check 2>&1) || [ $? != 1 ] || die "$said"
+    need_check "$check"
   done
   etcd_staying | while read -r _ _ peer _; do
     said=$(etcd_peer "$peer/version" 2>&1) || die "It cannot reach the member at $peer: $(printf '%s\n' "$said" | head -n 1)"
   done || exit
   echo "$name will join with the peer URL $url."
   [ ! -e "$data_dir/member" ] || echo "Its data in $data_dir will be moved aside."
-  [ -z "$etcd_defaults" ] || echo "It has no peer URL yet, so a drop-in will give the service $unit these options: $(printf '%s\n' "$etcd_defaults" | paste -sd ' ')."
+  [ -z "$etcd_defaults" ] ||
+    echo "A drop-in will give the service $unit these options of the other members: $(printf '%s\n' "$etcd_defaults" | paste -sd ' ')."
+  lacking=$(etcd_options_to_copy | grep -vxFe "$(etcd_flags)" | paste -sd ' ')
+  [ -z "$lacking" ] || echo "It lacks these options of the other members, or has other values: $lacking."
 )
 
 # SECONDS PATH JSON ARGUMENT… etcd refuses a change for a few seconds after a member has connected, or while a learner is behind.
@@ -170,7 +211,8 @@ etcd_join() (
   if [ -n "$etcd_defaults" ]; then
     folder=/etc/systemd/system/$(service_property Id).d
     mkdir -p "$folder"
-    { echo '[Service]'; printf '%s\n' "$etcd_defaults" | sed 's/.*/Environment="&"/'; } >"$folder/10-member.conf"
+    # The options of an earlier attempt are no longer among those that are lacking.
+    { echo '[Service]'; printf '%s\n' "$etcd_defaults" | sed 's/["\\]/\\&/g; s/.*/Environment="&"/'; } >>"$folder/10-member.conf"
   fi
   systemctl daemon-reload
   etcd_listed_by_peer >/dev/null

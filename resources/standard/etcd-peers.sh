@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Asking etcd's members as they ask each other. That needs no gateway, etcdctl or password, only $options (etcd-disk.sh).
-# shellcheck shell=sh disable=SC2154 # settings are variables
+# shellcheck shell=sh disable=SC2154,SC2015 # settings are variables
 
-etcd_own_url() { etcd_lookup initial-advertise-peer-urls http://localhost:2380; printf '%s\n' "${value%%,*}"; }
+# etcd reads initial-advertise-peer-urls only at its first start, so what etcd_read_members has found comes first.
+etcd_own_url() {
+  etcd_lookup initial-advertise-peer-urls http://localhost:2380
+  printf '%s\n' "${own_url:-${value%%,*}}"
+}
 
 # URL OPTION… With automatic TLS, the members do not verify each other.
 etcd_peer() (
@@ -23,10 +27,43 @@ etcd_member_lines() {
       exit !n }'
 }
 
-# Prints the peer URLs of the other voters.
-etcd_other_urls() (
-  lines=$(etcd_peer "$(etcd_own_url)/members" 2>/dev/null | etcd_member_lines) || lines=$(etcd_members 2>/dev/null | etcd_member_lines) || exit
-  printf '%s\n' "$lines" | awk -v own="$(etcd_own_url)" '$2 == "voter" && $3 != own { print $3 }'
+# Sets $member_lines, and $own_url to the peer URL that the cluster has registered for this member. Needs etcd_read_process.
+etcd_read_members() {
+  own_url=''
+  member_lines=$(etcd_peer "$(etcd_own_url)/members" 2>/dev/null | etcd_member_lines) ||
+    member_lines=$(etcd_members 2>/dev/null | etcd_member_lines) ||
+    member_lines=$(etcd_peer "$(etcd_urls listen-peer-urls | head -n 1)/members" 2>/dev/null | etcd_member_lines) ||
+    return
+  own_url=$(printf '%s\n' "$member_lines" | name=$(etcd_option name default) awk '
+    { url = $3; sub(/^[^ ]* [^ ]* [^ ]* [^ ]* /, "") }
+    $0 == ENVIRON["name"] { found++; own = url }
+    END { if (found == 1) print own }')
+}
+
+# Prints the peer URLs of the other voters. Needs etcd_read_members.
+etcd_other_urls() { printf '%s\n' "$member_lines" | awk -v own="$(etcd_own_url)" '$2 == "voter" && $3 != own { print $3 }'; }
+
+etcd_url_host() { printf '%s\n' "$1" | sed 's|^[a-z]*://||; s/:[0-9]*$//; s/[][]//g'; }
+etcd_addresses() { for name; do printf '%s\n' "$name"; getent ahosts "$name" | cut -d ' ' -f 1; done; }
+
+# URL. Succeeds if one of the host's own addresses is in it.
+etcd_is_local() {
+  observe ip -o address | awk '{ sub(/\/.*/, "", $4); print $4 }' | grep -qxF "$(etcd_addresses "$(etcd_url_host "$1")")"
+}
+
+# URL. Succeeds if a call to it would arrive at one of listen-peer-urls.
+etcd_listens_at() (
+  set -f
+  for listener in $(etcd_option listen-peer-urls http://localhost:2380 | tr , ' '); do
+    listener=${listener%/}
+    [ "${listener%%:*}:${listener##*:}" = "${1%%:*}:${1##*:}" ] || continue
+    host=$(etcd_url_host "$listener")
+    case $host in
+      '' | 0.0.0.0 | ::) ! have ip || etcd_is_local "$1" ;;
+      *) etcd_addresses "$host" | grep -qxF "$(etcd_addresses "$(etcd_url_host "$1")")" ;;
+    esac && exit
+  done
+  exit 1
 )
 
 # URL [REVISION]. Prints the current revision, the compacted one, and the hash of the history from there to REVISION.
@@ -55,7 +92,8 @@ etcd_compare_with() (
 # SECONDS. Prints "agrees" or "diverged", or nothing if no other voter could be compared in about that time.
 etcd_compare() (
   deadline=$(($(date +%s) + $1)) peer_seconds=$(($1 / 2))
-  urls=$(etcd_other_urls) || exit 0
+  etcd_read_members || exit 0
+  urls=$(etcd_other_urls)
   [ -n "$urls" ] || { echo agrees; exit; }
   set -f
   # shellcheck disable=SC2086
@@ -70,23 +108,27 @@ etcd_compare() (
 
 etcd_data_agrees() (
   compare_seconds=20
-  etcd_read_process || not_verified "etcd is not running."
+  etcd_read_process || etcd_unanswered "The process of etcd was not found."
   case $(etcd_compare "$compare_seconds") in
     agrees) ;;
     diverged) die "The data of this member differs from that of the other members." ;;
-    *) not_verified "No other member returned a hash that could be compared." ;;
+    *)
+      # Old releases have no such hash, and a compaction can keep two from being comparable.
+      etcd_read_members && [ -n "$(etcd_peer "$(etcd_own_url)/version" 2>&1)" ] || etcd_unanswered "etcd gave no reply at its peer URL."
+      not_verified "No other member returned a hash that could be compared." ;;
   esac
 )
 
 # Connects to this member as the others would.
 etcd_check_own_peer() (
   etcd_read_process || die "etcd is not running."
+  etcd_read_members || true # the connection below says why
   error=$(etcd_peer "$(etcd_own_url)/version" 2>&1) || die "A new connection to the peer $(etcd_own_url) fails: $(printf '%s\n' "$error" | head -n 1)"
 )
 
 # Open connections outlive a certificate or a firewall rule, so this makes new ones, with the files that a restart would read.
 etcd_check_peers() (
-  urls=$(etcd_read_process && etcd_other_urls) || not_verified "etcd did not list its members."
+  urls=$(etcd_read_process && etcd_read_members && etcd_other_urls) || etcd_unanswered "etcd did not list its members."
   [ -n "$urls" ] || not_applicable
   etcd_read_disk
   set -f
@@ -94,7 +136,7 @@ etcd_check_peers() (
   for url in $urls; do
     code=0 error=$(etcd_peer "$url/version" 2>&1) || code=$?
     case $code in
-      0) reached=yes ;;
+      0) reached=${error:+yes} ;;
       35 | 51 | 52 | 55 | 56 | 60) die "A new connection to the peer $url fails: $(printf '%s\n' "$error" | head -n 1)" ;;
       58 | 77) not_verified "curl cannot use the peer certificates: $error" ;;
     esac

@@ -1,11 +1,28 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Verifying, testing and restoring an etcd snapshot. Every step of a restore can be repeated after a power cut.
-# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031 # settings and captured values are variables
+# shellcheck shell=sh disable=SC2154,SC2016,SC2030,SC2031,SC2015 # settings and captured values are variables
 
 # FILE. A snapshot ends with its SHA-256, which "snapshot status" ignores.
 etcd_snapshot_intact() {
   [ "$(head -c -32 "$1" | sha256sum | cut -c 1-64)" = "$(tail -c 32 "$1" | od -An -v -tx1 | tr -d ' \n')" ] ||
     die "The file is damaged or is no etcd snapshot: the SHA-256 at its end does not match."
+}
+
+# FILE. A copy of a member's database has no SHA-256. It consists of whole pages, and starts with bbolt's signature.
+etcd_is_database() {
+  [ $(($(wc -c <"$1") % 512)) = 0 ] && [ "$(od -An -j 16 -N 4 -tx1 <"$1" | tr -d ' \n')" = edda0ced ]
+}
+
+# FOLDER. Like etcd_snapshot_tools, with copies of the programs in a container. An image is not trusted, so they run as nobody.
+etcd_container_tools() {
+  pid=$(etcd_pid) || die "etcd is not running, so the programs of its container cannot be found."
+  # After a chroot, the kernel names the program from the host's root.
+  inside=$(dirname "$(process_executable "$pid")") top=$(readlink "/proc/$pid/root")
+  inside=/proc/$pid/root${inside#"${top%/}"}
+  server=$1/etcd tool=$1/etcdutl runner=65534
+  [ -f "$inside/etcdutl" ] || tool=$1/etcdctl
+  [ -f "$inside/${tool##*/}" ] && [ ! -L "$inside/${tool##*/}" ] || die "The container has neither etcdutl nor etcdctl."
+  install -m 755 "/proc/$pid/exe" "$server" && install -m 755 "$inside/${tool##*/}" "$tool"
 }
 
 # Reads the configuration. Sets $server, $tool, the service's $owner, and the $runner who may run the two programs.
@@ -39,12 +56,24 @@ etcd_snapshot_copy() {
 
 # Without a record, the snapshot's own entries tell its version and its members.
 etcd_snapshot_check() {
-  etcd_snapshot_intact "$package"
+  if [ "$target_version" = 0.0.0 ] && etcd_is_database "$package"; then
+    echo "This is a copy of a member's database. It has no checksum, and may lack the last writes."
+  else
+    etcd_snapshot_intact "$package"
+  fi
   sync -f "$package"
-  etcd_snapshot_tools
-  made_by=$target_version installed=$(run_trusted "$server" --version | sed -n 's/^etcd Version: //p')
+  if [ "$installed_by" = container ]; then
+    etcd_read_disk
+    installed=$(etcd_field version) || installed=''
+  else
+    etcd_snapshot_tools
+    installed=$(run_trusted "$server" --version | sed -n 's/^etcd Version: //p')
+  fi
+  [ -n "$installed" ] || fail_unknown "etcd did not report its version."
+  made_by=$target_version
   if [ "$made_by" = 0.0.0 ]; then
     made_by=$(grep -ao 'clusterVersion3\.[0-9]\.0' "$package" | cut -c 15- | sort -V | tail -n 1)
+    etcd_read_live_url
     grep -aqF "$({ etcd_own_url; etcd_option initial-cluster; } | tr , '\n' | sed '/./!d; s/.*=//; s/.*/"&"/')" "$package" ||
       die "The snapshot is from another cluster: it lists none of this cluster's peer URLs."
   fi
@@ -57,12 +86,13 @@ etcd_snapshot_test() {
   trap 'rm -rf "$outer" "$package_dir"' EXIT
   chmod 711 "$outer"
   work=$outer/work
-  etcd_snapshot_tools
+  if [ "$installed_by" = container ]; then etcd_container_tools "$outer"; else etcd_snapshot_tools; fi
   need_tools ip unshare curl
   need_space "$outer" $((2 * $(wc -c <"$package") + spare_bytes))
   etcd_snapshot_copy "$work"
   etcd_snapshot status "$work/snapshot"
-  etcd_snapshot restore "$work/snapshot" --data-dir "$work/data"
+  if etcd_is_database "$package"; then set -- --skip-hash-check; else set --; fi
+  etcd_snapshot restore "$work/snapshot" --data-dir "$work/data" "$@"
   said=$(unshare --net --pid --fork --kill-child timeout "$start_seconds" sh -ec '
     ip link set lo up
     nice setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups --no-new-privs env -i "$2" --data-dir "$3" --quota-backend-bytes=-1 &
@@ -99,10 +129,40 @@ etcd_restore_check() {
   need_space "${log_dir:-$member_dir}" "$log_bytes"
 }
 
+# Sets $own_url to the peer URL of the running member, or to nothing if it is down.
+etcd_read_live_url() {
+  own_url=$(etcd_read_process && etcd_read_members && echo "$own_url") && return
+  ! etcd_is_up || fail_unknown "etcd runs, but did not list its members. Stop it, or correct the settings."
+}
+
+# Prints the peer URLs that a restore registers for this member. A running member has the last word, unless the option agrees.
+etcd_restore_urls() (
+  etcd_read_live_url
+  given=$(etcd_option initial-advertise-peer-urls http://localhost:2380 | tr -d ' ')
+  case ,$given, in
+    *,"${own_url:-$given}",*) echo "$given" ;;
+    *) echo "$own_url" ;;
+  esac
+)
+
+# A cluster that is registered where nobody listens elects no leader, and by then the old data has been moved aside.
+etcd_restore_check_urls() (
+  etcd_restore_locate
+  etcd_read_live_url
+  set -f
+  for url in $(etcd_restore_urls | tr , ' '); do
+    etcd_listens_at "$url" && continue
+    # The members already reach each other there, through an address that is translated.
+    [ "$url" = "$own_url" ] && ! etcd_is_local "$url" && continue
+    die "The restore would register the peer URL $url, but etcd listens at $(etcd_option listen-peer-urls http://localhost:2380)."
+  done
+)
+
 etcd_restore_describe() {
   etcd_restore_locate
+  urls=$(etcd_restore_urls) || exit
   if etcd_can_bump; then revisions=rise; else revisions=fall; fi
-  echo "$(etcd_option name default) $(etcd_option initial-advertise-peer-urls http://localhost:2380 | tr -d ' ') revisions-$revisions"
+  echo "$(etcd_option name default) $urls revisions-$revisions"
 }
 
 # FOLDER NAME. Prints a path on the same file system, so that a move is a rename.
@@ -115,6 +175,7 @@ etcd_restore_unpack() {
   etcd_restore_locate
   [ "$(printf %s "$all_peer" | wc -l)" = "$(echo "$nodes" | wc -w)" ] || die "The name and peer URL of a member are missing. Start the restore again."
   list=$(printf %s "$all_peer" | awk '{ for (n = split($3, url, ","); n; n--) printf "%s%s=%s", seen++ ? "," : "", $2, url[n] }')
+  need_tools curl # without it, every other member would seem to be stopped
   for other in $(etcd_option initial-cluster | tr , ' '); do
     case ,$list, in *",${other%%=*}="* | *"=${other#*=},"*) continue ;; esac
     ! etcd_peer "${other#*=}/version" >/dev/null 2>&1 || die "The member $other is still running, but is not part of this restore. Stop it first."
@@ -130,6 +191,7 @@ etcd_restore_unpack() {
     *revisions-fall*) set --; echo "This etcd cannot keep revisions from falling. Restart all clients after the restore." ;;
     *) set -- --mark-compacted --bump-revision $((bump > 0 ? bump : bump_default)) ;;
   esac
+  ! etcd_is_database "$package" || set -- "$@" --skip-hash-check
   etcd_snapshot restore "$work/snapshot" --data-dir "$work/data" --name "${peer%% *}" --initial-cluster "$list" \
     --initial-advertise-peer-urls "$(echo "$peer" | cut -d ' ' -f 2)" --initial-cluster-token "restored-$started" "$@"
   rm "$work/snapshot"
@@ -186,7 +248,9 @@ etcd_restore_swap() {
   fi
   etcd_restore_move "$work/new" "$folder"
   ! have restorecon || restorecon -R "$folder"
-  [ ! -d "$aside" ] || rmdir "$aside" 2>/dev/null || echo "The former contents of $folder are in $aside."
+  [ -d "$aside" ] && ! rmdir "$aside" 2>/dev/null || return 0
+  keep_record "$aside"
+  echo "The former contents of $folder are in $aside."
 }
 
 etcd_restore_swap_back() {

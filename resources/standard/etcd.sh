@@ -82,6 +82,15 @@ etcd_pid() (
   [ -n "${unit:-}" ] && [ "$(service_property ActiveState)" = active ] && service_pid "$unit"
 )
 
+# Under systemd, a member that has not yet joined its cluster is still starting.
+etcd_is_up() { if [ -n "${unit:-}" ]; then [ "$(service_property ActiveState)" = active ]; else etcd_pid >/dev/null; fi; }
+
+# REASON. Ends a check to which etcd gave no answer. Only a member that is down has an excuse.
+etcd_unanswered() {
+  etcd_is_up || not_verified "etcd is not running."
+  fail_unknown "$@"
+}
+
 # ENVIRONMENT ARGUMENTS. Prints FLAG=VALUE lines, of which the last one counts.
 etcd_given() {
   awk -F = '!flags && $0 == "--" { flags = 1; next }

@@ -2,14 +2,14 @@
 # What a host runs, and whether that would return after a restart. core/system/HostChecks.cpp lists the checks.
 # shellcheck shell=sh disable=SC2154,SC2016 # settings are variables
 
-has_systemd() { [ -d /run/systemd/system ] && have systemctl; }
+has_systemd() { [ -d /run/systemd/system ]; }
 is_occasion() { case " ${occasions-} " in *" $1 "*) ;; *) return 1 ;; esac; }
 
 # Prints "tcp/PORT SERVICE" for each listening socket, except on ports that the kernel chose, of pods, and of SSH forwardings.
 host_ports() (
   ephemeral_min=32768
-  sockets=$(ss -lntup) || exit
-  echo "$sockets" | awk -v usual="$ephemeral_min" -v range="$(cat /proc/sys/net/ipv4/ip_local_port_range)" '
+  sockets=$(observe ss -lntup) || exit
+  echo "$sockets" | awk -v usual="$ephemeral_min" -v range="$(observe cat /proc/sys/net/ipv4/ip_local_port_range)" '
     BEGIN { split(range, limit) }
     $1 == "tcp" || $1 == "udp" {
       port = $5; sub(/.*:/, "", port); port += 0; group = ""
@@ -27,7 +27,7 @@ host_ports() (
 
 # Prints the services and sockets that run, and the targets that are reached.
 running_units() (
-  listed=$(systemctl list-units --all --full --plain --no-legend --type=service,socket,target) || exit
+  listed=$(observe systemctl list-units --all --full --plain --no-legend --type=service,socket,target) || exit
   printf '%s\n' "$listed" | awk '$1 !~ /\./ { sub(/[^ ]+/, "") } $4 ~ /^(running|listening|reload|active)/ { print $1 }'
 )
 
@@ -57,7 +57,7 @@ classify_units() (
     printf 'Link=%s\n' /etc/systemd/system/*.target.*/* /lib/systemd/system/*.target.*/* /usr/lib/systemd/system/*.target.*/* \
       /run/systemd/generator*/*.target.*/* /usr/share/dbus-1/system-services/*
     printf '%s\n\n' "$2"
-  } | awk -v goal="$3" -v own="${unit-}" -v now="$(cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
+  } | awk -v goal="$3" -v own="${unit-}" -v now="$(observe cut -d . -f 1 /proc/uptime)" -v short="$short_lived_seconds" '
     function spread(kind,  more, id, n, by) {
       do {
         more = 0
@@ -98,7 +98,7 @@ classify_units() (
 
 # Prints "TYPE FOLDER" for each mount, except those of the kernel, containers, sessions and the automounter.
 host_mounts() (
-  mounts=$(findmnt -ln -o FSTYPE,TARGET) || exit
+  mounts=$(observe findmnt -ln -o FSTYPE,TARGET) || exit
   echo "$mounts" | awk '
     { type = $1; sub(/^[^ ]+ +/, ""); sub(/ +$/, ""); for (at in automatic) if (index($0 "/", at "/") == 1) next }
     type == "autofs" { automatic[$0] }
@@ -110,9 +110,10 @@ host_mounts() (
 # Prints one item a line. With an argument, it includes the units that come and go.
 host_inventory() (
   has_systemd || not_verified "This host does not run systemd."
-  lacking=$(need_tools ss findmnt 2>&1) || not_verified "$lacking"
+  have ss || not_verified "Not installed: ss."
   ports=$(host_ports) && mounts=$(host_mounts) || exit
-  if [ $# = 0 ]; then units=$(host_units "$ports"); else units=$(running_units | grep -v '\.target$'); fi || exit
+  if [ $# = 0 ]; then units=$(host_units "$ports"); else units=$(running_units | grep -v '\.target$'); fi ||
+    fail_unknown "systemd did not list its units."
   printf '%s\n' "$units" "$ports" | awk -v own="${unit-}" '
     BEGIN { sub(/\.service$/, "", own); seen[own ".socket"] = 1 } # the service may open its ports itself instead
     $2 == "demand" { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
@@ -122,7 +123,7 @@ host_inventory() (
 # NAME… These services are started by a later step.
 check_boot_services() (
   has_systemd || not_verified "This host does not run systemd."
-  units=$(host_units "$(host_ports 2>/dev/null)") || not_verified "systemd did not list its units."
+  units=$(host_units "$(! have ss || host_ports)") || fail_unknown "systemd did not list its units."
   lost=$(echo "$units" | awk -v later=" $* " '
     { name = id = $1; sub(/\.service$/, "", name) }
     $2 == "manual" && !index(later, " " name " ") && !index(later, " " id " ") { sub(/^[^ ]+ [^ ]+ /, ""); printf "%s (%s), ", id, $0 }')
@@ -131,7 +132,8 @@ check_boot_services() (
 
 # What was mounted during the boot will be mounted again, unless fstab has changed since then.
 check_boot_mounts() (
-  { has_systemd && mounts=$(host_mounts); } || not_verified "This needs systemd and findmnt."
+  has_systemd || not_verified "This host does not run systemd."
+  mounts=$(host_mounts) || exit
   stage=multi-user.target
   [ -z "$(find /etc/fstab -newer /run/systemd/inaccessible 2>/dev/null)" ] || stage=systemd-journald.socket
   booted=$(service_property ActiveEnterTimestampMonotonic "$stage")
@@ -140,7 +142,7 @@ check_boot_mounts() (
     if options=$(findmnt -sn -o OPTIONS -M "$at"); then
       case ,$options, in *,noauto,*) ;; *) continue ;; esac
     fi
-    name=$(systemd-escape -p --suffix=mount "$at")
+    name=$(observe systemd-escape -p --suffix=mount "$at")
     case $(service_property UnitFileState "$name"):$(service_property RequiredBy "$name") in enabled:* | static:?* | disabled:?*) continue ;; esac
     case $(service_property UnitFileState "$name") in
       disabled) ;;
@@ -158,11 +160,11 @@ check_boot_mounts() (
 )
 
 check_packages() (
-  if [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ]; then
-    all=$(dpkg-query --show --showformat '${Package} ${Status}\n') || exit
+  if [ "${installed_by-}" = deb ] || { [ "${installed_by-}" != rpm ] && [ -s /var/lib/dpkg/status ]; }; then
+    all=$(observe dpkg-query --show --showformat '${Package} ${Status}\n') || exit
     broken=$(echo "$all" | awk '$3 != "ok" || $4 ~ /^half|unpacked/ { print $1 " is " $4 }')
-  elif have rpm; then
-    all=$(rpm -qa --qf '%{NAME} %{ARCH}\n') || exit
+  elif [ "${installed_by-}" = rpm ] || have rpm; then
+    all=$(observe rpm -qa --qf '%{NAME} %{ARCH}\n') || exit
     broken=$(echo "$all" | awk '!/kernel|kmod|-kmp|^gpg-pubkey/ && seen[$0]++ == 1 { print $1 " is installed twice" }')
   else
     not_applicable
@@ -203,7 +205,7 @@ check_space() (
       { at = substr($0, index($0, "/")) }
       $1 * $2 < bytes && 100 * $2 < (100 - percent) * $3 { printf "%s has only %d MB of free space.\n", at, $1 * $2 / 1000000; full = 1 }
       $4 && $5 < inodes { print at " has only " $5 " free inodes."; full = 1 }
-      END { exit NR ? full : 2 }' || { [ $? = 2 ] && not_verified "The free space could not be read."; }
+      END { exit NR ? full : 2 }' || { [ $? = 2 ] && fail_unknown "The free space could not be read."; }
 )
 
 # FOLDER… Later steps run programs in these. dpkg runs the scripts of packages in its own folder.
@@ -220,6 +222,13 @@ check_exec() (
 check_tools() (
   possible=$1
   shift
+  if [ "${installed_by-}" = container ]; then # that path is inside the container
+    for name; do
+      shift
+      [ "$name" = "${program-}" ] || set -- "$@" "$name"
+    done
+    possible=$(printf '%s\n' "$possible" | tr ' ' '\n' | grep -vxFe "${program-}") || true
+  fi
   [ $# -gt 0 ] || not_applicable
   need_tools "$@"
   # shellcheck disable=SC2086

@@ -82,6 +82,18 @@ repository_refresh() (
   esac || die "The package index could not be refreshed, so nothing was installed. Check this host's repositories and proxy."
 )
 
+# MANAGER PACKAGE… Prints the names of all packages that their installation would change. dnf and zypper list them in indented
+# lines, among other words. If they cannot be resolved, the installation itself says why.
+repository_changes() (
+  manager=$1
+  shift
+  case $manager in
+    apt) apt_run --simulate --allow-change-held-packages install "$@" | awk '$1 == "Inst" { sub(/:.*/, "", $2); print $2 }' ;;
+    dnf) with_proxy dnf --assumeno install "$@" | sed -n 's/^ //p' ;;
+    zypper) zypper_run install --dry-run "$@" | sed -n 's/^ //p' ;;
+  esac 2>/dev/null | tr -s ' ' '\n' | sed -n '/^[A-Za-z0-9][-+._A-Za-z0-9]*$/p' | sort -u
+)
+
 # DOWNLOAD-ONLY VERSION NAME…
 repository_get() (
   only=$1 wanted=$2
@@ -93,6 +105,10 @@ repository_get() (
     shift
     if [ "$manager" = dnf ]; then set -- "$@" "$name-$wanted"; else set -- "$@" "$name=$wanted"; fi
   done
+  # Before anything is installed, while the former version of each dependency can still be copied.
+  changed=$(repository_changes "$manager" "$@") || exit
+  # shellcheck disable=SC2086 # names have no spaces
+  secured_extend $changed || [ -z "$only" ] || exit
   case $manager in
     apt) apt_keep_holds apt_run --no-remove --allow-change-held-packages ${only:+--download-only} install "$@" ;;
     dnf) dnf_run install ${only:+--downloadonly} "$@" ;;

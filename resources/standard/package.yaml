@@ -31,7 +31,7 @@ preflight:
   reverted-files:
     title: The configuration has not changed since the upgrade began
     run: |
-      files=$(configuration_changes "$(secured_folder "$target_version")" | paste -sd ' ')
+      files=$(configuration_to_revert "$(secured_folder "$target_version")" | paste -sd ' ')
       [ -z "$files" ] || die "The rollback reverts these files: $files"
     cure: Copies are kept on the node. Apply any change that you still need afterwards.
     before: [roll-back]

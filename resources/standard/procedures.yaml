@@ -37,7 +37,9 @@ procedures:
     purpose: rollback
     needs-package: false
     target: $version
-    parameters: [{id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}]
+    parameters:
+      - {id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}
+      - {id: node-versions, type: text, title: Nodes that go back to another version, default: "", format: '(\S+=[0-9]\S* ?)*', example: db-2=3.4.30}
     repairs: [not-ready, not-serving, no-successor, node-error, configuration, packages, unit, same-version, peer-unreachable, backend-down]
     checks: [{id: all-nodes-ready}, {id: no-disagreements}, {id: no-foreign-work}, {id: node-conditions}]
     undo: To return to the newer version, upgrade again.
@@ -48,7 +50,9 @@ procedures:
     needs-package: false
     target: $version
     users: {cut-off: true, impact: "All nodes are stopped, go back to the former version, and are then started together."}
-    parameters: [{id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}]
+    parameters:
+      - {id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}
+      - {id: node-versions, type: text, title: Nodes that go back to another version, default: "", format: '(\S+=[0-9]\S* ?)*', example: db-2=3.4.30}
     repairs: [not-ready, not-serving, partition, no-owner, no-successor, node-error, configuration, packages, unit, same-version,
               peer-unreachable, backend-down, peers]
     checks: [{id: all-nodes-ready}, {id: no-foreign-work}]

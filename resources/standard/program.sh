@@ -36,7 +36,9 @@ path_owner() (
       if (seen && !open) { printf "%.0f\n", owner; exit }
       print "Several users can change " substr(open, index(open, "/")) ". Make it writable only by root." | "cat >&2"
       exit 1
-    }' /etc/passwd /etc/group -
+    }' /etc/passwd /etc/group - && exit
+  [ $? = 1 ] || note_unknown "/etc/passwd or /etc/group cannot be read."
+  exit 1
 )
 
 # USER COMMAND… Only root changes the user.

@@ -4,6 +4,8 @@
 #   names, state   what the upgrade replaces, and the version or checksum of each
 #   places         the files and folders of its configuration
 #   configuration  a copy of them
+#   added          the packages that the upgrade brings
+#   reverted       exists once a rollback has put the configuration back
 # shellcheck shell=sh disable=SC2154,SC2046,SC2016,SC2119,SC2120 # settings are variables; names are words
 
 secured_folder() { printf '%s\n' "$QUORATE_DIR/secured/${unit%.service}/${1#*:}"; }
@@ -62,6 +64,7 @@ secured_possible() (
   if [ -n "$packages" ] && [ -n "$target_version" ]; then
     case $(secured_state "${packages%% *}") in *[\ :]"$target_version"[-\ ]*) die "The package of $target_version is already installed." ;; esac
   fi
+  [ $# -gt 0 ] || [ -z "$packages" ] || fail_unknown "The package manager does not list $packages."
   [ $# -gt 0 ] || return 0
   bytes=$(case $installed_by in
     deb) dpkg-query --show --showformat '${Installed-Size}000\n' -- "$@" ;;
@@ -111,6 +114,7 @@ configuration_files() (
 package_secure() (
   kept=$(secured_folder "$source_version")
   secured_keep_findings || true # a full disk does not prevent the upgrade
+  rm -f "$kept/reverted"
   if secured_is_needed "$kept"; then echo "$source_version is already secured in $kept."; exit; fi
   names=$(secured_names)
   # shellcheck disable=SC2086
@@ -135,12 +139,66 @@ package_secure() (
   echo "Secured $source_version with its configuration in $kept."
 )
 
+# NAME… Adds those that are installed to the copy of $source_version, and notes the others as new. A repository may bring
+# dependencies that were not known when the copy was made.
+secured_extend() (
+  kept=$(secured_folder "${source_version:-none}")
+  [ -s "$kept/state" ] && cd "$kept/files" || exit 0
+  installed=$(secured_state "$@" | cut -d ' ' -f 1)
+  has_begun=$(! secured_is_needed "$kept" || echo yes)
+  for name; do
+    ! grep -qsxFe "$name" ../names ../added || continue
+    if ! printf '%s\n' "$installed" | grep -qxFe "$name"; then
+      [ "$installed_by" != deb ] || echo "$name" >>../added
+      continue
+    fi
+    if [ "$installed_by" = deb ]; then deb_obtain "$name"; else rpm_obtain "$name"; fi || exit
+    # The name comes after the file, so that an interruption leaves no name without one.
+    sync ./* && echo "$name" >>../names || exit
+    [ -n "$has_begun" ] || secured_state $(cat ../names) >../state
+  done
+  sync ../names ../state
+)
+
 # FOLDER. Prints the configuration files that were changed, removed or added since this copy was made.
 configuration_changes() {
   [ -f "$1/places" ] || return 0
-  { find "$1/configuration" -type f -printf '/%P\n'; configuration_files <"$1/places" | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true; } | sort -u |
+  { find "$1/configuration" -type f -printf '/%P\n'; observe cat "$1/places" | configuration_files | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true; } | sort -u |
     while read -r file; do cmp -s "$1/configuration$file" "$file" 2>/dev/null || printf '%s\n' "$file"; done
 }
+
+# FOLDER. Prints the files that a rollback would revert. After its first attempt, every change is the operator's repair.
+configuration_to_revert() { [ -e "$1/reverted" ] || configuration_changes "$1"; }
+
+# COMMAND… Runs a program that sees the configuration as a rollback to $target_version would leave it.
+with_secured_configuration() (
+  kept=$(secured_folder "$target_version")
+  empty=$kept/empty
+  pairs=$(configuration_to_revert "$kept" | while read -r file; do
+    [ -e "$file" ] || not_verified "$file will be restored, and cannot be tried before that."
+    if [ -f "$kept/configuration$file" ]; then
+      printf '%s\n' "$kept/configuration$file|$file"
+    else
+      : >"$empty" && printf '%s\n' "$empty|$file"
+    fi
+  done) || exit
+  status=0
+  with_files_replaced "$pairs" "$@" || status=$?
+  [ "$status" != 1 ] || [ -z "$pairs" ] || echo "The rollback would restore the configuration from $kept/configuration."
+  exit "$status"
+)
+
+# FOLDER. Makes the present files part of the copy, so that no later restore undoes a repair.
+configuration_adopt() (
+  configuration_changes "$1" | while read -r file; do
+    if [ -f "$file" ]; then
+      (cd / && cp -a --parents --remove-destination -t "$1/configuration" "${file#/}") || exit
+    else
+      rm -f "$1/configuration$file"
+    fi
+    echo "$file was changed after the last attempt, and stays as it is."
+  done
+)
 
 # FOLDER. Brings the secured configuration back. Whatever that replaces or removes is kept beside the folder.
 configuration_restore() (
@@ -166,6 +224,7 @@ secured_present() (
   [ -n "$(ls "$kept/files" 2>/dev/null)" ] || die "$target_version was not secured on this node: there is nothing in $kept/files. Copy the former package there."
   [ "$installed_by" != deb ] || for file in "$kept"/files/*.deb; do
     dpkg-deb --fsys-tarfile "$file" >/dev/null || die "$file is damaged. Replace it with the original package."
+    observe dpkg-deb --field "$file" Package >/dev/null || exit
   done
 )
 
@@ -204,6 +263,14 @@ package_roll_back() (
   # An installation that still waits for the service ends with it.
   systemctl stop -- "$unit" || true
   systemctl reset-failed -- "$unit" 2>/dev/null || true
-  package_wait && configuration_restore "$kept" && secured_install "$kept" && configuration_restore "$kept" || exit
+  package_wait || exit
+  [ ! -e "$kept/reverted" ] || configuration_adopt "$kept" || exit
+  configuration_restore "$kept" || exit
+  status=0
+  secured_install "$kept" || status=$?
+  # Also after a failure, so that whatever differs at the next attempt is the operator's work and not a package's.
+  configuration_restore "$kept" || exit
+  touch "$kept/reverted"
+  [ "$status" = 0 ] || exit "$status"
   rm -f "$kept/state" # the next upgrade makes a new copy
 )

@@ -2,7 +2,11 @@
 # Services under systemd. The argument is a unit, by default $unit.
 # shellcheck shell=sh disable=SC2154,SC2119,SC2120 # settings are variables
 
-service_property() { systemctl show -p "$1" --value -- "${2:-$unit}"; }
+service_property() {
+  systemctl show -p "$1" --value -- "${2:-$unit}" && return
+  [ -z "${2:-$unit}" ] || [ ! -d /run/systemd/system ] || note_unknown "systemd did not report $1 of ${2:-$unit}."
+  return 1
+}
 service_pid() { service_property MainPID "$@" | grep -x '[1-9][0-9]*'; }
 
 # Debian and SUSE leave a file. Red Hat's own tool is too slow for a poll, so this looks for a kernel or core library that was

@@ -58,7 +58,7 @@ trial_tree() {
   trap 'rm -rf "$q_made"' EXIT
   trap 'exit 143' HUP INT TERM
   mkdir "$q_made/tree" || exit
-  echo "$files" | while read -r file; do trial_unpack "$file" "$q_made/tree" || exit; done || not_verified "The package could not be unpacked."
+  echo "$files" | while read -r file; do trial_unpack "$file" "$q_made/tree" || exit; done || fail_unknown "The package could not be unpacked."
   chmod -R ug-s,go-w,a+rX "$q_made/tree" && chmod 755 "$q_made" || exit
   { [ -n "$q_kept" ] && mv -T "$q_made" "$q_kept" 2>/dev/null; } || trial=$q_made
 }
@@ -68,9 +68,11 @@ trial_tree() {
 with_next_program() (
   [ -n "${package-}${target_version-}" ] || { "$@"; exit; }
   if ! files=$(trial_files); then
+    ! is_occasion roll-back || not_verified "The former version cannot be tried before it is installed."
     ("$@") || exit
     not_verified "Only the installed version was tested. The new one is not on this host yet, or cannot be unpacked."
   fi
+  [ "$installed_by" != rpm ] || have cpio || have rpm2archive || not_verified "cpio is not installed, so the package cannot be unpacked."
   trial_tree
   next=$(find "$trial/tree" -type f -perm -100 \( -name "${program##*/}" -o -name "$(basename "$(readlink -f "$program")")" \) ! -path "$trial/tree/etc/*")
   [ "$installed_by" != pip ] || next=$program # its script only imports the module
@@ -87,6 +89,25 @@ with_next_program() (
   ("$@")
 )
 
+# PAIRS COMMAND… Runs a program that sees other files in place of some. PAIRS has lines of "STAND-IN|PATH". The host sees no change.
+with_files_replaced() (
+  pairs=$1
+  shift
+  [ -n "$pairs" ] || exec "$@"
+  unshare --mount true 2>/dev/null || not_verified "This host does not allow a private namespace for a trial."
+  exec unshare --mount sh -c '
+    printf "%s\n" "$0" | while IFS="|" read -r from to; do mount -n --bind -o ro "$from" "$to" || exit; done || exit 216
+    exec "$@"' "$pairs" "$@"
+)
+
+# ARGUMENT… Runs $program under with_next_program. Its modules must match its version, so it gets those that come with it.
+run_with_next_modules() (
+  pairs=$([ -z "${trial-}" ] || find "$trial/tree" -type f -path '*/modules/*.so' | while read -r file; do
+    [ ! -f "${file#"$trial/tree"}" ] || printf '%s\n' "$file|${file#"$trial/tree"}"
+  done)
+  if [ -n "$pairs" ]; then with_files_replaced "$pairs" "$program" "$@"; else run_trusted "$program" "$@"; fi
+)
+
 # PROGRAM ARGUMENT… Runs it without the host's network and processes. Only $scratch, an empty folder in memory, is writable.
 # Like run_trusted, it gives no more rights than those of whoever could have replaced PROGRAM or $program.
 isolated() (
@@ -96,6 +117,7 @@ isolated() (
   [ "$user" = 0 ] || set -- setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups --no-new-privs -- "$@"
   private='unshare --mount --net --ipc --pid --fork --kill-child --mount-proc'
   $private true 2>/dev/null || not_verified "This host does not allow a private namespace for a trial start."
+  ! have ip || observe ip -V >/dev/null || exit
   # A mount that another one hides cannot be changed, but cannot be reached either.
   TMPDIR=$scratch $private sh -c '
     mounts=$(findmnt -ln -O rw -o TARGET) && echo "$mounts" | while read -r at; do

@@ -56,7 +56,7 @@ unit_lines() (
     section == "[Service]" && sub(/[ \t]*=[ \t]*/, "=") {
       for (out = ""; (at = index($0, "%")); $0 = substr($0, at + 2)) { c = substr($0, at + 1, 1); out = out substr($0, 1, at - 1) (c in is ? is[c] : "%" c) }
       print out $0
-    }'
+    }' || fail_unknown "The files of the service $unit cannot be read."
 )
 
 # KEY. Prints its values since the last empty one. A caller that needs several can keep unit_lines in $unit_text.
@@ -112,7 +112,8 @@ unit_environment() (
           quote != "\"" && quote != q { print; next }
           { gsub(/\\"/, "\001", rest) }
           !sub(quote "[ \t]*", "", rest) { held = $0 " "; next }
-          { gsub("\001", "\"", rest); print substr($0, 1, at) rest }' "$file"
+          { gsub("\001", "\"", rest); print substr($0, 1, at) rest }' "$file" ||
+          fail_unknown "$file cannot be read."
       done
     done) || exit
   printf '%s\n' "$lines" | unset=" $(unit_values UnsetEnvironment) " awk -F = 'NF { last[$1] = $0 }
@@ -127,6 +128,7 @@ unit_prefix() (
   user=$(unit_value User) group=$(unit_value Group) folder=$(unit_value WorkingDirectory)
   user=${user:-root}
   ids=$(id -G "$user" 2>/dev/null) || die "The service $unit runs as the user $user, who does not exist."
+  observe setpriv --version >/dev/null || exit
   groups=''
   for name in $(unit_values SupplementaryGroups); do ids="$ids $(getent group "$name" | cut -d : -f 3)"; done
   for name in $ids; do groups=$groups${groups:+,}$name; done

@@ -10,3 +10,7 @@ file(APPEND ${quorate_test_list} "host_portable integration quoratectl\n")
 add_test(NAME host_certificates COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/certificates.sh ${CMAKE_SOURCE_DIR}/resources/standard)
 set_tests_properties(host_certificates PROPERTIES LABELS integration TIMEOUT 120)
 file(APPEND ${quorate_test_list} "host_certificates integration quoratectl\n")
+
+add_test(NAME host_definitions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/definitions.sh ${CMAKE_SOURCE_DIR}/resources/standard)
+set_tests_properties(host_definitions PROPERTIES LABELS integration TIMEOUT 120)
+file(APPEND ${quorate_test_list} "host_definitions integration quoratectl\n")

@@ -61,7 +61,7 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
         file.report, entry.value, word("actions.") + entry.key,
         file.known({"run", "request", "requests", "check", "check-timeout", "takes-node-away",
                     "repeatable", "restarts", "installs", "hands-over", "backup"},
-                   {"title", "destroys", "host", "updates"}));
+                   {"title", "destroys", "host", "updates", "repairs"}));
     // The slots of the standard procedures imply their flags.
     const auto isSlot = [&](const char* names) {
         return file.isFormat2() && matches(names, entry.key);
@@ -105,7 +105,8 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
     for (const Request& request : requestsOf(out.run).value_or(Requests{})) {
         out.backup = out.backup.isEmpty() ? request.save : out.backup;
     }
-    in.proseOrEmpty(word("title")); // StandardProcedures.h uses it
+    in.proseOrEmpty(word("title"));                         // StandardProcedures.h uses it
+    static_cast<void>(in.sequenceOrEmpty(word("repairs"))); // CommandChecks.h uses it
     if (in.has(word("destroys"))) {
         file.out.destroys[entry.key] = in.proseOrEmpty(word("destroys"));
     }

@@ -57,10 +57,11 @@ QString unitName(yaml::MapReader& in)
 HostKind readKind(const Reading& file, const yaml::Entry& entry)
 {
     yaml::MapReader in(file.report, entry.value, word("kinds.") + entry.key,
-                       fields({"title", "service", "upgrade", "voter", "settings"}));
+                       fields({"title", "service", "upgrade", "voter", "transient", "settings"}));
     HostKind kind{.title = in.has(word("title")) ? in.prose(word("title")) : Text(entry.key),
                   .isVoter = in.flagOr(word("voter"), true),
                   .isUpgraded = in.flagOr(word("upgrade"), true)};
+    static_cast<void>(in.flagOr(word("transient"), false)); // the Discoverer uses it
     yaml::MapReader defaults = section(file, in, "settings", file.out.settingIds);
     for (const yaml::Entry& setting : defaults.node().entries) {
         kind.settings[setting.key] = defaults.textOr(setting.key, {});

@@ -95,7 +95,8 @@ data_state() {
 # With the same quota, the next write would raise the alarm again.
 quota_has_room() (
   default_quota=2147483648 full_percent=80
-  etcd_alarms | grep -q NOSPACE || not_applicable
+  etcd_is_up || not_applicable
+  observe etcd_status | grep -q NOSPACE || not_applicable
   etcd_read_disk
   quota=$(etcd_option quota-backend-bytes 0) bytes=$(etcd_field dbSize)
   [ "$quota" != 0 ] || quota=$default_quota
@@ -112,19 +113,38 @@ clear_space_alarm() {
 }
 
 # etcd 3.4 cannot be asked directly, but it ignores a name and password unless authentication is on.
-uses_authentication() {
-  { (etcd_user=quorate-check etcd_password=none etcd_ctl member list) || etcd_http /v3/auth/authenticate -d '{}'; } 2>&1 |
-    grep -q 'authentication failed\|CommonName'
-}
+uses_authentication() (
+  said=$(etcd_user=quorate-check etcd_password=none etcd_ctl member list 2>&1) && [ -n "$said" ] && exit 1
+  case $said$(etcd_http /v3/auth/authenticate -d '{}' 2>&1) in
+    *'authentication failed'* | *CommonName*) ;;
+    *'authentication is not enabled'*) exit 1 ;;
+    *) fail_unknown "etcd did not tell whether user authentication is on." ;;
+  esac
+)
+
+# The obstacle is in the data, and outlasts the option that let it in. A trial start has no data, and cannot meet it.
+check_v2_data() (
+  tool=$(program_beside "$program" etcdutl) ||
+    fail_unknown "etcdutl is not installed, so the member's data was not searched for v2 keys."
+  set -- --data-dir "$data_dir"
+  [ "$wal_dir" = "$data_dir/member/wal" ] || set -- "$@" --wal-dir "$wal_dir"
+  said=$(run_trusted "$tool" check v2store "$@" 2>&1) || true
+  case $said in
+    *'No custom content found'*) ;;
+    *'custom content'*) die "The member holds v2 data, with which etcd 3.6 does not start. Migrate and delete it first." ;;
+    *) fail_unknown "etcdutl check v2store failed: $(printf '%s\n' "$said" | tail -n 1)" ;;
+  esac
+)
 
 upgrade_is_supported() (
   ! is_occasion roll-back || not_applicable
-  running=$(etcd_field version) || not_verified "etcd did not report its version."
+  running=$(etcd_field version) || etcd_unanswered "etcd did not report its version."
   case $running:$target_version in
     3.4.*:3.5*) ! uses_authentication || die "etcd does not support a rolling upgrade from 3.4 to 3.5 while user authentication is on." ;;
     3.5.*:3.6*)
       etcd_read_disk
-      ! etcd_is_on enable-v2 || die "enable-v2 is set, but etcd 3.6 has no v2 API. Migrate its clients and data first." ;;
+      ! etcd_is_on enable-v2 || die "enable-v2 is set, but etcd 3.6 has no v2 API. Migrate its clients and data first."
+      check_v2_data ;;
     *) not_applicable ;;
   esac
 )
@@ -140,6 +160,7 @@ leading_id() (
 # quorum check has just asked it on its own host.
 successor() (
   etcd_read_process
+  etcd_read_members || true
   connected=$(metrics) || true
   etcd_members | etcd_member_lines | while read -r id role peer client _; do
     [ "$id" != "$1" ] && [ "$role" = voter ] && [ -n "$client" ] || continue
@@ -178,9 +199,10 @@ snapshot_from_gateway() (
 retire_member() { [ -z "$unit" ] || systemctl disable --now -- "$unit"; }
 
 # What cannot be verified does not block.
-is_safe_to_start() {
-  for check in etcd_check_flags etcd_check_data; do etcd_for_each_start "$check" || [ $? != 1 ] || return; done
-}
+is_safe_to_start() (
+  need_check etcd_for_each_start etcd_check_flags
+  need_check etcd_for_each_start etcd_check_data
+)
 
 restart_and_rejoin() (
   rejoin_seconds=120

@@ -18,7 +18,7 @@ settings:
   - {id: etcd-password, title: Password of the etcd user, secret: true, optional: true}
 
 kinds:
-  learner: {title: Learner, voter: false}
+  learner: {title: Learner, voter: false, transient: true}
 
 discover:
   answers:
@@ -145,19 +145,19 @@ preflight:
     before: [install]
   snapshot-space:
     title: There is space for a snapshot
-    run: bytes=$(etcd_field dbSize) || not_verified "etcd did not report its size."; need_space "$QUORATE_DIR" "$bytes"
+    run: bytes=$(etcd_field dbSize) || etcd_unanswered "etcd did not report its size."; need_space "$QUORATE_DIR" "$bytes"
     cure: Free some disk space on the node.
     before: [take-backup]
   defragment-space:
     title: There is space for a copy of the database
-    run: bytes=$(etcd_field dbSizeInUse) && etcd_read_process || not_verified "etcd did not report its size."; need_space "$data_dir" "$bytes"
+    run: bytes=$(etcd_field dbSizeInUse) && etcd_read_process || etcd_unanswered "etcd did not report its size."; need_space "$data_dir" "$bytes"
     cure: Free some disk space on the node.
     before: [defragment]
   cluster-version:
     title: The cluster version still allows the old program
     run: |
       [ -n "$target_version" ] || not_applicable
-      now=$(etcd_http /version -f 2>/dev/null | json_flatten | value_of etcdcluster | grep -o '^[0-9]*\.[0-9]*') || not_verified "etcd did not report the cluster version."
+      now=$(etcd_http /version -f 2>/dev/null | json_flatten | value_of etcdcluster | grep -o '^[0-9]*\.[0-9]*') || etcd_unanswered "etcd did not report the cluster version."
       printf '%s\n' "$now" "$target_version" | sort -CV || die "The cluster version has risen to $now, so etcd $target_version would not start."
     cure: "Two ways remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot from before the upgrade."
     before: [roll-back]
@@ -165,6 +165,11 @@ preflight:
     title: The member's data can be replaced
     run: etcd_restore_check
     cure: Correct this, then restore again.
+    before: [unpack-snapshot]
+  peer-urls:
+    title: The member listens where the restore registers it
+    run: etcd_restore_check_urls
+    cure: Set initial-advertise-peer-urls to the URL at which the other members reach this one.
     before: [unpack-snapshot]
   revisions:
     title: Revisions keep rising after the restore
@@ -193,7 +198,9 @@ recovery:
       gets a copy from the leader. Never restore a snapshot on one member alone.
     when: [diverged, data-lost, corrupt]
   - title: Restore a snapshot
-    text: Only if the cluster cannot be repaired. Every change since the snapshot is lost.
+    text: >-
+      Only if the cluster cannot be repaired. Every change since the snapshot is lost, so if a member still runs, create a backup
+      first. That works without quorum.
     procedure: etcd-restore
 
 tasks:
@@ -204,7 +211,7 @@ actions:
   take-backup:
     title: Take and download a snapshot
     run: |
-      etcd_data_agrees || [ $? != 1 ]
+      etcd_data_agrees || [ $? != 1 ] # a backup is never refused for want of a comparison
       if has_etcdctl; then snapshot_with_etcdctl; else snapshot_from_gateway; fi
       etcd_snapshot_intact "$backup"
     check: test -s "$backup"
@@ -296,14 +303,14 @@ actions:
   describe-cluster: {check: etcd_describe_cluster}
   check-newcomer: {check: etcd_check_newcomer}
   remove-member: {run: etcd_remove_member}
-  retire-member: {run: retire_member}
+  retire-member: {run: retire_member, repairs: [data, data-agrees, quota, peers]}
   add-member: {run: etcd_add_learner}
   join-cluster: {run: etcd_join}
   promote-member: {run: etcd_promote, check: serves_reads}
 
   check-backup: {check: etcd_snapshot_check}
   test-restore: {run: etcd_snapshot_test, takes-node-away: false}
-  read-peer: {run: etcd_restore_describe, takes-node-away: false, repeatable: true}
+  read-peer: {run: unless_unknown etcd_restore_describe, takes-node-away: false, repeatable: true}
   read-clock: {run: date -u +%FT%TZ, takes-node-away: false, repeatable: true}
   unpack-snapshot: {run: etcd_restore_unpack, takes-node-away: false, repeatable: true}
   stop-for-restore: {run: etcd_restore_stop, repeatable: true}

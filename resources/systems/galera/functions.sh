@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2030,SC2031 # settings and captured values are variables
+# shellcheck shell=sh disable=SC2154,SC2030,SC2031,SC2015 # settings and captured values are variables
 
 # While systemd listens for the server, any connection starts it. Some of Debian's packages enable that.
 starts_on_demand() { systemctl -q is-active -- "${unit%.service}.socket" 2>/dev/null; }
@@ -17,7 +17,18 @@ sql() {
   if starts_on_demand && ! service_pid >/dev/null; then echo "MariaDB is not running." >&2; return 1; fi
   timeout "${sql_seconds:-3}" mariadb -NBe "$1"
 }
-is_primary() { sql "show global status like 'wsrep_cluster_status'" 2>/dev/null | cut -f 2 | grep -qx Primary; }
+is_up() { [ "$(service_property ActiveState)" = active ]; }
+
+# STATEMENT. For a decision: a server that runs must answer. One that is down prints nothing.
+ask_server() {
+  ! is_up || observe sql "$1" || fail_unknown "MariaDB runs, but cannot be asked. Give its password, or stop it if it hangs."
+}
+
+is_primary() {
+  [ "$kind" != arbiter ] || return
+  cluster_status=$(ask_server "show global status like 'wsrep_cluster_status'") || exit
+  [ "${cluster_status##*[[:space:]]}" = Primary ]
+}
 
 # STATUS. A busy node also requests flow control, but keeps committing.
 is_stalled() {
@@ -26,19 +37,48 @@ is_stalled() {
   committed=$(sql "show global status like 'wsrep_last_committed'") && printf '%s\n' "$1" | grep -qxF "$committed"
 }
 
-# Sets $arguments, the $defaults among them, and $options: NAME=VALUE for everything that the next start would get.
+# Prints the server's command line at its next start, one word a line. Since 10.11.19, the unit has a shell that first recovers the
+# position. A command that is not understood could hide any option.
+start_command() (
+  unclear="The command of the service $unit is not understood, so the server's options are not known."
+  # shellcheck disable=SC2034 # the library reads it
+  unit_text=$(unit_lines)
+  variables=$(unit_environment && observe systemctl show-environment | sed "s/=\$'\(.*\)'\$/=\1/") || exit
+  words=$(unit_command "$variables")
+  if printf '%s\n' "$words" | sed -n '1s|.*/||; 1,2p' | paste -sd ' ' | grep -qxE '(ba|da)?sh -c'; then
+    script=$(printf '%s\n' "$words" | sed -n 3p)
+    last=${script##*;}
+    before=$(printf %s "${script%"$last"}" | sed -E 's/VAR=(`[^`]*galera_recovery[^`]*`)?//g')
+    ! printf '%s\n' "$before" | grep -qE '[A-Za-z_0-9]=|(^|[;&|]) *(\.|source|eval|read) ' || fail_unknown "$unclear"
+    ! printf '%s\n' "$last" | grep -qE '[`|&(]|[^ ]\$' || fail_unknown "$unclear"
+    words=$(printf '%s\n' "$last" | unit_words "$variables")
+  fi
+  printf '%s\n' "$words" | awk '
+    found && !/^--/ { found = 0; exit }
+    found || /(^|\/)(mariadbd|mysqld)$/ { found = 1; print }
+    END { exit !found }' || fail_unknown "$unclear"
+)
+
+# Sets the $server, its $arguments, the $defaults among them, and $options: NAME=VALUE for everything that the next start would get.
 # shellcheck disable=SC2086 # one option a word
 read_options() {
   [ "$kind" != arbiter ] || not_applicable
-  arguments=$(unit_text=$(unit_lines) unit_command | grep '^--') || true
+  arguments=$(start_command) || exit
+  server=$(printf '%s\n' "$arguments" | head -n 1)
+  arguments=$(printf '%s\n' "$arguments" | sed 1d)
   defaults=$(printf '%s\n' "$arguments" | grep '^--defaults-') || true
-  options=$({ my_print_defaults $defaults --mysqld; printf '%s\n' "$arguments"
-    systemctl show-environment | grep '^_WSREP\|^MYSQLD_OPTS' | grep -o -e "--[^ ']*"; } |
-    awk -F = 'sub(/^--(loose[-_])?/, "") { name = $1; gsub(/_/, "-", name); print name (NF > 1 ? substr($0, length(name) + 1) : "=on") }')
+  options=$(observe my_print_defaults $defaults --mysqld) || exit
+  options=$(printf '%s\n' "$options" "$arguments" | awk -F = 'sub(/^--(loose[-_])?/, "") {
+    name = $1; gsub(/_/, "-", name); print name (NF > 1 ? substr($0, length(name) + 1) : "=on") }')
 }
 disk_option() { printf '%s\n' "$options" | value_of "$1"; }
 is_on() { disk_option "$1" | grep -qix 'on\|true\|yes\|[1-9]'; }
-data_folder() { disk_option datadir | grep . || echo /var/lib/mysql; }
+# The default is compiled into the program, and differs between distributions.
+data_folder() (
+  folder=$(disk_option datadir)
+  [ -n "$folder" ] || folder=$(as_unit "$server" --no-defaults --help --verbose 2>/dev/null | sed -n 's/^datadir  *//p')
+  case $folder in /*) realpath -m "$folder" ;; *) fail_unknown "$server did not report its data folder." ;; esac
+)
 provider_options() { disk_option wsrep-provider-options | tr -d ' ' | tr ';' '\n'; }
 
 # A server without the Galera library is a plain MariaDB.
@@ -47,10 +87,10 @@ find_galera() (
   facts=$(service_facts ${unit:-$service_units})
   unit=$(printf '%s\n' "$facts" | value_of unit)
   case $facts in '') exit 0 ;; *garb*) printf '%s\n' "$facts"; exit ;; esac
-  read_options
+  options=$(read_options && printf '%s\n' "$options") || true
   grep -qs libgalera "/proc/$(service_pid)/maps" || is_on wsrep-on || exit 0
   printf '%s\n' "$facts"
-  { printf '%s\n' "$options"; provider_options; } | awk -F = -v data="$(data_folder)" '
+  { printf '%s\n' "$options"; provider_options; } | awk -F = -v data="$(readlink "/proc/$(service_pid)/cwd")" '
     BEGIN { use["ssl-cert"] = "server"; use["ssl-ca"] = "CA"; use["socket.ssl_cert"] = "peer"; use["socket.ssl_ca"] = "peer CA" }
     $1 in use && $2 != "" { file[$1] = ($2 ~ /^\// ? "" : data "/") $2 }
     END { for (name in file) print "certificate=" use[name] "|" file[name] }' | sort
@@ -76,17 +116,24 @@ check_flags() {
 # With --help, the server checks its options and exits. It gets an empty data folder, so the installed plugins have to be named.
 validate_options() (
   set -f
-  plugins=$(sql 'select group_concat(distinct dl separator ";") from mysql.plugin' 2>/dev/null | grep -vx NULL) || true
+  plugins=$(ask_server 'select group_concat(distinct dl separator ";") from mysql.plugin' | grep -vx NULL) || true
   messages=$([ -z "${trial:-}" ] || find "$trial/tree" -path '*/english/errmsg.sys' | sed 's|/english/.*||; q')
-  code=0
   # shellcheck disable=SC2086 # one option a word
-  said=$(isolated "$program" $arguments --datadir=/dev/shm --skip-log-error ${plugins:+"--plugin-load-add=$plugins"} \
-    ${messages:+"--lc-messages-dir=$messages"} --help --verbose 2>&1 >/dev/null) || code=$?
+  said=$(exec 3>&1; {
+    isolated "$program" $arguments --datadir=/dev/shm --skip-log-error ${plugins:+"--plugin-load-add=$plugins"} \
+      ${messages:+"--lc-messages-dir=$messages"} --help --verbose || echo "status $?" >&2
+  } 2>&3 | sed -n 's/^datadir .*/options listed/p')
   if error=$(printf '%s\n' "$said" | grep -vF '[Warning]' | grep -m 1 'unknown \(variable\|option\)\|while setting\|in config file\|defaults handling\|requires an arg'); then
     case $said in *"Can't open shared library"*) not_verified "A plugin could not be loaded for the test: ${error#*] }" ;; esac
     die "MariaDB would not start: ${error#*] }"
   fi
-  [ "$code" = 0 ] || not_verified "$(printf '%s\n' "$said" | grep -v 'Warning\|Aborting' | tail -n 1)"
+  last=$(printf '%s\n' "$said" | grep -v 'Warning\|Aborting\|^status \|^options listed' | tail -n 1)
+  case $said in
+    *'status 213'*) not_verified "$last" ;;
+    *'status '[0-9]*) fail_unknown "$program failed to test its options. $last" ;;
+    *'options listed'*) ;;
+    *) fail_unknown "$program did not list its options." ;;
+  esac
 )
 
 check_configuration() {
@@ -94,8 +141,11 @@ check_configuration() {
   for file in "$(disk_option wsrep-provider)" "$(disk_option ssl-key)" "$(provider_options | value_of socket.ssl_key)"; do
     case $file in /*) as_unit test -r "$file" || die "The service $unit cannot read $file." ;; esac
   done
-  if running=$(sql 'select @@wsrep_cluster_name' 2>/dev/null) && name=$(disk_option wsrep-cluster-name | grep .); then
-    [ "$name" = "$running" ] || die "wsrep_cluster_name is $name in the configuration, but the cluster is named $running."
+  if is_up; then
+    running=$(ask_server 'select @@wsrep_cluster_name') name=$(disk_option wsrep-cluster-name)
+    [ "${name:-$running}" = "$running" ] || die "wsrep_cluster_name is $name in the configuration, but the cluster is named $running."
+    running=$(realpath -m "$(ask_server 'select @@datadir')") next=$(data_folder)
+    [ "$next" = "$running" ] || die "MariaDB has its data in $running, but would restart with $next."
   fi
   with_next_program validate_options
 }
@@ -108,13 +158,31 @@ check_state_transfer() {
 
 check_dump_space() {
   [ "$kind" != arbiter ] || not_applicable
-  bytes=$(sql_seconds=50 sql 'select coalesce(sum(data_length), 0) from information_schema.tables') || not_verified "MariaDB did not report its size."
+  bytes=$(sql_seconds=50 sql 'select coalesce(sum(data_length), 0) from information_schema.tables') && [ -n "$bytes" ] ||
+    fail_unknown "MariaDB did not report its size."
   need_space "$QUORATE_DIR" "$bytes"
 }
 
+# A failed installation may have left a program that does not run, so the package is asked too.
+installed_series() {
+  { run_trusted "$program" --no-defaults --version | sed -n 's/.* Ver //p'
+    if [ "$installed_by" = rpm ]; then rpm -q --qf '%{VERSION}\n' -- "${packages%% *}"
+    else dpkg-query --show --showformat '${source:Upstream-Version}\n' -- "${packages%% *}"; fi
+  } 2>/dev/null | grep -oE '^[0-9]+\.[0-9]+' | grep -m 1 . || fail_unknown "$program did not report its version."
+}
+
 check_series() {
-  series=$(run_trusted "$program" --no-defaults --version | sed -n 's/.* Ver \([0-9]*\.[0-9]*\)\..*/\1/p' | grep .) || not_verified "$program did not report its version."
+  series=$(installed_series) || exit
   case $target_version in '' | "$series".*) ;; *) die "MariaDB $series is installed, and $target_version is of another release series." ;; esac
+}
+
+# A dry run of rpm runs no scripts, so it cannot meet this refusal. By then, the other packages would have been upgraded.
+check_rpm_series() {
+  [ "$installed_by" = rpm ] && [ -n "$package_dir" ] || not_applicable
+  series=$(installed_series) || exit
+  case $target_version in "$series".*) exit 0 ;; esac
+  ! observe_list rpm -qp --scripts "$package_dir"/*.rpm | grep -i 'manual upgrade is required' >/dev/null ||
+    die "These rpm files refuse to replace MariaDB $series, which is of another release series."
 }
 
 no_primary() { ! is_primary || die "This node is in a primary component, so the cluster still exists."; }
@@ -130,42 +198,142 @@ stop_node() {
   systemctl stop -- "$unit"
 }
 
-# Prints HISTORY:NUMBER, or "none" if Galera does not trust the data. After a crash, only InnoDB knows the number.
-# shellcheck disable=SC2086 # one option a word
-read_position() {
+# FOLDER. Prints HISTORY:NUMBER from grastate.dat. Galera writes the number -1 while it runs, and a history of zeros while it
+# changes a schema or once it has been voted out.
+saved_position() { awk '$1 == "uuid:" { id = $2 } $1 == "seqno:" { print id ":" $2 }' "$1/grastate.dat" 2>/dev/null || true; }
+is_position() { printf '%s\n' "$1" | grep -v '^00000000-' | grep -qxE '[-0-9a-f]{36}:[0-9]+'; }
+
+# Prints HISTORY:NUMBER, with " recovered" if only InnoDB knows the history. It prints "none" only for a server without any
+# database of its own: whatever has data and no position may have the latest writes.
+# shellcheck disable=SC2046 # one option a word
+read_position() (
   stop_node
   read_options
-  position=$(awk '$1 == "uuid:" { id = $2 } $1 == "seqno:" { print id ":" $2 }' "$(data_folder)/grastate.dat") || true
-  case $position in
-    '' | 00000000-*) position=none ;;
-    *:-1) position=$(as_unit galera_recovery $defaults) ;;
-  esac
-  position=${position#*=}
-  echo "${position%%,*}"
-}
+  data=$(data_folder) || exit
+  remedy="Repair that and retry. If its data is not needed, move the contents of $data elsewhere and retry."
+  need_mounted "$data" || exit
+  [ -d "$data" ] ||
+    fail_unknown "The data folder $data does not exist. Correct datadir and retry. If the data is lost, create it empty."
+  folders=$(observe_list find "$data/" -mindepth 1 -maxdepth 1 -xtype d ! -name lost+found ! -name '.*' -printf '%f\n') || exit
+  if [ -z "$folders" ]; then
+    echo none
+    exit
+  fi
+  saved=$(saved_position "$data")
+  if is_position "$saved"; then
+    echo "$saved"
+    exit
+  fi
+  # Half of a copy has the donor's position, but not all of its data.
+  for marker in sst_in_progress wsrep_sst.pid rsync_sst.pid; do
+    [ ! -e "$data/$marker" ] || fail_unknown "A state transfer into $data was interrupted ($marker). $remedy"
+  done
+  recovered=$(as_unit galera_recovery $(printf '%s\n' "$arguments" | grep -v '^--wsrep.\(new.cluster\|start.position\)')) ||
+    fail_unknown "galera_recovery failed, so the position of this server is not known. $remedy"
+  recovered=${recovered#*=}
+  recovered=${recovered%%,*}
+  if is_position "$recovered"; then
+    if [ "${recovered%:*}" = "${saved%:*}" ]; then echo "$recovered"; else echo "$recovered recovered"; fi
+  elif [ -n "$recovered" ] && ! printf '%s\n' "$folders" | grep -qvxE 'mysql|performance_schema|sys'; then
+    echo none
+  else
+    fail_unknown "This server has data, but neither grastate.dat nor InnoDB knows its position. $remedy"
+  fi
+)
 
-most_advanced() {
-  [ "$(printf %s "$all_position" | wc -l)" = "$(echo "$nodes" | wc -w)" ] || die "The position of a node is missing, so the most advanced one is not known."
-  known=$(printf %s "$all_position" | grep ':[0-9]*$' | sed 's/:\([0-9]*\)$/ \1/' | sort -k 3,3nr -k 1,1 | grep .) || die "No node has usable data. Restore a backup."
-  [ "$(echo "$known" | cut -d ' ' -f 2 | sort -u | wc -l)" = 1 ] || die "The nodes have different histories, so you must choose one by hand: $(echo "$known" | xargs)"
-  echo "${known%% *}"
-}
+# Of two at the same position, the one that Galera still vouches for comes first.
+most_advanced() (
+  [ "$(printf %s "$all_position" | wc -l)" = "$(echo "$nodes" | wc -w)" ] ||
+    die "The position of a node is missing, so the most advanced one is not known."
+  # NODE HISTORY NUMBER RECOVERED
+  known=$(printf %s "$all_position" | awk '$2 != "none" { split($2, part, ":"); print $1, part[1], part[2], NF - 2 }')
+  [ -n "$known" ] || die "No node has any data. Restore a backup."
+  [ "$(echo "$known" | cut -d ' ' -f 2 | sort -u | wc -l)" = 1 ] ||
+    die "The nodes have different histories, so you must choose one by hand: $(printf %s "$all_position" | xargs)"
+  echo "$known" | sort -k 3,3nr -k 4,4n -k 1,1 | sed 's/ .*//; q'
+)
 
 # Every listed node is stopped by now, so whatever still listens was left out.
-form_cluster() {
+need_members_stopped() (
   connect_seconds=3
-  first=$(most_advanced)
-  echo "The most advanced node is $first."
-  [ "$first" = "$node" ] && ! is_primary || return 0
-  stop_node
-  read_options
+  need_tools bash
   for address in $(disk_option wsrep-cluster-address | sed 's|.*://||; s/?.*//; s/,/ /g'); do
     case ${address##*]} in *:*) ;; *) address=$address:4567 ;; esac
+    host=$(echo "${address%:*}" | tr -d '[]')
     # shellcheck disable=SC2016
-    ! timeout "$connect_seconds" bash -c ': <"/dev/tcp/$0/$1"' "$(echo "${address%:*}" | tr -d '[]')" "${address##*:}" 2>/dev/null ||
+    ! timeout "$connect_seconds" bash -c ': <"/dev/tcp/$0/$1"' "$host" "${address##*:}" 2>/dev/null ||
       die "A member is still running at $address. Stop it, then start this recovery again."
   done
-  as_unit sed -i 's/^safe_to_bootstrap:.*/safe_to_bootstrap: 1/' "$(data_folder)/grastate.dat"
-  systemctl reset-failed -- "$unit" 2>/dev/null || true
-  galera_new_cluster "$unit" || service_failure
+)
+
+# FOLDER. A power cut can leave this file empty, and the first start would then fail.
+remove_empty_view() { [ -s "$1/gvwstate.dat" ] || rm -f "$1/gvwstate.dat"; }
+
+prepare_start() {
+  stop_socket
+  (read_options && data=$(data_folder) && remove_empty_view "$data") || true # the start itself says what else is wrong
 }
+
+# Prints "HISTORY:LAST:OLDEST" on the node that forms the cluster, with the oldest write that it can still send, and "none" elsewhere.
+form_cluster() (
+  first=$(most_advanced) || exit
+  echo "The most advanced node is $first."
+  if [ "$first" != "$node" ]; then
+    echo none
+    exit
+  fi
+  if ! is_primary; then
+    stop_node
+    read_options
+    data=$(data_folder) || exit
+    need_members_stopped
+    [ ! -e "$data/grastate.dat" ] || as_unit sed -i 's/^safe_to_bootstrap:.*/safe_to_bootstrap: 1/' "$data/grastate.dat"
+    remove_empty_view "$data"
+    systemctl reset-failed -- "$unit" 2>/dev/null || true
+    galera_new_cluster "$unit" || service_failure
+  fi
+  observe sql "show global status like 'wsrep%'" | awk '{ is[$1] = $2 }
+    END { print is["wsrep_cluster_state_uuid"] ":" is["wsrep_last_committed"] ":" is["wsrep_local_cached_downto"] }'
+)
+
+# A joiner that the new cluster cannot bring up to date from its cache gets a full copy, which wipes its data folder. So that is
+# copied first. Moving it instead would force a full transfer on a joiner that needs none.
+keep_joiner_data() (
+  [ "$position" != none ] && [ "$formed" = none ] && ! is_up || exit 0
+  read_options
+  data=$(data_folder) || exit
+  if printf %s "$all_formed" | awk -v own="$position" '
+    split(own, ours, ":") && split($2, theirs, ":") == 3 && own !~ / / && ours[1] == theirs[1] {
+      found = ours[2] == theirs[2] || ours[2] + 1 >= theirs[3] + 0 && theirs[3] + 0 > 0
+    }
+    END { exit !found }'; then
+    echo "An incremental transfer is enough, so nothing is overwritten."
+    exit
+  fi
+  copy=$data.before-$(echo "${position%% *}" | sed 's/-.*:/-/')
+  if [ -d "$copy" ]; then
+    echo "The data is already kept in $copy."
+  elif reason=$(need_room_to_keep "$data" 2>&1); then
+    keep_by_copying "$data" "$copy"
+  else
+    echo "A full transfer will overwrite the data, and no copy is kept. $reason"
+  fi
+)
+
+# A joiner that has failed never joins, however long the run waits.
+await_join() (
+  while [ "$(service_property ActiveState)" = activating ] || [ -n "$(service_property Job)" ]; do
+    [ "$(service_property SubState)" != auto-restart ] || break
+    sleep 1
+  done
+  is_up || service_failure
+)
+
+# Notes what the confirmation cannot know.
+check_room_to_keep() (
+  read_options
+  data=$(data_folder) || exit
+  [ -d "$data" ] || not_applicable
+  reason=$(need_room_to_keep "$data" 2>&1) ||
+    die "If this server needs a full transfer, its data is overwritten and no copy is kept. $reason"
+)

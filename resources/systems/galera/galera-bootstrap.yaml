@@ -9,14 +9,15 @@ source: {document: MariaDB documentation, section: Resetting the quorum}
 users:
   cut-off: true
   impact: All nodes are stopped. The one with the most transactions forms a new cluster, and the others join it.
-undo: Galera may overwrite the data of the joining nodes with a full copy. That cannot be undone.
+undo: A joining node that needs a full transfer is overwritten. Where there is room, its data folder is copied first.
 repairs: [not-ready, not-serving, partition, diverged, node-error]
 stabilisation: 10 s
 checks: [all-nodes-ready]
 parameters:
   - {id: hosts-off, type: text, title: Hosts that are confirmed to be off, default: ""}
 values:
-  - {id: position, title: Position in the cluster's history, format: 'none|[-0-9a-f]{36}:-?[0-9]+'}
+  - {id: position, title: Position in the cluster's history, format: 'none|[-0-9a-f]{36}:[0-9]+( recovered)?'}
+  - {id: formed, title: History and cache of the new cluster, format: 'none|[-0-9a-f]{36}:-?[0-9]+:-?[0-9]+'}
 obligations:
   - {id: stopped, title: The service is stopped}
 steps:
@@ -31,8 +32,16 @@ steps:
         - on-nodes:
             kinds: [member]
             steps:
-              - {do: run, action: bootstrap, title: Form the cluster if this node is the most advanced, expected: 3 s, limit: 1 h}
+              - {do: run, action: bootstrap, capture: formed, title: Form the cluster if this node is the most advanced, expected: 3 s, limit: 1 h}
+        - on-nodes:
+            kinds: [member]
+            steps:
+              - {do: run, action: keep-data, title: Copy the data if a full transfer will overwrite it, expected: 5 s, limit: 4 h}
         - on-nodes:
             steps:
               - {do: run, action: start-stopped, closes: stopped, title: Start the service, expected: 2 s, limit: 5 min}
-        - {do: wait-all-ready, title: Wait until all nodes are in sync, expected: 30 s, limit: 2 h}
+        - on-nodes:
+            kinds: [member]
+            steps:
+              - {do: run, action: await-join, title: Wait until the server has joined, expected: 10 s, limit: 2 h}
+        - {do: wait-all-ready, title: Wait until all nodes are in sync, expected: 10 s, limit: 2 h}

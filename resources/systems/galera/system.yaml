@@ -100,6 +100,17 @@ preflight:
     run: check_series
     cure: Install the former series on empty data folders, and restore the backup from before the upgrade.
     before: [roll-back]
+  rpm-series:
+    title: The rpm files accept the installed release series
+    run: check_rpm_series
+    cure: Follow MariaDB's instructions for a major upgrade, which remove the server's package first.
+    before: [install]
+  keep-data:
+    title: Room for the data that a full transfer would overwrite
+    run: check_room_to_keep
+    cure: Free some disk space, or copy the data folder elsewhere first.
+    before: [keep-data]
+    severity: info
   no-primary:
     title: The cluster has no primary component
     run: no_primary
@@ -118,7 +129,7 @@ recovery:
     text: Look for a table lock, a schema change or a full disk on that node. Setting wsrep_desync to ON there lets the others continue.
     when: [flow-control]
   - title: Start Galera from its most advanced node
-    text: Use this if no node is in a primary component. It compares the nodes' positions, so that no committed write is lost.
+    text: Use this if no node is in a primary component. It compares the nodes' positions, and stops if one of them is not known.
     procedure: galera-bootstrap
   - title: Restore a dump
     text: Only if no node has usable data. Bootstrap one empty server, load the latest backup with the mariadb client, and start the others.
@@ -137,11 +148,13 @@ actions:
     backup: galera.sql
   start-stopped:
     run: |
-      service_pid >/dev/null || stop_socket
+      service_pid >/dev/null || prepare_start
       service_enqueue start
   stop-for-bootstrap: {run: stop_node, repeatable: true}
-  read-position: {run: 'if [ "$kind" = arbiter ]; then echo none; else read_position; fi', takes-node-away: false, repeatable: true}
-  bootstrap: {run: form_cluster, takes-node-away: false, repeatable: true}
+  read-position: {run: 'if [ "$kind" = arbiter ]; then echo none; else unless_unknown read_position; fi', takes-node-away: false, repeatable: true}
+  bootstrap: {run: unless_unknown form_cluster, takes-node-away: false, repeatable: true}
+  keep-data: {run: unless_unknown keep_joiner_data, takes-node-away: false, repeatable: true}
+  await-join: {run: await_join, takes-node-away: false, repeatable: true}
 
 procedures:
   upgrade:

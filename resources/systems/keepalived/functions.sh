@@ -98,7 +98,9 @@ vrrp_validate() (
   [ -s "$config_file" ] || die "$config_file is missing or empty."
   path=$(service_property ExecStart "$keepalived_unit" | sed -n 's/^{ path=\([^ ]*\/keepalived\) .*/\1/p')
   identity=$(pid=$(service_pid "$keepalived_unit") && process_option "$pid" -i --config-id) || true
-  run_trusted "${path:=keepalived}" --help 2>&1 | grep -q -e --config-test || not_verified "$path cannot test its configuration."
+  help=$(run_trusted "${path:=keepalived}" --help 2>&1) || true
+  case $help in *--use-file*) ;; *) fail_unknown "$path does not run. $help" ;; esac
+  printf '%s\n' "$help" | grep -q -e --config-test || not_verified "$path cannot test its configuration."
   if ! said=$(run_trusted "$path" -t -f "$config_file" ${identity:+-i "$identity"} 2>&1); then
     known=$(journalctl -q -o cat "_SYSTEMD_INVOCATION_ID=$(service_property InvocationID "$keepalived_unit")" | sed 's/^([^)]*Line [0-9]*) //' | sort -u)
     said=$(printf '%s\n' "${said:-The test failed without a message.}" |
@@ -240,7 +242,8 @@ haproxy_files() (
 haproxy_configuration() {
   haproxy_files | while read -r path; do
     if [ -d "$path" ]; then set -- "$path"/*.cfg; else set -- "$path"; fi
-    sed "s/#.*//; s/[\"']//g" -- "$@"
+    [ -e "$1" ] || [ ! -d "$path" ] || continue
+    sed "s/#.*//; s/[\"']//g" -- "$@" || fail_unknown "$path cannot be read."
     echo
   done
 }
@@ -300,16 +303,26 @@ proxy_validate() (
         if value=$(process_variable "$(service_pid)" "$name" | grep .); then export "$name=$value"; fi
       done ;;
   esac
-  said=$(run_trusted "$program" "$@" 2>&1) || die "$(printf '%s\n' "$said" | grep -m 2 -E 'ALERT|emerg' || printf '%s\n' "$said")"
+  # A valid configuration may get no word at all, so the program first shows that it runs.
+  [ -n "$(run_trusted "$program" -v 2>&1)" ] || fail_unknown "$program does not report its version."
+  said=$(run_with_next_modules "$@" 2>&1) && exit
+  [ $? != 213 ] || not_verified "$said"
+  said=$(printf '%s\n' "$said" | grep -m 2 -E 'ALERT|emerg' || printf '%s\n' "$said")
+  case $said in *module*' instead of '* | *'not binary compatible'*) die "$said Stage the new package of that module too." ;; esac
+  die "$said"
 )
 
 # Neither validator notices a port that another program has, and HAProxy's does not try the addresses.
 proxy_can_listen() (
+  is_occasion roll-back || case ${program##*/} in
+    nginx*) observe nginx_configuration "$program" ;;
+    *) observe haproxy_configuration ;;
+  esac >/dev/null || exit
   case ${program##*/} in
     nginx*) nginx_configuration "$program" 2>/dev/null | sed -En '/\s(udp|quic)/d; s/^\s*listen\s+(([0-9.]+):|\S*:)?([0-9]+)(\s.*)?$/\2 \3 bind/p' | sed -E 's/^(0.0.0.0)? /* /' ;;
     *) haproxy_routes ;;
   esac | grep -E ' (bind|transparent)$' | while read -r address number how; do
-    other=$(ss -Hltnp "sport = :$number" | grep -vF -e "(\"${program##*/}\"," -e '("systemd",' |
+    other=$(observe ss -ltnp "sport = :$number" | sed 1d | grep -vF -e "(\"${program##*/}\"," -e '("systemd",' |
       awk -v address="$address" 'address == "*" || $4 ~ /^(\*|0\.0\.0\.0):/ || index($4, address ":") == 1' | cut -sd '"' -f 2 | head -n 1)
     [ -z "$other" ] || die "$unit is configured to listen on port $number, which $other uses."
     case $how:$address in transparent:* | *:\* | *:127.*) continue ;; *:*:*) family=ipv6 ;; *) family=ipv4 ;; esac
@@ -337,7 +350,14 @@ haproxy_certificates() {
           while ((getline line <$(i + 1)) > 0) { split(line, word); sub(/^[ \t]*[^ \t]*([ \t]*\[.*\])?/, "", line); show("server", certificates, word[1], line) }
           close($(i + 1)) } }' |
     while IFS='|' read -r use path listeners names; do
-      if [ -d "$path" ]; then set -- "${path%/}"/*; else set -- "$path"; fi
+      set -- "$path"
+      if [ -d "$path" ]; then
+        set -- "${path%/}"/*
+      elif [ ! -e "$path" ]; then # HAProxy then looks for a bundle, with one file for each type of key
+        set --
+        for file in "$path.rsa" "$path.ecdsa" "$path.dsa"; do [ ! -e "$file" ] || set -- "$@" "$file"; done
+        [ $# -gt 0 ] || set -- "$path"
+      fi
       for file; do
         case $use:$file in
           *.key | *.ocsp | *.issuer | *.sctl) ;;

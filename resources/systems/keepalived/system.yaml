@@ -172,6 +172,7 @@ preflight:
     run: |
       results=$(proxy_state)
       proxy_failures "$results" || exit
+      echo "$results" | grep -v ^backend: | grep -q '=.' || fail_unknown "No request could be sent to the proxy."
       ! echo "$results" | grep -q =declines ||
         not_verified "The proxy listens only at the virtual address or serves only certain requests, and reports no health checks."
     severity: info # the verdict blocks a handover to a proxy that fails

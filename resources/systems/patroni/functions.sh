@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031 # settings are variables, which some functions change for the library
+# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031,SC2015 # settings are variables, which some functions change for the library
 
 patroni_api() {
   [ "$insecure" != true ] || set -- -k "$@"
@@ -170,6 +170,11 @@ patroni_export() {
 patroni_ctl() (
   pid=$(process_find patroni patroni.py) || die "Patroni is not running."
   patroni_export
+  # In a Citus cluster, patronictl must be told which group is meant.
+  group=$(patroni_configuration "$pid" "$config_file" | value_of citus.group)
+  action=$1
+  shift
+  set -- "$action" ${group:+--group "$group"} "$@"
   [ ! -e "$config_file" ] || set -- -c "$config_file" "$@"
   run_trusted "$(program_beside "$program" patronictl)" "$@"
 )
@@ -233,7 +238,23 @@ patroni_read() {
 patroni_needs_database() {
   [ "$kind" != witness ] || not_applicable
   [ "$installed_by" != container ] || not_verified "PostgreSQL runs in a container."
-  patroni_read || not_verified "$config_file names no data folder that contains a database."
+  patroni_read && return
+  [ -n "$data" ] || [ ! -e "$config_file" ] || fail_unknown "$config_file names no data folder."
+  ! postgres_is_up || fail_unknown "PostgreSQL is running, but its data folder was not found."
+  not_verified "$config_file names no data folder that contains a database."
+}
+
+patroni_check_tools() {
+  patroni_needs_database
+  need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
+}
+
+postgres_is_up() { [ "$(patroni_status state)" = running ]; }
+
+# REASON. Ends a check to which PostgreSQL gave no answer. Only a server that is down has an excuse.
+postgres_unanswered() {
+  postgres_is_up || not_verified "PostgreSQL is not running."
+  fail_unknown "$@"
 }
 
 # NAME ARGUMENT… Runs one of PostgreSQL's programs as its user. This and the other postgres functions need patroni_read.
@@ -379,8 +400,16 @@ patroni_successor() (
   done
 )
 
-patroni_leads() { [ "$kind" != witness ] && patroni_api -f -o /dev/null --url "$endpoint/leader" 2>/dev/null; }
-patroni_status() { patroni_api --url "$endpoint/patroni" | json_flatten | value_of "$1"; }
+# PATH. Prints the reply as KEY=VALUE lines. A Patroni that is down gives a plain failure; any other lack of a reply is unknown.
+patroni_ask() (
+  code=0
+  reply=$(patroni_api --url "$endpoint/$1" 2>&1) || code=$?
+  case $code in 7 | 52 | 56) exit 1 ;; esac
+  printf '%s\n' "$reply" | json_flatten | grep . || fail_unknown "Patroni gave no valid reply at $endpoint/$1. $reply"
+)
+
+patroni_leads() { [ "$kind" != witness ] && patroni_status role >/dev/null && patroni_api -f -o /dev/null --url "$endpoint/leader" 2>/dev/null; }
+patroni_status() { patroni_ask patroni | value_of "$1"; }
 
 # Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So its
 # findings count only if the configuration has changed since the start. Older versions also overlook what the variables define.
@@ -389,7 +418,9 @@ patroni_validate() (
   user=$(service_property User)
   cd "/proc/$pid/cwd" || exit
   if [ -n "$user" ]; then set -- run_as "$user"; else set -- run_trusted; fi
+  observe "$@" "$program" --version >/dev/null || exit # the validator says nothing about a valid configuration
   said=$("$@" "$program" --validate-config "$config_file" 2>&1) && exit
+  [ -n "$said" ] || fail_unknown "$program failed without a message."
   case $said in *Traceback* | *FATAL*) die "Patroni cannot start with $config_file: $(printf '%s\n' "$said" | tail -n 4 | grep -v '^    \|^  File' | paste -sd ' ')" ;; esac
   [ "$pid" = $$ ] || [ -n "$(find -L "$config_file" -newermt "$(service_property ExecMainStartTimestamp | cut -d ' ' -f 2,3).999")" ] || exit 0
   ! printf '%s\n' "$said" | grep -vE 'already in use|is not reachable|must not contain|^bootstrap\.|authentication\.rewind|Warning|^ |^$' |
@@ -404,7 +435,7 @@ patroni_validate() (
 postgres_validate() (
   case $(stat -Lc %a "$data") in *7[05]0) ;; *) die "PostgreSQL refuses $data unless its mode is 0700 or 0750." ;; esac
   libraries=$(postgres_setting shared_preload_libraries) || exit
-  if [ "$(postgres_setting ssl)" = on ]; then
+  if [ "$(observe postgres_setting ssl)" = on ]; then
     cd "$data" || exit
     certificate=$(postgres_setting ssl_cert_file) secret=$(postgres_setting ssl_key_file)
     for file in "$certificate" "$secret" "$(postgres_setting ssl_ca_file)" "$(postgres_setting ssl_crl_file)"; do
@@ -416,7 +447,8 @@ postgres_validate() (
       die "The key $secret does not belong to $certificate."
   fi
   path=$(postgres_query "select replace(current_setting('dynamic_library_path'), '\$libdir', setting) from pg_config where name = 'PKGLIBDIR'") ||
-    not_verified "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
+    path=''
+  [ -n "$path" ] || postgres_unanswered "PostgreSQL cannot be asked about its libraries and pg_hba.conf."
   for name in $(echo "$libraries,$(patroni_option postgresql.parameters.shared_preload_libraries)" | tr ',"' '  ' | sed 's|.libdir/||g'); do
     for place in '' $(echo "$path" | tr : ' '); do [ ! -f "$place/${name%.so}.so" ] || continue 2; done
     die "The library $name in shared_preload_libraries is not installed."
@@ -442,7 +474,7 @@ postgres_hidden() {
 
 patroni_applied() (
   [ "$kind" != witness ] || exit 0
-  status=$(patroni_api --url "$endpoint/patroni" | json_flatten) || exit
+  status=$(patroni_ask patroni) || die "Patroni does not respond."
   names=$(printf '%s\n' "$status" | sed -n 's/^pending_restart_reason\.\(.*\)\.old_value=/\1 is still /p' | paste -sd ,)
   [ "$(printf '%s\n' "$status" | value_of pending_restart)" != true ] || die "PostgreSQL still has a pending restart${names:+: $names}."
 )
@@ -467,18 +499,149 @@ patroni_ctl_member() (
   echo "$result" | grep -q '^Success'
 )
 
+# Prints the folders that a new copy replaces: the data folder, and those outside it that hold its log and its tablespaces.
+postgres_folders() (
+  top=$(realpath -m "$data")
+  echo "$top"
+  for link in "$data/pg_wal" "$data"/pg_tblspc/*; do
+    [ -L "$link" ] && [ -d "$link" ] || continue
+    case $(realpath "$link") in "$top"/*) ;; *) realpath "$link" ;; esac
+  done
+)
+
+# Such a method, as pgBackRest's delta restore, needs the present data in place.
+patroni_keeps_data() { printf '%s\n' "$configuration" | grep -qiE '^postgresql\.[^.=]*\.keep_data=(true|on|yes)'; }
+
+# HOST:PORT ROLE REPLICATION STATEMENT. Signs in to another member with Patroni's account for "replication" or "superuser".
+postgres_ask_member() (
+  connect_seconds=5
+  eval "$(printf '%s\n' "$configuration" | sed -En "s/'/'\\\\''/g; s/$2\.username=/$2.user=/
+    s/^(postgresql\.authentication\.)?$2\.(user|password|sslmode|sslcert|sslkey|sslrootcert)=(.*)/export PG\U\2\E='\3'/p")"
+  PGDATABASE=$(patroni_option postgresql.database) || PGDATABASE=postgres
+  export PGCONNECT_TIMEOUT="$connect_seconds" PGAPPNAME=quorate PGDATABASE LC_ALL=C
+  [ -n "${owner-}" ] || owner=$(id -u "$(service_property User)")
+  postgres_run psql -XwAtq -h "$(echo "${1%:*}" | tr -d '[]')" -p "${1##*:}" -d "replication=$3" -c "$4"
+)
+
+# Shows as much of pg_basebackup's work as is possible without a copy: its connection, and the places of the tablespaces.
+patroni_check_copy() (
+  [ "$kind" != witness ] || die "This host has no database."
+  [ "$installed_by" != container ] || not_verified "PostgreSQL runs in a container."
+  service_pid >/dev/null || die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
+  [ "$(patroni_status pause)" != true ] || die "Patroni is in maintenance mode, in which it creates no replica."
+  patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."
+  methods=$({ printf '%s\n' "$configuration"; patroni_ask config; } | sed -n 's/^postgresql\.create_replica_methods*\.[0-9]*=//p')
+  [ "${methods:-basebackup}" = basebackup ] || not_verified "Patroni copies with $(echo "$methods" | xargs), which cannot be tried."
+  need_tools "$bin/pg_basebackup" "$bin/psql"
+  primary=$(patroni_ask cluster >/dev/null && patroni_members | awk '$1 == 0 { print $4 }')
+  [ -n "$primary" ] || die "The cluster has no primary."
+  said=$(postgres_ask_member "$primary" replication true IDENTIFY_SYSTEM 2>&1) && [ -n "$said" ] ||
+    die "The primary at $primary cannot be copied: $(printf '%s\n' "$said" | head -n 1)"
+  places="select pg_tablespace_location(oid) from pg_tablespace"
+  # The primary may admit nothing but replication. A replica with data has the same tablespaces.
+  tablespaces=$(postgres_ask_member "$primary" replication false "$places" 2>/dev/null) ||
+    tablespaces=$(postgres_ask_member "$primary" superuser false "$places" 2>/dev/null) ||
+    tablespaces=$(find "$data/pg_tblspc" -mindepth 1 -maxdepth 1 -printf '%l\n' 2>/dev/null) ||
+    not_verified "The primary admits only replication, so its tablespaces were not checked."
+  printf '%s\n' "$tablespaces" | grep ^/ | while read -r place; do
+    case $(realpath -m "$place")/ in
+      "$(realpath -m "$data")"/*) die "pg_basebackup cannot copy the primary, because its tablespace $place is inside the data folder." ;;
+    esac
+    run_as "${owner:-$(service_property User)}" test -w "$(existing_path "$place")" || die "PostgreSQL cannot create the tablespace $place."
+  done
+)
+
+# Fails with the reason if the present data would not be kept.
+patroni_check_keep() (
+  [ "$installed_by" != container ] || die "The present data is deleted, because it is inside a container."
+  patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."
+  [ -d "$data" ] || exit 0
+  ! patroni_keeps_data || die "The present data is updated in place by Patroni's copy method, so no copy of it is kept."
+  IFS='
+'
+  # shellcheck disable=SC2046 # one folder a line
+  reason=$(need_room_to_keep $(postgres_folders) 2>&1) || die "The present data is deleted, because there is no room to keep it. $reason"
+)
+
+patroni_check_log_link() (
+  [ "$installed_by" != container ] || not_applicable
+  patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."
+  [ -L "$data/pg_wal" ] || not_applicable
+  printf '%s\n' "$configuration" | grep -qE '^postgresql\.basebackup\..*(wal|xlog)dir=' ||
+    die "pg_wal is a link to $(readlink "$data/pg_wal"), but the new copy will have its log inside $data."
+)
+
+# Sets $kept to the suffix of the folders. Patroni is stopped first, so that the data is consistent and this node cannot become the
+# primary any more. Only then is it certain that another member has the data that counts.
+patroni_move_data_aside() {
+  others=$(patroni_members | own=$member_name awk '$5 != ENVIRON["own"] { print $3 }')
+  systemctl stop -- "$unit"
+  if [ -e "$data/postmaster.pid" ] && kill -0 "$(head -n 1 "$data/postmaster.pid")" 2>/dev/null; then
+    service_enqueue start
+    die "PostgreSQL did not stop with Patroni. Its data was left alone."
+  fi
+  if ! patroni_ask_leader "$others"; then
+    service_enqueue start
+    die "No other member confirms that it is the primary. The data was left alone."
+  fi
+  kept=before-$(date -u +%Y%m%dT%H%M%SZ)
+  postgres_folders | tac | while read -r place; do
+    keep_by_moving "$place" "$place.$kept" || exit
+  done
+  service_enqueue start
+}
+
+# URLS
+patroni_ask_leader() {
+  for url in $1; do
+    ! patroni_api -f -o /dev/null --url "$url/leader" 2>/dev/null || return 0
+  done
+  return 1
+}
+
+# Patroni repeats a failed copy for ever, so the first failure ends the step.
+patroni_await_copy() (
+  idle=0 idle_seconds=120 has_begun=''
+  while sleep 1; do
+    state=$(patroni_status state 2>/dev/null)
+    error=$(journalctl -q -o cat --since "@$began" -u "$unit" | grep -E '^pg_basebackup: error|failed to bootstrap from' | tail -n 1)
+    case $state in
+      running) [ "$(patroni_status postmaster_start_time)" = "$before" ] || exit 0 ;;
+      'creating replica') has_begun=yes ;;
+      stopped) [ -z "$has_begun" ] || [ -e "$data/PG_VERSION" ] || error=${error:-Its log says why.} ;;
+    esac
+    case $error in
+      pg_basebackup*) [ -n "$(patroni_option postgresql.create_replica_methods.1)" ] || die "The copy failed: $error" ;;
+      ?*) die "The copy failed: $error" ;;
+    esac
+    case $state in 'creating replica' | starting) continue ;; esac
+    [ $((idle += 1)) -lt "$idle_seconds" ] || service_failure || exit
+  done
+)
+
+# The kept data is never started again automatically: the cluster may have moved on, and only the operator knows what it is worth.
 patroni_reinitialise() (
   [ "$kind" != witness ] || die "This host has no database."
   service_pid >/dev/null || die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
-  before=$(patroni_status postmaster_start_time) idle=0 idle_seconds=120
-  patroni_ctl_member reinit || exit
-  while sleep 1; do
-    case $(patroni_status state) in
-      running) [ "$(patroni_status postmaster_start_time)" = "$before" ] || break ;;
-      'creating replica' | starting) continue ;;
-    esac
-    [ $((idle += 1)) -lt "$idle_seconds" ] || service_failure || exit
-  done
+  patroni_read || true
+  before=$(patroni_status postmaster_start_time)
+  began=$(date +%s)
+  kept=''
+  # Only a known reason lets Patroni delete the data.
+  set +e
+  unless_unknown patroni_check_keep
+  can_keep=$?
+  set -e
+  [ "$can_keep" -le 1 ] || exit "$can_keep"
+  if [ "$can_keep" = 0 ] && [ -d "$data" ]; then
+    patroni_move_data_aside
+  else
+    patroni_ctl_member reinit || exit
+  fi
+  said=$(patroni_await_copy 2>&1) && exit
+  [ -n "$kept" ] || die "$said"
+  printf '%s\n' "$said"
+  die "Patroni keeps trying to copy. To put the former data back, stop $unit on $node, replace $data and any other folder with the one that ends in .$kept, and start $unit."
 )
 
 # Prints the packages that an update of the operating system holds back: Patroni's and etcd's.
@@ -522,11 +685,11 @@ postgres_checkpoint() (
 
 # SECONDS. Fails, and names the oldest, if clients have had transactions open for longer. Their statements may contain secrets.
 postgres_no_transactions() (
-  found=$(postgres_query "select format('Open transactions that a restart or switchover would abort: %s. The oldest began %s s ago (user %s, database %s, process %s).',
+  found=$(postgres_query "select 'asked' union all (select format('Open transactions that a restart or switchover would abort: %s. The oldest began %s s ago (user %s, database %s, process %s).',
     count(*) over (), extract(epoch from now() - xact_start)::int, usename, datname, pid) from pg_stat_activity
-    where backend_type = 'client backend' and application_name <> 'quorate' and xact_start < now() - interval '$1 s' order by xact_start limit 1") ||
-    not_verified "PostgreSQL cannot be asked about its transactions."
-  [ -z "$found" ] || die "$found"
+    where backend_type = 'client backend' and application_name <> 'quorate' and xact_start < now() - interval '$1 s' order by xact_start limit 1)") || found=''
+  [ -n "$found" ] || postgres_unanswered "PostgreSQL cannot be asked about its transactions."
+  [ "$found" = asked ] || die "$(printf '%s\n' "$found" | grep -vx asked)"
 )
 
 postgres_no_long_transactions() (

@@ -221,7 +221,7 @@ preflight:
       [ -e "$config_file" ] || [ -z "$data" ] || not_verified "Patroni is configured by its environment."
       [ -e "$config_file" ] || die "$config_file does not exist."
       with_next_program patroni_validate || exit
-      status=$(patroni_api -f --url "$endpoint/health" 2>/dev/null | json_flatten) || exit 0
+      ! is_occasion roll-back && status=$(patroni_ask patroni) && postgres_is_up || exit 0
       [ -f "$data/postmaster.pid" ] || die "$config_file names the data folder \"$data\", which PostgreSQL is not using."
       for field in scope name; do
         running=$(printf '%s\n' "$status" | value_of "patroni.$field")
@@ -243,14 +243,21 @@ preflight:
       [ ! -e "$data/recovery.signal" ] || die "$data/recovery.signal would start a recovery."
       [ ! -e "$data/backup_label" ] || die "$data/backup_label would start a recovery from a backup."
       [ ! -e "$data/recovery.conf" ] || [ "$(cut -d . -f 1 "$data/PG_VERSION")" -lt 12 ] || die "PostgreSQL does not start while $data/recovery.conf exists."
-      ! grep -sHE "^\s*recovery_target(_(name|time|xid|lsn))?\s*=\s*'?[^' ]" "$data/postgresql.auto.conf" "$folder/postgresql.conf"
+      for file in "$data/postgresql.auto.conf" "$folder/postgresql.conf"; do
+        [ -e "$file" ] || [ "${file##*/}" = postgresql.conf ] || continue
+        observe_list cat "$file" | grep -E "^\s*recovery_target(_(name|time|xid|lsn))?\s*=\s*'?[^' ]" || continue
+        die "That setting is in $file."
+      done
     cure: Remove the file or setting, unless a backup or recovery is in progress.
   database-tools:
-    title: The programs that Patroni and the switchover need are installed
-    run: |
-      patroni_needs_database
-      need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
-    cure: Install the missing program, or correct bin_dir in Patroni's configuration.
+    title: The programs that Patroni and the switchover need can run
+    run: '! is_occasion roll-back || not_applicable; patroni_check_tools' # a rollback repairs them
+    cure: Install or repair the program, or correct bin_dir in Patroni's configuration.
+  installed-tools:
+    title: The programs that Patroni and the switchover need can run
+    run: patroni_check_tools
+    cure: Install or repair the program, or correct bin_dir in Patroni's configuration.
+    after: [install, patch-os]
   etcd:
     title: The etcd member on this host can start again
     run: |
@@ -284,9 +291,9 @@ preflight:
     title: Writes continue while this node is offline
     run: |
       [ "$kind" != witness ] || not_applicable
-      config=$(patroni_api -f --url "$endpoint/config" | json_flatten) || not_verified "Patroni does not report its configuration."
+      postgres_is_up || not_applicable
+      config=$(patroni_ask config) || fail_unknown "Patroni does not report its configuration."
       [ "$(printf '%s\n' "$config" | grep -ciE '^synchronous_mode(_strict)?=(true|on|yes|1|quorum)$')" = 2 ] || not_applicable
-      [ "$(patroni_status state)" = running ] || not_applicable
       patroni_api -f --url "$endpoint/cluster" | json_flatten | own=$member_name awk -F = '{ key = $1; sub(/^[^=]*=/, ""); v[key] = $0 }
         END { for (i = 0; (m = "members." i ".") "name" in v; i++) {
           if (v[m "role"] == "standby_leader") exit
@@ -294,13 +301,30 @@ preflight:
             (v[m "role"] == "leader" || (v[m "tags.nosync"] != "true" && v[m "tags.replicatefrom"] != ENVIRON["own"])) }
           exit left < 2 }' || die "In strict synchronous mode, writes would wait until this node is back: no synchronous standby would remain."
     cure: Add a replica, remove a nosync or replicatefrom tag, or turn off synchronous_mode_strict for the maintenance.
+  copy:
+    title: The primary can be copied
+    run: patroni_check_copy
+    cure: Correct this first. The replica's data has not been touched.
+    before: [reinitialise]
+  keep-data:
+    title: The replica's present data can be kept
+    run: patroni_check_keep
+    cure: If you may need it, free some disk space or copy it elsewhere first.
+    before: [reinitialise]
+    severity: info
+  log-folder:
+    title: The write-ahead log stays in its folder
+    run: patroni_check_log_link
+    cure: To keep it there, add waldir under postgresql.basebackup in Patroni's configuration.
+    before: [reinitialise]
+    severity: info
   pending-settings:
     title: A restart can apply the pending settings
     run: |
       case "$kind $actions " in witness*) not_applicable ;; *' restart '* | *' restart-pending '*) ;; *) not_applicable ;; esac
       [ "$(patroni_status pending_restart)" = true ] || not_applicable
       patroni_needs_database
-      hidden=$(postgres_hidden) && lowered=$(postgres_lowered) || not_verified "PostgreSQL cannot be asked."
+      hidden=$(postgres_hidden) && lowered=$(postgres_lowered) || postgres_unanswered "PostgreSQL cannot be asked."
       [ -z "$hidden" ] || die "ALTER SYSTEM overrides Patroni's value of $hidden."
       case " $actions " in *' restart '*) patroni_leads || exit 0 ;; *) exit 0 ;; esac
       [ -z "$lowered" ] || die "The lower value of $lowered takes effect only if the primary restarts before its replicas."
@@ -341,7 +365,7 @@ recovery:
     text: After a switchover or a restart, a replica needs time to catch up. If it does not, check its host and Patroni's log.
     when: [not-ready]
   - title: Reinitialise a replica that cannot follow the primary
-    text: Use the Members page or "quoratectl member reinitialise HOST". It needs a running primary, and deletes the replica's data.
+    text: Use the Members page or "quoratectl member reinitialise HOST". It needs a running primary, and replaces the replica's data.
     when: [not-ready, diverged]
 
 # Patroni's dynamic configuration, without lists such as pg_hba.
@@ -389,7 +413,7 @@ actions:
       candidate=$(patroni_successor)
       result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 5-)" --candidate "$candidate" --force 2>&1) || true
       printf '%s\n' "$result"
-      echo "$result" | grep -q 'Successfully switched over'
+      echo "$result" | grep -qi 'Successfully switched over\|falling back to DCS' # the check decides
       deadline=$(($(date +%s) + 30))
       until patroni_settled 3 2>/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do sleep 1; done
     check: '[ "$kind" = witness ] || patroni_settled 2'
@@ -436,7 +460,10 @@ actions:
 
   reinitialise:
     title: Reinitialise the replica
-    destroys: Patroni deletes the database on {node}, then copies the primary's. Changes that exist only on {node} are lost.
+    destroys: >-
+      The database on {node} is replaced with a copy of the primary's, so changes that exist only there leave the cluster. Unless a
+      check says otherwise, the present data is kept beside its folder.
+    repairs: [postgresql-configuration, recovery-flags, database-tools, long-transactions, space]
     run: patroni_reinitialise
     check: |
       patroni_members | while read -r _ _ url _; do patroni_followers "$url"; done | grep -qxFe "$member_name" || die "The replica is not streaming."

@@ -55,6 +55,17 @@ TEST(JobStatus, AFailureQuotesTheLineWithItsCause)
                 testing::HasSubstr("(No space left on device) … Errors were"));
 }
 
+TEST(JobStatus, AFailedPackageScriptIsQuoted)
+{
+    const auto status = jobStatusFrom(
+        "same-boot gone 100\nSetting up a (2) ...\na.conf:1: Unknown modifier 'u!'.\n"
+        "dpkg: error processing package a (--configure):\n installed a script returned 1\n"
+        "Errors were encountered while processing:\n a\nE: dpkg returned an error code (1)\n",
+        {});
+    EXPECT_THAT(status.value().message.english().toStdString(),
+                testing::HasSubstr("Unknown modifier 'u!' … a"));
+}
+
 TEST(JobStatus, OnlyANewBootIdProvesAReboot)
 {
     const act::Command reboot{.restarts = act::Command::Restarts::Host};

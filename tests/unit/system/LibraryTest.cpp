@@ -102,7 +102,7 @@ TEST(HostLibrary, OtherScriptsStayAsTheyWere)
 
 TEST(HostLibrary, ARenamedTestForAToolStillMakesItOptional)
 {
-    const Definition queue = queueWith("have() { :; }", "need_exec /; findmnt");
+    const Definition queue = queueWith("have() { :; }", "certificates_valid a; openssl");
     EXPECT_EQ(toolsOf(queue.actions.at(u"own"_qs).run.text, {}).certain, QStringList());
 }
 

@@ -80,7 +80,14 @@ OperationStatus failedAction(const char* code, const Text& message, const QStrin
             "^(?!debconf:).*(No.space.left|quota.exceeded|Read-only.file|Cannot.allocate|Input/"
             "output.error|is.not.installed).*$"),
         QRegularExpression::MultilineOption);
-    const QString cause = ssh::lastLines(causeLine.match(output).captured());
+    // A package's script says what is wrong just before the package manager reports its failure.
+    static const QRegularExpression scriptLine(
+        QStringLiteral(R"(^(?!Setting up |Unpacking |Preparing to |dpkg: |\s).+)"
+                       R"((?=\n(dpkg: error processing|.*scriptlet failed)))"),
+        QRegularExpression::MultilineOption);
+    const QString known = causeLine.match(output).captured();
+    const QString cause =
+        ssh::lastLines(known.isEmpty() ? scriptLine.match(output).captured() : known);
     QString last = ssh::lastLines(output, 2);
     if (!last.contains(cause)) {
         last.prepend(cause + QStringLiteral(" … "));

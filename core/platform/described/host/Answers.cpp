@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/host/Answers.h"
 
+#include "core/domain/HostNotes.h"
 #include "core/system/Jq.h"
 
 #include <QCryptographicHash>
@@ -63,6 +64,18 @@ void readStaged(const QByteArray& lines, HostFacts& facts)
     }
 }
 
+void readNotes(const QByteArray& lines, std::vector<Condition>& notes)
+{
+    for (const QString& line : QString::fromUtf8(lines)
+                                   .split(u'\n', Qt::SkipEmptyParts)
+                                   .mid(0, systems::kPolledListMax)) {
+        notes.push_back(
+            line == kInputLogNote
+                ? Condition{kInputLogNote, Severity::Info, inputLogText()}
+                : Condition{kCleanupTaskNote, Severity::Info, systems::polledText(line)});
+    }
+}
+
 } // namespace
 
 QJsonObject Answer::toJson() const
@@ -108,6 +121,8 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
             readDisk(body, poll.facts);
         } else if (name == QLatin1String(".staged")) {
             readStaged(body, poll.facts);
+        } else if (name == QLatin1String(".notes")) {
+            readNotes(body, poll.notes);
         } else if (name.endsWith(QLatin1String(".error"))) {
             Text& error = poll.answers[name.section(u'.', 0, 0)].error;
             error = Text::join({error, QString::fromUtf8(body)}, "");

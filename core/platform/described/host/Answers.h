@@ -31,6 +31,7 @@ struct PollOutput {
     QByteArray pulse{}; ///< the output of q_pulse
     Millis cost{0};     ///< processor time on the host
     QByteArray runs{};  ///< the output of q_runs
+    std::vector<Condition> notes{};
 };
 
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).

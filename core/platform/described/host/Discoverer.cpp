@@ -22,6 +22,27 @@ bool wasJustExamined(const std::optional<TimePoint>& examinedAt, TimePoint now)
     return examinedAt && now - *examinedAt < kFindingsFresh;
 }
 
+/// A stored record without a kind that may have passed by the time it is read, such as learner.
+QJsonObject withoutTransientKind(const systems::Definition& definition, QJsonObject stored)
+{
+    const auto isTransient = [&definition](const QJsonValue& kind) {
+        const procedure::yaml::Node* flag =
+            definition.source.findPath(QStringLiteral("kinds/%1/transient").arg(kind.toString()));
+        return flag != nullptr && flag->text == u"true";
+    };
+    QJsonObject output = stored[u"output"].toObject();
+    if (QJsonObject settings = output[u"settings"].toObject();
+        isTransient(settings.value(kKindSetting))) {
+        settings.remove(kKindSetting);
+        output[u"settings"] = settings;
+        stored[u"output"] = output;
+    }
+    if (isTransient(stored.value(kKindSetting))) {
+        stored.remove(kKindSetting);
+    }
+    return stored;
+}
+
 } // namespace
 
 Discoverer::Discoverer(Hosts& hosts, const PlatformRequest& request)
@@ -34,7 +55,8 @@ Discoverer::Discoverer(Hosts& hosts, const PlatformRequest& request)
         return;
     }
     for (const ClusterFileNode& node : request.file.nodes) {
-        const QJsonObject stored = QJsonDocument::fromJson(request.loadFindings(node)).object();
+        const QJsonObject stored = withoutTransientKind(
+            definition, QJsonDocument::fromJson(request.loadFindings(node)).object());
         const QJsonObject output = stored[u"output"].toObject();
         if (const auto found = systems::findingsFrom(definition, output)) {
             m_known[node.id] = {output, *found, stored[u"kind"].toString(),

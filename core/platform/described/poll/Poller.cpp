@@ -172,6 +172,8 @@ Async<Trial> Poller::poll(const NodeId& node)
                     }
                     trial.observation->cluster.proofMissing = m_observer.proofMissing();
                     m_observer.restoreTexts(*trial.observation);
+                    std::ranges::copy(poll.notes,
+                                      std::back_inserter(trial.observation->self.conditions));
                     keepBaseline(*trial.observation, poll);
                 }
                 return trial;

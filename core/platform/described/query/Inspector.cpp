@@ -61,9 +61,13 @@ void addHostAnswer(Hosts& hosts, const NodeId& node, const HostCheck& check, con
                                     : ssh::lastLines(said, answer.ok ? 1 : kHostCheckLines))
                                                 : answer.failure,
                        check.cure};
-    if (answer.ok || exited(systems::kNotVerifiedStatus) || isInventory) {
+    if (answer.ok || exited(systems::kNotVerifiedStatus)) {
         result.outcome = answer.ok ? CheckOutcome::Passed : CheckOutcome::NotVerified;
         result.cure = {};
+    } else if (exited(systems::kUnknownStatus)) {
+        result.outcome = CheckOutcome::Unknown;
+        result.text = hostOutput(ssh::lastLines(said));
+        result.cure = Text::tr("The check cannot tell without this. Correct it, then try again");
     } else if (const QString why = answer.failure.english(); why.contains(kNotVerifiedMark)) {
         result.outcome = CheckOutcome::NotVerified;
         result.text = why.section(kNotVerifiedMark, 1);
@@ -106,8 +110,9 @@ Async<PollOutput> askInBackground(Hosts& hosts, const NodeId& node,
                                   Seconds timeout, const std::stop_token& stop)
 {
     const QByteArray marker = ssh::newMarker();
-    QByteArray script = nodeScript("inspect.sh") + "q_seconds="
-                        + QByteArray::number(qint64{timeout.count()}) + "\nq_checks() { :";
+    QByteArray script = nodeScript("../standard/unknown.sh") + nodeScript("inspect.sh")
+                        + "q_seconds=" + QByteArray::number(qint64{timeout.count()})
+                        + "\nq_checks() { :";
     QStringList shown;
     for (const HostCheck& check : checks) {
         script += " | q_check " + marker + ' ' + QByteArray::number(shown.size()) + ' '
@@ -178,7 +183,7 @@ Result<Inspection> joinedInspections(const std::vector<Result<Inspection>>& part
 
 Async<Inspection> Inspector::inspect(procedure::InspectionRequest request, std::stop_token stop)
 {
-    if (request.moment != procedure::InspectionRequest::Moment::Before) {
+    if (request.moment != procedure::InspectionRequest::Moment::Before || !request.only.isEmpty()) {
         return runDueChecks(request, stop);
     }
     // The configuration on disk may name other certificates than at the last discovery.

@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Keeping data that a repair would overwrite. A copy lies beside its folder, because a rebuild wipes what is inside.
+# shellcheck shell=sh
+
+# PATH SENTENCE. Every poll reports the sentence as a cleanup task, for as long as the path exists.
+cleanup_task() (
+  record=$QUORATE_DIR/cleanup/$(printf %s "$1" | cksum | tr ' ' -)
+  mkdir -p "${record%/*}" && printf '%s\n' "$1" "$2" >"$record" || echo "No cleanup task could be recorded: $2"
+)
+
+# PATH
+keep_record() { cleanup_task "$1" "Former data is kept in $1. Delete it when you no longer need it"; }
+
+# FOLDER… Fails with the reason unless there is room for their contents a second time.
+need_room_to_keep() (
+  reserve_bytes=500000000
+  # du also fails if a file disappears while it counts.
+  kibibytes=$({ du -skx -- "$@" 2>/dev/null || true; } | awk '{ sum += $1 } END { if (NR) printf "%.0f", sum }')
+  [ -n "$kibibytes" ] || fail_unknown "The size of $1 cannot be read."
+  for folder; do
+    need_space "${folder%/*}/" $((kibibytes * 1024 + reserve_bytes))
+  done
+)
+
+# FOLDER TARGET. Leaves the folder empty, with its owner and mode. Its service must be stopped.
+keep_by_moving() (
+  if mountpoint -q "$1"; then
+    mkdir -m 700 "$2" || exit
+    keep_record "$2"
+    find "$1" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$2" {} + || exit
+  else
+    # A rename cannot be interrupted half-way, so the service never finds a part of its data.
+    mv -T "$1" "$2" || exit
+    keep_record "$2"
+    mkdir "$1" || exit
+    chown --reference="$2" "$1" || exit
+    chmod --reference="$2" "$1" || exit
+    ! have restorecon || restorecon "$1"
+  fi
+  sync -f "$2"
+  echo "Moved the contents of $1 to $2."
+)
+
+# FOLDER TARGET. The folder stays as it is. The copy gets its name only once it is complete.
+keep_by_copying() (
+  partial=$2.partial
+  trap 'rm -rf "$partial"' EXIT
+  rm -rf "$partial"
+  cp -aT --reflink=auto "$1" "$partial" || exit
+  sync -f "$partial" || exit
+  mv -T "$partial" "$2" || exit
+  keep_record "$2"
+  echo "Copied $1 to $2."
+)
+
+# PATH. An empty mount point looks like lost data.
+need_mounted() (
+  at=$(realpath -m "$1")
+  while [ -n "$at" ]; do
+    if findmnt -sn -M "$at" >/dev/null 2>&1 && ! mountpoint -q "$at"; then
+      fail_unknown "$at is in /etc/fstab, but is not mounted. Mount it, then retry."
+    fi
+    at=${at%/*}
+  done
+)

@@ -1,0 +1,68 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A read that fails is never an answer. The shell loses a failure in a pipeline, a condition or a substitution, so it is also
+# noted in the file $q_unknowns. Whatever runs under unless_unknown, as every preflight check does, then ends as unknown.
+# shellcheck shell=sh
+
+# REASON
+note_unknown() {
+  printf '%s\n' "$*" >&2
+  [ -z "${q_unknowns-}" ] || printf '%s\n' "$*" >>"$q_unknowns"
+}
+
+# REASON. core/system/HostChecks.h has the same exit status.
+fail_unknown() {
+  note_unknown "$@"
+  exit 216
+}
+
+# COMMAND… For a command whose output may be empty.
+observe_list() (
+  { error=$("$@" 2>&1 >&5 5>&-); } 5>&1 ||
+    fail_unknown "$(printf '%.80s failed with status %s. %.200s' "$*" "$?" "$error" | head -n 1)"
+)
+
+# COMMAND… Prints its output, which must not be empty.
+observe() (
+  reply=$(observe_list "$@") || exit
+  [ -n "$reply" ] || fail_unknown "$(printf %.80s "$*") returned nothing."
+  printf '%s\n' "$reply"
+)
+
+# Every script reads the host through these programs, in too many places to watch each call.
+need_basic_tools() (
+  [ -d /run/systemd/system ] || exit 0
+  set -f
+  for command in 'awk 1' 'basename /' cat 'cut -c 1' 'dirname /' 'env echo /' 'find / -prune' 'grep /' 'head -n 1' \
+    'ls -d /' 'paste -s' 'readlink -f /' 'realpath /' 'sed s/x//' sort 'stat -c %n /' 'tail -n 1' 'timeout 9 echo /' \
+    'tr x y' uniq 'xargs echo' 'date +%s' 'id -u' 'uname -n' 'wc -l' \
+    'findmnt -n /proc' 'getent passwd root' 'mountpoint /proc' 'systemctl show -p Version'; do
+    # shellcheck disable=SC2086 # a program and its arguments
+    reply=$($command 2>/dev/null <<INPUT
+/
+INPUT
+    ) && [ -n "$reply" ] && continue
+    # Other users may be unable to reach systemd.
+    case $command in systemctl*) [ "$(id -u)" = 0 ] || continue ;; esac
+    fail_unknown "The program ${command%% *} is missing or does not work."
+  done
+)
+
+# FILE COMMAND… Passes on the command's exit status, unless something was noted in the file meanwhile.
+watch_unknowns() (
+  export q_unknowns="$1"
+  shift
+  set +e
+  (set -e; "$@")
+  status=$?
+  [ -s "$q_unknowns" ] || exit "$status"
+  read -r first <"$q_unknowns"
+  fail_unknown "$first"
+)
+
+# COMMAND… For an action that reads a value or decides. Do not call it in a condition, which turns "set -e" off.
+unless_unknown() (
+  need_basic_tools || exit
+  notes=$(mktemp /dev/shm/quorate.XXXXXX 2>/dev/null || mktemp) || fail_unknown "No temporary file can be created."
+  trap 'rm -f "$notes"' EXIT
+  watch_unknowns "$notes" "$@"
+)

@@ -1,0 +1,71 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Functions of the shipped definitions, with stand-ins for software that the labs cannot run.
+# shellcheck disable=SC2034,SC2016 # the library reads the variables
+# shellcheck source=tests/library/harness.sh
+. "${0%/*}/harness.sh"
+
+# Adds a definition's functions to the library, and then those on standard input, which replace others.
+use_definition() {
+  mkdir library
+  cp "$library"/*.sh library
+  cat "$library/../systems/$1/functions.sh" - >library/zz.sh
+  definition=$library/../systems/$1/system.yaml library=$work/library
+}
+
+test_citus_group() {
+  use_definition patroni <<'STAND_INS'
+process_find() { echo $$; }
+run_trusted() { shift; echo "$*"; }
+STAND_INS
+  config_file=$work/config.yml program=/usr/bin/patroni
+  echo 'scope: pg' >config.yml
+  prints "-c $config_file switchover --force" patroni_ctl switchover --force
+  echo 'citus: {group: 0, database: shop}' >>config.yml
+  prints "-c $config_file switchover --group 0 --force" patroni_ctl switchover --force
+}
+
+test_switchover_through_the_store() {
+  use_definition patroni <<'STAND_INS'
+patroni_api() { echo 200; }
+postgres_checkpoint() { :; }
+patroni_members() { echo '0 1 - - db-1'; }
+patroni_successor() { echo db-2; }
+patroni_settled() { :; }
+patroni_ctl() { echo "$reply"; }
+STAND_INS
+  script=$(sed -n '/^  switchover:/,/^    check:/s/^      //p' "$definition")
+  kind=member endpoint=
+  reply='Could not switchover using Patroni api, falling back to DCS'
+  succeeds eval "$script"
+  reply='Switchover failed, details: 412'
+  refuses 412 eval "$script"
+}
+
+test_rpm_that_refuses_another_series() {
+  use_definition galera <<'STAND_INS'
+run_trusted() { echo 'mariadbd  Ver 10.11.9-MariaDB for Linux'; }
+rpm() { case $* in *--scripts*) echo "$scripts" ;; *) echo 10.11.9 ;; esac; }
+STAND_INS
+  installed_by=rpm package_dir=$work program=mariadbd packages=MariaDB-server scripts='echo "A manual upgrade is required."'
+  target_version=10.11.14
+  succeeds check_rpm_series
+  target_version=11.4.8
+  refuses 'refuse to replace MariaDB 10.11' check_rpm_series
+  scripts='useradd mysql'
+  succeeds check_rpm_series
+}
+
+test_most_advanced() {
+  use_definition galera </dev/null
+  nodes='a b c' id=6f1c0d52-0000-11f0-8000-3f0000000001
+  positions() { all_position=$(printf 'a %s\nb %s\nc %s\n.' "$@") && all_position=${all_position%.}; }
+  positions "$id:9" "$id:21 recovered" none
+  prints b most_advanced
+  positions "$id:21 recovered" "$id:9" "$id:21"
+  prints c most_advanced
+  positions "$id:9" "7${id#6}:21" none
+  refuses 'different histories' most_advanced
+}
+
+run_tests "$@"
