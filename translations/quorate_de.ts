@@ -7874,10 +7874,6 @@
         <translation>Alle verbleibenden Mitglieder sind bereit</translation>
     </message>
     <message>
-        <source>Not ready: %1</source>
-        <translation>Nicht bereit: %1</translation>
-    </message>
-    <message>
         <source>New node</source>
         <translation>Neuer Knoten</translation>
     </message>
@@ -15315,10 +15311,6 @@ Globale Optionen
         <translation>Die Webkonsole zeigt die Version {target-version}.</translation>
     </message>
     <message>
-        <source>If the output of ks_downgrade.sh asks for a reboot, reboot {first-node} now. Then sign in to the web console with the factory password, and create the account that Quorate uses again, with its former password. If the appliance has a new certificate, connect it again in Quorate and accept that certificate.</source>
-        <translation>Wenn die Ausgabe von ks_downgrade.sh einen Neustart verlangt, starten Sie {first-node} jetzt neu. Melden Sie sich dann mit dem Werkspasswort an der Webkonsole an, und legen Sie das von Quorate verwendete Konto mit seinem bisherigen Passwort wieder an. Wenn die Appliance ein neues Zertifikat hat, verbinden Sie sie in Quorate erneut und nehmen Sie dieses Zertifikat an.</translation>
-    </message>
-    <message>
         <source>Can the account that Quorate uses sign in again?</source>
         <translation>Kann sich das von Quorate verwendete Konto wieder anmelden?</translation>
     </message>
@@ -15815,10 +15807,6 @@ Globale Optionen
         <translation>Jeder Server ist einmal aufgeführt</translation>
     </message>
     <message>
-        <source>Connect again and list each server once.</source>
-        <translation>Verbinden Sie sich erneut, und führen Sie jeden Server einmal auf.</translation>
-    </message>
-    <message>
         <source>Find out why they differ before you continue.</source>
         <translation>Klären Sie die Ursache des Unterschieds, bevor Sie fortfahren.</translation>
     </message>
@@ -16143,10 +16131,6 @@ Globale Optionen
         <translation>Die Liste enthält das Zertifikat oder die CA jedes Slaves.</translation>
     </message>
     <message>
-        <source>Open Security Setup &gt; Certificates and view the trusted certificate list. If it has the CA that issued a slave&apos;s certificate, verify that CA&apos;s expiry date, subject and issuer. Otherwise, save the slave&apos;s certificate as a .crt file with Quorate&apos;s trust matrix or a browser, and copy it to MSSData/certificates on {node}. Click Import, enter the file name, its password if it has one, and a friendly name, and click Submit.</source>
-        <translation>Öffnen Sie Security Setup &gt; Certificates und dort die Liste der vertrauenswürdigen Zertifikate. Wenn sie die CA enthält, die das Zertifikat eines Slaves ausgestellt hat, prüfen Sie deren Ablaufdatum, Inhaber und Aussteller. Andernfalls speichern Sie das Zertifikat des Slaves mit der Vertrauensmatrix von Quorate oder einem Browser als .crt-Datei und kopieren es auf {node} nach MSSData/certificates. Klicken Sie auf Import, geben Sie den Dateinamen, gegebenenfalls das Passwort und einen Anzeigenamen ein, und klicken Sie auf Submit.</translation>
-    </message>
-    <message>
         <source>Does {node} trust every slave?</source>
         <translation>Vertraut {node} jedem Slave?</translation>
     </message>
@@ -16401,10 +16385,6 @@ Globale Optionen
     <message>
         <source>Add {new-node} to Quorate</source>
         <translation>{new-node} zu Quorate hinzufügen</translation>
-    </message>
-    <message>
-        <source>After this run, connect the cluster again and list {new-node} too. Until then, Quorate reports an unlisted member and takes no node offline. If the number of nodes is now even, join another one.</source>
-        <translation>Verbinden Sie den Cluster nach diesem Lauf neu und geben Sie auch {new-node} an. Bis dahin meldet Quorate ein nicht aufgeführtes Mitglied und nimmt keinen Knoten offline. Wenn die Zahl der Knoten jetzt gerade ist, nehmen Sie einen weiteren auf.</translation>
     </message>
     <message>
         <source>Have you noted this?</source>
@@ -16703,10 +16683,6 @@ Globale Optionen
         <translation>Zuerst wird ein Knoten aktualisiert. Er trägt dann alle Benutzer, während die anderen Knoten gleichzeitig aktualisiert werden. Tunnel-Clients werden kurz getrennt und verbinden sich selbst wieder, aber auch Anwendungen, die einen Tunnel nutzen, müssen sich neu verbinden. Client-Komponenten werden nur für neue Sitzungen aktualisiert. Der Hersteller empfiehlt ein Wartungsfenster.</translation>
     </message>
     <message>
-        <source>Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its serial console. Include disabled members, because the cluster refuses a member that runs a newer version.</source>
-        <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Rollen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt.</translation>
-    </message>
-    <message>
         <source>This method is for an active/active cluster. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
         <translation>Diese Methode ist für einen Aktiv/Aktiv-Cluster. Wenn der Modus nicht erkannt wird, verbinden Sie sich mit der Einstellung „mode“.</translation>
     </message>
@@ -16749,10 +16725,6 @@ Globale Optionen
     <message>
         <source>Export system.cfg and user.cfg</source>
         <translation>system.cfg und user.cfg exportieren</translation>
-    </message>
-    <message>
-        <source>Under Maintenance &gt; Import/Export, save the configuration as system.cfg and the user accounts as user.cfg. A password is optional. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
-        <translation>Speichern Sie unter Maintenance &gt; Import/Export die Konfiguration als system.cfg und die Benutzerkonten als user.cfg. Ein Passwort ist optional. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
     </message>
     <message>
         <source>Have you saved both files?</source>
@@ -20605,10 +20577,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>{obsolete} aus Quorate entfernen</translation>
     </message>
     <message>
-        <source>If {obsolete} is listed in Quorate, connect the cluster again without it after this run. Until then, Quorate reports it as unavailable.</source>
-        <translation>Wenn {obsolete} in Quorate aufgeführt ist, verbinden Sie den Cluster nach diesem Lauf ohne diesen Knoten neu. Bis dahin meldet Quorate den Knoten als nicht verfügbar.</translation>
-    </message>
-    <message>
         <source>Restore CipherTrust Manager from a backup (guided)</source>
         <translation>CipherTrust Manager aus einer Sicherung wiederherstellen (angeleitet)</translation>
     </message>
@@ -20647,10 +20615,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Reset {node}</source>
         <translation>{node} zurücksetzen</translation>
-    </message>
-    <message>
-        <source>If {node} runs {version}, log in as ksadmin and run &quot;kscfg system reset&quot;. Otherwise, perform the vendor&apos;s factory reset, set up the network and the SSH key again, and upgrade the node to {version}. Either way erases all of its keys, including backup keys, and its HSM configuration. Then set up the HSM, if any, and create the account that Quorate uses, with its former password. If the node has a new certificate or host key, connect the cluster again and accept it.</source>
-        <translation>Wenn auf {node} {version} läuft, melden Sie sich als ksadmin an, und führen Sie „kscfg system reset“ aus. Setzen Sie den Knoten andernfalls nach Herstelleranleitung auf Werkseinstellungen zurück, richten Sie Netzwerk und SSH-Schlüssel neu ein, und aktualisieren Sie ihn auf {version}. Beides löscht alle seine Schlüssel einschließlich der Sicherungsschlüssel sowie seine HSM-Konfiguration. Richten Sie dann gegebenenfalls das HSM ein, und legen Sie das von Quorate verwendete Konto mit dem bisherigen Passwort an. Hat der Knoten ein neues Zertifikat oder einen neuen Hostschlüssel, verbinden Sie den Cluster erneut, und akzeptieren Sie die Änderung.</translation>
     </message>
     <message>
         <source>Does {node} run {version} without data?</source>
@@ -20953,10 +20917,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Alle Knoten werden gestoppt. Der Knoten mit den meisten Transaktionen bildet einen neuen Cluster, dem die anderen beitreten.</translation>
     </message>
     <message>
-        <source>Galera may overwrite the data of the joining nodes with a full copy. That cannot be undone.</source>
-        <translation>Galera kann die Daten der beitretenden Knoten mit einer vollständigen Kopie überschreiben. Das lässt sich nicht rückgängig machen.</translation>
-    </message>
-    <message>
         <source>The service is stopped</source>
         <translation>Der Dienst ist gestoppt</translation>
     </message>
@@ -21253,10 +21213,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Neuen Master in Quorate eintragen</translation>
     </message>
     <message>
-        <source>After this run, connect the servers again without {master}, and with {node} as the setting master. If the old master returns, make it standalone before it can reach the others, and then add it as a slave.</source>
-        <translation>Verbinden Sie die Server nach diesem Lauf erneut, ohne {master} und mit {node} in der Einstellung master. Falls der alte Master zurückkehrt, stellen Sie ihn auf Standalone um, bevor er die anderen erreichen kann, und fügen Sie ihn dann als Slave hinzu.</translation>
-    </message>
-    <message>
         <source>Quorate cannot read which servers replicate. In the Administrative WebStation, open Settings &gt; Replication, and compare the master and its table of slaves with these servers: {nodes}</source>
         <translation>Quorate kann nicht auslesen, welche Server replizieren. Öffnen Sie in der Administrative WebStation Settings &gt; Replication, und vergleichen Sie den Master und seine Slave-Tabelle mit diesen Servern: {nodes}</translation>
     </message>
@@ -21335,10 +21291,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Remove {old-node} from Quorate</source>
         <translation>{old-node} aus Quorate entfernen</translation>
-    </message>
-    <message>
-        <source>If {old-node} is listed in Quorate, connect the cluster again without it after this run. Until then, Quorate reports it as unavailable. If the number of nodes is now even, join another one.</source>
-        <translation>Wenn {old-node} in Quorate aufgeführt ist, verbinden Sie den Cluster nach diesem Lauf ohne diesen Knoten neu. Bis dahin meldet Quorate den Knoten als nicht verfügbar. Ist die Knotenzahl jetzt gerade, nehmen Sie einen weiteren auf.</translation>
     </message>
     <message>
         <source>Revert MSS to its snapshots (guided)</source>
@@ -21471,14 +21423,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Remove the file or setting, unless a backup or recovery is in progress.</source>
         <translation>Entfernen Sie die Datei oder Einstellung, sofern keine Sicherung oder Wiederherstellung läuft.</translation>
-    </message>
-    <message>
-        <source>The programs that Patroni and the switchover need are installed</source>
-        <translation>Die für Patroni und den Switchover nötigen Programme sind installiert</translation>
-    </message>
-    <message>
-        <source>Install the missing program, or correct bin_dir in Patroni&apos;s configuration.</source>
-        <translation>Installieren Sie das fehlende Programm, oder korrigieren Sie bin_dir in der Patroni-Konfiguration.</translation>
     </message>
     <message>
         <source>The etcd member on this host can start again</source>
@@ -21637,16 +21581,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Erhöhen Sie zuerst quota-backend-bytes in der Konfiguration jedes Mitglieds.</translation>
     </message>
     <message>
-        <source>Only if the cluster cannot be repaired. Every change since the snapshot is lost.</source>
-        <translation>Nur wenn sich der Cluster nicht reparieren lässt. Alle Änderungen seit dem Snapshot gehen verloren.</translation>
-    </message>
-    <message>
         <source>This is enough while the cluster still serves, or if all nodes crashed at the same moment.</source>
         <translation>Das genügt, solange der Cluster noch verfügbar ist oder wenn alle Knoten gleichzeitig abgestürzt sind.</translation>
-    </message>
-    <message>
-        <source>Use this if no node is in a primary component. It compares the nodes&apos; positions, so that no committed write is lost.</source>
-        <translation>Für den Fall, dass kein Knoten zu einer Primärkomponente gehört. Die Positionen der Knoten werden verglichen, damit kein bestätigter Schreibvorgang verloren geht.</translation>
     </message>
     <message>
         <source>Only if no node has usable data. Bootstrap one empty server, load the latest backup with the mariadb client, and start the others.</source>
@@ -21723,10 +21659,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>If the primary cannot return, make sure that it is off, and run &quot;patronictl failover&quot; with the most advanced replica. Writes that have not reached it are lost.</source>
         <translation>Kann der Primärknoten nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist, und führen Sie „patronictl failover“ mit dem aktuellsten Replikat aus. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
-    </message>
-    <message>
-        <source>Use the Members page or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and deletes the replica&apos;s data.</source>
-        <translation>Verwenden Sie die Seite Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primary und löscht die Daten des Replikats.</translation>
     </message>
     <message>
         <source>Restore the connection between the members, and to their gateways. Then check under System &gt; Clustering that every member is enabled and, in an active/passive pair, that one owns the VIP.</source>
@@ -23249,10 +23181,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Verbinden Sie ksctl mit einem bereiten Mitglied und führen Sie „ksctl cluster fulljoin --member MEMBER --newnodehost NEW --newnodeurl https://NEW --newnodeuser admin“ aus. MEMBER und NEW sind die Adressen, unter denen die beiden Knoten einander erreichen.</translation>
     </message>
     <message>
-        <source>When it has synchronised, connect the cluster again in Quorate, with {host}.</source>
-        <translation>Verbinden Sie den Cluster nach der Synchronisierung in Quorate erneut, mit {host}.</translation>
-    </message>
-    <message>
         <source>The new appliance loses all of its own keys and accounts.</source>
         <translation>Die neue Appliance verliert alle eigenen Schlüssel und Konten.</translation>
     </message>
@@ -23263,14 +23191,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Run &quot;ksctl cluster nodes delete --id ID&quot;. If {node} still runs, point ksctl at it and run &quot;ksctl cluster delete&quot;. It keeps its keys until it is reset.</source>
         <translation>Führen Sie „ksctl cluster nodes delete --id ID“ aus. Falls {node} noch läuft, verbinden Sie ksctl damit und führen Sie „ksctl cluster delete“ aus. Der Knoten behält seine Schlüssel bis zum Reset.</translation>
-    </message>
-    <message>
-        <source>Verify this task. Then connect the cluster again in Quorate, without {node}.</source>
-        <translation>Prüfen Sie diese Aufgabe. Verbinden Sie den Cluster dann in Quorate erneut, ohne {node}.</translation>
-    </message>
-    <message>
-        <source>Install its licences. If its address or certificate is new, connect the cluster again in Quorate.</source>
-        <translation>Installieren Sie die Lizenzen der Appliance. Ist ihre Adresse oder ihr Zertifikat neu, verbinden Sie den Cluster in Quorate erneut.</translation>
     </message>
     <message>
         <source>File with the licence string</source>
@@ -23371,10 +23291,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Check the keys on {node}</source>
         <translation>Schlüssel auf {node} prüfen</translation>
-    </message>
-    <message>
-        <source>Block the clients. Then check in the web console that {node} has all of your keys, because the other nodes lose theirs.</source>
-        <translation>Sperren Sie die Clients. Prüfen Sie dann in der Webkonsole, ob {node} alle Ihre Schlüssel hat, denn die anderen Knoten verlieren ihre.</translation>
     </message>
     <message>
         <source>Restore the first node</source>
@@ -23537,10 +23453,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Installieren Sie dieselbe Version auf dem neuen Server, wie in „Key Manager Server Setup“ beschrieben, und verbinden Sie ihn mit der bestehenden Datenbank. Initialisieren Sie die Datenbank nicht.</translation>
     </message>
     <message>
-        <source>Connect the cluster again in Quorate, with {host}.</source>
-        <translation>Verbinden Sie den Cluster in Quorate erneut, mit {host}.</translation>
-    </message>
-    <message>
         <source>If {node} is a back end, open its Settings under Settings &gt; Management Servers, set Maximum processes to 0, and click Set for Server. Wait until its jobs have ended.</source>
         <translation>Ist {node} ein Backend, öffnen Sie seine Settings unter Settings &gt; Management Servers, setzen Sie Maximum processes auf 0 und klicken Sie auf Set for Server. Warten Sie, bis seine Jobs beendet sind.</translation>
     </message>
@@ -23551,10 +23463,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Look up its ID with &quot;ssh-mgr-client list-mgmt-servers -H -C fqdn,uniqueid&quot;, and decommission it as &quot;Key-Manager-Server Migration&quot; describes.</source>
         <translation>Ermitteln Sie seine ID mit „ssh-mgr-client list-mgmt-servers -H -C fqdn,uniqueid“ und nehmen Sie ihn außer Betrieb, wie in „Key-Manager-Server Migration“ beschrieben.</translation>
-    </message>
-    <message>
-        <source>Give it the roles of {node}, and connect the cluster again in Quorate, with both servers.</source>
-        <translation>Geben Sie ihm die Rollen von {node} und verbinden Sie den Cluster in Quorate erneut, mit beiden Servern.</translation>
     </message>
     <message>
         <source>When the new server is ready, remove {node} on the Members page, or with &quot;quoratectl member remove {node}&quot;.</source>
@@ -23975,10 +23883,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Reboot servers one at a time (guided)</source>
         <translation>Server nacheinander neu starten (angeleitet)</translation>
-    </message>
-    <message>
-        <source>Take {node} out of the load balancer. Reboot it, or restart its MSS service if that is enough, and put it back once you can sign in. Quorate cannot see the restart itself.</source>
-        <translation>Nehmen Sie {node} aus dem Load Balancer. Starten Sie ihn neu, oder nur seinen MSS-Dienst, wenn das genügt, und nehmen Sie ihn wieder auf, sobald Sie sich anmelden können. Den Neustart selbst kann Quorate nicht sehen.</translation>
     </message>
     <message>
         <source>Is {node} running again?</source>
@@ -24961,10 +24865,6 @@ worker.ajp13_worker.secret=changeit</translation>
         <translation>Einrichten</translation>
     </message>
     <message>
-        <source>On the serial console of {node}, enter its network settings, and create the administrator that Quorate uses, with access to the REST API. On {first-node}, import system.cfg and user.cfg or configure it from scratch; any other node joins it under System &gt; Clustering. If the certificate has changed, connect the cluster again and accept it.</source>
-        <translation>Geben Sie an der seriellen Konsole von {node} die Netzwerkeinstellungen ein und legen Sie den Administrator für Quorate mit Zugriff auf die REST-API an. Importieren Sie auf {first-node} system.cfg und user.cfg oder konfigurieren Sie ihn neu; jeder andere Knoten tritt ihm unter System &gt; Clustering bei. Hat sich das Zertifikat geändert, verbinden Sie den Cluster erneut und akzeptieren Sie es.</translation>
-    </message>
-    <message>
         <source>Import a saved Pulse Secure configuration (guided)</source>
         <translation>Gespeicherte Konfiguration von Pulse Secure importieren (angeleitet)</translation>
     </message>
@@ -25023,10 +24923,6 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>All users are disconnected, and cannot sign in until the appliance has rebooted.</source>
         <translation>Alle Benutzer werden getrennt und können sich erst nach dem Neustart der Appliance wieder anmelden.</translation>
-    </message>
-    <message>
-        <source>Nothing has to be undone until the installation starts. After that, roll back in the admin console or on the serial console.</source>
-        <translation>Bis zum Beginn der Installation ist nichts rückgängig zu machen. Danach rollen Sie in der Administrationskonsole oder an der seriellen Konsole zurück.</translation>
     </message>
     <message>
         <source>Confirm that {node} is not in a cluster</source>
@@ -26043,6 +25939,250 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Unreachable, peers waiting</source>
         <translation>Nicht erreichbar, Wartezeit läuft</translation>
+    </message>
+    <message>
+        <source>sudo logs its input (log_input), including any secret or private key that Quorate sends</source>
+        <translation>sudo protokolliert seine Eingabe (log_input), auch jedes Geheimnis und jeden privaten Schlüssel, den Quorate sendet</translation>
+    </message>
+    <message>
+        <source>The check cannot tell without this. Correct it, then try again</source>
+        <translation>Ohne diese Angabe hat die Prüfung kein Ergebnis. Beheben Sie das, und versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>Not ready: %1. Repair each member, or remove it if it is lost, before you add one</source>
+        <translation>Nicht bereit: %1. Reparieren Sie jedes Mitglied, oder entfernen Sie es, falls es verloren ist, bevor Sie eines hinzufügen</translation>
+    </message>
+    <message>
+        <source>Firewall rules that end at a reboot</source>
+        <translation>Firewall-Regeln, die mit einem Neustart enden</translation>
+    </message>
+    <message>
+        <source>Save the rules that you need before the reboot</source>
+        <translation>Speichern Sie die benötigten Regeln vor dem Neustart</translation>
+    </message>
+    <message>
+        <source>SELinux settings that end at a reboot</source>
+        <translation>SELinux-Einstellungen, die mit einem Neustart enden</translation>
+    </message>
+    <message>
+        <source>Use setsebool -P, or correct /etc/selinux/config</source>
+        <translation>Verwenden Sie setsebool -P, oder korrigieren Sie /etc/selinux/config</translation>
+    </message>
+    <message>
+        <source>Automatic updates that may restart a member</source>
+        <translation>Automatische Updates, die ein Mitglied neu starten können</translation>
+    </message>
+    <message>
+        <source>Stop that timer on every host for the maintenance</source>
+        <translation>Stoppen Sie diesen Timer für die Wartung auf jedem Host</translation>
+    </message>
+    <message>
+        <source>Correct the secured copy, or copy the present file over it</source>
+        <translation>Korrigieren Sie die gesicherte Kopie, oder überschreiben Sie sie mit der jetzigen Datei</translation>
+    </message>
+    <message>
+        <source>Cleanup task on %1</source>
+        <translation>Aufräumaufgabe auf %1</translation>
+    </message>
+    <message>
+        <source>Nodes that go back to another version</source>
+        <translation>Knoten, die zu einer anderen Version zurückkehren</translation>
+    </message>
+    <message>
+        <source>When it has synchronised, choose Cluster &gt; Edit connection in Quorate and add {host}.</source>
+        <translation>Wählen Sie nach der Synchronisierung in Quorate Cluster &gt; Verbindung bearbeiten, und fügen Sie {host} hinzu.</translation>
+    </message>
+    <message>
+        <source>Verify this task. Then choose Cluster &gt; Edit connection in Quorate and remove {node}.</source>
+        <translation>Prüfen Sie diese Aufgabe. Wählen Sie dann in Quorate Cluster &gt; Verbindung bearbeiten, und entfernen Sie {node}.</translation>
+    </message>
+    <message>
+        <source>Install its licences. If its address or certificate is new, update it in Quorate with Cluster &gt; Edit connection.</source>
+        <translation>Installieren Sie die Lizenzen der Appliance. Ist ihre Adresse oder ihr Zertifikat neu, aktualisieren Sie das in Quorate mit Cluster &gt; Verbindung bearbeiten.</translation>
+    </message>
+    <message>
+        <source>If the output of ks_downgrade.sh asks for a reboot, reboot {first-node} now. Then sign in to the web console with the factory password, and create the account that Quorate uses again, with its former password. If the appliance has a new certificate, accept it in Quorate with Cluster &gt; Edit connection.</source>
+        <translation>Wenn die Ausgabe von ks_downgrade.sh einen Neustart verlangt, starten Sie {first-node} jetzt neu. Melden Sie sich dann mit dem Werkspasswort an der Webkonsole an, und legen Sie das von Quorate verwendete Konto mit seinem bisherigen Passwort wieder an. Wenn die Appliance ein neues Zertifikat hat, nehmen Sie es in Quorate mit Cluster &gt; Verbindung bearbeiten an.</translation>
+    </message>
+    <message>
+        <source>Audit records are not written to the database (ENABLE_RECORDS_DB_STORE is false)</source>
+        <translation>Audit-Einträge werden nicht in die Datenbank geschrieben (ENABLE_RECORDS_DB_STORE ist false)</translation>
+    </message>
+    <message>
+        <source>The clients of the cluster are blocked</source>
+        <translation>Die Clients des Clusters sind gesperrt</translation>
+    </message>
+    <message>
+        <source>Keep the clients from reaching the nodes, so that no key is created on one that is about to lose its data.</source>
+        <translation>Halten Sie die Clients von den Knoten fern, damit kein Schlüssel auf einem Knoten entsteht, der gleich seine Daten verliert.</translation>
+    </message>
+    <message>
+        <source>Are the clients blocked?</source>
+        <translation>Sind die Clients gesperrt?</translation>
+    </message>
+    <message>
+        <source>Check in the web console that {node} has all of your keys, because the other nodes lose theirs.</source>
+        <translation>Prüfen Sie in der Webkonsole, ob {node} alle Ihre Schlüssel hat, denn die anderen Knoten verlieren ihre.</translation>
+    </message>
+    <message>
+        <source>If {obsolete} is listed in Quorate, remove it with Cluster &gt; Edit connection after this run. Until then, Quorate reports it as unavailable.</source>
+        <translation>Wenn {obsolete} in Quorate aufgeführt ist, entfernen Sie den Knoten nach diesem Lauf mit Cluster &gt; Verbindung bearbeiten. Bis dahin meldet Quorate den Knoten als nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>If {node} runs {version}, log in as ksadmin and run &quot;kscfg system reset&quot;. Otherwise, perform the vendor&apos;s factory reset, set up the network and the SSH key again, and upgrade the node to {version}. Either way erases all of its keys, including backup keys, and its HSM configuration. Then set up the HSM, if any, and create the account that Quorate uses, with its former password. If the node has a new certificate or host key, choose Cluster &gt; Edit connection and accept it.</source>
+        <translation>Wenn auf {node} {version} läuft, melden Sie sich als ksadmin an, und führen Sie „kscfg system reset“ aus. Setzen Sie den Knoten andernfalls nach Herstelleranleitung auf Werkseinstellungen zurück, richten Sie Netzwerk und SSH-Schlüssel neu ein, und aktualisieren Sie ihn auf {version}. Beides löscht alle seine Schlüssel einschließlich der Sicherungsschlüssel sowie seine HSM-Konfiguration. Richten Sie dann gegebenenfalls das HSM ein, und legen Sie das von Quorate verwendete Konto mit dem bisherigen Passwort an. Hat der Knoten ein neues Zertifikat oder einen neuen Hostschlüssel, wählen Sie Cluster &gt; Verbindung bearbeiten, und akzeptieren Sie die Änderung.</translation>
+    </message>
+    <message>
+        <source>The member listens where the restore registers it</source>
+        <translation>Das Mitglied lauscht dort, wo die Wiederherstellung es registriert</translation>
+    </message>
+    <message>
+        <source>Set initial-advertise-peer-urls to the URL at which the other members reach this one.</source>
+        <translation>Setzen Sie initial-advertise-peer-urls auf die URL, unter der die anderen Mitglieder dieses erreichen.</translation>
+    </message>
+    <message>
+        <source>Only if the cluster cannot be repaired. Every change since the snapshot is lost, so if a member still runs, create a backup first. That works without quorum.</source>
+        <translation>Nur wenn sich der Cluster nicht reparieren lässt. Alle Änderungen seit dem Snapshot gehen verloren. Läuft noch ein Mitglied, erstellen Sie deshalb zuerst eine Sicherung. Das geht auch ohne Quorum.</translation>
+    </message>
+    <message>
+        <source>The rpm files accept the installed release series</source>
+        <translation>Die rpm-Dateien akzeptieren die installierte Release-Reihe</translation>
+    </message>
+    <message>
+        <source>Follow MariaDB&apos;s instructions for a major upgrade, which remove the server&apos;s package first.</source>
+        <translation>Folgen Sie der Anleitung von MariaDB für ein Major-Upgrade, die zuerst das Serverpaket entfernt.</translation>
+    </message>
+    <message>
+        <source>Room for the data that a full transfer would overwrite</source>
+        <translation>Platz für die Daten, die eine vollständige Übertragung überschreiben würde</translation>
+    </message>
+    <message>
+        <source>Free some disk space, or copy the data folder elsewhere first.</source>
+        <translation>Geben Sie Speicherplatz frei, oder kopieren Sie den Datenordner zuerst an einen anderen Ort.</translation>
+    </message>
+    <message>
+        <source>Use this if no node is in a primary component. It compares the nodes&apos; positions, and stops if one of them is not known.</source>
+        <translation>Für den Fall, dass kein Knoten zu einer Primärkomponente gehört. Die Positionen der Knoten werden verglichen. Ist eine davon unbekannt, hält der Lauf an.</translation>
+    </message>
+    <message>
+        <source>A joining node that needs a full transfer is overwritten. Where there is room, its data folder is copied first.</source>
+        <translation>Ein beitretender Knoten, der eine vollständige Übertragung braucht, wird überschrieben. Wo Platz ist, wird sein Datenordner zuvor kopiert.</translation>
+    </message>
+    <message>
+        <source>History and cache of the new cluster</source>
+        <translation>Historie und Cache des neuen Clusters</translation>
+    </message>
+    <message>
+        <source>Copy the data if a full transfer will overwrite it</source>
+        <translation>Daten kopieren, falls eine vollständige Übertragung sie überschreibt</translation>
+    </message>
+    <message>
+        <source>Wait until the server has joined</source>
+        <translation>Warten, bis der Server beigetreten ist</translation>
+    </message>
+    <message>
+        <source>In Quorate, choose Cluster &gt; Edit connection and add {host}.</source>
+        <translation>Wählen Sie in Quorate Cluster &gt; Verbindung bearbeiten, und fügen Sie {host} hinzu.</translation>
+    </message>
+    <message>
+        <source>Give it the roles of {node}, and add it in Quorate with Cluster &gt; Edit connection.</source>
+        <translation>Geben Sie ihm die Rollen von {node}, und fügen Sie ihn in Quorate mit Cluster &gt; Verbindung bearbeiten hinzu.</translation>
+    </message>
+    <message>
+        <source>Maximum processes is 0 in the restored database, so no jobs run</source>
+        <translation>Maximum processes ist in der wiederhergestellten Datenbank 0, daher laufen keine Jobs</translation>
+    </message>
+    <message>
+        <source>Edit the connection and list each server once.</source>
+        <translation>Bearbeiten Sie die Verbindung, und führen Sie jeden Server einmal auf.</translation>
+    </message>
+    <message>
+        <source>After this run, choose Cluster &gt; Edit connection, remove {master}, and make {node} the setting master. If the old master returns, make it standalone before it can reach the others, and then add it as a slave.</source>
+        <translation>Wählen Sie nach diesem Lauf Cluster &gt; Verbindung bearbeiten, entfernen Sie {master}, und tragen Sie {node} in der Einstellung master ein. Falls der alte Master zurückkehrt, stellen Sie ihn auf Standalone um, bevor er die anderen erreichen kann, und fügen Sie ihn dann als Slave hinzu.</translation>
+    </message>
+    <message>
+        <source>The server is out of the load balancer</source>
+        <translation>Der Server ist nicht im Load Balancer</translation>
+    </message>
+    <message>
+        <source>Take {node} out of the load balancer. Reboot it, or restart its MSS service if that is enough, and wait until you can sign in. Quorate cannot see the restart itself.</source>
+        <translation>Nehmen Sie {node} aus dem Load Balancer. Starten Sie ihn neu, oder nur seinen MSS-Dienst, wenn das genügt, und warten Sie, bis Sie sich anmelden können. Den Neustart selbst kann Quorate nicht sehen.</translation>
+    </message>
+    <message>
+        <source>Return {node} to the load balancer</source>
+        <translation>{node} wieder in den Load Balancer aufnehmen</translation>
+    </message>
+    <message>
+        <source>Let the load balancer send users to {node} again.</source>
+        <translation>Lassen Sie den Load Balancer wieder Benutzer an {node} leiten.</translation>
+    </message>
+    <message>
+        <source>Is {node} back in the load balancer?</source>
+        <translation>Ist {node} wieder im Load Balancer?</translation>
+    </message>
+    <message>
+        <source>Open Security Setup &gt; Certificates and view the trusted certificate list. If it has the CA that issued a slave&apos;s certificate, verify that CA&apos;s expiry date, subject and issuer. Otherwise, save the slave&apos;s certificate as a .crt file with a browser or with &quot;Check trust between servers&quot; in Quorate, and copy it to MSSData/certificates on {node}. Click Import, enter the file name, its password if it has one, and a friendly name, and click Submit.</source>
+        <translation>Öffnen Sie Security Setup &gt; Certificates und dort die Liste der vertrauenswürdigen Zertifikate. Wenn sie die CA enthält, die das Zertifikat eines Slaves ausgestellt hat, prüfen Sie deren Ablaufdatum, Inhaber und Aussteller. Andernfalls speichern Sie das Zertifikat des Slaves mit einem Browser oder in Quorate mit „Vertrauen zwischen Servern prüfen“ als .crt-Datei und kopieren es auf {node} nach MSSData/certificates. Klicken Sie auf Import, geben Sie den Dateinamen, gegebenenfalls das Passwort und einen Anzeigenamen ein, und klicken Sie auf Submit.</translation>
+    </message>
+    <message>
+        <source>After this run, add {new-node} with Cluster &gt; Edit connection. Until then, Quorate reports an unlisted member and takes no node offline. If the number of nodes is now even, join another one.</source>
+        <translation>Fügen Sie {new-node} nach diesem Lauf mit Cluster &gt; Verbindung bearbeiten hinzu. Bis dahin meldet Quorate ein nicht aufgeführtes Mitglied und nimmt keinen Knoten offline. Wenn die Zahl der Knoten jetzt gerade ist, nehmen Sie einen weiteren auf.</translation>
+    </message>
+    <message>
+        <source>If {old-node} is listed in Quorate, remove it with Cluster &gt; Edit connection after this run. Until then, Quorate reports it as unavailable. If the number of nodes is now even, join another one.</source>
+        <translation>Wenn {old-node} in Quorate aufgeführt ist, entfernen Sie den Knoten nach diesem Lauf mit Cluster &gt; Verbindung bearbeiten. Bis dahin meldet Quorate den Knoten als nicht verfügbar. Ist die Knotenzahl jetzt gerade, nehmen Sie einen weiteren auf.</translation>
+    </message>
+    <message>
+        <source>The programs that Patroni and the switchover need can run</source>
+        <translation>Die für Patroni und den Switchover nötigen Programme sind lauffähig</translation>
+    </message>
+    <message>
+        <source>Install or repair the program, or correct bin_dir in Patroni&apos;s configuration.</source>
+        <translation>Installieren oder reparieren Sie das Programm, oder korrigieren Sie bin_dir in der Patroni-Konfiguration.</translation>
+    </message>
+    <message>
+        <source>The primary can be copied</source>
+        <translation>Der Primary lässt sich kopieren</translation>
+    </message>
+    <message>
+        <source>Correct this first. The replica&apos;s data has not been touched.</source>
+        <translation>Beheben Sie das zuerst. Die Daten des Replikats sind unverändert.</translation>
+    </message>
+    <message>
+        <source>The replica&apos;s present data can be kept</source>
+        <translation>Die jetzigen Daten des Replikats lassen sich aufbewahren</translation>
+    </message>
+    <message>
+        <source>If you may need it, free some disk space or copy it elsewhere first.</source>
+        <translation>Falls Sie sie noch brauchen könnten, geben Sie Speicherplatz frei, oder kopieren Sie sie zuerst an einen anderen Ort.</translation>
+    </message>
+    <message>
+        <source>The write-ahead log stays in its folder</source>
+        <translation>Das Write-Ahead-Log bleibt in seinem Ordner</translation>
+    </message>
+    <message>
+        <source>To keep it there, add waldir under postgresql.basebackup in Patroni&apos;s configuration.</source>
+        <translation>Damit es dort bleibt, tragen Sie in der Patroni-Konfiguration unter postgresql.basebackup waldir ein.</translation>
+    </message>
+    <message>
+        <source>Use the Members page or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and replaces the replica&apos;s data.</source>
+        <translation>Verwenden Sie die Seite Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primary und ersetzt die Daten des Replikats.</translation>
+    </message>
+    <message>
+        <source>Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its serial console. Include disabled members, because the cluster refuses a member that runs a newer version. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
+        <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Rollen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
+    </message>
+    <message>
+        <source>Under Maintenance &gt; Import/Export, save the configuration as system.cfg and the user accounts as user.cfg. A password is optional.</source>
+        <translation>Speichern Sie unter Maintenance &gt; Import/Export die Konfiguration als system.cfg und die Benutzerkonten als user.cfg. Ein Passwort ist optional.</translation>
+    </message>
+    <message>
+        <source>On the serial console of {node}, enter its network settings, and create the administrator that Quorate uses, with access to the REST API. On {first-node}, import system.cfg and user.cfg or configure it from scratch; any other node joins it under System &gt; Clustering. If the certificate has changed, accept it with Cluster &gt; Edit connection.</source>
+        <translation>Geben Sie an der seriellen Konsole von {node} die Netzwerkeinstellungen ein und legen Sie den Administrator für Quorate mit Zugriff auf die REST-API an. Importieren Sie auf {first-node} system.cfg und user.cfg oder konfigurieren Sie ihn neu; jeder andere Knoten tritt ihm unter System &gt; Clustering bei. Hat sich das Zertifikat geändert, akzeptieren Sie es mit Cluster &gt; Verbindung bearbeiten.</translation>
+    </message>
+    <message>
+        <source>Nothing has to be undone until the installation starts. After that, roll back in the admin console or on the serial console. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
+        <translation>Bis zum Beginn der Installation ist nichts rückgängig zu machen. Danach rollen Sie in der Administrationskonsole oder an der seriellen Konsole zurück. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
     </message>
 </context>
 <context>
@@ -28373,6 +28513,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Checking %1…</source>
         <translation>%1 wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
     </message>
 </context>
 <context>

@@ -8,6 +8,7 @@
 #include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/Account.h"
+#include "core/service/cluster/InputLogs.h"
 #include "core/service/cluster/KnownClusters.h"
 #include "core/service/cluster/Systems.h"
 
@@ -281,8 +282,17 @@ void Session::connectFile(const ClusterFile& file, std::function<void(const Clus
 void Session::connectWith(service::ConnectRequest request,
                           std::function<void(const ClusterId&)> use)
 {
+    const auto warnings = request.secrets.empty()
+                              ? ready<TextList>(TextList())
+                              : service::inputLogWarnings(m_services.systems(), request.file, this);
     whenReady<service::ConnectOutcome>(
-        m_services.clusters().connectCluster(std::move(request)),
+        andThen(warnings,
+                [this, request = std::move(request)](const TextList& found) {
+                    for (const Text& warning : found) {
+                        printError(Text::tr("Note: %1").arg(warning));
+                    }
+                    return m_services.clusters().connectCluster(request);
+                }),
         [this, use = std::move(use)](const service::ConnectOutcome& outcome) {
             onOutcome(outcome, use);
         });

@@ -220,6 +220,10 @@ private:
         } else if (root == issuers.end()) {
             cure = Text::tr("Add the root certificate of the new CA");
         } else {
+            // Clients that send no chain depend on the intermediates in such a file.
+            if (!std::ranges::all_of(change.file.certificates, &Certificate::isSelfIssued)) {
+                addMissing(change.during, Chain(own.chain.begin() + 1, own.chain.end()));
+            }
             addMissing(change.during, {*root});
             return;
         }

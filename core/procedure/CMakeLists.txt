@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME procedure
-  SOURCES Duration.cpp Parameters.cpp Paths.cpp Plan.cpp StepEffects.cpp Values.cpp Words.cpp check/Checks.cpp check/ChecksCluster.cpp
+  SOURCES Duration.cpp NodeTargets.cpp Parameters.cpp Paths.cpp Plan.cpp StepEffects.cpp Values.cpp Words.cpp check/Checks.cpp check/ChecksCluster.cpp
     check/ChecksNodes.cpp load/Loader.cpp load/LoaderChecks.cpp load/LoaderGuided.cpp load/LoaderRules.cpp
     load/LoaderSteps.cpp load/Released.cpp plan/ManualText.cpp plan/Methods.cpp plan/NodeChoices.cpp plan/NoReturn.cpp plan/Notices.cpp
     plan/PlanCurrent.cpp plan/PlanJson.cpp plan/PlanRead.cpp plan/PlanSources.cpp plan/PlanText.cpp plan/Planner.cpp

@@ -87,7 +87,9 @@ void checkNewcomer(Cautions cautions, const Candidate& newcomer, const QString& 
     const QString name = newcomer.name.isEmpty() ? newcomer.id.value : newcomer.name;
     cautions.decide(Text::tr("Member health"), notReady.isEmpty(),
                     Text::tr("All remaining members are ready"),
-                    Text::tr("Not ready: %1").arg(notReady));
+                    Text::tr("Not ready: %1. Repair each member, or remove it if it is lost, "
+                             "before you add one")
+                        .arg(notReady));
     cautions.decide(Text::tr("New node"), newcomer.ready, Text::tr("%1 is ready").arg(name),
                     Text::tr("%1 is not ready").arg(name));
     if (newcomer.learns) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/HostChecks.h"
 
+#include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Progress.h"
 #include "core/run/detail/Spans.h"
@@ -79,7 +80,7 @@ procedure::InspectionRequest inspectionRequest(const procedure::Plan& plan, cons
         }
     }
     if (plan.installs() && !plan.targetVersion.isNull()) {
-        request.variables[QStringLiteral("target_version")] = plan.targetVersion.toString();
+        request.variables[QStringLiteral("target_version")] = targetOf(plan, node).toString();
     }
     return request;
 }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/NodeTargets.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Cancelling.h"
 #include "core/run/detail/Captured.h"
@@ -91,7 +92,7 @@ int countUpgraded(const Plan& plan, const RunState& state)
                                        ? state.live.snapshot->node(node)
                                        : nullptr;
         return record == nullptr || !record->last
-               || record->last->self.version == plan.targetVersion;
+               || record->last->self.version == targetOf(plan, node);
     }));
 }
 
@@ -105,7 +106,7 @@ bool isAwaitingProof(const Plan& plan, const RunState& state)
     const NodeRecord* record =
         state.live.snapshot ? state.live.snapshot->node(*state.nodeOut) : nullptr;
     return record == nullptr || !record->isReachable()
-           || record->last->self.version != plan.targetVersion;
+           || record->last->self.version != targetOf(plan, record->id);
 }
 
 Text mixedVersionsText(const Plan& plan, const RunState& state)

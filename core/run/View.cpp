@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
@@ -302,7 +303,7 @@ Text titleOfRun(const Plan& plan)
                                                   ? Text::tr("Rollback to %1")
                                               : plan.isDowngrade() ? Text::tr("Downgrade to %1")
                                                                    : Text::tr("Upgrade to %1"))
-                                                 .arg(plan.targetVersion.toString()),
+                                                 .arg(targetsText(plan)),
                                              plan.procedureTitle);
 }
 
@@ -339,10 +340,9 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
             return Text::join({Text::tr("Verifying the result"), state.live.memory.missing}, ": ");
         }
         if (state.stage == Stage::Target) {
-            return Text::join(
-                {Text::tr("Verifying that the nodes run %1").arg(plan.targetVersion.toString()),
-                 state.live.memory.missing},
-                ": ");
+            return Text::join({Text::tr("Verifying that the nodes run %1").arg(targetsText(plan)),
+                               state.live.memory.missing},
+                              ": ");
         }
         return at.isEmpty() ? Text::tr("The run is starting") : at;
     case RunPhase::Pausing:
@@ -368,7 +368,7 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
             return Text::join({Text::tr("Finished"), afterRestore(plan)}, ". ");
         }
         if (plan.purpose == procedure::Purpose::Rollback) {
-            return Text::tr("Finished: rolled back to %1").arg(plan.targetVersion.toString());
+            return Text::tr("Finished: rolled back to %1").arg(targetsText(plan));
         }
         return (plan.isDowngrade()
                     ? Text::tr("Finished: %n nodes downgraded to %1",

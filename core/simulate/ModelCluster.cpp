@@ -2,6 +2,7 @@
 #include "core/simulate/ModelCluster.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/procedure/NodeTargets.h"
 #include "core/run/detail/Progress.h"
 #include "core/simulate/ModelJobs.h"
 #include "core/simulate/ModelRules.h"
@@ -165,8 +166,8 @@ bool ModelCluster::isBackLongEnough(const ModelNode& node, TimePoint now) const
     if (node.cordoned) {
         return false;
     }
-    const bool proven =
-        !node.upgraded || m_plan->targetVersion.isNull() || node.version == m_plan->targetVersion;
+    const bool proven = !node.upgraded || m_plan->targetVersion.isNull()
+                        || node.version == targetOf(*m_plan, node.id);
     return node.readySince && now - *node.readySince >= m_plan->stabilisation && proven
            && !node.verificationFailed;
 }

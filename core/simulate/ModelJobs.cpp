@@ -3,6 +3,7 @@
 
 #include "core/simulate/ModelSteps.h"
 
+#include "core/procedure/NodeTargets.h"
 #include "core/simulate/ModelRules.h"
 
 #include <algorithm>
@@ -66,7 +67,7 @@ void ModelJobs::begin(const ModelOperation& job, TimePoint now)
         return;
     }
     if (procedure::effectsOf(job.act).installs) {
-        own.installed = m_plan.targetVersion;
+        own.installed = targetOf(m_plan, own.id);
         own.upgraded = true;
     }
     m_cluster.setState(own, NodeState::Restarting, now);
@@ -80,7 +81,7 @@ void ModelJobs::end(const ModelOperation& job, TimePoint now)
     const procedure::StepEffects effects = procedure::effectsOf(job.act);
     ModelSteps(m_cluster).settle(*job.step, now);
     if (effects.installs) {
-        own.installed = m_plan.targetVersion;
+        own.installed = targetOf(m_plan, own.id);
         own.upgraded = own.upgraded || !job.isLost;
     }
     if (const ModelNode* standby = ModelRules(m_cluster).standbyFor(own);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelRules.h"
 
+#include "core/procedure/NodeTargets.h"
 #include "core/run/Machine.h"
 
 #include <algorithm>
@@ -166,7 +167,7 @@ std::vector<QString> ModelRules::checkSuccess() const
     std::vector<QString> found;
     const std::vector<NodeId> upgraded = run::targetNodes(m_plan);
     for (const ModelNode& node : m_nodes) {
-        if ((std::ranges::count(upgraded, node.id) > 0 && node.version != m_plan.targetVersion)
+        if ((std::ranges::count(upgraded, node.id) > 0 && node.version != targetOf(m_plan, node.id))
             || node.verificationFailed) {
             found.push_back(QStringLiteral("false-success"));
         }

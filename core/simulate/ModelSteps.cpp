@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelSteps.h"
 
+#include "core/procedure/NodeTargets.h"
 #include "core/simulate/ModelRules.h"
 
 #include <algorithm>
@@ -112,13 +113,14 @@ void ModelSteps::workOn(ModelNode& own, const procedure::PlanStep& step, TimePoi
     own.upgraded = own.upgraded || installs;
     own.spreads = own.spreads || (installs && step.span == Span::Spread);
     if (!step.takesVoterAway) {
-        own.version = installs && !own.returnsOld ? m_cluster.m_plan->targetVersion : own.version;
+        own.version =
+            installs && !own.returnsOld ? targetOf(*m_cluster.m_plan, own.id) : own.version;
         m_cluster.m_changedAt = installs ? now : m_cluster.m_changedAt;
         return;
     }
     judgeLeaving(own, &step, now);
     if (installs) {
-        own.installed = m_cluster.m_plan->targetVersion;
+        own.installed = targetOf(*m_cluster.m_plan, own.id);
     }
     if (effects.restarts) {
         own.stopped.clear(); // its services start with the host

@@ -9,6 +9,7 @@
 #include "core/run/HostChecks.h"
 #include "core/service/change/ActChecks.h"
 #include "core/service/cluster/CheckVerdict.h"
+#include "ui/cluster/CheckFindings.h"
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/cluster/TaskBar.h"
@@ -25,27 +26,6 @@ constexpr Millis kRightsAgain =
     Seconds(30); ///< our choice; permissions may have been granted since
 constexpr QLatin1String kUnmanaged("unmanaged-pods"); ///< ids of consents
 constexpr QLatin1String kLocalData("local-data");
-
-/// Lists what did not pass, with a check box for each check that blocks. Returns their IDs.
-QStringList addFindings(const service::CheckResults& checks, Confirmation& question)
-{
-    QStringList blocking;
-    for (const procedure::CheckResult& result : checks) {
-        if (result.blocks() || service::isWarning(result)) {
-            question.risks.append(Text::sentences({result.text, result.cure}).translated());
-        }
-        if (result.blocks() && !blocking.contains(result.id)) {
-            blocking.append(result.id);
-            question.consents.push_back(
-                {result.id,
-                 NodeActions::tr("Override the check \"%1\"").arg(result.title.translated())});
-        }
-    }
-    for (const Text& notice : service::checkNotices(checks)) {
-        question.consequence += u'\n' + notice.translated();
-    }
-    return blocking;
-}
 
 /// Extra costs of a drain on a platform that moves pods. By design, consent is never assumed.
 std::vector<Consent> consentsFor(const Act& act, const ClusterIdentity& identity)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewFacts.h"
 
+#include "core/domain/HostNotes.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
@@ -109,8 +110,9 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
         }
         const quorum::VoterVerdict* verdict = status.assessment.verdictOf(record.id);
         for (const Condition& condition : record.last->self.conditions) {
-            if (verdict != nullptr && verdict->cited == condition) {
-                continue; // listed above, as the reason
+            if ((verdict != nullptr && verdict->cited == condition)
+                || condition.id == kCleanupTaskNote) {
+                continue; // listed above, as the reason or as a need
             }
             const StateMark mark = condition.severity == Severity::Error
                                        ? StateMark{Glyph::Cross, Tone::Bad, {}}

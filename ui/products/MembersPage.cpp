@@ -4,7 +4,9 @@
 #include "core/domain/SshHost.h"
 #include "core/quorum/Standing.h"
 #include "core/service/change/ProductChanges.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/cluster/CheckFindings.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -427,6 +429,21 @@ void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix
               });
 }
 
+void MembersPage::askOverrides(const service::MemberWish& wish, const service::CheckResults& checks)
+{
+    Confirmation question{.title = service::checksSummary(checks).translated(),
+                          .action = tr("Check again")};
+    addFindings(checks, question);
+    m_context.dialogs.askConfirmation(question,
+                                      [guard = QPointer(this), asked = cluster(),
+                                       again = wish](bool yes, const QStringList& given) mutable {
+                                          if (yes && guard && asked == guard->cluster()) {
+                                              again.overrides += given;
+                                              guard->confirm(again);
+                                          }
+                                      });
+}
+
 void MembersPage::confirm(const service::MemberWish& wish)
 {
     const QString action = wish.reinitialises() ? tr("Reinitialise")
@@ -438,12 +455,17 @@ void MembersPage::confirm(const service::MemberWish& wish)
     }
     deliver(
         service::prepareWish(*cluster(), wish), this,
-        [this, asked = cluster(), action](const Result<service::MemberWish>& checked) {
+        [this, asked = cluster(), action, wish](const Result<service::MemberWish>& checked) {
             if (asked != cluster()) {
                 return;
             }
             if (!checked) {
                 m_notice->setError(checked.error());
+                return;
+            }
+            if (const auto allowed = service::checksAllow(checked->checks); !allowed) {
+                m_notice->setError(allowed.error());
+                askOverrides(wish, checked->checks);
                 return;
             }
             auto change = service::changeMembers(*checked, *cluster());

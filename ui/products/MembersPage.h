@@ -53,6 +53,8 @@ private:
     void askHost(const std::optional<NodeId>& leaving);
     void askFor(const service::MemberWish& wish);
     void offerSync(const service::MemberWish& wish, service::Change fix);
+    void askOverrides(const service::MemberWish& wish,
+                      const std::vector<procedure::CheckResult>& checks);
     void confirm(const service::MemberWish& wish);
 
     const UiContext& m_context;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/CleanupPage.h"
 
+#include "core/domain/HostNotes.h"
 #include "core/service/run/RunService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Card.h"
@@ -25,6 +26,10 @@ std::vector<CleanupTask> cleanupTasks(const UiContext& context)
                     tasks.push_back({id, view->id, title});
                 }
             }
+        }
+        const auto snapshot = context.clusters.service(id)->status()->snapshot;
+        for (const Text& note : snapshot ? hostNotes(*snapshot, kCleanupTaskNote) : TextList()) {
+            tasks.push_back({id, {}, note});
         }
     }
     return tasks;
@@ -57,6 +62,8 @@ CleanupPage::CleanupPage(const UiContext& context, QWidget* parent)
     connect(&context.runs, &service::RunService::runChanged, this, &CleanupPage::refresh);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
             &CleanupPage::refresh);
+    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this,
+            &CleanupPage::refresh);
     refresh();
 }
 
@@ -69,7 +76,7 @@ void CleanupPage::refresh()
         items.push_back({.id = QString::number(items.size()) + u' ' + task.run.value,
                          .glyph = Glyph::Flag,
                          .text = Text::layout("%1: %2").arg(name, task.title).translated(),
-                         .action = tr("Open run")});
+                         .action = task.run.value.isEmpty() ? QString() : tr("Open run")});
     }
     m_list->setItems(items);
     m_card->setVisible(!items.empty());

@@ -14,7 +14,7 @@ class EmptyState;
 
 struct CleanupTask {
     ClusterId cluster{};
-    RunId run{}; ///< the newest that left it open
+    RunId run{}; ///< the newest that left it open; empty if a host reports it
     Text title{};
 };
 /// The open obligations of all known clusters.

@@ -146,7 +146,8 @@ void Links::openRuns()
 /// Opens the newest run with open obligations, preferably of the current cluster.
 void Links::openObligations()
 {
-    const auto tasks = cleanupTasks(m_context);
+    auto tasks = cleanupTasks(m_context);
+    std::erase_if(tasks, [](const CleanupTask& task) { return task.run.value.isEmpty(); });
     const auto own = std::ranges::find(tasks, m_window.currentCluster().value_or(ClusterId{}),
                                        &CleanupTask::cluster);
     if (tasks.empty()) {

@@ -4,6 +4,7 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/service/change/MemberChanges.h"
 #include "core/service/change/ProductChanges.h"
+#include "core/service/cluster/CheckVerdict.h"
 
 #include <QJsonArray>
 
@@ -76,16 +77,19 @@ void showOrCarryOut(Session& session, service::ClusterService& cluster,
     } else if (wish.caution && wish.caution->verdict != quorum::Verdict::Yes) {
         printError(wish.caution->text);
     }
-    if (session.arguments().has("--dry-run")) {
+    if (const auto allowed = service::checksAllow(wish.checks);
+        !allowed && forecast.refusal().isEmpty()) {
+        session.endWith(allowed.error());
+    } else if (session.arguments().has("--dry-run")) {
         session.end(forecast.refusal().isEmpty() ? kDone : kRefused);
     } else {
         carryOut(session, cluster, service::changeMembers(wish, cluster));
     }
 }
 
-void previewOrChange(Session& session, service::ClusterService& cluster,
-                     const service::MemberWish& wish)
+void previewOrChange(Session& session, service::ClusterService& cluster, service::MemberWish wish)
 {
+    wish.overrides = session.arguments().values("--override");
     session.whenReady<service::MemberWish>(
         service::prepareWish(cluster, wish),
         [&session, &cluster](const service::MemberWish& checked) {
@@ -254,17 +258,17 @@ Commands memberCommands()
         {"member remove",
          "NODE",
          Text::tr("Remove a member, even if it is unreachable"),
-         {kYesOption, kDryRunOption, kConfirmOption},
+         {kYesOption, kDryRunOption, kConfirmOption, kOverrideOption},
          inSession(removeMember)},
         {"member replace",
          "NODE NEW",
          Text::tr("Remove a member, then add another node"),
-         {kYesOption, kDryRunOption, kConfirmOption},
+         {kYesOption, kDryRunOption, kConfirmOption, kOverrideOption},
          inSession(replaceMember)},
         {"member reinitialise",
          "NODE",
          Text::tr("Replace a member's data with a new copy from the cluster"),
-         {kYesOption, kDryRunOption, kConfirmOption},
+         {kYesOption, kDryRunOption, kConfirmOption, kOverrideOption},
          inSession(reinitialiseMember)},
     };
 }

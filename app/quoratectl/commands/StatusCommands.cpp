@@ -5,6 +5,7 @@
 #include "app/quoratectl/commands/VoterCommands.h"
 #include "app/quoratectl/commands/recovery/RecoveryCommands.h"
 #include "core/domain/Figures.h"
+#include "core/domain/HostNotes.h"
 #include "core/domain/Workers.h"
 #include "core/platform/feature/Licences.h"
 #include "core/quorum/NodeLabel.h"
@@ -189,6 +190,9 @@ void printStatus(Session& session, const service::ClusterStatus& status,
         }
     }
     std::ranges::for_each(licences, printNote);
+    for (const Text& task : hostNotes(*status.snapshot, kCleanupTaskNote)) {
+        printNote(Text::tr("Cleanup task on %1").arg(task));
+    }
     printNodes(status, now);
     for (const FigureLine& line : figureLines(*status.snapshot)) {
         print(Text::layout("%1: %2").arg(line.title, line.values));

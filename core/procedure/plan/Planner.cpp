@@ -3,6 +3,7 @@
 
 #include "core/domain/ClusterTraits.h"
 #include "core/procedure/Duration.h"
+#include "core/procedure/NodeTargets.h"
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
@@ -141,7 +142,7 @@ std::vector<NodeId> takeOnTarget(Plan& plan, const std::vector<NodeId>& changed)
     std::vector<NodeId> order;
     for (const NodeId& node : plan.order) {
         const Version& version = plan.sourceVersions.at(node);
-        if (std::ranges::count(changed, node) == 0 && version == plan.targetVersion) {
+        if (std::ranges::count(changed, node) == 0 && version == targetOf(plan, node)) {
             left.push_back(node);
         } else if (changed.empty() || std::ranges::count(changed, node) > 0) {
             order.push_back(node);

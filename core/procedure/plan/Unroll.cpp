@@ -3,6 +3,7 @@
 
 #include "core/domain/HostName.h"
 #include "core/procedure/Duration.h"
+#include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/Duties.h"
 #include "core/procedure/plan/ManualText.h"
@@ -258,7 +259,7 @@ private:
         values.insert({{QStringLiteral("address"), hostOf(node.value_or(firstNode()))},
                        {QStringLiteral("first-node"), nameOf(firstNode())},
                        {QStringLiteral("first-address"), hostOf(firstNode())},
-                       {QStringLiteral("target-version"), m_plan.targetVersion.toString()}});
+                       {QStringLiteral("target-version"), targetText(node)}});
         if (m_plan.package) {
             const auto& files = m_plan.package->files;
             values.try_emplace(QStringLiteral("package-name"),
@@ -435,7 +436,7 @@ private:
         }
         all[QStringLiteral("node")] = node.value_or(NodeId{}).value;
         all.try_emplace(QStringLiteral("first_node"), firstNode().value);
-        all.try_emplace(QStringLiteral("target_version"), m_plan.targetVersion.toString());
+        all.try_emplace(QStringLiteral("target_version"), targetText(node));
         if (const auto source = m_plan.sourceVersions.find(node.value_or(firstNode()));
             source != m_plan.sourceVersions.end()) {
             all.try_emplace(QStringLiteral("source_version"), source->second.toString());
@@ -459,6 +460,11 @@ private:
         return std::ranges::find(m_input.voters, id) != m_input.voters.end();
     }
 
+    [[nodiscard]] QString targetText(const std::optional<NodeId>& node) const
+    {
+        return targetOf(m_plan, node.value_or(NodeId{})).toString();
+    }
+
     [[nodiscard]] QString stableTime() const
     {
         return m_plan.stabilisation < Seconds(1) ? durationText(m_plan.stabilisation)
@@ -474,7 +480,7 @@ private:
             || !m_procedure.targetFrom.isEmpty()) {
             return (votes ? Text::tr("%1 ready and voting on %2, stable for %3")
                           : Text::tr("%1 ready on %2, stable for %3"))
-                .arg(name, m_plan.targetVersion.toString(), stableTime());
+                .arg(name, targetText(node), stableTime());
         }
         return (votes ? Text::tr("%1 ready and voting, stable for %2")
                       : Text::tr("%1 ready, stable for %2"))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Conditions.h"
 
+#include "core/procedure/NodeTargets.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Timing.h"
 
@@ -50,11 +51,10 @@ bool Conditions::isNotOnTarget()
         version = m_plan.sourceVersions.at(m_own->node);
     }
     // An action that failed half-way can leave the new version running, with its work unfinished.
-    if (version == m_plan.targetVersion
+    if (version == targetOf(m_plan, m_own->node)
         && (commandIn(m_step.act) == nullptr || m_flow.progress().attempts == 0)) {
         m_flow.progress().onTarget = true;
-        return skip(
-            Text::tr("The node is already running %1").arg(m_plan.targetVersion.toString()));
+        return skip(Text::tr("The node is already running %1").arg(version.toString()));
     }
     return true;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Progress.h"
 
+#include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
@@ -311,7 +312,7 @@ std::optional<Version> expectedVersion(const Plan& plan, const RunState& state, 
         || !kindOf(plan.kinds, node).isUpgraded) {
         return std::nullopt;
     }
-    return plan.targetVersion;
+    return targetOf(plan, node);
 }
 
 std::optional<NodeId> nodeAtWork(const Plan& plan, const RunState& state)
@@ -345,10 +346,10 @@ Wait offTarget(const Plan& plan, const RunState& state)
         if (found.isNull() && !isVersionUnverified(plan)) {
             off.add({QLatin1String("no-version:") + node.value,
                      Text::tr("%1 has not reported its version").arg(node.value)});
-        } else if (!found.isNull() && found != plan.targetVersion) {
+        } else if (!found.isNull() && found != targetOf(plan, node)) {
             off.add({QLatin1String("wrong-version:") + node.value,
                      Text::tr("%1 is running %2 instead of %3")
-                         .arg(node.value, found.toString(), plan.targetVersion.toString())});
+                         .arg(node.value, found.toString(), targetOf(plan, node).toString())});
         }
     }
     return off;

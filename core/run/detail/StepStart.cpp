@@ -3,6 +3,7 @@
 
 #include "core/domain/ClusterTraits.h"
 #include "core/domain/FindStaged.h"
+#include "core/procedure/NodeTargets.h"
 #include "core/procedure/check/Checks.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
@@ -289,7 +290,7 @@ bool StepStart::isOutdated()
     const auto isOnTarget = [this](const NodeId& node) {
         const NodeRecord* record = m_state.live.snapshot->node(node);
         return record != nullptr && record->last
-               && record->last->self.version == m_plan.targetVersion;
+               && record->last->self.version == targetOf(m_plan, node);
     };
     const bool isAllDone =
         doneNodes(m_plan, m_state).empty() && std::ranges::all_of(m_plan.order, isOnTarget);

@@ -2,6 +2,7 @@
 #include "core/run/detail/Waits.h"
 
 #include "core/domain/ClusterTraits.h"
+#include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Timing.h"
 
@@ -159,7 +160,7 @@ void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
     const Version& found = record.last->self.version;
     const Text what = (hasRestarted ? Text::tr("it restarted on %1 instead of %2")
                                     : Text::tr("it is running %1 instead of %2"))
-                          .arg(found.toString(), m_plan.targetVersion.toString());
+                          .arg(found.toString(), targetOf(m_plan, record.id).toString());
     m_flow.pause(QStringLiteral("wrong-version"),
                  found.isNull() ? m_state.live.memory.missing : what);
     if (m_flow.step().span == procedure::Span::None && isAnswered(m_state, record.id)) {
@@ -287,11 +288,11 @@ void Waits::judgeWaitReady()
         const NodeRecord* record = m_state.live.snapshot->node(node);
         if (m_flow.guards().versionCheck && record != nullptr && record->last
             && !record->last->self.version.isNull()
-            && record->last->self.version != m_plan.targetVersion) {
+            && record->last->self.version != targetOf(m_plan, node)) {
             reading.wrongVersion = true;
             reading.missing.append(Text::tr("%1 is running %2 instead of %3")
                                        .arg(node.value, record->last->self.version.toString(),
-                                            m_plan.targetVersion.toString()));
+                                            targetOf(m_plan, node).toString()));
         }
     }
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {

@@ -3,6 +3,7 @@
 
 #include "core/domain/PlatformFacts.h"
 
+#include "core/domain/HostNotes.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/Environments.h"
@@ -234,6 +235,13 @@ public:
             need.action = Text::tr("Open run");
             need.target =
                 leftBy ? QStringLiteral("run:") + leftBy->value : QStringLiteral("upgrade");
+        }
+        if (const TextList left = hostNotes(*m_status.snapshot, kCleanupTaskNote);
+            !left.isEmpty()) {
+            Need& need = add(Need::Kind::Obligation, QStringLiteral("on-hosts"),
+                             Text::tr("Pending cleanup"), Text::sentences(left));
+            need.action = Text::tr("Show nodes");
+            need.target = QStringLiteral("nodes");
         }
     }
     /// Nodes that a run took out and nobody brought back. Only a node's newest run counts, since it

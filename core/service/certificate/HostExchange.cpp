@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/certificate/HostExchange.h"
 
+#include "core/domain/HostNotes.h"
 #include "core/platform/feature/CertificateFiles.h"
 #include "core/service/cluster/StatusWords.h"
 
@@ -148,6 +149,7 @@ Async<ExchangePreview> plannedPreview(const HostExchanges& of, const ExchangeWis
             Text::tr("The old CA stays trusted. To drop it, repeat the CA change with the same "
                      "certificates once the cluster is healthy"));
     }
+    rollout.rehearsal.warnings += hostNotes(*of.cluster.status()->snapshot, kInputLogNote);
     const auto exchange = std::make_shared<HostExchange>(HostExchange{rollout});
     ExchangePreview preview{.candidate = wish.candidate,
                             .pair = pair,

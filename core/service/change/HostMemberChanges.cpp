@@ -5,7 +5,9 @@
 #include "core/domain/SshHost.h"
 #include "core/platform/feature/HostMembers.h"
 #include "core/service/change/ChangeErrors.h"
+#include "core/service/change/CommandChecks.h"
 #include "core/service/change/CommandStep.h"
+#include "core/service/cluster/CheckVerdict.h"
 
 #include <QPointer>
 
@@ -155,6 +157,34 @@ std::optional<Error> hostWishRefusal(ClusterService& cluster, const MemberWish& 
     return std::nullopt;
 }
 
+/// The action that takes the leaving host away; nullopt if none leaves.
+std::optional<Departure> departureOf(const platform::Capabilities& able, const MemberWish& wish)
+{
+    for (const QString action : {kReinitialise, kRetireMember, kRemoveMember}) {
+        if (wish.leaving && able.definition->actions.contains(action)
+            && (wish.staysMember || action != kReinitialise)) {
+            return Departure{*wish.leaving, memberCommand(able, wish, action, *wish.leaving),
+                             !wish.reinitialises(), wish.overrides};
+        }
+    }
+    return std::nullopt;
+}
+
+Async<MemberWish> withHostChecks(ClusterService* cluster, const MemberWish& wish)
+{
+    if (cluster == nullptr) {
+        return ready<MemberWish>(fail(cancelledError()));
+    }
+    const auto departure = departureOf(cluster->platform().capabilities(), wish);
+    return andThen(departure ? checksBeforeDeparture(*cluster, *departure)
+                             : ready<CheckResults>(CheckResults()),
+                   [wish](const CheckResults& found) -> Result<MemberWish> {
+                       MemberWish checked = wish;
+                       checked.checks = found;
+                       return checked;
+                   });
+}
+
 ChangeStep hostListStep(const MemberWish& wish, ClusterService& cluster)
 {
     return {.title = Text::tr("Update the list of hosts"),
@@ -177,6 +207,7 @@ ChangeStep hostListStep(const MemberWish& wish, ClusterService& cluster)
 struct HostStepWriter {
     Change& change;
     const MemberWish& wish;
+    ClusterService& cluster;
     platform::Capabilities able;
     std::function<std::optional<Error>(const ClusterStatus&)> refusal;
     Text remedy = Text::tr("Correct the cause, then repeat the same change");
@@ -191,6 +222,9 @@ struct HostStepWriter {
         step.refusal = command.handsOver ? refusal : std::exchange(refusal, {});
         step.limit = wish.staysMember ? kReinitialiseLimit : kMemberStepLimit;
         step.remedy = remedy;
+        if (const auto departure = departureOf(able, wish); departure && change.steps.empty()) {
+            guardDeparture(step, cluster, *departure);
+        }
         change.steps.push_back(std::move(step));
         if (const Text why = hostRefusalOf(able, action, host); !why.isEmpty()) {
             change.steps.front().refusal = [why](const ClusterStatus&) {
@@ -236,7 +270,7 @@ Async<MemberWish> prepareHostWish(ClusterService& cluster, MemberWish wish)
         return ready<MemberWish>(fail(*refusal));
     }
     if (wish.staysMember) {
-        return ready<MemberWish>(std::move(wish));
+        return withHostChecks(&cluster, wish);
     }
     const QPointer alive(&cluster);
     const auto address = platform::askOffered<platform::HostMembers>(
@@ -254,7 +288,7 @@ Async<MemberWish> prepareHostWish(ClusterService& cluster, MemberWish wish)
         return withMemberFacts(alive, known, kCheckNewcomer,
                                known.newcomer ? known.newcomer->id : NodeId{}, facts);
     });
-    return andThen(checked, [facts](MemberWish known) -> Result<MemberWish> {
+    return andThen(checked, [alive, facts](MemberWish known) {
         if (known.newcomer) {
             known.newcomer->ready = true;
         }
@@ -262,16 +296,28 @@ Async<MemberWish> prepareHostWish(ClusterService& cluster, MemberWish wish)
             known.caution = {Text::tr("Configuration"), quorum::Verdict::Unknown,
                              visibleText(said)};
         }
-        return known;
+        return withHostChecks(alive, known);
     });
 }
 
 void addHostSteps(Change& change, const MemberWish& wish, ClusterService& cluster,
                   const std::function<std::optional<Error>(const ClusterStatus&)>& refusal)
 {
-    HostStepWriter steps{change, wish, cluster.platform().capabilities(), refusal};
+    HostStepWriter steps{change, wish, cluster, cluster.platform().capabilities(), refusal};
     const StatusPtr status = cluster.status();
     const NodeId leaving = wish.leaving.value_or(NodeId{});
+    if (!wish.overrides.isEmpty()) { // the title goes into the activity and the lease
+        change.title = Text::tr("%1, overriding %2").arg(change.title, Text::list(wish.overrides));
+    }
+    for (const procedure::CheckResult& result : wish.checks) {
+        if (result.outcome == procedure::CheckOutcome::Failed
+            || result.outcome == procedure::CheckOutcome::Unknown) {
+            change.risks.append(Text::sentences({findingText(result), result.cure}));
+        } else if (result.outcome == procedure::CheckOutcome::NotVerified) {
+            change.consequence =
+                Text::sentences({change.consequence, checkNotices({result}).value(0)});
+        }
+    }
     if (wish.staysMember) {
         steps.add(kReinitialise, leaving, change.title);
         return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/procedure/check/Checks.h"
 #include "core/quorum/Membership.h"
 #include "core/service/cluster/ClusterService.h"
 
@@ -28,6 +29,9 @@ struct MemberWish {
     bool staysMember = false; ///< the product reinitialises it without a change of members
     NodeId via{};             ///< the member on which a definition's actions run
     Variables variables{};    ///< for those actions
+    std::vector<procedure::CheckResult> checks{}; ///< on the host that leaves
+    // Set by the operator.
+    QStringList overrides{}; ///< IDs of those checks
 
     [[nodiscard]] bool reinitialises() const
     {

@@ -7,11 +7,11 @@
 #include "core/procedure/Paths.h"
 #include "core/procedure/load/Loader.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/plan/HostNotices.h"
 #include "core/service/plan/Patching.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/plan/Preflight.h"
 #include "core/service/plan/VendorPackages.h"
-#include "core/service/plan/WayBack.h"
 #include "core/service/shared/Sharers.h"
 #include "core/system/Folders.h"
 
@@ -316,7 +316,7 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
                                             *service, request, *plan);
             deliver(andThen(pinned,
                             [this, service](const procedure::Plan& whole) {
-                                return withWayBack(m_context, *service, whole);
+                                return withHostNotices(m_context, *service, whole);
                             }),
                     this, [out](const Result<procedure::Plan>& noted) { out.resolve(noted); });
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/Rollback.h"
 
+#include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/report/LinkedRuns.h"
@@ -136,6 +137,16 @@ std::map<QString, QString> rollbackParameters(const procedure::Procedure& rollba
         }
     }
     values[rollback.targetFrom] = former.toString();
+    QStringList others;
+    for (const NodeId& node : nodes) {
+        const Version& source = plan.sourceVersions.at(node);
+        if (!source.isNull() && source != former && source != plan.targetVersion) {
+            others.append(node.value + u'=' + source.toString());
+        }
+    }
+    if (!others.isEmpty()) {
+        values[procedure::kNodeVersions] = others.join(u' ');
+    }
     values[rollback.sourceFrom] = plan.targetVersion.toString();
     std::erase_if(values, [&rollback](const auto& value) {
         return std::ranges::count(rollback.parameters, value.first, &procedure::ParameterSpec::id)

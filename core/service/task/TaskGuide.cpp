@@ -4,6 +4,7 @@
 #include "core/platform/feature/Inspections.h"
 #include "core/product/Properties.h"
 #include "core/service/certificate/WebServerFront.h"
+#include "core/service/change/CommandChecks.h"
 #include "core/service/change/CommandStep.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/task/TaskInput.h"
@@ -135,6 +136,24 @@ Async<TaskFindings> runTaskChecks(const TaskWork& work, QStringList actions)
             }
             return findings;
         });
+}
+
+/// Adds those host checks of a restart that block, if the steps take the chosen node away.
+Async<TaskFindings> withDepartureChecks(const TaskWork& work, const TaskFindings& found)
+{
+    if (!work.task.takesNodeAway || !work.cluster) {
+        return ready<TaskFindings>(found);
+    }
+    const Departure departure{.node = chosenNode(work.task, work.input.values),
+                              .command = {.action = work.task.id, .isJob = false},
+                              .isPermanent = work.task.id == u"member-remove"
+                                             || work.task.id == u"member-replace"};
+    return andThen(checksBeforeDeparture(*work.cluster, departure),
+                   [found](const CheckResults& checks) -> Result<TaskFindings> {
+                       TaskFindings all = found;
+                       std::ranges::copy_if(checks, std::back_inserter(all), &CheckResult::blocks);
+                       return all;
+                   });
 }
 
 Async<TaskWork> withTaskLease(TaskWork work)
@@ -289,21 +308,23 @@ TaskValues withoutSecrets(TaskValues values)
 Async<TaskGuide> prepareTask(ClusterService& cluster, const systems::Task& task,
                              const TaskValues& given, TimePoint now)
 {
-    return andThen(andThen(beginTaskWork(cluster, task, given, now), withTaskLease),
-                   [](const TaskWork& work) {
-                       const Result<Text> quorum = passTaskGate(work);
-                       if (!quorum) {
-                           return ready<TaskGuide>(fail(quorum.error()));
-                       }
-                       const auto places =
-                           withPlaces(*work.cluster, work.task, withoutSecrets(work.input.values));
-                       return andThen(runTaskChecks(work, {work.task.checkBefore}),
-                                      [=](const TaskFindings& found) {
-                                          return andThen(places, [=](const TaskValues& shown) {
-                                              return guideFrom(work, shown, found, *quorum);
-                                          });
-                                      });
-                   });
+    return andThen(
+        andThen(beginTaskWork(cluster, task, given, now), withTaskLease), [](const TaskWork& work) {
+            const Result<Text> quorum = passTaskGate(work);
+            if (!quorum) {
+                return ready<TaskGuide>(fail(quorum.error()));
+            }
+            const auto places =
+                withPlaces(*work.cluster, work.task, withoutSecrets(work.input.values));
+            const auto checked =
+                andThen(runTaskChecks(work, {work.task.checkBefore}),
+                        [work](const TaskFindings& own) { return withDepartureChecks(work, own); });
+            return andThen(checked, [=](const TaskFindings& found) {
+                return andThen(places, [=](const TaskValues& shown) {
+                    return guideFrom(work, shown, found, *quorum);
+                });
+            });
+        });
 }
 
 Async<TaskVerdict> verifyTask(ClusterService& cluster, const systems::Task& task,

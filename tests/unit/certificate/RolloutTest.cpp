@@ -200,6 +200,22 @@ TEST_F(Rollouts, ChangeTheCaAndKeepUnrelatedOnes)
     EXPECT_EQ(planRollback(files, request).value().authorities.at(1).after, read(root.pem()));
 }
 
+TEST_F(Rollouts, GiveTheNewIntermediateToAFileThatHadOne)
+{
+    const Forged former = test::forge(test::authorityWish(text("Former")), &root);
+    const Forged next = test::forge(test::authorityWish(text("Next")), &namesake);
+    for (HostFile& file : files) {
+        file.certificates =
+            file.key.isEmpty()
+                ? read(former.pem() + root.pem())
+                : read(issue(former, qPrintable(file.path), at(file.node.right(1).toLatin1())));
+    }
+    request.allowed.append(kChangeCa);
+    ASSERT_EQ(outcome(both(next, "peer") + both(next, "server") + next.pem() + namesake.pem()),
+              kEverything);
+    EXPECT_EQ(last.authorities.at(0).after, read(next.pem() + namesake.pem()));
+}
+
 TEST_F(Rollouts, ReplaceExpiredAndClientCertificatesButRestoreNoExpiredOne)
 {
     files.push_back(

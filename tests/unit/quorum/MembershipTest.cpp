@@ -58,7 +58,10 @@ TEST_F(Membership, RemovingAReadyNodeBesideALostOneIsRefused)
 
 TEST_F(Membership, ANewcomerNeedsHealthyMembersAndTheSameProducts)
 {
-    EXPECT_TRUE(forecast(3, 1, "", true).refusal().english().contains(text("Not ready: node-3")));
+    EXPECT_TRUE(forecast(3, 1, "", true)
+                    .refusal()
+                    .english()
+                    .contains(text("Not ready: node-3. Repair each member, or remove it")));
     newcomer.sameProducts = false;
     EXPECT_TRUE(
         forecast(3, 0, "", true).refusal().english().contains(text("products or version differ")));

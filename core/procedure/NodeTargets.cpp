@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/NodeTargets.h"
+
+#include <set>
+
+namespace quorate::procedure {
+
+Version targetOf(const Plan& plan, const NodeId& node)
+{
+    const auto listed = plan.parameters.find(kNodeVersions);
+    if (plan.purpose != Purpose::Rollback || listed == plan.parameters.end()) {
+        return plan.targetVersion;
+    }
+    for (const QString& entry : listed->second.split(u' ')) {
+        if (entry.section(u'=', 0, 0) == node.value) {
+            return Version::parseVendor(entry.section(u'=', 1)).value_or(plan.targetVersion);
+        }
+    }
+    return plan.targetVersion;
+}
+
+QString targetsText(const Plan& plan)
+{
+    std::set<Version> targets;
+    for (const NodeId& node : plan.order) {
+        targets.insert(targetOf(plan, node));
+    }
+    QStringList texts;
+    for (const Version& target : targets) {
+        texts.append(target.toString());
+    }
+    return texts.isEmpty() ? plan.targetVersion.toString() : texts.join(QStringLiteral(", "));
+}
+
+} // namespace quorate::procedure

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/cluster/CheckFindings.h"
+
+#include "core/service/cluster/CheckVerdict.h"
+#include "ui/cluster/NodeActions.h"
+
+namespace quorate::ui {
+
+QStringList addFindings(const service::CheckResults& checks, Confirmation& question)
+{
+    QStringList blocking;
+    for (const procedure::CheckResult& result : checks) {
+        if (result.blocks() || service::isWarning(result)) {
+            question.risks.append(Text::sentences({result.text, result.cure}).translated());
+        }
+        if (result.blocks() && !blocking.contains(result.id)) {
+            blocking.append(result.id);
+            question.consents.push_back(
+                {result.id,
+                 NodeActions::tr("Override the check \"%1\"").arg(result.title.translated())});
+        }
+    }
+    for (const Text& notice : service::checkNotices(checks)) {
+        question.consequence += u'\n' + notice.translated();
+    }
+    return blocking;
+}
+
+} // namespace quorate::ui
