@@ -50,7 +50,7 @@ steps:
           instructions: >-
             If the output of ks_downgrade.sh asks for a reboot, reboot {first-node} now. Then sign in to the web console with
             the factory password, and create the account that Quorate uses again, with its former password. If the appliance
-            has a new certificate, connect it again in Quorate and accept that certificate.
+            has a new certificate, accept it in Quorate with Cluster > Edit connection.
           link: "https://{first-address}:{port}/"
           look-for: The web console shows version {target-version}.
           question: Can the account that Quorate uses sign in again?

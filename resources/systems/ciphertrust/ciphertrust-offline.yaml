@@ -10,7 +10,7 @@ requires:
   nodes-min: 2
   fact: clustered
   reason: This method is for a cluster of two or more nodes.
-method: {keeps-cluster: true, skips-versions: false}
+method: {keeps-cluster: true, skips-versions: true}
 # The target must be a long-term support release, and its release notes name the paths.
 versions:
   - {from: ">=2.10.0 <2.11.0", to: ">=2.11.0 <2.12.0"}
@@ -48,6 +48,7 @@ values:
   - {id: audit-store, title: Audit records are written to the database, format: true|false}
 
 obligations:
+  - {id: audit-store, title: "Audit records are not written to the database (ENABLE_RECORDS_DB_STORE is false)"}
   - {id: clients, title: The clients of the cluster are stopped}
 
 checks:
@@ -79,6 +80,7 @@ steps:
           link: "https://{address}:{port}/"
           question: Is the property false now?
           proof: audit-store-off
+          opens: audit-store
           expected: 2 min
           limit: 24 h
   - once:
@@ -140,11 +142,11 @@ steps:
         - do: manual
           phase: Finish
           title: Write audit records to the database again
-          only-if: audit-store
           instructions: >-
             Audit records were written to the database before this upgrade. If you still need that, run on one node:
             ksctl properties modify --name ENABLE_RECORDS_DB_STORE --value true
           question: Is the property set as you need it?
+          closes: audit-store
           expected: 2 min
           limit: 24 h
         - do: manual

@@ -26,13 +26,25 @@ parameters:
 values:
   - {id: addresses, title: "Cluster address, port and public address of the node", format: '\S+ [0-9]+( \S*)?'}
 
+obligations:
+  - {id: clients, title: The clients of the cluster are blocked}
+
 checks: [no-foreign-work]
 
 steps:
-  - on-nodes:
+  - once:
       steps:
         - do: manual
           phase: Prepare
+          title: Block the clients
+          instructions: Keep the clients from reaching the nodes, so that no key is created on one that is about to lose its data.
+          question: Are the clients blocked?
+          opens: clients
+          expected: 5 min
+          limit: 24 h
+  - on-nodes:
+      steps:
+        - do: manual
           title: Enter the addresses of {node}
           instructions: >-
             Enter the address at which the other members reach {node}, the cluster port and its public address, separated by
@@ -46,7 +58,7 @@ steps:
       steps:
         - do: manual
           title: Check the keys on {node}
-          instructions: Block the clients. Then check in the web console that {node} has all of your keys, because the other nodes lose theirs.
+          instructions: Check in the web console that {node} has all of your keys, because the other nodes lose theirs.
           link: "https://{address}:{port}/"
           question: Are your keys listed on {node}?
           expected: 10 min
@@ -65,5 +77,6 @@ steps:
             Check the licences, because a reset or a new cluster can invalidate them. Then let the clients reach these nodes
             again: {nodes}
           question: Can the clients reach the cluster again?
+          closes: clients
           expected: 5 min
           limit: 24 h

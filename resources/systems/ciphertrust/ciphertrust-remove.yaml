@@ -32,7 +32,7 @@ steps:
         - do: manual
           title: Remove {obsolete} from Quorate
           instructions: >-
-            If {obsolete} is listed in Quorate, connect the cluster again without it after this run. Until then, Quorate reports
+            If {obsolete} is listed in Quorate, remove it with Cluster > Edit connection after this run. Until then, Quorate reports
             it as unavailable.
           question: Have you noted this?
           expected: 1 min

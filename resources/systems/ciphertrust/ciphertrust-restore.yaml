@@ -67,7 +67,7 @@ steps:
                   If {node} runs {version}, log in as ksadmin and run "kscfg system reset". Otherwise, perform the vendor's factory
                   reset, set up the network and the SSH key again, and upgrade the node to {version}. Either way erases all of its
                   keys, including backup keys, and its HSM configuration. Then set up the HSM, if any, and create the account that
-                  Quorate uses, with its former password. If the node has a new certificate or host key, connect the cluster again and
+                  Quorate uses, with its former password. If the node has a new certificate or host key, choose Cluster > Edit connection and
                   accept it.
                 question: Does {node} run {version} without data?
                 link: "https://{address}:{port}/"
@@ -120,7 +120,7 @@ steps:
                   If {node} runs {version}, log in as ksadmin and run "kscfg system reset". Otherwise, perform the vendor's factory
                   reset, set up the network and the SSH key again, and upgrade the node to {version}. Either way erases all of its
                   keys, including backup keys, and its HSM configuration. Then set up the HSM, if any, and create the account that
-                  Quorate uses, with its former password. If the node has a new certificate or host key, connect the cluster again and
+                  Quorate uses, with its former password. If the node has a new certificate or host key, choose Cluster > Edit connection and
                   accept it.
                 question: Does {node} run {version} without data?
                 link: "https://{address}:{port}/"

@@ -208,7 +208,7 @@ tasks:
     steps:
       - Set up the new appliance with the cluster's version and NTP servers. It must reach every member on TCP port 5432, in both directions.
       - Point ksctl at a ready member, and run "ksctl cluster fulljoin --member MEMBER --newnodehost NEW --newnodeurl https://NEW --newnodeuser admin". MEMBER and NEW are the addresses at which the two nodes reach each other.
-      - When it has synchronised, connect the cluster again in Quorate, with {host}.
+      - When it has synchronised, choose Cluster > Edit connection in Quorate and add {host}.
     link: "https://{address}:{port}/"
     proof: has-joined
   member-remove:
@@ -217,7 +217,7 @@ tasks:
     steps:
       - Move the clients off {node}. Point ksctl at another member, and look up the ID of {node} with "ksctl cluster nodes list".
       - Run "ksctl cluster nodes delete --id ID". If {node} still runs, point ksctl at it and run "ksctl cluster delete". It keeps its keys until it is reset.
-      - Verify this task. Then connect the cluster again in Quorate, without {node}.
+      - Verify this task. Then choose Cluster > Edit connection in Quorate and remove {node}.
     link: "https://{address}:{port}/"
     proof: has-left
   member-replace:
@@ -229,7 +229,7 @@ tasks:
       - Run "ksctl cluster nodes delete --id ID". If {node} still runs, point ksctl at it and run "ksctl cluster delete". It keeps its keys until it is reset.
       - Set up the new appliance with the cluster's version and NTP servers. It must reach every member on TCP port 5432, in both directions.
       - Point ksctl at a ready member, and run "ksctl cluster fulljoin --member MEMBER --newnodehost NEW --newnodeurl https://NEW --newnodeuser admin". MEMBER and NEW are the addresses at which the two nodes reach each other.
-      - Install its licences. If its address or certificate is new, connect the cluster again in Quorate.
+      - Install its licences. If its address or certificate is new, update it in Quorate with Cluster > Edit connection.
     link: "https://{address}:{port}/"
     check-after: members-ready
   member-rejoin: {procedure: ciphertrust-rejoin, parameter: member}

@@ -58,6 +58,12 @@ lists_host() {
 reload_web_server() { nginx -tq && { ! systemctl -q is-active nginx || systemctl reload nginx; }; }
 
 # GROUP HOSTS. Whether this server has a role: it is among the hosts or, if none are given, its supervisord has the group.
-has_group() {
-  if [ -n "$2" ]; then echo "$2" | tr ', ' '\n' | grep -qxF "$node"; else supervisorctl status | grep -q "^$1[: ]"; fi
-}
+has_group() (
+  if [ -n "$2" ]; then
+    echo "$2" | tr ', ' '\n' | grep -qxF "$node"
+    exit
+  fi
+  listed=$(supervisorctl status) || true # it also fails if a program is stopped
+  [ -n "$listed" ] || fail_unknown "supervisorctl did not list the programs, so the roles of this server are not known."
+  printf '%s\n' "$listed" | grep -q "^$1[: ]"
+)

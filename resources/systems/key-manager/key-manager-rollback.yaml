@@ -27,6 +27,7 @@ parameters:
 obligations:
   - {id: programs, title: All programs of supervisord are stopped}
   - {id: versions, title: The servers and the database may differ in version}
+  - {id: limit, title: "Maximum processes is 0 in the restored database, so no jobs run"}
 
 checks: [no-foreign-work]
 
@@ -69,6 +70,7 @@ steps:
             Back up the database as it is now. Then restore the backup from before the upgrade with the database's own tools,
             because the old version cannot use a migrated database.
           question: Is the database as it was before the upgrade?
+          opens: limit
           expected: 15 min
           limit: 24 h
         - on-nodes:
@@ -106,5 +108,6 @@ steps:
             Maximum processes was 0 when the database was backed up, so no jobs run. On Settings > General > Backend, set it to
             its former value, which is in the report of the upgrade, and click Apply.
           question: Does Maximum processes have its former value?
+          closes: limit
           expected: 2 min
           limit: 24 h

@@ -49,7 +49,7 @@ obligations:
 
 checks:
   - all-nodes-ready
-  - {id: no-disagreements, title: Every server is listed once, cure: Connect again and list each server once.}
+  - {id: no-disagreements, title: Every server is listed once, cure: Edit the connection and list each server once.}
   - no-foreign-work
   - versions-supported
   - package-staged-everywhere

@@ -150,6 +150,7 @@ preflight:
     before: [stop-nginx]
     run: |
       has_group frontend "$front_ends" || not_applicable
+      need_tools nginx
       nginx -tq
     cure: Correct the configuration, or nginx will not start again.
 
@@ -237,7 +238,7 @@ tasks:
     check-before: installed-version
     steps:
       - Install the same version on the new server, as "Key Manager Server Setup" describes, and connect it to the existing database. Do not initialise the database.
-      - Connect the cluster again in Quorate, with {host}.
+      - In Quorate, choose Cluster > Edit connection and add {host}.
     link: https://pkm.docs.ssh.com/InstallationManual/server-setup
     role: front end
     proof: is-registered
@@ -248,7 +249,7 @@ tasks:
       - If {node} is a back end, open its Settings under Settings > Management Servers, set Maximum processes to 0, and click Set for Server. Wait until its jobs have ended.
       - Point the agents, User Portals and load balancers that use {node} at another server. Then run "supervisorctl stop all" on it, and "service nginx stop" on a front end.
       - Look up its ID with "ssh-mgr-client list-mgmt-servers -H -C fqdn,uniqueid", and decommission it as "Key-Manager-Server Migration" describes.
-      - Verify this task. Then connect the cluster again in Quorate, without {node}.
+      - Verify this task. Then choose Cluster > Edit connection in Quorate and remove {node}.
     link: https://pkm.docs.ssh.com/InstallationManual/key-manager-server-migration
     role: front end
     check-after: is-unregistered
@@ -257,7 +258,7 @@ tasks:
     check-before: installed-version
     steps:
       - Install the same version on the new server, as "Key Manager Server Setup" describes, and connect it to the existing database. Do not initialise the database.
-      - Give it the roles of {node}, and connect the cluster again in Quorate, with both servers.
+      - Give it the roles of {node}, and add it in Quorate with Cluster > Edit connection.
       - When the new server is ready, remove {node} on the Members page, or with "quoratectl member remove {node}".
     link: https://pkm.docs.ssh.com/InstallationManual/key-manager-server-migration
 

@@ -36,7 +36,7 @@ obligations:
 
 checks:
   - {id: all-nodes-ready, title: Every server responds, cure: Start the servers that do not respond.}
-  - {id: no-disagreements, title: Every server is listed once, cure: Connect again and list each server once.}
+  - {id: no-disagreements, title: Every server is listed once, cure: Edit the connection and list each server once.}
   - {id: snapshot-taken, title: Snapshots or backups of the servers were taken, cure: "Take a snapshot of every server, or copy its MSSData folder."}
 
 steps:

@@ -74,7 +74,7 @@ steps:
         - do: manual
           title: Tell Quorate about the new master
           instructions: >-
-            After this run, connect the servers again without {master}, and with {node} as the setting master. If the old master
+            After this run, choose Cluster > Edit connection, remove {master}, and make {node} the setting master. If the old master
             returns, make it standalone before it can reach the others, and then add it as a slave.
           question: Have you noted this?
           expected: 1 min

@@ -17,6 +17,9 @@ parameters:
 checks:
   - {id: all-nodes-ready, title: Every server responds, cure: Start the servers that do not respond.}
 
+obligations:
+  - {id: load-balancer, title: The server is out of the load balancer}
+
 steps:
   - each:
       steps:
@@ -25,11 +28,19 @@ steps:
         - do: manual
           title: Reboot {node}
           instructions: >-
-            Take {node} out of the load balancer. Reboot it, or restart its MSS service if that is enough, and put it back once
+            Take {node} out of the load balancer. Reboot it, or restart its MSS service if that is enough, and wait until
             you can sign in. Quorate cannot see the restart itself.
           link: "{scheme}://{address}:{port}/{context}/"
           question: Is {node} running again?
           takes-node-away: true
+          opens: load-balancer
           expected: 5 min
           limit: 24 h
         - {do: wait-back, title: Wait until the server responds, expected: 2 min, warn-after: 10 min, limit: 15 min}
+        - do: manual
+          title: Return {node} to the load balancer
+          instructions: Let the load balancer send users to {node} again.
+          question: Is {node} back in the load balancer?
+          closes: load-balancer
+          expected: 2 min
+          limit: 24 h

@@ -20,7 +20,7 @@ parameters:
 
 checks:
   - {id: all-nodes-ready, title: Every server responds, cure: Start the servers that do not respond.}
-  - {id: no-disagreements, title: Every server is listed once, cure: Connect again and list each server once.}
+  - {id: no-disagreements, title: Every server is listed once, cure: Edit the connection and list each server once.}
 
 steps:
   - on-nodes:
@@ -33,7 +33,7 @@ steps:
           instructions: >-
             Open Security Setup > Certificates and view the trusted certificate list. If it has the CA that issued a slave's
             certificate, verify that CA's expiry date, subject and issuer. Otherwise, save the slave's certificate as a .crt file with
-            Quorate's trust matrix or a browser, and copy it to MSSData/certificates on {node}. Click Import, enter the file name, its
+            a browser or with "Check trust between servers" in Quorate, and copy it to MSSData/certificates on {node}. Click Import, enter the file name, its
             password if it has one, and a friendly name, and click Submit.
           link: "{scheme}://{address}:{port}/{context}/"
           look-for: The list has the certificate or the CA of every slave.

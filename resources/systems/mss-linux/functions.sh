@@ -35,9 +35,9 @@ mss_pods() (
 )
 
 mss_service_exists() (
-  names=$(mss_kubectl get deployments,statefulsets,daemonsets -A -o name) || not_verified "The services cannot be listed."
+  names=$(mss_kubectl get deployments,statefulsets,daemonsets -A -o name) || fail_unknown "The services cannot be listed."
   names=$(echo "$names" | cut -d / -f 2)
-  [ -n "$names" ] || not_verified "Kubernetes lists no services."
+  [ -n "$names" ] || fail_unknown "Kubernetes lists no services."
   echo "$names" | grep -xF -- "${service##*/}" >/dev/null ||
     die "There is no service $service. Choose one of these: $(echo "$names" | paste -sd ' ')"
 )
@@ -98,7 +98,7 @@ mss_disk() (
   gigabytes_min=100 data_gigabytes_min=60
   # shellcheck disable=SC2046 # two numbers
   set -- $(df -Pk "$(existing_path /var/opt/opentext/csp)" | awk 'NR == 2 { printf "%d %d", $2 * 1024 / 1e9, $4 * 1024 / 1e9 }')
-  [ $# = 2 ] || not_verified "The free space could not be read."
+  [ $# = 2 ] || fail_unknown "The free space could not be read."
   ! mss_is_installed || set -- "$1" "$1"
   total=$(lsblk -bdnro TYPE,SIZE 2>/dev/null | awk -v least="$1" '$1 == "disk" { sum += $2 / 1e9 } END { printf "%d", (sum > least ? sum : least) }')
   found="The host has $total GB of disk space, with $2 GB for /var/opt/opentext/csp"
@@ -107,6 +107,7 @@ mss_disk() (
 )
 
 mss_ssd() (
+  observe lsblk --version >/dev/null
   device=$(mount_field /var/opt/opentext/csp SOURCE)
   case $(lsblk -dnro ROTA "$device" 2>/dev/null) in
     0) echo "$device is a solid-state disk." ;;
@@ -118,9 +119,9 @@ mss_ssd() (
 )
 
 mss_swap() (
-  active=$(awk 'NR > 1 { print $1 }' /proc/swaps 2>/dev/null | paste -sd ' ')
+  active=$([ ! -e /proc/swaps ] || observe cat /proc/swaps | awk 'NR > 1 { print $1 }' | paste -sd ' ')
   [ -z "$active" ] || die "Swap is on: $active."
-  listed=$(awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ { print $1 }' /etc/fstab 2>/dev/null | paste -sd ' ')
+  listed=$([ ! -e /etc/fstab ] || observe_list cat /etc/fstab | awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ { print $1 }' | paste -sd ' ')
   [ -z "$listed" ] || [ "$(systemctl is-enabled swap.target)" = masked ] || die "Swap is off, but /etc/fstab turns it on at the next boot: $listed."
   echo "Swap is off."
 )
@@ -166,7 +167,7 @@ mss_packages() (
 )
 
 mss_address() (
-  links=$(ip -o -4 address show scope global) || not_verified "The addresses cannot be listed."
+  links=$(observe ip -o -4 address show scope global) || exit
   leased=$(echo "$links" | awk '/ dynamic / { print $4 }' | paste -sd ' ')
   [ -z "$leased" ] || not_verified "DHCP assigned $leased. Make sure that it is reserved for this host."
   echo "No address comes from DHCP."
@@ -175,7 +176,7 @@ mss_address() (
 # The tests of the ports show what any firewall does between the nodes.
 mss_firewall() (
   if ! firewall-cmd -q --state 2>/dev/null; then
-    ! { nft list ruleset || true; iptables -S; } 2>/dev/null | grep -v 'KUBE-\|kubernetes' | grep -iwE 'drop|reject' >/dev/null ||
+    ! { ! have nft || observe_list nft list ruleset; ! have iptables || observe_list iptables -S; } | grep -v 'KUBE-\|kubernetes' | grep -iwE 'drop|reject' >/dev/null ||
       not_verified "The host filters packets without firewalld. Check that it admits 10.42.0.0/16 and 10.43.0.0/16."
     echo "firewalld is not running."
     exit
@@ -197,7 +198,7 @@ mss_free_ports() (
   ! mss_is_installed || not_applicable
   have ss || not_verified "ss is not installed."
   taken=$(for port in $(mss_tcp_ports); do
-    ss -Hlntp "sport = :$port" | awk -F '"' -v port="$port" 'NF > 1 && !/systemd-socket/ { print port " (" $2 ")"; exit }'
+    observe ss -lntp "sport = :$port" | awk -F '"' -v port="$port" 'NF > 1 && !/systemd-socket/ { print port " (" $2 ")"; exit }'
   done | paste -sd ' ')
   [ -z "$taken" ] || die "Other programs use these ports: $taken."
 )
@@ -207,7 +208,8 @@ mss_port_seconds() { echo 15; }
 
 # Sets $peers to a line "NAME ADDRESS" for each other host, and $unknown to those that this host cannot resolve.
 mss_find_peers() {
-  q_lacking=$(need_tools bash ss systemd-socket-activate 2>&1) || not_verified "$q_lacking"
+  for name in bash ss systemd-socket-activate; do have "$name" || not_verified "Not installed: $name."; done
+  need_tools ss
   [ "$nodes" != "$node" ] || not_verified "Only one host is listed."
   peers=$(for name in $nodes; do
     [ "$name" = "$node" ] || echo "$name $(getent ahostsv4 "$name" "$(echo "${ssh_aliases-}" | awk -v name="$name" '$1 == name { print $2 }')" |

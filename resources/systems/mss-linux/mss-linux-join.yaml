@@ -46,7 +46,7 @@ steps:
         - do: manual
           title: Add {new-node} to Quorate
           instructions: >-
-            After this run, connect the cluster again and list {new-node} too. Until then, Quorate reports an unlisted member and
+            After this run, add {new-node} with Cluster > Edit connection. Until then, Quorate reports an unlisted member and
             takes no node offline. If the number of nodes is now even, join another one.
           question: Have you noted this?
           expected: 1 min

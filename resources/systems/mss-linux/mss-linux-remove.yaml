@@ -47,7 +47,7 @@ steps:
         - do: manual
           title: Remove {old-node} from Quorate
           instructions: >-
-            If {old-node} is listed in Quorate, connect the cluster again without it after this run. Until then, Quorate reports
+            If {old-node} is listed in Quorate, remove it with Cluster > Edit connection after this run. Until then, Quorate reports
             it as unavailable. If the number of nodes is now even, join another one.
           question: Have you noted this?
           expected: 1 min

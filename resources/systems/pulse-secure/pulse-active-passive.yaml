@@ -41,6 +41,7 @@ rollback: pulse-rollback
 undo: >-
   Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its
   serial console. Include disabled members, because the cluster refuses a member that runs a newer version.
+  To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.
 
 parameters:
   - id: stabilisation
@@ -97,7 +98,7 @@ steps:
           unless-fact: rest
           instructions: >-
             Under Maintenance > Import/Export, save the configuration as system.cfg and the user accounts as user.cfg. A password
-            is optional. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.
+            is optional.
           link: "https://{address}:{port}/dana-admin/cached/config/config.cgi?type=system"
           question: Have you saved both files?
           expected: 5 min

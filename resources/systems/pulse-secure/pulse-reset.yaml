@@ -70,7 +70,7 @@ steps:
                 instructions: >-
                   On the serial console of {node}, enter its network settings, and create the administrator that Quorate uses, with
                   access to the REST API. On {first-node}, import system.cfg and user.cfg or configure it from scratch; any other node
-                  joins it under System > Clustering. If the certificate has changed, connect the cluster again and accept it.
+                  joins it under System > Clustering. If the certificate has changed, accept it with Cluster > Edit connection.
                 link: "https://{address}:{port}/admin"
                 question: Can the account that Quorate uses sign in again?
                 closes: data

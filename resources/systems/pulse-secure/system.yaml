@@ -262,7 +262,7 @@ tasks:
     steps:
       - Under System > Clustering, click Add Members, and enter the name and the internal address of the new appliance. A standalone appliance needs Create Cluster first.
       - In the admin console of the new appliance, open System > Clustering > Join Cluster. Enter the cluster's name and password, and the internal address of a member.
-      - When it has synchronised, connect the cluster again in Quorate, with {host}.
+      - When it has synchronised, choose Cluster > Edit connection in Quorate and add {host}.
     link: "https://{address}:{port}/admin"
     proof: has-joined
   member-remove:
@@ -271,7 +271,7 @@ tasks:
     check-before: keeps-vip
     steps:
       - In the admin console of another member, open System > Clustering, select {node}, and click Remove.
-      - Verify this task. Then connect the cluster again in Quorate, without {node}.
+      - Verify this task. Then choose Cluster > Edit connection in Quorate and remove {node}.
     link: "https://{address}:{port}/admin"
     proof: has-left
   member-replace:
@@ -283,7 +283,7 @@ tasks:
       - In the admin console of another member, open System > Clustering, select {node}, and click Remove.
       - Under System > Clustering, click Add Members, and enter the name and the internal address of the new appliance. A standalone appliance needs Create Cluster first.
       - In the admin console of the new appliance, open System > Clustering > Join Cluster. Enter the cluster's name and password, and the internal address of a member.
-      - Install its licences. If its address or certificate is new, connect the cluster again in Quorate.
+      - Install its licences. If its address or certificate is new, update it in Quorate with Cluster > Edit connection.
     link: "https://{address}:{port}/admin"
     check-after: is-ready
   member-disable:
