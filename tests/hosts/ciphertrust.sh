@@ -136,6 +136,8 @@ case_offline() {
   plan ciphertrust-offline --param version=2.11.0 --backup-folder backups
   ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
   guided 'Stop writing audit records' set_audit_store false
+  await_guided 'Install cmupdate'
+  expect_equal "the open cleanup tasks" "$(run_json | jq -r '.obligations[] | select(.openedAt and .closedAt == null).id')" audit-store
   guided 'Install cmupdate'
   note "the operator confirms what was not done"
   guided 'Run cmupdate prepare'

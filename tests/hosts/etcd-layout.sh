@@ -75,10 +75,10 @@ deploy_member() { # host
   # The image's TLS folder is a volume, which has another path on the host.
   cat >"$files/start-container" <<SCRIPT
 mkdir -p /srv/image/{usr,proc,var/lib/etcd,$tls,$bin}
-cp -an /lib /lib64 /srv/image
+ln -sfn usr/lib /srv/image/lib; ln -sfn usr/lib64 /srv/image/lib64
 [ ! -d $tls ] || { mv $tls /srv/volume; mv $bin/* /srv/image/$bin; }
 setsid -f systemd-run -q --scope --slice kubepods unshare --mount --pid --fork sh -c \
-  'mount --bind /usr /srv/image/usr; mount --bind /srv/volume /srv/image$tls; exec chroot /srv/image $bin/etcd $arguments' &>/var/log/container
+  'mount --bind /usr /srv/image/usr; mount --bind /srv/volume /srv/image$tls; exec unshare --root /srv/image $bin/etcd $arguments' &>/var/log/container
 SCRIPT
   rm -r "$files/tls"
   lab put "$1" /srv/kv "$files"/*

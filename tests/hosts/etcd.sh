@@ -108,6 +108,10 @@ case_static_pod() {
   record_host etcd static-pod 1
   ctl backup create --yes
   expect_snapshot
+  ctl backup test latest --yes
+  expect_output 'The snapshot has 0 keys'
+  ctl preflight || (($? == 1))
+  expect_no_match "a path inside the container is looked for on the host" "Not installed: $bin" "$output"
   ctl cert list
   exits 1 stage "$(packages etcd)"
   expect_output 'runs in a container'

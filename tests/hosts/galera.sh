@@ -150,6 +150,8 @@ case_bootstrap() {
   on 1 'systemctl stop mariadb; systemctl start mariadb.socket'
   exits 1 ctl status
   expect_equal "the server after a poll" "$(on 1 'systemctl show -p ActiveState --value mariadb')" inactive
+  # Newer servers wait for their former component without limit, which would keep the host from finishing its boot.
+  on 3 'printf "[Unit]\nDefaultDependencies=no\nAfter=basic.target\n" | install -D /dev/stdin /etc/systemd/system/mariadb.service.d/boot.conf; sync'
   sql 2 "insert into lab.writes values ('crash', 1)"
   sql 2 "set global wsrep_provider_options = 'pc.weight=3'"
   lab off 3

@@ -161,7 +161,7 @@ cannot_come_back() {
   sql "$primary" 'create table kept as select 7'
   exits 1 ctl member reinitialise "host-$primary" --yes
   ctl member reinitialise "host-$first" --yes
-  expect_output "deletes the database on host-$first"
+  expect_output "database on host-$first is replaced"
   expect_equal "the copied row" "$(sql "$first" 'table kept')" 7
   await_status 0
 }
