@@ -280,7 +280,10 @@ postgres_query() (
 )
 
 # HOST:PORT SECONDS. It needs no password, and also works with a pooler.
-postgres_accepts() { postgres_run pg_isready -h "$(echo "${1%:*}" | tr -d '[]')" -p "${1##*:}" -t "$2"; }
+postgres_accepts() (
+  said=$(postgres_run pg_isready -h "$(echo "${1%:*}" | tr -d '[]')" -p "${1##*:}" -t "$2") || refused=yes
+  printf '%s\n' "$said" | grep . && [ -z "${refused-}" ]
+)
 
 # NAME. Prints its value in the files on disk. PostgreSQL fails if it rejects any of them.
 postgres_setting() { postgres_run postgres -C "$1" -D "$data" --config-file="$folder/postgresql.conf"; }
@@ -399,6 +402,16 @@ patroni_successor() (
     sleep 1
   done
 )
+
+# Only a container has an excuse for not trying the successor's port.
+patroni_check_successor() {
+  patroni_leads || not_applicable
+  if [ "$installed_by" != container ]; then
+    patroni_needs_database
+    need_tools "$bin/pg_isready"
+  fi
+  patroni_successor
+}
 
 # PATH. Prints the reply as KEY=VALUE lines. A Patroni that is down gives a plain failure; any other lack of a reply is unknown.
 patroni_ask() (

@@ -279,7 +279,7 @@ preflight:
     before: [start-stopped, start-service]
   successor:
     title: A replica can take over and accepts connections
-    run: patroni_leads || not_applicable; patroni_successor
+    run: patroni_check_successor
     cure: Let a replica catch up, open its port, or remove its tag nofailover or noloadbalance.
     before: [hand-over]
   long-transactions:
