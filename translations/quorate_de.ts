@@ -26105,8 +26105,20 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Der Server ist nicht im Load Balancer</translation>
     </message>
     <message>
-        <source>Take {node} out of the load balancer. Reboot it, or restart its MSS service if that is enough, and wait until you can sign in. Quorate cannot see the restart itself.</source>
-        <translation>Nehmen Sie {node} aus dem Load Balancer. Starten Sie ihn neu, oder nur seinen MSS-Dienst, wenn das genügt, und warten Sie, bis Sie sich anmelden können. Den Neustart selbst kann Quorate nicht sehen.</translation>
+        <source>Take {node} out of the load balancer</source>
+        <translation>{node} aus dem Load Balancer nehmen</translation>
+    </message>
+    <message>
+        <source>Stop the load balancer from sending users to {node}.</source>
+        <translation>Lassen Sie den Load Balancer keine Benutzer mehr an {node} leiten.</translation>
+    </message>
+    <message>
+        <source>Is {node} out of the load balancer?</source>
+        <translation>Ist {node} aus dem Load Balancer genommen?</translation>
+    </message>
+    <message>
+        <source>Reboot {node}, or restart its MSS service if that is enough, and wait until you can sign in. Quorate cannot see the restart itself.</source>
+        <translation>Starten Sie {node} neu, oder nur seinen MSS-Dienst, wenn das genügt, und warten Sie, bis Sie sich anmelden können. Den Neustart selbst kann Quorate nicht sehen.</translation>
     </message>
     <message>
         <source>Return {node} to the load balancer</source>

@@ -24,16 +24,22 @@ steps:
   - each:
       steps:
         - {do: checks, title: Check the servers, expected: 2 s, limit: 2 min}
+        - do: manual
+          title: Take {node} out of the load balancer
+          instructions: Stop the load balancer from sending users to {node}.
+          question: Is {node} out of the load balancer?
+          opens: load-balancer
+          expected: 2 min
+          limit: 24 h
         - {do: gate, title: Check that the server can go offline, expected: 2 s, limit: 2 min}
         - do: manual
           title: Reboot {node}
           instructions: >-
-            Take {node} out of the load balancer. Reboot it, or restart its MSS service if that is enough, and wait until
-            you can sign in. Quorate cannot see the restart itself.
+            Reboot {node}, or restart its MSS service if that is enough, and wait until you can sign in.
+            Quorate cannot see the restart itself.
           link: "{scheme}://{address}:{port}/{context}/"
           question: Is {node} running again?
           takes-node-away: true
-          opens: load-balancer
           expected: 5 min
           limit: 24 h
         - {do: wait-back, title: Wait until the server responds, expected: 2 min, warn-after: 10 min, limit: 15 min}
