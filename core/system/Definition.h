@@ -91,7 +91,8 @@ struct TaskSpec {
     Nodes nodes = Nodes::One; ///< where the actions run
     QString role{};
     bool takesNodeAway = false;
-    QString publicAddress{}; ///< the ID of the value that is the cluster's new address for users
+    bool removesNode = false; ///< the node that it takes away does not return
+    QString publicAddress{};  ///< the ID of the value that is the cluster's new address for users
     bool operator==(const TaskSpec&) const = default;
 };
 
@@ -158,7 +159,9 @@ struct Definition : procedure::SystemActions {
     std::vector<HostCheck> preflight{};
     ClientProbe probe{};
     std::map<QString, Text> destroys{}; ///< by action: the data that it destroys, as a sentence
-    std::vector<Remedy> recovery{};     ///< least destructive first
+    std::map<QString, QStringList> repairs{}; ///< by action: the checks that do not block it
+    QStringList transientKinds{};             ///< those that are never stored, such as learner
+    std::vector<Remedy> recovery{};           ///< least destructive first
     std::map<QString, Instruction> updates{}; ///< by action: lists the updates that it installs
     std::vector<TaskSpec> tasks{};
     Query properties{};

@@ -32,13 +32,20 @@ std::vector<TaskSpec> makeTaskCatalogue()
                            word("https://web.example.com"));
     const auto dnsName =
         input(word("name"), Text::tr("DNS name"), word("host-name"), word("cluster.example.com"));
+    const auto removal = [&host](const QString& id, const Text& title) {
+        return TaskSpec{.id = id,
+                        .title = title,
+                        .page = word("members"),
+                        .inputs = {host},
+                        .removesNode = true};
+    };
     return {
         {word("reboot"), Text::tr("Reboot a node"), word("nodes"), {node}},
         {word("shutdown"), Text::tr("Shut down a node"), word("nodes"), {node}},
         {word("hand-over"), Text::tr("Move the leader or virtual address"), word("nodes")},
         {word("member-add"), Text::tr("Add a node"), word("members"), {host}},
-        {word("member-remove"), Text::tr("Remove a node"), word("members"), {host}},
-        {word("member-replace"), Text::tr("Replace a node"), word("members"), {host}},
+        removal(word("member-remove"), Text::tr("Remove a node")),
+        removal(word("member-replace"), Text::tr("Replace a node")),
         {word("member-rejoin"), Text::tr("Rejoin a node"), word("members"), {host}},
         {word("backup"), Text::tr("Take a backup"), word("backups")},
         {word("restore"), Text::tr("Restore a backup"), word("backups")},

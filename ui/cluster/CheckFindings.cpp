@@ -9,10 +9,11 @@ namespace quorate::ui {
 QStringList addFindings(const service::CheckResults& checks, Confirmation& question)
 {
     QStringList blocking;
+    const service::CheckFindings found = service::checkFindings(checks, Severity::Warning);
+    for (const Text& risk : found.risks) {
+        question.risks.append(risk.translated());
+    }
     for (const procedure::CheckResult& result : checks) {
-        if (result.blocks() || service::isWarning(result)) {
-            question.risks.append(Text::sentences({result.text, result.cure}).translated());
-        }
         if (result.blocks() && !blocking.contains(result.id)) {
             blocking.append(result.id);
             question.consents.push_back(
@@ -20,7 +21,7 @@ QStringList addFindings(const service::CheckResults& checks, Confirmation& quest
                  NodeActions::tr("Override the check \"%1\"").arg(result.title.translated())});
         }
     }
-    for (const Text& notice : service::checkNotices(checks)) {
+    for (const Text& notice : found.notices) {
         question.consequence += u'\n' + notice.translated();
     }
     return blocking;

@@ -88,8 +88,6 @@ ClusterList::ClusterList(const UiContext& context, QWidget* parent)
             &ClusterList::rebuildClusters);
     connect(&context.clusters, &service::ClusterRegistry::statusChanged, this,
             &ClusterList::refreshCluster);
-    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this,
-            &ClusterList::refreshWork);
     connect(&context.runs, &service::RunService::runsChanged, this, &ClusterList::refreshWork);
     connect(&context.runs, &service::RunService::runChanged, this, &ClusterList::refreshWork);
     rebuildClusters();

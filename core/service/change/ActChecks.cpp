@@ -139,11 +139,9 @@ void addHostChecks(Context& context, ClusterService& cluster, const QStringList&
     const auto host = std::make_shared<HostReturn>(HostReturn{step.leaving->leaving, overrides});
     step.precheck = [&context, &cluster, host, act = *step.act](platform::Platform&) {
         return andThen(inspect(context, cluster, requestForAct(cluster, host->node, act)),
-                       [host](const Inspection& found) -> Result<std::optional<Error>> {
+                       [host](const Inspection& found) {
                            host->inventory = found.inventory;
-                           const auto allowed =
-                               checksAllow(withExcused(found.checks, host->overrides));
-                           return allowed ? std::nullopt : std::optional(allowed.error());
+                           return refusalByChecks(withExcused(found.checks, host->overrides));
                        });
     };
     if (!std::holds_alternative<act::Reboot>(*step.act)) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/CommandChecks.h"
 
-#include "core/platform/feature/Inspections.h"
 #include "core/service/cluster/CheckVerdict.h"
 
 #include <algorithm>
@@ -24,20 +23,14 @@ Async<CheckResults> checksBeforeDeparture(ClusterService& cluster, const Departu
     const StatusPtr status = cluster.status();
     const NodeRecord* record = status->snapshot->node(departure.node);
     const systems::DefinitionPtr definition = cluster.platform().capabilities().definition;
-    const auto inspections = cluster.platform().offered<platform::Inspections>();
-    if (!inspections || !definition
-        || (departure.isPermanent && (record == nullptr || !record->isReachable()))) {
+    if (!definition || (departure.isPermanent && (record == nullptr || !record->isReachable()))) {
         return ready<CheckResults>(CheckResults());
     }
-    const procedure::yaml::Node* repairs = definition->source.findPath(
-        QStringLiteral("actions/%1/repairs").arg(departure.command.action));
-    QStringList repaired;
-    if (repairs != nullptr) {
-        std::ranges::transform(repairs->items, std::back_inserter(repaired),
-                               &procedure::yaml::Node::text);
-    }
+    const bool isRepair = definition->repairs.contains(departure.command.action);
+    const QStringList repaired =
+        isRepair ? definition->repairs.at(departure.command.action) : QStringList();
     procedure::InspectionRequest request{.node = departure.node, .acts = {departure.command}};
-    if (departure.isPermanent || (repairs == nullptr && !isSoundNode(*status, departure.node))) {
+    if (departure.isPermanent || (!isRepair && !isSoundNode(*status, departure.node))) {
         QStringList own;
         for (const systems::HostCheck& check : definition->preflight) {
             if (check.before.contains(departure.command.action)) {
@@ -50,7 +43,7 @@ Async<CheckResults> checksBeforeDeparture(ClusterService& cluster, const Departu
         request.only = own.join(u' ');
     }
     request.acts.emplace_back(act::Command{.isJob = false, .takesNodeAway = true});
-    return andThen((*inspections)->inspect(request, {}),
+    return andThen(cluster.inspectHost(request),
                    [repaired, overrides = departure.overrides](procedure::Inspection found) {
                        std::erase_if(found.checks, [&](const procedure::CheckResult& result) {
                            return repaired.contains(result.id);
@@ -62,11 +55,7 @@ Async<CheckResults> checksBeforeDeparture(ClusterService& cluster, const Departu
 void guardDeparture(ChangeStep& step, ClusterService& cluster, const Departure& departure)
 {
     step.precheck = [&cluster, departure](platform::Platform&) {
-        return andThen(checksBeforeDeparture(cluster, departure),
-                       [](const CheckResults& found) -> Result<std::optional<Error>> {
-                           const auto allowed = checksAllow(found);
-                           return allowed ? std::nullopt : std::optional(allowed.error());
-                       });
+        return andThen(checksBeforeDeparture(cluster, departure), refusalByChecks);
     };
 }
 

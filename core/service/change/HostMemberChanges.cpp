@@ -306,18 +306,11 @@ void addHostSteps(Change& change, const MemberWish& wish, ClusterService& cluste
     HostStepWriter steps{change, wish, cluster, cluster.platform().capabilities(), refusal};
     const StatusPtr status = cluster.status();
     const NodeId leaving = wish.leaving.value_or(NodeId{});
-    if (!wish.overrides.isEmpty()) { // the title goes into the activity and the lease
-        change.title = Text::tr("%1, overriding %2").arg(change.title, Text::list(wish.overrides));
-    }
-    for (const procedure::CheckResult& result : wish.checks) {
-        if (result.outcome == procedure::CheckOutcome::Failed
-            || result.outcome == procedure::CheckOutcome::Unknown) {
-            change.risks.append(Text::sentences({findingText(result), result.cure}));
-        } else if (result.outcome == procedure::CheckOutcome::NotVerified) {
-            change.consequence =
-                Text::sentences({change.consequence, checkNotices({result}).value(0)});
-        }
-    }
+    change.title = titleWithOverrides(change.title, wish.overrides);
+    // Data is at stake here, so even a note is a risk.
+    const CheckFindings found = checkFindings(wish.checks, Severity::Info);
+    change.risks += found.risks;
+    change.consequence = Text::sentences(TextList{change.consequence} + found.notices);
     if (wish.staysMember) {
         steps.add(kReinitialise, leaving, change.title);
         return;

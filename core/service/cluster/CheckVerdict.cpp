@@ -32,10 +32,14 @@ Result<void> checkOverrides(const QStringList& ids)
         Text::tr("Restore the unavailable nodes first"));
 }
 
+bool isFinding(const CheckResult& result)
+{
+    return result.outcome == CheckOutcome::Failed || result.outcome == CheckOutcome::Unknown;
+}
+
 bool isWarning(const CheckResult& result)
 {
-    return result.severity == Severity::Warning
-           && (result.outcome == CheckOutcome::Failed || result.outcome == CheckOutcome::Unknown);
+    return result.severity == Severity::Warning && isFinding(result);
 }
 
 Text findingText(const CheckResult& result)
@@ -72,6 +76,32 @@ Result<void> checksAllow(const std::vector<CheckResult>& results)
     return fail(ErrorKind::Precondition, QStringLiteral("checks-failed"),
                 Text::join(findings, "; "),
                 Text::join({Text::sentences(cures), Text::tr("No changes were made")}, " "));
+}
+
+Result<std::optional<Error>> refusalByChecks(const std::vector<CheckResult>& results)
+{
+    const auto allowed = checksAllow(results);
+    return allowed ? std::nullopt : std::optional(allowed.error());
+}
+
+CheckFindings checkFindings(const std::vector<CheckResult>& results, Severity least)
+{
+    TextList risks;
+    std::vector<CheckResult> others;
+    for (const CheckResult& result : results) {
+        if (isFinding(result) && result.severity >= least) {
+            risks.append(Text::sentences({result.text, result.cure}));
+        } else {
+            others.push_back(result);
+        }
+    }
+    return {risks, checkNotices(others)};
+}
+
+Text titleWithOverrides(const Text& title, const QStringList& overrides)
+{
+    return overrides.isEmpty() ? title
+                               : Text::tr("%1, overriding %2").arg(title, Text::list(overrides));
 }
 
 TextList checkNotices(const std::vector<CheckResult>& results)

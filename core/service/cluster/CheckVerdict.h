@@ -12,7 +12,10 @@ withExcused(std::vector<procedure::CheckResult> results, const QStringList& ids)
 /// Validation error "not-overridable" if one of them is the quorum rule.
 [[nodiscard]] Result<void> checkOverrides(const QStringList& ids);
 
-/// A check that only warns, and has found something or got no answer.
+/// The check has found something, or got no answer.
+[[nodiscard]] bool isFinding(const procedure::CheckResult& result);
+
+/// A finding that only warns.
 [[nodiscard]] bool isWarning(const procedure::CheckResult& result);
 
 /// What was found, and on which node.
@@ -20,6 +23,21 @@ withExcused(std::vector<procedure::CheckResult> results, const QStringList& ids)
 
 /// Precondition error "checks-failed" with every result that blocks.
 [[nodiscard]] Result<void> checksAllow(const std::vector<procedure::CheckResult>& results);
+
+/// The same as the answer of a ChangeStep::precheck.
+[[nodiscard]] Result<std::optional<Error>>
+refusalByChecks(const std::vector<procedure::CheckResult>& results);
+
+struct CheckFindings {
+    TextList risks{}; ///< with their remedies
+    TextList notices{};
+};
+/// What a confirmation says about the results. Findings from the severity `least` up are risks.
+[[nodiscard]] CheckFindings checkFindings(const std::vector<procedure::CheckResult>& results,
+                                          Severity least);
+
+/// The title of a change goes into the activity and the lease, so it names the overridden checks.
+[[nodiscard]] Text titleWithOverrides(const Text& title, const QStringList& overrides);
 
 /// One line for each result that neither passed nor blocks, except warnings. Nodes share a line.
 [[nodiscard]] TextList checkNotices(const std::vector<procedure::CheckResult>& results);

@@ -6,6 +6,7 @@
 #include "core/domain/ClusterSnapshot.h"
 #include "core/platform/Platform.h"
 #include "core/procedure/check/Checks.h"
+#include "core/procedure/check/Inspection.h"
 #include "core/quorum/Quorum.h"
 #include "core/service/cluster/Change.h"
 #include "core/store/Store.h"
@@ -108,6 +109,12 @@ public:
                                                                               const Act&)
     {
         return ready<std::vector<procedure::CheckResult>>(std::vector<procedure::CheckResult>());
+    }
+    /// The checks on a node's host, and those of the other clusters that use it.
+    [[nodiscard]] virtual Async<procedure::Inspection>
+    inspectHost(const procedure::InspectionRequest& /*request*/)
+    {
+        return ready<procedure::Inspection>(procedure::Inspection{});
     }
     /// Like `perform`, but the named checks do not block it. The activity records that.
     [[nodiscard]] virtual Async<OperationStatus> performDespite(const NodeId& node, const Act& act,

@@ -265,9 +265,7 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.canStop = step.byHand || able.canStop(act);
     step.limit = step.byHand ? kByHandLimit : timesOf(act).limit;
     addHostChecks(m_context, m_service, overrides, step);
-    if (!overrides.isEmpty()) { // the title goes into the activity and the lease
-        step.title = Text::tr("%1, overriding %2").arg(step.title, Text::list(overrides));
-    }
+    step.title = titleWithOverrides(step.title, overrides);
     ChangeRun* work = newRun(
         QStringLiteral("act"),
         {.title = step.title, .steps = afterHandovers(m_context, m_service, step)}, overrides);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/change/Inspect.h"
 #include "core/service/connection/ClusterActs.h"
 #include "core/service/connection/HistoryKeeper.h"
 #include "core/service/team/OtherRunWatch.h"
@@ -37,6 +38,11 @@ public:
                                                                       const Act& act) override
     {
         return m_acts.checkAct(node, act);
+    }
+    [[nodiscard]] Async<procedure::Inspection>
+    inspectHost(const procedure::InspectionRequest& request) override
+    {
+        return inspect(m_context, *this, request);
     }
     [[nodiscard]] std::vector<ActProgress> activeActs() const override
     {

@@ -50,9 +50,7 @@ Async<procedure::Plan> withHostNotices(Context& context, ClusterService& cluster
             return andThen(results, [soFar](const CheckResults& found) -> Result<procedure::Plan> {
                 procedure::Plan noted = soFar;
                 for (const procedure::CheckResult& result : found) {
-                    if (result.severity == Severity::Info
-                        && (result.outcome == procedure::CheckOutcome::Failed
-                            || result.outcome == procedure::CheckOutcome::Unknown)) {
+                    if (result.severity == Severity::Info && isFinding(result)) {
                         noted.warnings.push_back({result.id, Severity::Info, findingText(result)});
                     }
                 }

@@ -146,8 +146,7 @@ Async<TaskFindings> withDepartureChecks(const TaskWork& work, const TaskFindings
     }
     const Departure departure{.node = chosenNode(work.task, work.input.values),
                               .command = {.action = work.task.id, .isJob = false},
-                              .isPermanent = work.task.id == u"member-remove"
-                                             || work.task.id == u"member-replace"};
+                              .isPermanent = work.task.removesNode};
     return andThen(checksBeforeDeparture(*work.cluster, departure),
                    [found](const CheckResults& checks) -> Result<TaskFindings> {
                        TaskFindings all = found;

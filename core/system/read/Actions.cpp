@@ -105,8 +105,10 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
     for (const Request& request : requestsOf(out.run).value_or(Requests{})) {
         out.backup = out.backup.isEmpty() ? request.save : out.backup;
     }
-    in.proseOrEmpty(word("title"));                         // StandardProcedures.h uses it
-    static_cast<void>(in.sequenceOrEmpty(word("repairs"))); // CommandChecks.h uses it
+    in.proseOrEmpty(word("title")); // StandardProcedures.h uses it
+    if (in.has(word("repairs"))) {
+        file.out.repairs[entry.key] = in.texts(word("repairs"));
+    }
     if (in.has(word("destroys"))) {
         file.out.destroys[entry.key] = in.proseOrEmpty(word("destroys"));
     }

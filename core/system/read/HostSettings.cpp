@@ -61,7 +61,9 @@ HostKind readKind(const Reading& file, const yaml::Entry& entry)
     HostKind kind{.title = in.has(word("title")) ? in.prose(word("title")) : Text(entry.key),
                   .isVoter = in.flagOr(word("voter"), true),
                   .isUpgraded = in.flagOr(word("upgrade"), true)};
-    static_cast<void>(in.flagOr(word("transient"), false)); // the Discoverer uses it
+    if (in.flagOr(word("transient"), false)) {
+        file.out.transientKinds.append(entry.key);
+    }
     yaml::MapReader defaults = section(file, in, "settings", file.out.settingIds);
     for (const yaml::Entry& setting : defaults.node().entries) {
         kind.settings[setting.key] = defaults.textOr(setting.key, {});

@@ -26,9 +26,7 @@ bool wasJustExamined(const std::optional<TimePoint>& examinedAt, TimePoint now)
 QJsonObject withoutTransientKind(const systems::Definition& definition, QJsonObject stored)
 {
     const auto isTransient = [&definition](const QJsonValue& kind) {
-        const procedure::yaml::Node* flag =
-            definition.source.findPath(QStringLiteral("kinds/%1/transient").arg(kind.toString()));
-        return flag != nullptr && flag->text == u"true";
+        return definition.transientKinds.contains(kind.toString());
     };
     QJsonObject output = stored[u"output"].toObject();
     if (QJsonObject settings = output[u"settings"].toObject();
