@@ -176,6 +176,8 @@ wsrep_node_address=$(host_address "$1")
 CONFIG
 }
 
+galera_is_complete() { [[ $(verb_run 1 mariadb -NBe "show status like 'wsrep_cluster_size'" | cut -f 2) == "$hosts" ]]; }
+
 # The oldest MariaDB of Debian 12, or the newest of Debian 13. With the argument "arbiter", the last host runs garbd instead.
 setup_galera() {
   local members='' i
@@ -188,6 +190,7 @@ setup_galera() {
   for i in $(seq 2 "$hosts"); do
     if ((i > load_hosts)); then verb_run "$i" systemctl -q enable --now garb; else verb_run "$i" systemctl start mariadb; fi
   done
+  await 60 "every member to join" galera_is_complete # the arbiter's unit is active before garbd has even started
 }
 
 readonly certificate_options=(-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365)
