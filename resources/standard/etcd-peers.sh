@@ -114,7 +114,8 @@ etcd_data_agrees() (
     diverged) die "The data of this member differs from that of the other members." ;;
     *)
       # Old releases have no such hash, and a compaction can keep two from being comparable.
-      etcd_read_members && [ -n "$(etcd_peer "$(etcd_own_url)/version" 2>&1)" ] || etcd_unanswered "etcd gave no reply at its peer URL."
+      etcd_read_members && [ -n "$(etcd_peer "$(etcd_own_url)/version" 2>&1)" ] ||
+        etcd_unanswered "etcd gave no reply at its peer URL."
       not_verified "No other member returned a hash that could be compared." ;;
   esac
 )

@@ -135,7 +135,8 @@ etcd_read_live_url() {
   ! etcd_is_up || fail_unknown "etcd runs, but did not list its members. Stop it, or correct the settings."
 }
 
-# Prints the peer URLs that a restore registers for this member. A running member has the last word, unless the option agrees.
+# Prints the peer URLs that a restore registers for this member. A running member has the last word, unless the
+# option agrees.
 etcd_restore_urls() (
   etcd_read_live_url
   given=$(etcd_option initial-advertise-peer-urls http://localhost:2380 | tr -d ' ')
@@ -154,7 +155,8 @@ etcd_restore_check_urls() (
     etcd_listens_at "$url" && continue
     # The members already reach each other there, through an address that is translated.
     [ "$url" = "$own_url" ] && ! etcd_is_local "$url" && continue
-    die "The restore would register the peer URL $url, but etcd listens at $(etcd_option listen-peer-urls http://localhost:2380)."
+    die "The restore would register the peer URL $url," \
+      "but etcd listens at $(etcd_option listen-peer-urls http://localhost:2380)."
   done
 )
 

@@ -83,7 +83,7 @@ etcd_pid() (
 )
 
 # Under systemd, a member that has not yet joined its cluster is still starting.
-etcd_is_up() { if [ -n "${unit:-}" ]; then [ "$(service_property ActiveState)" = active ]; else etcd_pid >/dev/null; fi; }
+etcd_is_up() { if [ -n "${unit:-}" ]; then service_is_active; else etcd_pid >/dev/null; fi; }
 
 # REASON. Ends a check to which etcd gave no answer. Only a member that is down has an excuse.
 etcd_unanswered() {

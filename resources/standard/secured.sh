@@ -163,7 +163,10 @@ secured_extend() (
 # FOLDER. Prints the configuration files that were changed, removed or added since this copy was made.
 configuration_changes() {
   [ -f "$1/places" ] || return 0
-  { find "$1/configuration" -type f -printf '/%P\n'; observe cat "$1/places" | configuration_files | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true; } | sort -u |
+  {
+    find "$1/configuration" -type f -printf '/%P\n'
+    observe cat "$1/places" | configuration_files | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true
+  } | sort -u |
     while read -r file; do cmp -s "$1/configuration$file" "$file" 2>/dev/null || printf '%s\n' "$file"; done
 }
 

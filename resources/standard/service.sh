@@ -4,9 +4,10 @@
 
 service_property() {
   systemctl show -p "$1" --value -- "${2:-$unit}" && return
-  [ -z "${2:-$unit}" ] || [ ! -d /run/systemd/system ] || note_unknown "systemd did not report $1 of ${2:-$unit}."
+  [ -z "${2:-$unit}" ] || ! has_systemd || note_unknown "systemd did not report $1 of ${2:-$unit}."
   return 1
 }
+service_is_active() { [ "$(service_property ActiveState "$@")" = active ]; }
 service_pid() { service_property MainPID "$@" | grep -x '[1-9][0-9]*'; }
 
 # Debian and SUSE leave a file. Red Hat's own tool is too slow for a poll, so this looks for a kernel or core library that was

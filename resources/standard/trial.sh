@@ -58,7 +58,8 @@ trial_tree() {
   trap 'rm -rf "$q_made"' EXIT
   trap 'exit 143' HUP INT TERM
   mkdir "$q_made/tree" || exit
-  echo "$files" | while read -r file; do trial_unpack "$file" "$q_made/tree" || exit; done || fail_unknown "The package could not be unpacked."
+  echo "$files" | while read -r file; do trial_unpack "$file" "$q_made/tree" || exit; done ||
+    fail_unknown "The package could not be unpacked."
   chmod -R ug-s,go-w,a+rX "$q_made/tree" && chmod 755 "$q_made" || exit
   { [ -n "$q_kept" ] && mv -T "$q_made" "$q_kept" 2>/dev/null; } || trial=$q_made
 }
@@ -72,7 +73,8 @@ with_next_program() (
     ("$@") || exit
     not_verified "Only the installed version was tested. The new one is not on this host yet, or cannot be unpacked."
   fi
-  [ "$installed_by" != rpm ] || have cpio || have rpm2archive || not_verified "cpio is not installed, so the package cannot be unpacked."
+  [ "$installed_by" != rpm ] || have cpio || have rpm2archive ||
+    not_verified "cpio is not installed, so the package cannot be unpacked."
   trial_tree
   next=$(find "$trial/tree" -type f -perm -100 \( -name "${program##*/}" -o -name "$(basename "$(readlink -f "$program")")" \) ! -path "$trial/tree/etc/*")
   [ "$installed_by" != pip ] || next=$program # its script only imports the module

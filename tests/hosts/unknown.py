@@ -73,7 +73,7 @@ class Subject:
         """Returns the exit status and the last line of a run as resources/node/inspect.sh makes it."""
         with tempfile.TemporaryDirectory(dir="/run", prefix="quorate-") as folder:
             runner = (". standard/unknown.sh; . node/inspect.sh; cd /; q_script=$1 q_folder=$2 q_number=0 q_seconds=60; "
-                      f"q_broken=$({basic} 2>&1); q_run_check" if Path("standard/unknown.sh").exists() else 'cd /; sh -ec "$1"')
+                      f"q_broken=$({basic} 2>&1); q_run_check")
             done = subprocess.run([*launcher, "sh", "-c", runner, "sh", self.script, folder], stdin=subprocess.DEVNULL,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False,
                                   preexec_fn=(lambda: inject(*fault)) if fault else None)
@@ -156,7 +156,6 @@ def main():
         Path(name).write_text(text)
         Path(name).chmod(0o755)
     exceptions = [line.split()[:3] for line in Path("unknown.txt").read_text().splitlines() if line[:1] not in ("", "#", " ")]
-    library = Path("standard/unknown.sh").read_text() if Path("standard/unknown.sh").exists() else ""
     counts, wrong, guarded = {"combinations": 0, "excused": 0}, 0, set()
     for subject in subjects_of(arguments):
         if (not fnmatch.fnmatch(subject.name, arguments.only) or fnmatch.fnmatch(subject.name, arguments.but)
@@ -167,7 +166,7 @@ def main():
             name = os.path.basename(path) if is_program else path
             is_basic = is_program and name in BASIC_TOOLS
             # One test of the basic tools precedes all checks, so each is tried with the first check that uses it.
-            if is_basic and name not in ("systemctl", "findmnt") and (name in guarded or not library):
+            if is_basic and name not in ("systemctl", "findmnt") and name in guarded:
                 continue
             guarded.add(name)
             for mode in MODES[path.startswith("/proc/"):]:

@@ -131,7 +131,8 @@ check_v2_data() (
   said=$(run_trusted "$tool" check v2store "$@" 2>&1) || true
   case $said in
     *'No custom content found'*) ;;
-    *'custom content'*) die "The member holds v2 data, with which etcd 3.6 does not start. Migrate and delete it first." ;;
+    *'custom content'*)
+      die "The member holds v2 data, with which etcd 3.6 does not start. Migrate and delete it first." ;;
     *) fail_unknown "etcdutl check v2store failed: $(printf '%s\n' "$said" | tail -n 1)" ;;
   esac
 )

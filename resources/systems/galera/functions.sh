@@ -17,11 +17,11 @@ sql() {
   if starts_on_demand && ! service_pid >/dev/null; then echo "MariaDB is not running." >&2; return 1; fi
   timeout "${sql_seconds:-3}" mariadb -NBe "$1"
 }
-is_up() { [ "$(service_property ActiveState)" = active ]; }
 
 # STATEMENT. For a decision: a server that runs must answer. One that is down prints nothing.
 ask_server() {
-  ! is_up || observe sql "$1" || fail_unknown "MariaDB runs, but cannot be asked. Give its password, or stop it if it hangs."
+  service_is_active || return 0
+  observe sql "$1" || fail_unknown "MariaDB runs, but cannot be asked. Give its password, or stop it if it hangs."
 }
 
 is_primary() {
@@ -37,8 +37,8 @@ is_stalled() {
   committed=$(sql "show global status like 'wsrep_last_committed'") && printf '%s\n' "$1" | grep -qxF "$committed"
 }
 
-# Prints the server's command line at its next start, one word a line. Since 10.11.19, the unit has a shell that first recovers the
-# position. A command that is not understood could hide any option.
+# Prints the server's command line at its next start, one word a line. Since 10.11.19, the unit has a shell that first
+# recovers the position. A command that is not understood could hide any option.
 start_command() (
   unclear="The command of the service $unit is not understood, so the server's options are not known."
   # shellcheck disable=SC2034 # the library reads it
@@ -59,7 +59,8 @@ start_command() (
     END { exit !found }' || fail_unknown "$unclear"
 )
 
-# Sets the $server, its $arguments, the $defaults among them, and $options: NAME=VALUE for everything that the next start would get.
+# Sets the $server, its $arguments, the $defaults among them, and $options: NAME=VALUE for everything that the next
+# start would get.
 # shellcheck disable=SC2086 # one option a word
 read_options() {
   [ "$kind" != arbiter ] || not_applicable
@@ -141,10 +142,13 @@ check_configuration() {
   for file in "$(disk_option wsrep-provider)" "$(disk_option ssl-key)" "$(provider_options | value_of socket.ssl_key)"; do
     case $file in /*) as_unit test -r "$file" || die "The service $unit cannot read $file." ;; esac
   done
-  if is_up; then
-    running=$(ask_server 'select @@wsrep_cluster_name') name=$(disk_option wsrep-cluster-name)
-    [ "${name:-$running}" = "$running" ] || die "wsrep_cluster_name is $name in the configuration, but the cluster is named $running."
-    running=$(realpath -m "$(ask_server 'select @@datadir')") next=$(data_folder)
+  if service_is_active; then
+    running=$(ask_server 'select @@wsrep_cluster_name')
+    name=$(disk_option wsrep-cluster-name)
+    [ "${name:-$running}" = "$running" ] ||
+      die "wsrep_cluster_name is $name in the configuration, but the cluster is named $running."
+    running=$(realpath -m "$(ask_server 'select @@datadir')")
+    next=$(data_folder)
     [ "$next" = "$running" ] || die "MariaDB has its data in $running, but would restart with $next."
   fi
   with_next_program validate_options
@@ -158,8 +162,8 @@ check_state_transfer() {
 
 check_dump_space() {
   [ "$kind" != arbiter ] || not_applicable
-  bytes=$(sql_seconds=50 sql 'select coalesce(sum(data_length), 0) from information_schema.tables') && [ -n "$bytes" ] ||
-    fail_unknown "MariaDB did not report its size."
+  bytes=$(sql_seconds=50 sql 'select coalesce(sum(data_length), 0) from information_schema.tables') || bytes=''
+  [ -n "$bytes" ] || fail_unknown "MariaDB did not report its size."
   need_space "$QUORATE_DIR" "$bytes"
 }
 
@@ -198,23 +202,26 @@ stop_node() {
   systemctl stop -- "$unit"
 }
 
-# FOLDER. Prints HISTORY:NUMBER from grastate.dat. Galera writes the number -1 while it runs, and a history of zeros while it
-# changes a schema or once it has been voted out.
-saved_position() { awk '$1 == "uuid:" { id = $2 } $1 == "seqno:" { print id ":" $2 }' "$1/grastate.dat" 2>/dev/null || true; }
+# FOLDER. Prints HISTORY:NUMBER from grastate.dat. Galera writes the number -1 while it runs, and a history of zeros
+# while it changes a schema or once it has been voted out.
+saved_position() {
+  awk '$1 == "uuid:" { id = $2 } $1 == "seqno:" { print id ":" $2 }' "$1/grastate.dat" 2>/dev/null || true
+}
 is_position() { printf '%s\n' "$1" | grep -v '^00000000-' | grep -qxE '[-0-9a-f]{36}:[0-9]+'; }
 
-# Prints HISTORY:NUMBER, with " recovered" if only InnoDB knows the history. It prints "none" only for a server without any
-# database of its own: whatever has data and no position may have the latest writes.
-# shellcheck disable=SC2046 # one option a word
+# Prints HISTORY:NUMBER, with " recovered" if only InnoDB knows the history. It prints "none" only for a server without
+# any database of its own: whatever has data and no position may have the latest writes.
+# shellcheck disable=SC2086 # one option a word
 read_position() (
   stop_node
   read_options
   data=$(data_folder) || exit
   remedy="Repair that and retry. If its data is not needed, move the contents of $data elsewhere and retry."
   need_mounted "$data" || exit
-  [ -d "$data" ] ||
-    fail_unknown "The data folder $data does not exist. Correct datadir and retry. If the data is lost, create it empty."
-  folders=$(observe_list find "$data/" -mindepth 1 -maxdepth 1 -xtype d ! -name lost+found ! -name '.*' -printf '%f\n') || exit
+  [ -d "$data" ] || fail_unknown "The data folder $data does not exist." \
+    "Correct datadir and retry. If the data is lost, create it empty."
+  folders=$(observe_list find "$data/" -mindepth 1 -maxdepth 1 -xtype d ! -name lost+found ! -name '.*' \
+    -printf '%f\n') || exit
   if [ -z "$folders" ]; then
     echo none
     exit
@@ -228,7 +235,8 @@ read_position() (
   for marker in sst_in_progress wsrep_sst.pid rsync_sst.pid; do
     [ ! -e "$data/$marker" ] || fail_unknown "A state transfer into $data was interrupted ($marker). $remedy"
   done
-  recovered=$(as_unit galera_recovery $(printf '%s\n' "$arguments" | grep -v '^--wsrep.\(new.cluster\|start.position\)')) ||
+  plain=$(printf '%s\n' "$arguments" | grep -v '^--wsrep.\(new.cluster\|start.position\)') || true
+  recovered=$(as_unit galera_recovery $plain) ||
     fail_unknown "galera_recovery failed, so the position of this server is not known. $remedy"
   recovered=${recovered#*=}
   recovered=${recovered%%,*}
@@ -274,7 +282,8 @@ prepare_start() {
   (read_options && data=$(data_folder) && remove_empty_view "$data") || true # the start itself says what else is wrong
 }
 
-# Prints "HISTORY:LAST:OLDEST" on the node that forms the cluster, with the oldest write that it can still send, and "none" elsewhere.
+# Prints "HISTORY:LAST:OLDEST" on the node that forms the cluster, with the oldest write that it can still send, and
+# "none" elsewhere.
 form_cluster() (
   first=$(most_advanced) || exit
   echo "The most advanced node is $first."
@@ -296,10 +305,10 @@ form_cluster() (
     END { print is["wsrep_cluster_state_uuid"] ":" is["wsrep_last_committed"] ":" is["wsrep_local_cached_downto"] }'
 )
 
-# A joiner that the new cluster cannot bring up to date from its cache gets a full copy, which wipes its data folder. So that is
-# copied first. Moving it instead would force a full transfer on a joiner that needs none.
+# A joiner that the new cluster cannot bring up to date from its cache gets a full copy, which wipes its data folder.
+# So that is copied first. Moving it instead would force a full transfer on a joiner that needs none.
 keep_joiner_data() (
-  [ "$position" != none ] && [ "$formed" = none ] && ! is_up || exit 0
+  [ "$position" != none ] && [ "$formed" = none ] && ! service_is_active || exit 0
   read_options
   data=$(data_folder) || exit
   if printf %s "$all_formed" | awk -v own="$position" '
@@ -326,7 +335,7 @@ await_join() (
     [ "$(service_property SubState)" != auto-restart ] || break
     sleep 1
   done
-  is_up || service_failure
+  service_is_active || service_failure
 )
 
 # Notes what the confirmation cannot know.

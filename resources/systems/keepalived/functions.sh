@@ -308,7 +308,9 @@ proxy_validate() (
   said=$(run_with_next_modules "$@" 2>&1) && exit
   [ $? != 213 ] || not_verified "$said"
   said=$(printf '%s\n' "$said" | grep -m 2 -E 'ALERT|emerg' || printf '%s\n' "$said")
-  case $said in *module*' instead of '* | *'not binary compatible'*) die "$said Stage the new package of that module too." ;; esac
+  case $said in
+    *module*' instead of '* | *'not binary compatible'*) die "$said Stage the new package of that module too." ;;
+  esac
   die "$said"
 )
 

@@ -235,6 +235,9 @@ patroni_read() {
   [ -f "$data/PG_VERSION" ] && owner=$(stat -Lc %u "$data")
 }
 
+# Like patroni_read, for a replica whose data folder may be empty.
+patroni_read_data_folder() { patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."; }
+
 patroni_needs_database() {
   [ "$kind" != witness ] || not_applicable
   [ "$installed_by" != container ] || not_verified "PostgreSQL runs in a container."
@@ -246,7 +249,8 @@ patroni_needs_database() {
 
 patroni_check_tools() {
   patroni_needs_database
-  need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
+  need_tools curl "$(program_beside "$program" patronictl || echo patronictl)" \
+    "$bin/pg_ctl" "$bin/pg_controldata" "$bin/pg_isready"
 }
 
 postgres_is_up() { [ "$(patroni_status state)" = running ]; }
@@ -413,7 +417,8 @@ patroni_check_successor() {
   patroni_successor
 }
 
-# PATH. Prints the reply as KEY=VALUE lines. A Patroni that is down gives a plain failure; any other lack of a reply is unknown.
+# PATH. Prints the reply as KEY=VALUE lines. A Patroni that is down gives a plain failure; any other lack of a
+# reply is unknown.
 patroni_ask() (
   code=0
   reply=$(patroni_api --url "$endpoint/$1" 2>&1) || code=$?
@@ -421,7 +426,10 @@ patroni_ask() (
   printf '%s\n' "$reply" | json_flatten | grep . || fail_unknown "Patroni gave no valid reply at $endpoint/$1. $reply"
 )
 
-patroni_leads() { [ "$kind" != witness ] && patroni_status role >/dev/null && patroni_api -f -o /dev/null --url "$endpoint/leader" 2>/dev/null; }
+patroni_leads() {
+  [ "$kind" != witness ] && patroni_status role >/dev/null &&
+    patroni_api -f -o /dev/null --url "$endpoint/leader" 2>/dev/null
+}
 patroni_status() { patroni_ask patroni | value_of "$1"; }
 
 # Patroni's validator is stricter than its start: it objects to the ports that Patroni itself has open, for example. So its
@@ -512,7 +520,7 @@ patroni_ctl_member() (
   echo "$result" | grep -q '^Success'
 )
 
-# Prints the folders that a new copy replaces: the data folder, and those outside it that hold its log and its tablespaces.
+# Prints the folders that a new copy replaces: the data folder, and those outside it with its log and its tablespaces.
 postgres_folders() (
   top=$(realpath -m "$data")
   echo "$top"
@@ -536,15 +544,22 @@ postgres_ask_member() (
   postgres_run psql -XwAtq -h "$(echo "${1%:*}" | tr -d '[]')" -p "${1##*:}" -d "replication=$3" -c "$4"
 )
 
+patroni_need_running() {
+  [ "$kind" != witness ] || die "This host has no database."
+  service_pid >/dev/null ||
+    die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
+}
+
 # Shows as much of pg_basebackup's work as is possible without a copy: its connection, and the places of the tablespaces.
 patroni_check_copy() (
-  [ "$kind" != witness ] || die "This host has no database."
-  [ "$installed_by" != container ] || not_verified "PostgreSQL runs in a container."
-  service_pid >/dev/null || die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
+  [ "$kind" = witness ] || [ "$installed_by" != container ] || not_verified "PostgreSQL runs in a container."
+  patroni_need_running
   [ "$(patroni_status pause)" != true ] || die "Patroni is in maintenance mode, in which it creates no replica."
-  patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."
-  methods=$({ printf '%s\n' "$configuration"; patroni_ask config; } | sed -n 's/^postgresql\.create_replica_methods*\.[0-9]*=//p')
-  [ "${methods:-basebackup}" = basebackup ] || not_verified "Patroni copies with $(echo "$methods" | xargs), which cannot be tried."
+  patroni_read_data_folder
+  methods=$({ printf '%s\n' "$configuration"; patroni_ask config; } |
+    sed -n 's/^postgresql\.create_replica_methods*\.[0-9]*=//p')
+  [ "${methods:-basebackup}" = basebackup ] ||
+    not_verified "Patroni copies with $(echo "$methods" | xargs), which cannot be tried."
   need_tools "$bin/pg_basebackup" "$bin/psql"
   primary=$(patroni_ask cluster >/dev/null && patroni_members | awk '$1 == 0 { print $4 }')
   [ -n "$primary" ] || die "The cluster has no primary."
@@ -558,34 +573,37 @@ patroni_check_copy() (
     not_verified "The primary admits only replication, so its tablespaces were not checked."
   printf '%s\n' "$tablespaces" | grep ^/ | while read -r place; do
     case $(realpath -m "$place")/ in
-      "$(realpath -m "$data")"/*) die "pg_basebackup cannot copy the primary, because its tablespace $place is inside the data folder." ;;
+      "$(realpath -m "$data")"/*)
+        die "pg_basebackup cannot copy the primary, because its tablespace $place is inside the data folder." ;;
     esac
-    run_as "${owner:-$(service_property User)}" test -w "$(existing_path "$place")" || die "PostgreSQL cannot create the tablespace $place."
+    run_as "${owner:-$(service_property User)}" test -w "$(existing_path "$place")" ||
+      die "PostgreSQL cannot create the tablespace $place."
   done
 )
 
 # Fails with the reason if the present data would not be kept.
 patroni_check_keep() (
   [ "$installed_by" != container ] || die "The present data is deleted, because it is inside a container."
-  patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."
+  patroni_read_data_folder
   [ -d "$data" ] || exit 0
   ! patroni_keeps_data || die "The present data is updated in place by Patroni's copy method, so no copy of it is kept."
   IFS='
 '
   # shellcheck disable=SC2046 # one folder a line
-  reason=$(need_room_to_keep $(postgres_folders) 2>&1) || die "The present data is deleted, because there is no room to keep it. $reason"
+  reason=$(need_room_to_keep $(postgres_folders) 2>&1) ||
+    die "The present data is deleted, because there is no room to keep it. $reason"
 )
 
 patroni_check_log_link() (
   [ "$installed_by" != container ] || not_applicable
-  patroni_read || [ -n "$data" ] || fail_unknown "$config_file names no data folder."
+  patroni_read_data_folder
   [ -L "$data/pg_wal" ] || not_applicable
   printf '%s\n' "$configuration" | grep -qE '^postgresql\.basebackup\..*(wal|xlog)dir=' ||
     die "pg_wal is a link to $(readlink "$data/pg_wal"), but the new copy will have its log inside $data."
 )
 
-# Sets $kept to the suffix of the folders. Patroni is stopped first, so that the data is consistent and this node cannot become the
-# primary any more. Only then is it certain that another member has the data that counts.
+# Sets $kept to the suffix of the folders. Patroni is stopped first, so that the data is consistent and this node
+# cannot become the primary any more. Only then is it certain that another member has the data that counts.
 patroni_move_data_aside() {
   others=$(patroni_members | own=$member_name awk '$5 != ENVIRON["own"] { print $3 }')
   systemctl stop -- "$unit"
@@ -617,7 +635,8 @@ patroni_await_copy() (
   idle=0 idle_seconds=120 has_begun=''
   while sleep 1; do
     state=$(patroni_status state 2>/dev/null)
-    error=$(journalctl -q -o cat --since "@$began" -u "$unit" | grep -E '^pg_basebackup: error|failed to bootstrap from' | tail -n 1)
+    error=$(journalctl -q -o cat --since "@$began" -u "$unit" |
+      grep -E '^pg_basebackup: error|failed to bootstrap from' | tail -n 1)
     case $state in
       running) [ "$(patroni_status postmaster_start_time)" = "$before" ] || exit 0 ;;
       'creating replica') has_begun=yes ;;
@@ -632,10 +651,10 @@ patroni_await_copy() (
   done
 )
 
-# The kept data is never started again automatically: the cluster may have moved on, and only the operator knows what it is worth.
+# The kept data is never started again automatically: the cluster may have moved on, and only the operator knows what
+# it is worth.
 patroni_reinitialise() (
-  [ "$kind" != witness ] || die "This host has no database."
-  service_pid >/dev/null || die "Patroni is not running. Start it; if it reports a system ID mismatch, move its data folder aside first."
+  patroni_need_running
   patroni_read || true
   before=$(patroni_status postmaster_start_time)
   began=$(date +%s)
@@ -654,7 +673,8 @@ patroni_reinitialise() (
   said=$(patroni_await_copy 2>&1) && exit
   [ -n "$kept" ] || die "$said"
   printf '%s\n' "$said"
-  die "Patroni keeps trying to copy. To put the former data back, stop $unit on $node, replace $data and any other folder with the one that ends in .$kept, and start $unit."
+  die "Patroni keeps trying to copy. To put the former data back, stop $unit on $node," \
+    "replace $data and any other folder with the one that ends in .$kept, and start $unit."
 )
 
 # Prints the packages that an update of the operating system holds back: Patroni's and etcd's.
