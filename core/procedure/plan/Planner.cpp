@@ -28,7 +28,7 @@ Text versionAdvice(const ClusterSnapshot& snapshot, const NodeRecord& node)
     if (node.cannotBeAsked()) {
         return node.error->message;
     }
-    if (traitsOf(snapshot.identity).hasListedHosts && node.address.isEmpty() && !node.last) {
+    if (traitsOf(snapshot.identity).hasListedHosts && !node.isInClusterFile()) {
         return Text::tr("Add every member to the connection, including any witness or arbiter");
     }
     if (traitsOf(snapshot.identity).needsServiceForVersion && node.isReachable()
@@ -54,7 +54,7 @@ Result<std::map<NodeId, Version>> versionsOf(const Plan& plan, const ClusterSnap
     QStringList silent;
     Text advice;
     for (const NodeRecord& node : snapshot.nodes) {
-        const bool isUnlisted = node.address.isEmpty() && !node.last;
+        const bool isUnlisted = !node.isInClusterFile();
         if ((votersOnly && assessment.verdictOf(node.id) == nullptr)
             || (isUnlisted && acceptsDownNodes(plan))) {
             continue;
