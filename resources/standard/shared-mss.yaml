@@ -20,8 +20,11 @@ actions:
       request:
         poll: true
         expect: |
-          .result | (.ready or error(.reason))
-            and (.serving or error(if .serving == null then "Not verified: curl cannot ask /ping." else .servingReason end))
+          (.result | .ready or error(.reason))
+          and (.result.serving or error(
+            if .result.serving != null then .result.servingReason
+            elif .answers.ping.status | IN(6, 127) then "Not verified: curl cannot ask /ping."
+            else "curl gave no result for /ping." end))
     check-timeout: 20 s
 
   is-only-node:

@@ -63,11 +63,12 @@ case_patroni() {
   part try_subjects patroni --only '*/successor'
 }
 
-# The standard checks, and those of MSS, which are made for a host that does not have it yet.
+# The standard checks, and those of MSS and CipherTrust, which need nothing of their products.
 try_keepalived() {
-  try_subjects keepalived standard mss-linux --action same-version-on-disk --arguments check_tools "'' curl tar" \
+  try_subjects keepalived standard mss-linux ciphertrust --action same-version-on-disk --arguments check_tools "'' curl tar" \
     --arguments check_files /etc/haproxy/haproxy.cfg --set 'standard/way-back' target_version=9 \
-    --set 'standard/reverted-files' target_version=1 --set 'standard/secured-version' target_version=1 --set 'mss-linux/*' 'nodes=$node'
+    --set 'standard/reverted-files' target_version=1 --set 'standard/secured-version' target_version=1 --set 'mss-linux/*' 'nodes=$node' \
+    --set 'ciphertrust/*' 'actions=reboot package= target_version=2.11.0'
 }
 case_keepalived() {
   start_lab 2 keepalived

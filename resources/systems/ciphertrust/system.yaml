@@ -148,7 +148,7 @@ preflight:
           reboot) set -- reboot ;;
           *) continue ;;
         esac
-        sudo -n -l "$@" >/dev/null || die "$(id -un) may not run $1 with sudo."
+        [ -n "$(sudo -n -l "$@")" ] || die "$(id -un) may not run $1 with sudo."
       done
     cure: Connect as ksadmin.
   unattended-boot:
@@ -158,8 +158,9 @@ preflight:
     request:
       url: /api/v1/locker/diskenc/status
       expect: |
-        (.ok or error("Not verified: the state of the disk encryption cannot be read."))
-        and (.json.attendedBoot != true or error("The encrypted disk needs its passphrase at boot."))
+        if .status | IN(403, 404) then error("Not verified: this account or release cannot read the disk encryption's state.")
+        elif .ok and .json != null | not then error("The state of the disk encryption cannot be read.")
+        else .json.attendedBoot != true or error("The encrypted disk needs its passphrase at boot.") end
     cure: Open the node's console before the reboot, so that you can enter the passphrase.
 
 recovery:
@@ -272,7 +273,7 @@ actions:
       request:
         url: /api/v1/system/info
         expect: |
-          .ok and ("\(.json.version) \($target_version)" | test("^2\\.11\\.([3-9]|\\d\\d).* 2\\.14\\.") | not
+          .ok and .json.version != null and ("\(.json.version) \($target_version)" | test("^2\\.11\\.([3-9]|\\d\\d).* 2\\.14\\.") | not
             or error("This path needs ks_upgrade.sh -o. Cancel the run, and plan it again with the parameter force."))
     check-timeout: 2 s
 
@@ -413,7 +414,7 @@ actions:
       request:
         url: /api/v1/nodes?limit=256
         expect: |
-          .ok and (.json.resources // [] | (length == ($nodes | split(" ") - [$host] | length) and all(.status.code == "r" and .host != $host))
+          .ok and .json != null and (.json.resources // [] | (length == ($nodes | split(" ") - [$host] | length) and all(.status.code == "r" and .host != $host))
             or error("The members are \(map("\(.host) (\(.status.description))") | join(", "))."))
 
   # ---- The offline upgrade

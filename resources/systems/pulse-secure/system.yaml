@@ -40,12 +40,13 @@ poll:
   # state to another, so it counts only while no member is synchronising.
   jq: |
     def body: (select(.ok) | .json | objects) // {};
-    def problem: if .status then "HTTP status \(.status)" else .error end;
+    def problem: if .status == 200 then "the response is not understood" elif .status then "HTTP status \(.status)" else .error end;
     def hex: ascii_downcase | explode | reduce .[] as $c (0; . * 16 + $c - (if $c > 57 then 87 else 48 end));
     def mask: numbers // (strings | capture("^0x(?<digits>[0-9a-f]{1,8})$"; "i").digits | hex) // null;
     def bit($digits): (.mask // 0) / ($digits | hex) | floor % 2 == 1;
     def busy: bit("100") or bit("200") or bit("4000") or bit("100000") or bit("200000");
-    (.info | body) as $info
+    .overview.ok = (.overview | body != {})
+    | (.info | body) as $info
     | ((.info.status | IN(301, 302, 404)) or (.info.error | test("without an API account"))) as $old
     | [[.overview | body | .["cluster-member-status"] // empty] | flatten[]
        | .code = (.["status-code"] // .statuscode) | .mask = (.code | mask)] as $members
@@ -164,7 +165,8 @@ preflight:
       poll: true
       expect: |
         .answers.info.json["rollback-partition-information"]["os-version"] as $previous
-        | if .result.version == null then error("Not verified: the version cannot be read.")
+        | if .result.facts.rest == false then error("Not verified: this needs the REST API.")
+          elif .result.version == null then error("\(.result.reason). Look up the previous version on the serial console.")
           else .result.version as $running | ($target_version | IN("", $running, $previous))
             or error("The previous version is \($previous // "missing"), not \($target_version).") end
     cure: Install the old service package with "Delete all system and user data", then import the exported configuration.
@@ -354,7 +356,10 @@ actions:
     check:
       request:
         url: /api/v1/system/user-stats
-        expect: '.ok or error("Not verified: the licence count cannot be read.")'
+        expect: |
+          if (.status | IN(301, 302, 404)) or (.error | test("without an API account"))
+          then error("Not verified: this needs the REST API.")
+          else (.ok and .json["user-stats"]["allocated-user-count"] != null) or error("The licence count cannot be read.") end
         print: '"\(.json["user-stats"]["allocated-user-count"]) concurrent users are licensed."'
 
   meets-requirements:
@@ -381,7 +386,7 @@ actions:
         poll: true
         expect: |
           def parts: [scan("[0-9]+") | tonumber];
-          (.result.version // error("Not verified: the version cannot be read.")) as $running
+          (.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)) as $running
           | if ($running | parts) >= ($version | parts) then error("\($node) runs \($running), so \($version) is not an upgrade.")
             else ($running | parts[0]) > 9 or ($version | parts[0]) <= 9
               or error("\($version) needs a new appliance. Use the task migrate.") end
@@ -393,7 +398,7 @@ actions:
       request:
         poll: true
         expect: |
-          (.result.version // error("Not verified: the version cannot be read.")) as $running
+          (.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)) as $running
           | {"22.7R2": ["9.1R14.6", "9.1R17.4", "9.1R18.4", "9.1R18.6"], "22.7R2.1": ["9.1R14.6", "9.1R18.7", "9.1R18.8"],
              "22.7R2.2": ["9.1R14.6", "9.1R18.7", "9.1R18.8"], "22.7R2.3": ["9.1R14.6", "9.1R18.8", "9.1R18.9"]}[$version]
           | if . == null or ($running | test("^[0-9]\\.") | not) then error("Not verified: look up the path from \($running) in the release notes of \($version).")
@@ -406,6 +411,7 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
             elif .facts["active-passive"] == false then error("Only an active/passive pair has a VIP.")
             elif .leader then error("\($node) already owns the VIP.")
             elif .peers // {} | all | not then error("\($node) cannot reach the other member.")
@@ -419,6 +425,7 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
             elif .leader | not then error("\($node) does not own the VIP.")
             elif .peers // {} | all | not then error("\($node) cannot reach the other member, which may own the VIP too.")
             else (.reason // .servingReason) | . == null or error(.) end
@@ -430,6 +437,8 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
+            elif .voters > 1 and .peers == null then error(.reason)
             else .leader != true or .voters == 1 or error("\($node) owns the VIP. Move it to the other member first.") end
 
   keeps-vip:
@@ -439,6 +448,7 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
             elif .voters == 1 then error("\($node) has no other members.")
             else .leader or .facts["active-passive"] != true or error("Move the VIP to \($node) first.") end
 
@@ -460,6 +470,7 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
             elif $nodes | split(" ") | any(. == $host) then error("\($host) is already connected. Use the task member-rejoin.")
             else .voters < 2 or .facts["active-passive"] != true
               or error("An active/passive cluster has only two members. Change it to active/active first, or replace a member.") end
@@ -471,6 +482,7 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
             elif .voters < ($nodes | split(" ") + [$host] | unique | length) then error("The cluster lists no new member.")
             else ((.peers // {} | all) and .facts["member-disabled"] == false) or error("A member is unreachable or disabled.") end
 
@@ -481,6 +493,7 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
             else .voters == ($nodes | split(" ") - [$host] | length) or error("The cluster lists \(.voters) members.") end
 
   is-disabled:
@@ -490,25 +503,31 @@ actions:
         poll: true
         expect: |
           .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
+            elif .version == null or .voters == null then error(.reason)
             else (.reason // "" | startswith("The member is disabled")) or error("\($node) is not disabled.") end
 
   may-rejoin:
     title: The member is not newer than the cluster
     check:
       requests:
-        - {poll: true, set: {wanted: '.result.version // error("Not verified: the version cannot be read.")'}}
+        - poll: true
+          set:
+            wanted: '.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)'
         - node: $host
           poll: true
           expect: |
             def parts: [scan("[0-9]+") | tonumber];
-            .result.version // error("Not verified: the version cannot be read.")
+            .result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)
             | parts <= ($wanted | parts) or error("The cluster runs \($wanted), and refuses a member with \(.). Roll back \($host) first.")
 
   has-rejoined:
     title: The member is ready on the cluster's version
     check:
       requests:
-        - {poll: true, set: {wanted: '.result.version // error("Not verified: the version cannot be read.")', name: .result.member}}
+        - poll: true
+          set:
+            wanted: '.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)'
+            name: .result.member
         - node: $host
           poll: true
           expect: |
