@@ -9923,6 +9923,10 @@
         <translation>Knoten anzeigen</translation>
     </message>
     <message>
+        <source>Show tasks</source>
+        <translation>Aufgaben anzeigen</translation>
+    </message>
+    <message>
         <source>Reconnect…</source>
         <translation>Neu verbinden…</translation>
     </message>

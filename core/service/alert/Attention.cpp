@@ -240,8 +240,8 @@ public:
             !left.isEmpty()) {
             Need& need = add(Need::Kind::Obligation, QStringLiteral("on-hosts"),
                              Text::tr("Pending cleanup"), Text::sentences(left));
-            need.action = Text::tr("Show nodes");
-            need.target = QStringLiteral("nodes");
+            need.action = Text::tr("Show tasks");
+            need.target = QStringLiteral("cleanup");
         }
     }
     /// Nodes that a run took out and nobody brought back. Only a node's newest run counts, since it

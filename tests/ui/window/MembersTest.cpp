@@ -130,6 +130,33 @@ TEST_F(MembersWindow, ReinitialisingSparesTheLeaderAndSaysWhatItDestroys)
               QStringList(test::text("The data on %1 is deleted.").arg(replica)));
 }
 
+TEST_F(MembersWindow, AFailedHostCheckMustBeOverriddenAndThenIsNamedInTheTitle)
+{
+    const QString leader = openHosts("{reinitialise: {run: again, repairs: [data]}}");
+    const auto failed = [](const char* id, Severity severity) {
+        return procedure::CheckResult{test::text(id),
+                                      test::text(id),
+                                      severity,
+                                      procedure::CheckOutcome::Failed,
+                                      std::nullopt,
+                                      test::text("%1 failed").arg(test::text(id)),
+                                      {}};
+    };
+    clusters->at(0).hostChecks = {failed("data", Severity::Error), failed("unit", Severity::Error),
+                                  failed("room", Severity::Info)};
+    memberRow(test::text(leader == test::text("node-2") ? "node-1" : "node-2"));
+    dialogs.confirmAnswers = {true, false};
+    dialogs.consents = {test::text("unit")};
+    ASSERT_TRUE(press("reinitialiseMemberButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return dialogs.confirmations.size() == 2; }));
+    ASSERT_EQ(dialogs.confirmations[0].consents.size(), 1U) << "it repairs the other check";
+    EXPECT_EQ(dialogs.confirmations[0].consents[0].id, u"unit");
+    EXPECT_TRUE(dialogs.confirmations[1].title.contains(u"overriding unit"));
+    EXPECT_EQ(dialogs.confirmations[1].risks,
+              QStringList({u"unit failed."_qs, u"room failed."_qs}));
+    EXPECT_TRUE(clusters->at(0).changes.empty());
+}
+
 TEST_F(MembersWindow, ProductsAreNotSyncedForAReplacementThatWouldBeRefused)
 {
     const QString leader = openMembers({});

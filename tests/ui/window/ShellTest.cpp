@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
+#include "core/domain/HostNotes.h"
 #include "tests/support/Environment.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
@@ -60,6 +61,30 @@ TEST_F(Shell, PendingCleanupIsAPageThatFollowsTheRuns)
     EXPECT_TRUE(page->isVisible());
     find<QAction>("runsAction")->trigger();
     EXPECT_TRUE(window->upgradePane().isVisible());
+}
+
+TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
+{
+    const service::ClusterStatus clean = fixtures::gatewayProd();
+    openUnpainted(clean);
+    find<QAction>("cleanupAction")->trigger();
+    const auto* tasks = find<QWidget>("cleanupPage")->findChild<AttentionList*>();
+    const QListWidgetItem* link = find<QListWidget>("workList")->item(1);
+
+    service::ClusterStatus status = clean;
+    auto snapshot = std::make_shared<ClusterSnapshot>(*status.snapshot);
+    snapshot->nodes.back().last.value().self.conditions.push_back(
+        {kCleanupTaskNote, Severity::Info, u"Former data is kept"_qs});
+    status.snapshot = snapshot;
+    clusters->at(0).setStatus(status);
+    ASSERT_TRUE(test::waitUntil([&] { return tasks->items().size() == 1; }));
+    EXPECT_TRUE(tasks->items().front().text.endsWith(u"node-3: Former data is kept"));
+    EXPECT_TRUE(link->data(Qt::AccessibleTextRole).toString().endsWith(u"1 open"));
+    EXPECT_EQ(attention->needs().at(0).target, u"cleanup");
+
+    clusters->at(0).setStatus(clean);
+    EXPECT_TRUE(test::waitUntil([&] { return tasks->items().empty(); }));
+    EXPECT_EQ(link->data(Qt::AccessibleTextRole).toString(), link->text());
 }
 
 TEST_F(Shell, ANoticeDoesNotMoveThePage)
