@@ -98,7 +98,8 @@ etcd_check_newcomer() (
   [ -z "$learner" ] || die "etcd already has a learner. Promote it, or run: etcdctl member remove $(printf %x "$learner")"
   [ "$leaving" = "$node" ] || ! etcd_serves_another_cluster || die "Its etcd serves another cluster. If that is no longer needed, stop the service $unit."
   ! have ip || ! etcd_is_local "$url" || etcd_listens_at "$url" ||
-    die "It would join with the peer URL $url, but listen-peer-urls does not include that."
+    die "It would join with the peer URL $url from initial-advertise-peer-urls," \
+      "but listen-peer-urls does not include that."
   program=$(command -v -- "$binary")
   for check in etcd_check_folders etcd_check_flags etcd_check_certificates etcd_trial_start; do
     need_check "$check"

@@ -8,7 +8,7 @@ cleanup_task() (
   mkdir -p "${record%/*}" && printf '%s\n' "$1" "$2" >"$record" || echo "No cleanup task could be recorded: $2"
 )
 
-# PATH
+# PATH. core/platform/described/host/Answers.cpp knows this sentence, and translates it.
 keep_record() { cleanup_task "$1" "Former data is kept in $1. Delete it when you no longer need it"; }
 
 # FOLDER… Fails with the reason unless there is room for their contents a second time.

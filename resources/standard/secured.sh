@@ -2,7 +2,7 @@
 # Keeping the installed version on the node, and going back to it. The folder of a version holds:
 #   files          its packages, or an archive of its programs. The operator may put packages here too.
 #   names, state   what the upgrade replaces, and the version or checksum of each
-#   places         the files and folders of its configuration
+#   places         the files, folders and patterns of its configuration
 #   configuration  a copy of them
 #   added          the packages that the upgrade brings
 #   reverted       exists once a rollback has put the configuration back
@@ -84,7 +84,7 @@ secured_forecast() (
   reason=$(secured_possible $(secured_names) 2>&1) || die "The installed version cannot be secured, so this node cannot be rolled back. $reason"
 )
 
-# NAME… Prints the files and folders that configure the service.
+# NAME… Prints the files, folders and patterns that configure the service.
 configuration_places() (
   {
     name=$(service_property Id)
@@ -95,16 +95,58 @@ configuration_places() (
       { process_arguments "$pid"; process_environment "$pid" | grep -i '^[^=]*conf[^=]*='; } | sed 's/^[^/]*=//' | while read -r path; do
         case $path in /etc/*) echo "$path" ;; *.log | *.pid) ;; /*) [ ! -f "$path" ] || echo "$path" ;; esac
       done
+      # After any other option, a folder is more likely to hold data.
+      process_arguments "$pid" | awk '/^\// && (last == "-f" || last !~ /^-./); { last = $0 }' | while read -r path; do
+        [ ! -d "$path" ] || printf '%s\n' "$path/*.cfg" "$path/*.yml" "$path/*.yaml"
+      done
     fi
     case $installed_by in deb) deb_configuration "$@" ;; rpm) rpm -qc -- "$@" ;; esac
-  } 2>/dev/null | grep '^/.' | tr '\n' '\0' | xargs -0 readlink -m -- | grep -v '^/\(run\|dev\|proc\|tmp\|usr/lib\|var/log\)/' | sort -u
+  } 2>/dev/null | configuration_paths
+)
+
+# Resolves the paths that it reads, and drops those that belong to a package or do not last.
+configuration_paths() {
+  grep '^/.' | xargs -rd '\n' readlink -m -- |
+    grep -v '^/\(run\|dev\|proc\|tmp\|usr/lib\|var/log\)/' | sort -u
+}
+
+# Prints the places that it reads, with the matching files instead of each pattern.
+configuration_matches() (
+  set +f
+  IFS=
+  while read -r place; do
+    case $place in
+      *\**) for file in $place; do [ ! -f "$file" ] || printf '%s\n' "$file"; done ;;
+      *) [ ! -e "$place" ] || printf '%s\n' "$place" ;;
+    esac
+  done
+)
+
+# Prints what the files in the places include, in the syntax of nginx, keepalived or MariaDB. A match may be a link.
+configuration_includes() (
+  included=$(configuration_files | xargs -rd '\n' awk '{
+    sub(/#.*/, "")
+    for (n = split($0, statement, /[{};]/); n > 0; n--) {
+      if (split(statement[n], word, " ") != 2 || word[1] !~ /^!?include(dir)?$/) continue
+      gsub(/["\047]/, "", word[2])
+      folder = FILENAME
+      sub(/[^\/]*$/, "", folder)
+      print (word[2] ~ /^\// ? "" : folder) word[2] (word[1] ~ /dir$/ ? "/*.cnf" : "")
+    } }')
+  { printf '%s\n' "$included"; printf '%s\n' "$included" | configuration_matches; } | configuration_paths |
+    while read -r place; do
+      case $place in /usr/share/*) ;; *) [ -d "$place" ] || printf '%s\n' "$place" ;; esac
+    done
 )
 
 # Prints the text files in the places that it reads. Certificates and keys are left out, because a renewed one must stay.
 configuration_files() (
   size_max=1024k
   set --
-  while read -r place; do [ ! -e "$place" ] || set -- "$@" "$place"; done
+  matches=$(configuration_matches)
+  while read -r place; do [ -z "$place" ] || set -- "$@" "$place"; done <<PLACES
+$matches
+PLACES
   [ $# -gt 0 ] || exit 0
   find "$@" -xdev -type f -size "-$size_max" ! -path '*[[:cntrl:]]*' \( -empty -print -o -exec grep -Il '' {} + \) | sort -u |
     xargs -rd '\n' grep -L '^-----BEGIN ' || true
@@ -134,6 +176,11 @@ package_secure() (
   cd .. && echo "$names" >names && secured_state $(cat names) >state && echo "$target_version" >target || exit
   staged_names | grep -vxFf names >added || true
   { configuration_places $(cat names); [ $# = 0 ] || readlink -m -- "$@"; } >places
+  for _ in 1 2 3; do # an included file may include others
+    included=$(configuration_includes <places)
+    [ -z "$included" ] || printf '%s\n' "$included" >>places
+  done
+  sort -u -o places places
   configuration_files <places | cut -c 2- | tr '\n' '\0' | (cd / && xargs -0r cp -a --parents -t "$new/configuration") || exit
   find . \( -type f -o -type d \) -exec sync {} + && rm -rf "$kept" && mv "$new" "$kept" && sync "${kept%/*}" || exit
   echo "Secured $source_version with its configuration in $kept."
@@ -166,6 +213,7 @@ configuration_changes() {
   {
     find "$1/configuration" -type f -printf '/%P\n'
     observe cat "$1/places" | configuration_files | grep '\.d/.*\.\(conf\|cnf\|cfg\)$' || true
+    sed '/\*/!d' "$1/places" | configuration_files
   } | sort -u |
     while read -r file; do cmp -s "$1/configuration$file" "$file" 2>/dev/null || printf '%s\n' "$file"; done
 }

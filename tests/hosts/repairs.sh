@@ -276,12 +276,18 @@ case_haproxy_rollback() {
   cat pki/shop.{crt,key} >2026.pem
   for host in $hosts; do lab put "$host" /etc/haproxy 2026.pem; done
   on_each "$hosts" 'cd /etc/haproxy; echo $PWD/2026.pem >sites.list; echo "  bind :443 ssl crt-list $PWD/sites.list" >>haproxy.cfg; systemctl restart haproxy'
+  on_each "$hosts" 'mkdir -p /srv/parts; cd /srv; echo "api old" >sites.map
+    printf "%s\n" "frontend api" "mode http" "bind :8080" "http-request return status 200 hdr site %[str(api),map(/srv/sites.map)]" >parts/api.cfg
+    echo "EXTRAOPTS=\"-f /srv/parts\"" >>/etc/default/haproxy; systemctl restart haproxy'
   connect keepalived
   former=$(status_json | jq -r '[.nodes[].version] | join(" ")')
   expect_different "host-2's version" "${former#* }" "${former% *}"
   upgrade_proxy "$(packages haproxy)"
   ctl upgrade --plan plan.yaml --yes --accept mixed-versions
-  on_each "$hosts" 'cd /etc/haproxy; mv 2026.pem 2027.pem; sed -i s/2026/2027/ sites.list; systemctl reload haproxy'
+  on_each "$hosts" 'cd /etc/haproxy; mv 2026.pem 2027.pem; sed -i s/2026/2027/ sites.list
+    cd /srv; echo "api new" >sites.map; sed -i s/8080/8081/ parts/api.cfg; echo "backend added" >parts/added.cfg; systemctl reload haproxy'
+  exits 2 ctl run rollback
+  expect_output 'reverts these files: .*/srv/parts/added.cfg /srv/parts/api.cfg /srv/sites.map'
   lab load
   refused checks-failed run rollback --yes
   expect_output "2026.pem.*$kept"
@@ -294,7 +300,7 @@ case_haproxy_rollback() {
   ctl run retry
   expect_phase succeeded
   expect_equal "the versions" "$(status_json | jq -r '[.nodes[].version] | join(" ")')" "$former"
-  on_each "$hosts" 'grep 2027 /etc/haproxy/sites.list'
+  on_each "$hosts" 'grep 2027 /etc/haproxy/sites.list; [ ! -e /srv/parts/added.cfg ]; curl -sI localhost:8080 | grep "^site: old"'
   expect_unharmed
 }
 

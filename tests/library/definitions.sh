@@ -13,6 +13,33 @@ use_definition() {
   definition=$library/../systems/$1/system.yaml library=$work/library
 }
 
+# The service is a stand-in that reads $work/main.conf and the folder $work/parts.
+test_rollback_restores_included_files() {
+  use_definition keepalived <<'STAND_INS'
+service_property() { [ "$1" != Id ] || echo quorate-test.service; }
+service_pid() { echo $$; }
+process_arguments() { printf '%s\n' proxy -f "$work/main.conf" -f "$work/parts/" --data-dir "$work/data"; }
+process_environment() { :; }
+secured_possible() { :; }
+secured_keep_findings() { :; }
+STAND_INS
+  export work
+  QUORATE_DIR=$work/state unit=quorate-test program=$work/proxy installed_by=tarball package_kinds=tarball packages=
+  source_version=1 target_version=2 package_dir=
+  mkdir parts sites enabled more data
+  printf '%s\n' 'http { include enabled/*; }' "!includedir $work/more" "use_backend %[path,map_beg($work/a.map,b)]" >main.conf
+  echo "include $work/nested.inc" >sites/shop
+  ln -s ../sites/shop enabled
+  touch proxy parts/a.cfg more/a.cnf nested.inc a.map data/a.cfg
+  succeeds secure_proxy
+  for file in parts/a.cfg parts/new.cfg sites/shop enabled/new more/a.cnf nested.inc a.map data/a.cfg parts/notes; do
+    echo changed >"$file"
+  done
+  succeeds configuration_restore "$(call secured_folder 1)"
+  equal "$(grep -rlx changed --exclude-dir=state . | sort | xargs)" './data/a.cfg ./parts/notes'
+  equal "$(echo parts/* enabled/*)" 'parts/a.cfg parts/notes enabled/shop'
+}
+
 test_citus_group() {
   use_definition patroni <<'STAND_INS'
 process_find() { echo $$; }

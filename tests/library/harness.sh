@@ -38,7 +38,7 @@ run_tests() {
   umask 022
   # shellcheck disable=SC2048 # names have no spaces
   for test in ${*:-$(sed -n 's/^test_\([a-z_]*\)().*/\1/p' "$0")}; do
-    work=$(mktemp -d /tmp/quorate-library.XXXXXX)
+    work=$(mktemp -d /var/tmp/quorate-library.XXXXXX)
     (
       set -eua
       children=

@@ -248,6 +248,28 @@ haproxy_configuration() {
   done
 }
 
+# Prints the maps, lists, error pages and scripts that the configuration names.
+haproxy_named_files() {
+  haproxy_configuration | awk '{
+    for (i = 2; i <= NF; i++) {
+      if ($(i - 1) ~ /^(-f|crt-list|lua-load.*|config|file|lf-file)$/ || $1 == "errorfile") print $i
+      for (rest = $i; match(rest, /map[a-z_]*\([^,)]*/); rest = substr(rest, RSTART + RLENGTH)) {
+        path = substr(rest, RSTART, RLENGTH)
+        print substr(path, index(path, "(") + 1)
+      }
+    } }' | sed '/^\//!d'
+}
+
+# A rollback that left those files out would combine two configurations.
+secure_proxy() (
+  case ${program##*/} in nginx*) named='' ;; *) named=$(haproxy_named_files) ;; esac
+  set -f
+  # shellcheck disable=SC2086 # these paths have no spaces
+  set -- $named
+  set +f
+  package_secure "$@"
+)
+
 # Prints "ADDRESS PORT FACT" for each listener. The facts are bind or transparent; to:BACKEND; stats, if it only shows statistics;
 # and selective, if it serves only certain requests or clients.
 haproxy_routes() {

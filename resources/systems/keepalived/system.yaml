@@ -215,6 +215,8 @@ actions:
       [ "$running" = "$installed" ] || die "A restart would change $unit from $running to $installed. Use keepalived-upgrade."
     check-timeout: 5 s
 
+  secure-version: {run: secure_proxy, takes-node-away: false, repeatable: true}
+
   # On an owner, this hands the addresses over. On a standby, it keeps them away during the work.
   stop-keepalived:
     title: Stop keepalived
