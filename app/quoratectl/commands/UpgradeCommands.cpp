@@ -7,6 +7,7 @@
 #include "app/quoratectl/commands/RunChoice.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/run/Rollback.h"
 
@@ -108,6 +109,27 @@ void startUpgrade(Session& session)
     });
 }
 
+/// The preview has the notes of the checks, such as the files that will be reverted.
+void confirmRollback(Session& session, const service::PlanRequest& request,
+                     const procedure::Plan& plan)
+{
+    using Checks = std::vector<procedure::CheckResult>;
+    if (session.arguments().has("--yes")) {
+        confirmPlan(session, plan);
+        return;
+    }
+    deliver(session.services().upgrades().check(request), &session,
+            [&session, plan](const Result<Checks>& checks) {
+                const auto found =
+                    service::checkFindings(checks.value_or(Checks()), Severity::Warning);
+                for (const Text& note :
+                     checks ? found.risks + found.notices : TextList{checks.error().message}) {
+                    printError(Text::tr("Note: %1").arg(note));
+                }
+                confirmPlan(session, plan);
+            });
+}
+
 void planRollback(Session& session)
 {
     const auto view = chosenRunOrEnd(session);
@@ -127,9 +149,10 @@ void planRollback(Session& session)
     const auto plan = [&session, request](std::optional<Package> package) {
         service::PlanRequest asked = *request;
         asked.package = std::move(package);
-        session.whenReady<procedure::Plan>(
-            session.services().upgrades().plan(asked),
-            [&session](const procedure::Plan& made) { confirmPlan(session, made); });
+        session.whenReady<procedure::Plan>(session.services().upgrades().plan(asked),
+                                           [&session, asked](const procedure::Plan& made) {
+                                               confirmRollback(session, asked, made);
+                                           });
     };
     if (session.arguments().has("--package")) {
         session.whenReady<Package>(
