@@ -9927,6 +9927,18 @@
         <translation>Aufgaben anzeigen</translation>
     </message>
     <message>
+        <source>Former data is kept in %1. Delete it when you no longer need it</source>
+        <translation>Die früheren Daten liegen in %1. Löschen Sie sie, wenn Sie sie nicht mehr brauchen</translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more tasks</source>
+        <comment>There is %n more task</comment>
+        <translation>
+            <numerusform>Es gibt %n weitere Aufgabe</numerusform>
+            <numerusform>Es gibt %n weitere Aufgaben</numerusform>
+        </translation>
+    </message>
+    <message>
         <source>Reconnect…</source>
         <translation>Neu verbinden…</translation>
     </message>

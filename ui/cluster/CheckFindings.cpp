@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/CheckFindings.h"
 
+#include "core/run/HostChecks.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "ui/cluster/NodeActions.h"
 
@@ -14,7 +15,7 @@ QStringList addFindings(const service::CheckResults& checks, Confirmation& quest
         question.risks.append(risk.translated());
     }
     for (const procedure::CheckResult& result : checks) {
-        if (result.blocks() && !blocking.contains(result.id)) {
+        if (result.blocks() && run::isOverridable(result.id) && !blocking.contains(result.id)) {
             blocking.append(result.id);
             question.consents.push_back(
                 {result.id,
@@ -25,6 +26,19 @@ QStringList addFindings(const service::CheckResults& checks, Confirmation& quest
         question.consequence += u'\n' + notice.translated();
     }
     return blocking;
+}
+
+void askOverrides(Dialogs& dialogs, const service::CheckResults& checks,
+                  const std::function<void(const QStringList&)>& retry)
+{
+    Confirmation question{.title = service::checksSummary(checks).translated(),
+                          .action = Text::tr("Check again").translated()};
+    addFindings(checks, question);
+    dialogs.askConfirmation(question, [retry](bool yes, const QStringList& overrides) {
+        if (yes) {
+            retry(overrides);
+        }
+    });
 }
 
 } // namespace quorate::ui

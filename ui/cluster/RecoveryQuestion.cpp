@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/RecoveryQuestion.h"
 
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/ClusterRegistry.h"
+#include "ui/cluster/CheckFindings.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Notices.h"
 
@@ -29,12 +31,26 @@ void startRecovery(const UiContext& context, NoticeBar& progress, RecoveryQuesti
                 ? checking
                 : Text::tr("Uploading the backup to %1").arg(upload.node.value));
     };
+    const auto checks = std::make_shared<service::CheckResults>();
+    question.request.start.onChecked = [checks](const service::CheckResults& found) {
+        *checks = found;
+    };
+    const auto retry = [&context, bar = QPointer(&progress),
+                        question](const QStringList& overrides) {
+        RecoveryQuestion again = question;
+        again.request.start.overrides += overrides;
+        if (bar) {
+            startRecovery(context, *bar, again);
+        }
+    };
     const service::Recovery recovery{*cluster, context.upgrades, context.runs};
     deliver(recovery.start(question.request, context.clock.now()), &progress,
-            [&context, say, started = question.started](const Result<RunId>& run) {
+            [&context, say, checks, retry, started = question.started](const Result<RunId>& run) {
                 say({});
                 if (run) {
                     started(*run);
+                } else if (!service::checksAllow(*checks)) {
+                    askOverrides(context.dialogs, *checks, retry);
                 } else {
                     context.dialogs.showError(run.error(), [] {});
                 }

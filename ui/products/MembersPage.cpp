@@ -431,17 +431,15 @@ void MembersPage::offerSync(const service::MemberWish& wish, service::Change fix
 
 void MembersPage::askOverrides(const service::MemberWish& wish, const service::CheckResults& checks)
 {
-    Confirmation question{.title = service::checksSummary(checks).translated(),
-                          .action = tr("Check again")};
-    addFindings(checks, question);
-    m_context.dialogs.askConfirmation(question,
-                                      [guard = QPointer(this), asked = cluster(),
-                                       again = wish](bool yes, const QStringList& given) mutable {
-                                          if (yes && guard && asked == guard->cluster()) {
-                                              again.overrides += given;
-                                              guard->confirm(again);
-                                          }
-                                      });
+    ui::askOverrides(
+        m_context.dialogs, checks,
+        [guard = QPointer(this), asked = cluster(), wish](const QStringList& overrides) {
+            if (guard && asked == guard->cluster()) {
+                service::MemberWish again = wish;
+                again.overrides += overrides;
+                guard->confirm(again);
+            }
+        });
 }
 
 void MembersPage::confirm(const service::MemberWish& wish)

@@ -238,8 +238,13 @@ public:
         }
         if (const TextList left = hostNotes(*m_status.snapshot, kCleanupTaskNote);
             !left.isEmpty()) {
-            Need& need = add(Need::Kind::Obligation, QStringLiteral("on-hosts"),
-                             Text::tr("Pending cleanup"), Text::sentences(left));
+            Need& need =
+                add(Need::Kind::Obligation, QStringLiteral("on-hosts"), Text::tr("Pending cleanup"),
+                    Text::sentences(
+                        {left.first(), left.size() == 1
+                                           ? Text()
+                                           : Text::tr("There are %n more tasks",
+                                                      "There is %n more task", left.size() - 1)}));
             need.action = Text::tr("Show tasks");
             need.target = QStringLiteral("cleanup");
         }

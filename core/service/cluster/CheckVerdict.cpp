@@ -90,7 +90,7 @@ CheckFindings checkFindings(const std::vector<CheckResult>& results, Severity le
     std::vector<CheckResult> others;
     for (const CheckResult& result : results) {
         if (isFinding(result) && result.severity >= least) {
-            risks.append(Text::sentences({result.text, result.cure}));
+            risks.append(Text::sentences({findingText(result), result.cure}));
         } else {
             others.push_back(result);
         }

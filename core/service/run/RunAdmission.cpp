@@ -234,6 +234,9 @@ void RunAdmission::simulateAndBegin(const StartRequest& request,
                                     std::vector<procedure::CheckResult> checks,
                                     const Resolver<RunId>& out)
 {
+    if (request.onChecked) {
+        request.onChecked(checks);
+    }
     auto work = [plan = request.plan, checks = std::move(checks)](const std::stop_token& stop) {
         return admit(plan, checks, stop);
     };

@@ -35,6 +35,8 @@ struct StartRequest {
     QStringList overrides{};     ///< the checks that the operator overrides by name
     QStringList knownWarnings{}; ///< set by the admission; see run::event::Started
     std::shared_ptr<const run::Inheritance> inherited{}; ///< set by TakeOvers
+    /// Gets the results of the checks, also if they block the run.
+    std::function<void(const std::vector<procedure::CheckResult>&)> onChecked{};
 };
 
 /// The runs of all clusters; they continue regardless of the windows. Lives on the GUI thread.

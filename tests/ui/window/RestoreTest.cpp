@@ -94,6 +94,24 @@ TEST_F(RestoreWindow, ARestoreSaysWhatIsLostAndNeedsTheName)
     EXPECT_EQ(upgrades.asked.back().package.value().sizeBytes, 4);
 }
 
+TEST_F(RestoreWindow, AFailedCheckCanBeOverridden)
+{
+    openStopped();
+    runs.startChecks = {{u"configuration"_qs,
+                         u"It starts"_qs,
+                         Severity::Error,
+                         procedure::CheckOutcome::Failed,
+                         NodeId{u"kv-2"_qs},
+                         u"An option is wrong"_qs,
+                         {}}};
+    dialogs.confirmAnswers = {true, true};
+    dialogs.consents = {u"configuration"_qs};
+    pressRestore();
+    ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
+    EXPECT_EQ(dialogs.confirmations.at(1).risks, QStringList(u"kv-2: An option is wrong."_qs));
+    EXPECT_EQ(runs.started.front().overrides, dialogs.consents);
+}
+
 TEST_F(RestoreWindow, ASilentHostMustBeNamed)
 {
     openStopped(true);

@@ -64,15 +64,25 @@ void readStaged(const QByteArray& lines, HostFacts& facts)
     }
 }
 
+Text cleanupTaskText(const QString& line)
+{
+    static const QRegularExpression kept( // see keep_record in resources/standard/keep.sh
+        QStringLiteral(R"(^Former data is kept in (.+)\. Delete it when you no longer need it$)"));
+    const QString path = kept.match(line).captured(1);
+    return path.isEmpty()
+               ? Text(systems::polledText(line))
+               : Text::tr("Former data is kept in %1. Delete it when you no longer need it")
+                     .arg(systems::polledText(path));
+}
+
 void readNotes(const QByteArray& lines, std::vector<Condition>& notes)
 {
     for (const QString& line : QString::fromUtf8(lines)
                                    .split(u'\n', Qt::SkipEmptyParts)
                                    .mid(0, systems::kPolledListMax)) {
-        notes.push_back(
-            line == kInputLogNote
-                ? Condition{kInputLogNote, Severity::Info, inputLogText()}
-                : Condition{kCleanupTaskNote, Severity::Info, systems::polledText(line)});
+        notes.push_back(line == kInputLogNote
+                            ? Condition{kInputLogNote, Severity::Info, inputLogText()}
+                            : Condition{kCleanupTaskNote, Severity::Info, cleanupTaskText(line)});
     }
 }
 
