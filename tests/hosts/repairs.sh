@@ -285,9 +285,10 @@ case_haproxy_rollback() {
   upgrade_proxy "$(packages haproxy)"
   ctl upgrade --plan plan.yaml --yes --accept mixed-versions
   on_each "$hosts" 'cd /etc/haproxy; mv 2026.pem 2027.pem; sed -i s/2026/2027/ sites.list
-    cd /srv; echo "api new" >sites.map; sed -i s/8080/8081/ parts/api.cfg; echo "backend added" >parts/added.cfg; systemctl reload haproxy'
+    cd /srv; echo "api new" >sites.map; sed -i s/200/404/ parts/api.cfg; echo "backend added" >parts/added.cfg; systemctl reload haproxy'
   exits 2 ctl run rollback
   expect_output 'reverts these files: .*/srv/parts/added.cfg /srv/parts/api.cfg /srv/sites.map'
+  expect_output '2 problems must be fixed first'
   lab load
   refused checks-failed run rollback --yes
   expect_output "2026.pem.*$kept"
@@ -300,7 +301,7 @@ case_haproxy_rollback() {
   ctl run retry
   expect_phase succeeded
   expect_equal "the versions" "$(status_json | jq -r '[.nodes[].version] | join(" ")')" "$former"
-  on_each "$hosts" 'grep 2027 /etc/haproxy/sites.list; [ ! -e /srv/parts/added.cfg ]; curl -sI localhost:8080 | grep "^site: old"'
+  on_each "$hosts" 'grep 2027 /etc/haproxy/sites.list; [ ! -e /srv/parts/added.cfg ]; curl -fsI localhost:8080 | grep "^site: old"'
   expect_unharmed
 }
 

@@ -126,6 +126,9 @@ void confirmRollback(Session& session, const service::PlanRequest& request,
                      checks ? found.risks + found.notices : TextList{checks.error().message}) {
                     printError(Text::tr("Note: %1").arg(note));
                 }
+                if (checks && !service::checksAllow(*checks)) {
+                    printError(service::checksSummary(*checks));
+                }
                 confirmPlan(session, plan);
             });
 }
