@@ -28542,10 +28542,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Checking %1…</source>
         <translation>%1 wird geprüft…</translation>
     </message>
-    <message>
-        <source>Check again</source>
-        <translation>Erneut prüfen</translation>
-    </message>
 </context>
 <context>
     <name>quorate::ui::MenuBar</name>

@@ -13,25 +13,26 @@ namespace {
 
 using procedure::word;
 
+procedure::ParameterSpec taskInput(const QString& id, const Text& title, const QString& format = {},
+                                   const QString& example = {})
+{
+    return {.id = id, .title = title, .defaultValue = {}, .format = format, .example = example};
+}
+
 std::vector<TaskSpec> makeTaskCatalogue()
 {
-    const auto input = [](const QString& id, const Text& title, const QString& format = {},
-                          const QString& example = {}) {
-        return procedure::ParameterSpec{
-            .id = id, .title = title, .defaultValue = {}, .format = format, .example = example};
-    };
-    const auto node = input(word("host"), Text::tr("Node"), kNodeFormat);
-    const auto host = input(word("host"), Text::tr("Host"));
-    const auto file = input(kFileInput, Text::tr("File"));
-    const auto name = input(word("name"), Text::tr("Name"));
-    const auto service = input(word("service"), Text::tr("Service"));
+    const auto node = taskInput(word("host"), Text::tr("Node"), kNodeFormat);
+    const auto host = taskInput(word("host"), Text::tr("Host"));
+    const auto file = taskInput(kFileInput, Text::tr("File"));
+    const auto name = taskInput(word("name"), Text::tr("Name"));
+    const auto service = taskInput(word("service"), Text::tr("Service"));
     const auto key =
-        input(word("key"), Text::tr("Property"), word("[^\\s=]+"), word("session.timeout"));
-    const auto value = input(word("value"), Text::tr("Value"), word(".*"));
-    const auto url = input(word("url"), Text::tr("Web server address"), word("url"),
-                           word("https://web.example.com"));
-    const auto dnsName =
-        input(word("name"), Text::tr("DNS name"), word("host-name"), word("cluster.example.com"));
+        taskInput(word("key"), Text::tr("Property"), word("[^\\s=]+"), word("session.timeout"));
+    const auto value = taskInput(word("value"), Text::tr("Value"), word(".*"));
+    const auto url = taskInput(word("url"), Text::tr("Web server address"), word("url"),
+                               word("https://web.example.com"));
+    const auto dnsName = taskInput(word("name"), Text::tr("DNS name"), word("host-name"),
+                                   word("cluster.example.com"));
     const auto removal = [&host](const QString& id, const Text& title) {
         return TaskSpec{.id = id,
                         .title = title,

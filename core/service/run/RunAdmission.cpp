@@ -107,6 +107,9 @@ Async<RunId> RunAdmission::start(StartRequest request)
             out.resolve(fail(found.error()));
             return;
         }
+        if (request.onChecked) {
+            request.onChecked(found->checks);
+        }
         const Admission known = admissionOf(found->plan, found->checks);
         if (!known.blockers.empty()) {
             out.resolve(fail(known.blockers.front()));
@@ -234,9 +237,6 @@ void RunAdmission::simulateAndBegin(const StartRequest& request,
                                     std::vector<procedure::CheckResult> checks,
                                     const Resolver<RunId>& out)
 {
-    if (request.onChecked) {
-        request.onChecked(checks);
-    }
     auto work = [plan = request.plan, checks = std::move(checks)](const std::stop_token& stop) {
         return admit(plan, checks, stop);
     };

@@ -169,7 +169,7 @@ TEST_F(MaintenanceWizard, ANodeCommandOffersTheSameOverride)
     dialogs.consents = QStringList{u"local-data"_qs, u"unit"_qs};
     window->nodeActions().trigger(act::Drain{});
     ASSERT_TRUE(test::waitUntil([&] { return !cluster.sent.empty(); }));
-    EXPECT_EQ(dialogs.confirmations.at(0).risks, QStringList{u"It is masked. Unmask it."_qs});
+    EXPECT_EQ(dialogs.confirmations.at(0).risks, QStringList{u"n: It is masked. Unmask it."_qs});
     EXPECT_EQ(cluster.overridden, QStringList{u"unit"_qs});
 }
 

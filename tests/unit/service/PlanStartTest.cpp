@@ -155,6 +155,21 @@ TEST_F(PlanStart, OnlyWhatIsPlannedNowIsCarriedOut)
     EXPECT_EQ(startOf(plan().value_or(*good)), text("started")) << "made of the file as it is now";
 }
 
+TEST_F(PlanStart, TheCallerLearnsWhichChecksRefusedIt)
+{
+    writeProcedure(
+        QByteArray(kProcedure)
+            .replace("checks: []",
+                     "checks: [{id: disk-free, parameters: {bytes-min: 900000000000000}}]"));
+    StartRequest request{.plan = plan().value(), .acceptedWarnings = {}, .consented = true};
+    std::vector<procedure::CheckResult> seen;
+    request.onChecked = [&seen](const auto& checks) { seen = checks; };
+    EXPECT_EQ(test::waitFor(runs->start(request)).error().code, text("checks-failed"));
+    const auto blocking = std::ranges::find_if(seen, &procedure::CheckResult::blocks);
+    ASSERT_NE(blocking, seen.end());
+    EXPECT_EQ(blocking->id, text("disk-free"));
+}
+
 TEST_F(PlanStart, ACommentAndANewTitleChangeNothing)
 {
     const auto saved = plan();
