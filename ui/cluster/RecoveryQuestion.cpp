@@ -40,7 +40,7 @@ void startRecovery(const UiContext& context, NoticeBar& progress, RecoveryQuesti
         RecoveryQuestion again = question;
         again.request.start.overrides += overrides;
         if (bar) {
-            startRecovery(context, *bar, again);
+            askRecovery(context, *bar, again); // the state may have changed meanwhile
         }
     };
     const service::Recovery recovery{*cluster, context.upgrades, context.runs};

@@ -104,11 +104,12 @@ TEST_F(RestoreWindow, AFailedCheckCanBeOverridden)
                          NodeId{u"kv-2"_qs},
                          u"An option is wrong"_qs,
                          {}}};
-    dialogs.confirmAnswers = {true, true};
+    dialogs.confirmAnswers = {true, true, true};
     dialogs.consents = {u"configuration"_qs};
     pressRestore();
     ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
     EXPECT_EQ(dialogs.confirmations.at(1).risks, QStringList(u"kv-2: An option is wrong."_qs));
+    EXPECT_EQ(dialogs.confirmations.at(2).typedName, u"kv") << "it is confirmed again";
     EXPECT_EQ(runs.started.front().overrides, dialogs.consents);
 }
 

@@ -157,17 +157,17 @@ TEST_F(PlanStart, OnlyWhatIsPlannedNowIsCarriedOut)
 
 TEST_F(PlanStart, TheCallerLearnsWhichChecksRefusedIt)
 {
-    writeProcedure(
-        QByteArray(kProcedure)
-            .replace("checks: []",
-                     "checks: [{id: disk-free, parameters: {bytes-min: 900000000000000}}]"));
+    writeProcedure(QByteArray(kProcedure).replace("checks: []", "checks: [all-nodes-ready]"));
     StartRequest request{.plan = plan().value(), .acceptedWarnings = {}, .consented = true};
+    std::ranges::transform(request.plan.warnings, std::back_inserter(request.acceptedWarnings),
+                           &procedure::PlanWarning::id);
+    cluster.nodes.back().last.value().self.state = NodeState::NotReady;
     std::vector<procedure::CheckResult> seen;
     request.onChecked = [&seen](const auto& checks) { seen = checks; };
     EXPECT_EQ(test::waitFor(runs->start(request)).error().code, text("checks-failed"));
     const auto blocking = std::ranges::find_if(seen, &procedure::CheckResult::blocks);
     ASSERT_NE(blocking, seen.end());
-    EXPECT_EQ(blocking->id, text("disk-free"));
+    EXPECT_EQ(blocking->id, text("all-nodes-ready"));
 }
 
 TEST_F(PlanStart, ACommentAndANewTitleChangeNothing)
