@@ -50,8 +50,8 @@ etcd_options_to_copy() (
     } 1' | sed "s|\([[/]\)$theirs\([]:]\)|\1$ours\2|g"
 )
 
-# Like etcd_read_disk, and sets $etcd_defaults to the variables for the member's options that this host lacks. etcd ignores them
-# if it has a configuration file, and a host that only rejoins stays as it is.
+# Like etcd_read_disk. Sets $copied to the member's options, and $etcd_defaults to the variables for those that this host
+# lacks. etcd ignores them if it has a configuration file, and a host that only rejoins stays as it is.
 etcd_read_newcomer() {
   if [ -n "$unit" ] && [ "$(service_property LoadState)" = not-found ]; then
     [ "$(service_property LoadState etcd)" = not-found ] || unit=etcd
@@ -111,7 +111,7 @@ etcd_check_newcomer() (
   [ ! -e "$data_dir/member" ] || echo "Its data in $data_dir will be moved aside."
   [ -z "$etcd_defaults" ] ||
     echo "A drop-in will give the service $unit these options of the other members: $(printf '%s\n' "$etcd_defaults" | paste -sd ' ')."
-  lacking=$(etcd_options_to_copy | grep -vxFe "$(etcd_flags)" | paste -sd ' ')
+  lacking=$(printf '%s\n' "$copied" | grep -vxFe "$(etcd_flags)" | paste -sd ' ')
   [ -z "$lacking" ] || echo "It lacks these options of the other members, or has other values: $lacking."
 )
 

@@ -141,13 +141,14 @@ case_etcd_revoked_client() {
   for host in $hosts; do
     printf 'ETCD_%s\n' "NAME=host-$host" {LISTEN,INITIAL_ADVERTISE}"_PEER_URLS=https://10.78.0.1$host:2380" \
       {LISTEN,ADVERTISE}"_CLIENT_URLS=https://10.78.0.1$host:2379" CLIENT_CRL_FILE=/etc/etcd/crl.der PEER_CERT_ALLOWED_CN=member \
-      INITIAL_CLUSTER=host-1=https://10.78.0.11:2380,host-2=https://10.78.0.12:2380,host-3=https://10.78.0.13:2380 \
+      DATA_DIR=/var/lib/etcd/kv INITIAL_CLUSTER=host-1=https://10.78.0.11:2380,host-2=https://10.78.0.12:2380,host-3=https://10.78.0.13:2380 \
       {,PEER_}{"CERT_FILE=/etc/etcd/host-$host.crt","KEY_FILE=/etc/etcd/host-$host.key",TRUSTED_CA_FILE=/etc/etcd/ca.crt,CLIENT_CERT_AUTH=true} |
       lab run "$host" sh -c 'cat >/etc/default/etcd; systemctl -q enable --now --no-block etcd'
   done
   await "a write" writes_as 3 pki/host-1
   connect etcd
   ctl member replace host-3 host-4 --yes
+  expect_output 'has other values: data-dir=/var/lib/etcd/kv\.'
   writes_as 4 pki/host-1
   if writes_as 4 pki/revoked; then fail "the new member accepts a revoked certificate"; fi
   on 4 'tr "\0" "\n" <"/proc/$(pidof etcd)/environ" | grep -x ETCD_PEER_CERT_ALLOWED_CN=member'
