@@ -179,7 +179,7 @@ etcd_first_start() (
   cluster=$(etcd_listed_by_peer | json_flatten | awk -F = -v url="$(etcd_own_url)" -v name="$(etcd_option name default)" '
     $1 ~ /peerURLs/ { printf "%s%s=%s", gap, ($2 == url ? name : "peer-" int($1)), $2; gap = "," }')
   folder=$(mktemp -d /run/etcd-join.XXXXXX) first=''
-  trap 'set +e; [ -z "$first" ] || { kill "$first" 2>/dev/null; wait; }; rm -rf "$folder"' EXIT
+  trap 'set +e; [ -z "$first" ] || end_process_tree "$first"; rm -rf "$folder"' EXIT
   environment=$(printf '%s\n' "$environment" | grep -v '^ETCD_\(INITIAL_CLUSTER\|INITIAL_ADVERTISE\|DISCOVERY\|CONFIG_FILE\)' || true)
   if [ -n "$config_file" ]; then
     if json_flatten <"$config_file" >/dev/null; then # the last duplicate counts

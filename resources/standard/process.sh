@@ -131,3 +131,26 @@ process_facts() (
   refusal=$(package_supports "${installed_by:-${origin%% *}}" "$path" 2>&1) || reason=$refusal
   [ -z "$reason" ] || printf '%s\n' "cannot-install=$reason"
 )
+
+# PID. Prints the processes that it has started.
+process_children() { grep -ls "^PPid:.$1\$" /proc/[0-9]*/status | cut -d / -f 3; }
+
+process_tree() {
+  echo "$1"
+  for q_child in $(process_children "$1"); do process_tree "$q_child"; done
+}
+
+# PID. Ends it and all that it has started, and waits until they have gone. The env and timeout of uutils neither pass a
+# signal on nor wait for their command.
+end_process_tree() (
+  patience_seconds=60
+  tree=$(process_tree "$1")
+  # shellcheck disable=SC2086 # numbers
+  kill $tree 2>/dev/null || true
+  for pid in $tree; do
+    while grep -qs '^State:.[^Z]' "/proc/$pid/status"; do
+      [ $((patience_seconds -= 1)) -gt 0 ] || kill -s KILL "$pid"
+      sleep 1
+    done
+  done
+)

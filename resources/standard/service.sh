@@ -132,7 +132,7 @@ service_facts() (
     pid=$(service_pid "$name") || continue
     case $(service_property ActiveState "$name"):$(process_executable "$pid") in
       activating:*/sh | activating:*/[bd]ash) continue ;;
-      */sh | */[bd]ash) pid=$(grep -ls "^PPid:.$pid\$" /proc/[0-9]*/status | cut -d / -f 3 | sort -n | head -n 1 | grep . || echo "$pid") ;;
+      */sh | */[bd]ash) pid=$(process_children "$pid" | sort -n | head -n 1 | grep . || echo "$pid") ;;
     esac
     facts=$(process_examine "$pid" process_facts) || continue
     printf '%s\n' "$facts" | if [ -n "${package_kinds-}" ]; then cat; else grep -v ^cannot-install=; fi
