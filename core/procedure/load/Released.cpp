@@ -23,9 +23,6 @@ constexpr ReleasedFile kDefinitionsByDigest[] = {
     // mss-legacy, for mss-legacy-replicate, whose steps are unchanged
     {"b1ff52cde12cf80b7f3673b5c7a574569513c5e77ef47d8d9482286712605b3a",
      "745ef7379cdeefa559a237b82797adbca7751eb41966400ea3447b59877bfb7c"},
-    // pulse-secure
-    {"bcdb4c0f9ca534105a61196cf3d33f015f0f2353c1e699600ea3348d66b9a376",
-     "46002bdd1ddd13244005c48a21feda02991f4b29b6ed411d3b335df00ee3e2a4"},
 };
 
 QByteArrayList releasedFiles(std::span<const ReleasedFile> files, const QByteArray& key)

@@ -197,10 +197,8 @@ TEST_F(SavedPlan, OfTheReleaseIsOutOfDateWithTheShippedDefinition)
 /// A definition that comes to execute something else leaves this list and load/Released.cpp.
 TEST(ReleasedDefinitions, StillExecuteWhatTheirPlansExpect)
 {
-    for (const char* id : {"mss-legacy", "pulse-secure"}) {
-        const auto definition = readDefinition(u":/quorate/systems/"_qs + QLatin1String(id));
-        EXPECT_EQ(definition.value()->formerSha256.size(), 1) << id;
-    }
+    const auto definition = readDefinition(u":/quorate/systems/mss-legacy"_qs);
+    EXPECT_EQ(definition.value()->formerSha256.size(), 1);
 }
 
 } // namespace
