@@ -105,7 +105,8 @@ q_facts() { # MARKER SYSTEM
   done
   printf '\n%s:.notes\n%s\n' "$1" "$q_logs_input"
   for q_file in "$QUORATE_DIR"/cleanup/*; do # see cleanup_task
-    { read -r q_name && read -r q_line; } 2>/dev/null <"$q_file" && [ -e "$q_name" ] && printf '%s\n' "$q_line"
+    { read -r q_name && read -r q_line && [ -e "$q_name" ]; } 2>/dev/null <"$q_file" || continue
+    if [ -n "$q_line" ]; then printf 'task=%s\n' "$q_line"; else printf 'kept=%s\n' "$q_name"; fi
   done
   { read -r q_load _ </proc/loadavg; } 2>/dev/null
   printf '\n%s:.load\n%s\n%s:.disk\n' "$1" "$q_load" "$1"

@@ -5,11 +5,11 @@
 # PATH SENTENCE. Every poll reports the sentence as a cleanup task, for as long as the path exists.
 cleanup_task() (
   record=$QUORATE_DIR/cleanup/$(printf %s "$1" | cksum | tr ' ' -)
-  mkdir -p "${record%/*}" && printf '%s\n' "$1" "$2" >"$record" || echo "No cleanup task could be recorded: $2"
+  mkdir -p "${record%/*}" && printf '%s\n' "$1" "$2" >"$record" || echo "No cleanup task could be recorded for $1. $2"
 )
 
-# PATH. core/platform/described/host/Answers.cpp knows this sentence, and translates it.
-keep_record() { cleanup_task "$1" "Former data is kept in $1. Delete it when you no longer need it"; }
+# PATH. A task without a sentence is about former data, and Quorate words it.
+keep_record() { cleanup_task "$1" ''; }
 
 # FOLDER… Fails with the reason unless there is room for their contents a second time.
 need_room_to_keep() (

@@ -176,9 +176,9 @@ package_secure() (
   cd .. && echo "$names" >names && secured_state $(cat names) >state && echo "$target_version" >target || exit
   staged_names | grep -vxFf names >added || true
   { configuration_places $(cat names); [ $# = 0 ] || readlink -m -- "$@"; } >places
-  for _ in 1 2 3; do # an included file may include others
-    included=$(configuration_includes <places)
-    [ -z "$included" ] || printf '%s\n' "$included" >>places
+  # An included file may include others. Each pass adds at least one place that it did not have, so the loop ends.
+  while included=$(configuration_includes <places) && included=$(printf %s "$included" | grep -vxFf places); do
+    printf '%s\n' "$included" >>places
   done
   sort -u -o places places
   configuration_files <places | cut -c 2- | tr '\n' '\0' | (cd / && xargs -0r cp -a --parents -t "$new/configuration") || exit

@@ -30,9 +30,12 @@ STAND_INS
   printf '%s\n' 'http { include enabled/*; }' "!includedir $work/more" "use_backend %[path,map_beg($work/a.map,b)]" >main.conf
   echo "include $work/nested.inc" >sites/shop
   ln -s ../sites/shop enabled
-  touch proxy parts/a.cfg more/a.cnf nested.inc a.map data/a.cfg
+  echo 'include 1.inc' >nested.inc
+  for level in 1 2 3; do echo "include $((level + 1)).inc" >"$level.inc"; done
+  echo 'include main.conf' >4.inc
+  touch proxy parts/a.cfg more/a.cnf a.map data/a.cfg
   succeeds secure_proxy
-  for file in parts/a.cfg parts/new.cfg sites/shop enabled/new more/a.cnf nested.inc a.map data/a.cfg parts/notes; do
+  for file in parts/a.cfg parts/new.cfg sites/shop enabled/new more/a.cnf nested.inc 4.inc a.map data/a.cfg parts/notes; do
     echo changed >"$file"
   done
   succeeds configuration_restore "$(call secured_folder 1)"

@@ -2,7 +2,6 @@
 #include "ui/shell/CleanupPage.h"
 
 #include "core/domain/HostNotes.h"
-#include "core/service/alert/Attention.h"
 #include "core/service/run/RunService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Card.h"
@@ -63,7 +62,8 @@ CleanupPage::CleanupPage(const UiContext& context, QWidget* parent)
     connect(&context.runs, &service::RunService::runChanged, this, &CleanupPage::refresh);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
             &CleanupPage::refresh);
-    connect(&context.attention, &service::Attention::changed, this, &CleanupPage::refresh);
+    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this,
+            &CleanupPage::refresh);
     refresh();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/recovery/Recovery.h"
 
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/recovery/BackupFiles.h"
 
@@ -211,7 +212,7 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
                     Text::tr("No responding node is stopped and still has its data"),
                     Text::tr("See the cluster's status for what else you can do"));
     }
-    RecoveryPreview shown{.title = procedure->title,
+    RecoveryPreview shown{.title = titleWithOverrides(procedure->title, request.start.overrides),
                           .consequence = Text::sentences({procedure->userImpact, procedure->undo}),
                           .needsTypedName = procedure->purpose == procedure::Purpose::Restore};
     if (const auto& backup = request.backup) {

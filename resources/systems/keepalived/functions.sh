@@ -392,8 +392,6 @@ haproxy_certificates() {
     done
 }
 
-proxy_workers() { grep -ls "^PPid:.$pid\$" /proc/[0-9]*/status; }
-
 # After a failed reload, both proxies go on with their old workers. HAProxy reloads by running the program on disk.
 proxy_reload() (
   reload_seconds=20
@@ -402,11 +400,11 @@ proxy_reload() (
   case ${program##*/} in nginx*) signal=HUP ;; *) signal=USR2 ;; esac
   [ "$signal" = HUP ] || [ "$installed_by" = container ] || [ "$(proxy_version "/proc/$pid/exe")" = "$(proxy_version "$program")" ] ||
     die "A reload would change the version of HAProxy. Use keepalived-upgrade first."
-  before=$(proxy_workers) || true
+  before=$(process_children "$pid")
   if [ -n "$unit" ] && [ "$(service_property CanReload)" = yes ]; then systemctl reload -- "$unit"
   else [ -n "$before" ] && kill -s "$signal" "$pid"; fi || die "The proxy could not be reloaded."
   deadline=$(($(date +%s) + reload_seconds))
-  until [ -z "$before" ] || proxy_workers | grep -qvxFe "$before"; do
+  until [ -z "$before" ] || process_children "$pid" | grep -qvxFe "$before"; do
     [ "$(date +%s)" -lt "$deadline" ] || die "The proxy started no new worker after the reload. Its log says why."
     sleep 0.2
   done

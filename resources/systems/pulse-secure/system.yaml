@@ -71,6 +71,10 @@ poll:
            elif bit("4") and bit("10000") then null
            else "The member is not communicating with the cluster (\(.code))." end
        end) as $reason
+    # Why the checks cannot judge this member.
+    | (if $old then "Not verified: this needs the REST API."
+       elif $info["software-inventory"].software.version == null or (.overview.ok | not) then $reason
+       else null end) as $unread
     | ($settled and all($members[]; .mask != null and ((bit("8") or bit("2000")) | not))) as $ownerless
     | (if $settings.mode != "" then $settings.mode == "active-passive"
        elif $settled and any($members[]; bit("2000")) then true
@@ -94,7 +98,8 @@ poll:
        cluster: (if ($members | length) > 1 then $members | map(.name) | sort | join(" ") else null end),
        member: ((select($members[1]) | $self.name) // $info["system-information"]["machine-id"] // $node),
        voters: (if .overview.ok then [($members | length), 1] | max else null end),
-       facts: ({rest: (if $old then false elif .info.ok then true else null end), "active-passive": $pair,
+       facts: ({rest: (if $old then false elif .info.ok then true else null end), unread: $unread,
+                "active-passive": $pair,
                 "member-disabled": (if .overview.ok then any($members[]; bit("2") or .enabled == false) else null end)}
          | with_entries(select(.value != null))),
        services: [{id: "gateway", running: ($reason == null), version: ($info["software-inventory"].software
@@ -165,7 +170,7 @@ preflight:
       poll: true
       expect: |
         .answers.info.json["rollback-partition-information"]["os-version"] as $previous
-        | if .result.facts.rest == false then error("Not verified: this needs the REST API.")
+        | if .result.facts.rest == false then error(.result.facts.unread)
           elif .result.version == null then error("\(.result.reason). Look up the previous version on the serial console.")
           else .result.version as $running | ($target_version | IN("", $running, $previous))
             or error("The previous version is \($previous // "missing"), not \($target_version).") end
@@ -367,7 +372,7 @@ actions:
       requests:
         - poll: true
           expect: |
-            .result | if .facts.rest == false then error("Not verified: this needs the REST API.") else .ready or error(.reason) end
+            .result | if .facts.unread then error(.facts.unread) else .ready or error(.reason) end
           set:
             first: $nodes | split(" ")[0]
             own: '"\(.result.version) on \(.answers.info.json["system-information"]["hardware-model"] // "an unknown model")"'
@@ -386,7 +391,7 @@ actions:
         poll: true
         expect: |
           def parts: [scan("[0-9]+") | tonumber];
-          (.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)) as $running
+          (.result | .version // error(.facts.unread)) as $running
           | if ($running | parts) >= ($version | parts) then error("\($node) runs \($running), so \($version) is not an upgrade.")
             else ($running | parts[0]) > 9 or ($version | parts[0]) <= 9
               or error("\($version) needs a new appliance. Use the task migrate.") end
@@ -398,7 +403,7 @@ actions:
       request:
         poll: true
         expect: |
-          (.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)) as $running
+          (.result | .version // error(.facts.unread)) as $running
           | {"22.7R2": ["9.1R14.6", "9.1R17.4", "9.1R18.4", "9.1R18.6"], "22.7R2.1": ["9.1R14.6", "9.1R18.7", "9.1R18.8"],
              "22.7R2.2": ["9.1R14.6", "9.1R18.7", "9.1R18.8"], "22.7R2.3": ["9.1R14.6", "9.1R18.8", "9.1R18.9"]}[$version]
           | if . == null or ($running | test("^[0-9]\\.") | not) then error("Not verified: look up the path from \($running) in the release notes of \($version).")
@@ -410,8 +415,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             elif .facts["active-passive"] == false then error("Only an active/passive pair has a VIP.")
             elif .leader then error("\($node) already owns the VIP.")
             elif .peers // {} | all | not then error("\($node) cannot reach the other member.")
@@ -424,8 +428,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             elif .leader | not then error("\($node) does not own the VIP.")
             elif .peers // {} | all | not then error("\($node) cannot reach the other member, which may own the VIP too.")
             else (.reason // .servingReason) | . == null or error(.) end
@@ -436,8 +439,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             elif .voters > 1 and .peers == null then error(.reason)
             else .leader != true or .voters == 1 or error("\($node) owns the VIP. Move it to the other member first.") end
 
@@ -447,8 +449,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             elif .voters == 1 then error("\($node) has no other members.")
             else .leader or .facts["active-passive"] != true or error("Move the VIP to \($node) first.") end
 
@@ -469,8 +470,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             elif $nodes | split(" ") | any(. == $host) then error("\($host) is already connected. Use the task member-rejoin.")
             else .voters < 2 or .facts["active-passive"] != true
               or error("An active/passive cluster has only two members. Change it to active/active first, or replace a member.") end
@@ -481,8 +481,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             elif .voters < ($nodes | split(" ") + [$host] | unique | length) then error("The cluster lists no new member.")
             else ((.peers // {} | all) and .facts["member-disabled"] == false) or error("A member is unreachable or disabled.") end
 
@@ -492,8 +491,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             else .voters == ($nodes | split(" ") - [$host] | length) or error("The cluster lists \(.voters) members.") end
 
   is-disabled:
@@ -502,8 +500,7 @@ actions:
       request:
         poll: true
         expect: |
-          .result | if .facts.rest == false then error("Not verified: this needs the REST API.")
-            elif .version == null or .voters == null then error(.reason)
+          .result | if .facts.unread then error(.facts.unread)
             else (.reason // "" | startswith("The member is disabled")) or error("\($node) is not disabled.") end
 
   may-rejoin:
@@ -512,12 +509,12 @@ actions:
       requests:
         - poll: true
           set:
-            wanted: '.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)'
+            wanted: '.result | .version // error(.facts.unread)'
         - node: $host
           poll: true
           expect: |
             def parts: [scan("[0-9]+") | tonumber];
-            .result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)
+            .result | .version // error(.facts.unread)
             | parts <= ($wanted | parts) or error("The cluster runs \($wanted), and refuses a member with \(.). Roll back \($host) first.")
 
   has-rejoined:
@@ -526,7 +523,7 @@ actions:
       requests:
         - poll: true
           set:
-            wanted: '.result | .version // error(if .facts.rest == false then "Not verified: this needs the REST API." else .reason end)'
+            wanted: '.result | .version // error(.facts.unread)'
             name: .result.member
         - node: $host
           poll: true

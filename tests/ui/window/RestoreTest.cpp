@@ -110,6 +110,7 @@ TEST_F(RestoreWindow, AFailedCheckCanBeOverridden)
     ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
     EXPECT_EQ(dialogs.confirmations.at(1).risks, QStringList(u"kv-2: An option is wrong."_qs));
     EXPECT_EQ(dialogs.confirmations.at(2).typedName, u"kv") << "it is confirmed again";
+    EXPECT_TRUE(dialogs.confirmations.at(2).title.endsWith(u", overriding configuration"));
     EXPECT_EQ(runs.started.front().overrides, dialogs.consents);
 }
 

@@ -82,6 +82,15 @@ TEST_F(Shell, PendingCleanupFollowsWhatTheHostsReport)
     EXPECT_TRUE(link->data(Qt::AccessibleTextRole).toString().endsWith(u"1 open"));
     EXPECT_EQ(attention->needs().at(0).target, u"cleanup");
 
+    for (const QString& second : {u"A copy"_qs, u"Another copy"_qs}) {
+        auto next = std::make_shared<ClusterSnapshot>(*snapshot);
+        next->nodes.back().last.value().self.conditions.push_back(
+            {kCleanupTaskNote, Severity::Info, second});
+        status.snapshot = next;
+        clusters->at(0).setStatus(status);
+        EXPECT_TRUE(test::waitUntil([&] { return tasks->items().back().text.endsWith(second); }));
+    }
+
     clusters->at(0).setStatus(clean);
     EXPECT_TRUE(test::waitUntil([&] { return tasks->items().empty(); }));
     EXPECT_EQ(link->data(Qt::AccessibleTextRole).toString(), link->text());

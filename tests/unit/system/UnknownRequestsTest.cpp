@@ -132,11 +132,15 @@ TEST_P(UnknownRequests, NeverLetACheckPass)
     RecordProperty("combinations", combinations);
     EXPECT_GT(combinations, 0);
     // In these, the status alone is the answer.
-    for (const char* excused : {"actions.master-is-down.check, master missing: passes",
-                                "actions.page-answers.check, page empty: passes",
-                                "actions.is-serving.check, api empty: passes",
-                                "actions.is-serving.check, ping empty: passes"}) {
-        wrong.erase(excused);
+    const std::multimap<QString, std::string> excused{
+        {u"mss-legacy"_qs, "actions.master-is-down.check, master missing: passes"},
+        {u"mss-legacy"_qs, "actions.page-answers.check, page empty: passes"},
+        {u"mss-linux"_qs, "actions.is-serving.check, api empty: passes"},
+        {u"mss-vm"_qs, "actions.is-serving.check, ping empty: passes"}};
+    for (const auto& [system, combination] : excused) {
+        if (system == id) {
+            EXPECT_EQ(wrong.erase(combination), 1U) << "needs no excuse: " << combination;
+        }
     }
     for (const std::string& combination : wrong) {
         ADD_FAILURE() << combination;

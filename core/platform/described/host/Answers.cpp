@@ -64,15 +64,14 @@ void readStaged(const QByteArray& lines, HostFacts& facts)
     }
 }
 
+/// `line` is "kept=PATH" or "task=SENTENCE"; see q_facts in resources/node/session.sh.
 Text cleanupTaskText(const QString& line)
 {
-    static const QRegularExpression kept( // see keep_record in resources/standard/keep.sh
-        QStringLiteral(R"(^Former data is kept in (.+)\. Delete it when you no longer need it$)"));
-    const QString path = kept.match(line).captured(1);
-    return path.isEmpty()
-               ? Text(systems::polledText(line))
-               : Text::tr("Former data is kept in %1. Delete it when you no longer need it")
-                     .arg(systems::polledText(path));
+    const QString value = systems::polledText(line.section(u'=', 1));
+    return line.startsWith(u"kept=")
+               ? Text::tr("Former data is kept in %1. Delete it when you no longer need it")
+                     .arg(value)
+               : Text(value);
 }
 
 void readNotes(const QByteArray& lines, std::vector<Condition>& notes)
