@@ -17,8 +17,12 @@ public:
         static const QRegularExpression inString = regex(R"(\\[\s\S]|\$\(|[^\\$"]+|[\s\S])");
         static const QRegularExpression inCommand = regex(
             R"(\\[\s\S]|'[^']*'|(?<![^\s;])#.*|<<<|<<-? *(['"\\]?)([A-Za-z_]\w*)['"]?|\w+|[\s\S])");
-        while (m_at < m_script.size()) {
-            const auto token = (m_open.endsWith(u'"') ? inString : inCommand).match(m_script, m_at);
+        // Unless told otherwise, each match validates the encoding of all the rest of the script.
+        const bool isValid = m_script.isValidUtf16();
+        while (isValid && m_at < m_script.size()) {
+            const auto token = (m_open.endsWith(u'"') ? inString : inCommand)
+                                   .match(m_script, m_at, QRegularExpression::NormalMatch,
+                                          QRegularExpression::DontCheckSubjectStringMatchOption);
             if (!token.hasMatch()) {
                 break;
             }
