@@ -42,6 +42,11 @@ pem_stage() (
 # TARGET PATH. Replaces it with a link in one step.
 pem_link() { ln -s "${1#/proc/*/root}" "${2%/*}/.quorate-swap/link" && mv -T "${2%/*}/.quorate-swap/link" "$2" && sync "${2%/*}"; }
 
+# LINK LINK. Renames one link to a folder over another. The mv of uutils refuses that, and its ln -f is not atomic.
+pem_switch() (
+  reason=$(mv -T "$1" "$2" 2>&1) || perl -e 'rename $ARGV[0], $ARGV[1] or exit 1' -- "$1" "$2" 2>/dev/null || die "$reason"
+)
+
 # Turns $file and $key into plain files again, at the end of a swap or after an interrupted one.
 pem_settle() (
   side=$(readlink "${file%/*}/.quorate-swap/current") || true
@@ -65,7 +70,7 @@ pem_swap() (
   done
   ln -s old "$swap/current" && ln -s new "$swap/next" && sync "$swap/old" "$swap/new" "$swap" "${file%/*}" "${key%/*}" &&
     pem_link ./.quorate-swap/current/file "$file" && pem_link "$switch/current/key" "$key" &&
-    mv -T "$swap/next" "$swap/current" && sync "$swap" && pem_settle
+    pem_switch "$swap/next" "$swap/current" && sync "$swap" && pem_settle
 )
 
 pem_replaceable() {

@@ -85,6 +85,15 @@ test_endless_certificate() {
   refuses '2001.pem expired on Dec 31 23:59:59 2001' certificates_valid 9999.pem 2001.pem
 }
 
+# The mv of uutils follows a link to a folder, even with -T.
+test_certificate_swap() {
+  stand_in mv '[ ! -d "$3" ] || { echo "mv: Directory not empty" >&2; exit 1; }; exec "$real" "$@"'
+  file=$work/db.crt key=$work/db.key
+  for name in db.crt db.key new.crt new.key; do echo "$name" >"$name"; done
+  succeeds pem_swap new.crt new.key
+  equal "$(cat db.crt db.key | xargs)" 'new.crt new.key'
+}
+
 # Since 3.5.28, the status needs a user. etcdctl prints an empty list when it is refused.
 test_etcd_refuses_status() {
   stand_in etcdctl '[ "$ETCDCTL_USER" != root:secret ] || exec echo "[{\"Status\": 1}]"
