@@ -144,8 +144,9 @@ check_boot_mounts() (
     fi
     name=$(observe systemd-escape -p --suffix=mount "$at")
     case $(service_property UnitFileState "$name"):$(service_property RequiredBy "$name") in enabled:* | static:?* | disabled:?*) continue ;; esac
-    case $(service_property UnitFileState "$name") in
-      disabled) ;;
+    case $(service_property UnitFileState "$name"):$(service_property WantedBy "$name") in
+      static:*.target*) continue ;; # such as /tmp on Debian 13
+      disabled:*) ;;
       *) [ "$(service_property ActiveEnterTimestampMonotonic "$name")" -gt "$booted" ] || continue ;;
     esac
     printf '%s, ' "$at"

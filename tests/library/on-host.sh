@@ -321,8 +321,8 @@ test_apt_updates() {
 
 test_reboot_reason() {
   refuses '^$' reboot_reason
-  cp /bin/sleep /usr/bin/outdated
-  start_unit outdated Type=exec 'ExecStart=/usr/bin/outdated 600'
+  cp /usr/bin/perl /usr/bin/outdated # the sleep of uutils does not run under another name
+  start_unit outdated Type=exec 'ExecStart=/usr/bin/outdated -e sleep'
   rm /usr/bin/outdated
   planned_updates=
   succeeds patch_os
