@@ -23313,10 +23313,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Ersten Knoten wiederherstellen</translation>
     </message>
     <message>
-        <source>Run &quot;etcdctl move-leader ID&quot; against the leader. Every rolling procedure moves it for you.</source>
-        <translation>Führen Sie „etcdctl move-leader ID“ gegen den Leader aus. Jedes rollierende Verfahren erledigt das für Sie.</translation>
-    </message>
-    <message>
         <source>Edit etcd&apos;s configuration on {nodes}, then redeploy the service.</source>
         <translation>Bearbeiten Sie die Konfiguration von etcd auf {nodes} und rollen Sie den Dienst neu aus.</translation>
     </message>
@@ -24527,10 +24523,6 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Update {node}</source>
         <translation>{node} aktualisieren</translation>
-    </message>
-    <message>
-        <source>Run &quot;patronictl switchover&quot; on {node}. Every rolling procedure switches over for you.</source>
-        <translation>Führen Sie auf {node} „patronictl switchover“ aus. Jedes rollierende Verfahren erledigt das für Sie.</translation>
     </message>
     <message>
         <source>Start Patroni on the new host with the cluster&apos;s scope and a name of its own. Then add the host to this connection.</source>
@@ -26212,6 +26204,202 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Nothing has to be undone until the installation starts. After that, roll back in the admin console or on the serial console. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
         <translation>Bis zum Beginn der Installation ist nichts rückgängig zu machen. Danach rollen Sie in der Administrationskonsole oder an der seriellen Konsole zurück. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
     </message>
+    <message>
+        <source>Resolved: %1</source>
+        <translation>Behoben: %1</translation>
+    </message>
+    <message>
+        <source>The alert was open for %1.</source>
+        <translation>Der Alarm war %1 lang offen.</translation>
+    </message>
+    <message>
+        <source>No responding node serves users</source>
+        <translation>Kein antwortender Knoten bedient Benutzer</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 respond, but do not serve</source>
+        <comment>%1 responds, but does not serve</comment>
+        <translation>
+            <numerusform>%1 antwortet, bedient aber keine Anfragen</numerusform>
+            <numerusform>%1 antworten, bedienen aber keine Anfragen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, after an interruption of up to %2</source>
+        <translation>%1, nach einer Unterbrechung von bis zu %2</translation>
+    </message>
+    <message>
+        <source>The role &quot;%1&quot; moved from %2 to %3</source>
+        <translation>Die Rolle „%1“ ist von %2 auf %3 übergegangen</translation>
+    </message>
+    <message>
+        <source>The leader changed from %1 to %2</source>
+        <translation>Der Leader hat von %1 zu %2 gewechselt</translation>
+    </message>
+    <message>
+        <source>Restart the service on a node</source>
+        <translation>Dienst auf einem Knoten neu starten</translation>
+    </message>
+    <message numerus="yes">
+        <source>Watching %n clusters.</source>
+        <comment>Watching %n cluster.</comment>
+        <translation>
+            <numerusform>%n Cluster wird überwacht.</numerusform>
+            <numerusform>%n Cluster werden überwacht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Standing by. Another monitor or a window sends the alerts until it ends.</source>
+        <translation>In Bereitschaft. Ein anderer Monitor oder ein Fenster sendet die Alarme, bis er oder es beendet wird.</translation>
+    </message>
+    <message>
+        <source>The monitor watches all connected clusters</source>
+        <translation>Der Monitor überwacht alle verbundenen Cluster</translation>
+    </message>
+    <message>
+        <source>Leave out --cluster</source>
+        <translation>Lassen Sie --cluster weg</translation>
+    </message>
+    <message>
+        <source>Watch all connected clusters and send alerts until stopped</source>
+        <translation>Alle verbundenen Cluster bis zum Abbruch überwachen und Alarme senden</translation>
+    </message>
+    <message>
+        <source>keep writing Prometheus metrics to this file</source>
+        <translation>Prometheus-Metriken laufend in diese Datei schreiben</translation>
+    </message>
+    <message>
+        <source>The node&apos;s name is empty</source>
+        <translation>Der Name des Knotens ist leer</translation>
+    </message>
+    <message>
+        <source>the node that takes over (default: any suitable one)</source>
+        <translation>der Knoten, der übernimmt (Standard: ein geeigneter)</translation>
+    </message>
+    <message>
+        <source>Move the leader or primary role to another node</source>
+        <translation>Die Rolle des Leaders oder Primärservers an einen anderen Knoten übergeben</translation>
+    </message>
+    <message>
+        <source>Restart the service on one node</source>
+        <translation>Den Dienst auf einem Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>The chosen member can become the leader</source>
+        <translation>Das gewählte Mitglied kann Leader werden</translation>
+    </message>
+    <message>
+        <source>Choose another member.</source>
+        <translation>Wählen Sie ein anderes Mitglied.</translation>
+    </message>
+    <message>
+        <source>Make leader</source>
+        <translation>Zum Leader machen</translation>
+    </message>
+    <message>
+        <source>New leader</source>
+        <translation>Neuer Leader</translation>
+    </message>
+    <message>
+        <source>Move the leadership of etcd</source>
+        <translation>Den Leader von etcd wechseln</translation>
+    </message>
+    <message>
+        <source>Writes pause briefly when the leader changes. No member restarts.</source>
+        <translation>Schreibzugriffe pausieren beim Wechsel des Leaders kurz. Kein Mitglied wird neu gestartet.</translation>
+    </message>
+    <message>
+        <source>To go back, make the former leader the leader again.</source>
+        <translation>Machen Sie den bisherigen Leader wieder zum Leader, um zurückzukehren.</translation>
+    </message>
+    <message>
+        <source>New leader (empty for any suitable node)</source>
+        <translation>Neuer Leader (leer für einen beliebigen geeigneten Knoten)</translation>
+    </message>
+    <message>
+        <source>How long the nodes must stay healthy afterwards (at least 10 s)</source>
+        <translation>Wie lange die Knoten danach fehlerfrei laufen müssen (mindestens 10 s)</translation>
+    </message>
+    <message>
+        <source>The member that takes over</source>
+        <translation>Das Mitglied, das übernimmt</translation>
+    </message>
+    <message>
+        <source>Identify the new leader</source>
+        <translation>Den neuen Leader ermitteln</translation>
+    </message>
+    <message>
+        <source>Move the leadership</source>
+        <translation>Den Leader wechseln</translation>
+    </message>
+    <message>
+        <source>Check that it is the leader</source>
+        <translation>Prüfen, ob er der Leader ist</translation>
+    </message>
+    <message>
+        <source>The chosen node can become the primary</source>
+        <translation>Der gewählte Knoten kann Primärserver werden</translation>
+    </message>
+    <message>
+        <source>Choose another replica.</source>
+        <translation>Wählen Sie ein anderes Replikat.</translation>
+    </message>
+    <message>
+        <source>Stop the primary whose Patroni does not run</source>
+        <translation>Den Primärserver stoppen, dessen Patroni nicht läuft</translation>
+    </message>
+    <message>
+        <source>What it commits is lost when it rejoins. On the primary that is not ready, run &quot;systemctl kill --signal KILL patroni&quot;, which also ends PostgreSQL. Copy its data folder if you need those writes, and then start Patroni.</source>
+        <translation>Was er festschreibt, geht beim Wiederbeitritt verloren. Führen Sie auf dem Primärserver, der nicht bereit ist, „systemctl kill --signal KILL patroni“ aus; das beendet auch PostgreSQL. Kopieren Sie seinen Datenordner, falls Sie diese Änderungen brauchen, und starten Sie dann Patroni.</translation>
+    </message>
+    <message>
+        <source>Make primary</source>
+        <translation>Zum Primärserver machen</translation>
+    </message>
+    <message>
+        <source>New primary</source>
+        <translation>Neuer Primärserver</translation>
+    </message>
+    <message>
+        <source>Switch over to another primary</source>
+        <translation>Auf einen anderen Primärserver umschalten</translation>
+    </message>
+    <message>
+        <source>The clients of the primary are disconnected, and writes fail for a few seconds.</source>
+        <translation>Die Clients des Primärservers werden getrennt, und Schreibzugriffe schlagen einige Sekunden lang fehl.</translation>
+    </message>
+    <message>
+        <source>To go back, make the former primary the primary again.</source>
+        <translation>Machen Sie den bisherigen Primärserver wieder zum Primärserver, um zurückzukehren.</translation>
+    </message>
+    <message>
+        <source>New primary (empty for any suitable node)</source>
+        <translation>Neuer Primärserver (leer für einen beliebigen geeigneten Knoten)</translation>
+    </message>
+    <message>
+        <source>Identify the new primary</source>
+        <translation>Den neuen Primärserver ermitteln</translation>
+    </message>
+    <message>
+        <source>Switch over</source>
+        <translation>Umschalten</translation>
+    </message>
+    <message>
+        <source>Check that it is the primary</source>
+        <translation>Prüfen, ob er der Primärserver ist</translation>
+    </message>
+    <message>
+        <source>Split brain</source>
+        <translation>Split-Brain</translation>
+    </message>
+    <message>
+        <source>Bring back the hosts that do not respond</source>
+        <translation>Die Hosts zurückholen, die nicht antworten</translation>
+    </message>
+    <message>
+        <source>Check their power and network. They may still serve if they are only cut off, so do not force a new cluster until you know that they are off.</source>
+        <translation>Prüfen Sie ihre Stromversorgung und ihr Netzwerk. Wenn sie nur abgeschnitten sind, arbeiten sie möglicherweise weiter. Erzwingen Sie daher keinen neuen Cluster, bevor Sie wissen, dass sie ausgeschaltet sind.</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -26581,6 +26769,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The test alert was sent.</source>
         <translation>Der Testalarm wurde gesendet.</translation>
+    </message>
+    <message>
+        <source>Also report resolved alerts to the command and a generic webhook</source>
+        <translation>Behobene Alarme auch an den Befehl und einen generischen Webhook melden</translation>
     </message>
 </context>
 <context>

@@ -41,6 +41,8 @@ namespace quorate::ctl {
 [[nodiscard]] Commands exchangeCommands();
 [[nodiscard]] Commands requestCommands();
 [[nodiscard]] Commands trustCommands();
+[[nodiscard]] Commands monitorCommands();
+[[nodiscard]] Commands nodeTaskCommands();
 [[nodiscard]] Commands supportCommands();
 
 } // namespace quorate::ctl

@@ -61,6 +61,13 @@ void sendTestAlert(Session& session)
 
 } // namespace
 
+Result<void> setUpAlerts(Session& session, service::Alerts& alerts)
+{
+    QObject::connect(&alerts, &service::Alerts::failed, &session, warnOfAlerts);
+    return useAlertVariables(alerts).map(
+        [&alerts] { checkAlertChannel(alerts.settings()).or_else(warnOfAlerts); });
+}
+
 void announceRuns(Session& session)
 {
     // Set up on first use, so that other commands leave the keychain alone.

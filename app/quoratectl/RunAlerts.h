@@ -5,6 +5,8 @@
 
 namespace quorate::ctl {
 
+/// Applies QUORATE_ALERT_*, and prints a warning if there is no channel or an alert is not sent.
+[[nodiscard]] Result<void> setUpAlerts(Session& session, service::Alerts& alerts);
 /// Sends alerts for the runs that this process comes to drive.
 void announceRuns(Session& session);
 /// Ends the session once those alerts have been sent.

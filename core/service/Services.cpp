@@ -11,6 +11,7 @@
 #include "core/service/alert/NodeNeeds.h"
 #include "core/service/alert/PoolWatch.h"
 #include "core/service/alert/Timeline.h"
+#include "core/service/alert/WatchLock.h"
 #include "core/service/certificate/CertificateServiceImpl.h"
 #include "core/service/certificate/ExchangeServiceImpl.h"
 #include "core/service/certificate/SigningRequests.h"
@@ -52,6 +53,16 @@ struct Services::Parts {
         : clock(std::move(theClock))
         , store(std::move(theStore))
     {}
+    [[nodiscard]] bool isOver(const Need& need) const
+    {
+        const ClusterService* cluster = registry->service(need.cluster);
+        return cluster == nullptr // it was removed
+               || (hasRecovered(need, *cluster->status())
+                   && (need.kind != Need::Kind::Pool || pools->knows(need.cluster))
+                   && (need.kind != Need::Kind::Certificate
+                       || knowsCertificates(*certificates->board(), need.cluster)));
+    }
+
     std::shared_ptr<const Clock> clock;
     std::unique_ptr<store::Store> store;
     ActivityFeed activity{[this](int countMax) {
@@ -67,6 +78,7 @@ struct Services::Parts {
     std::unique_ptr<ClusterRegistryImpl> registry;
     std::unique_ptr<UpgradeServiceImpl> upgrades;
     std::unique_ptr<RunServiceImpl> runs;
+    std::unique_ptr<WatchLock> watchLock;
     std::unique_ptr<Timeline> timeline;
     std::unique_ptr<PoolWatch> pools;
     std::unique_ptr<UsageRecorder> usage;
@@ -143,6 +155,15 @@ void Services::setPrompter(Prompter prompter) { m_parts->context->prompter = std
 
 store::Store& Services::store() { return *m_parts->store; }
 ActivityFeed& Services::activity() { return m_parts->activity; }
+WatchLock& Services::watchLock()
+{
+    if (!m_parts->watchLock) {
+        m_parts->watchLock = std::make_unique<WatchLock>(home());
+        QObject::connect(m_parts->watchLock.get(), &WatchLock::tried, m_parts->registry.get(),
+                         &ClusterRegistryImpl::followStore);
+    }
+    return *m_parts->watchLock;
+}
 Attention& Services::attention()
 {
     if (!m_parts->attention) {
@@ -178,6 +199,15 @@ Alerts& Services::alerts()
         QObject::connect(m_parts->certificates.get(), &CertificateService::reminded,
                          m_parts->alerts.get(), &Alerts::remind);
         QObject::connect(&runs(), &RunService::runDriven, m_parts->alerts.get(), &Alerts::announce);
+        Parts& parts = *m_parts;
+        if (!watchLock().isHeld()) {
+            parts.alerts->standBy();
+        }
+        QObject::connect(&watchLock(), &WatchLock::takenOver, parts.alerts.get(),
+                         &Alerts::takeOver);
+        QObject::connect(&watchLock(), &WatchLock::tried, parts.alerts.get(), [&parts] {
+            parts.alerts->followUp(std::bind_front(&Parts::isOver, &parts));
+        });
     }
     return *m_parts->alerts;
 }
@@ -192,8 +222,18 @@ Alerts& Services::runAlerts()
 Timeline& Services::timeline()
 {
     if (!m_parts->timeline) {
+        const auto ifHeld = [&lock = watchLock()](auto write) {
+            return [&lock, write](const auto& value) {
+                if (lock.isHeld()) {
+                    write(value);
+                }
+            };
+        };
+        Timeline::Keep keep = keptIn(*m_parts->store);
+        keep.add = ifHeld(keep.add);
+        keep.know = ifHeld(keep.know);
         m_parts->timeline = std::make_unique<Timeline>(*m_parts->registry, *m_parts->runs,
-                                                       *m_parts->clock, keptIn(*m_parts->store));
+                                                       *m_parts->clock, std::move(keep));
     }
     return *m_parts->timeline;
 }
@@ -201,6 +241,13 @@ UsageRecorder& Services::usage()
 {
     if (!m_parts->usage) {
         m_parts->usage = std::make_unique<UsageRecorder>(*m_parts->registry, *m_parts->clock);
+        UsageRecorder& usage = *m_parts->usage;
+        // A command that records once has no lock, and must not take it.
+        if (m_parts->watchLock && !m_parts->watchLock->isHeld()) {
+            usage.setPaused(true);
+            QObject::connect(&watchLock(), &WatchLock::takenOver, &usage,
+                             [&usage] { usage.setPaused(false); });
+        }
     }
     return *m_parts->usage;
 }

@@ -24,6 +24,7 @@ class ReportMaker;
 class Systems;
 class Timeline;
 class UsageRecorder;
+class WatchLock;
 struct EvidenceIdentity;
 
 /// Creates the console's data folder if it is missing, accessible only to its owner.
@@ -57,12 +58,14 @@ public:
     void setPrompter(Prompter prompter);
     [[nodiscard]] store::Store& store(); ///< profiles, activity, settings
     [[nodiscard]] ActivityFeed& activity();
-    /// For the GUI. These are created on first use and watch every cluster from then on.
+    /// For the GUI and `quoratectl monitor`. These are created on first use and watch every cluster
+    /// from then on. They send and store something only while this process holds the lock.
+    [[nodiscard]] WatchLock& watchLock();
     [[nodiscard]] Attention& attention();
     [[nodiscard]] Alerts& alerts();
     [[nodiscard]] Timeline& timeline();
     [[nodiscard]] UsageRecorder& usage(); ///< idle until it is given a place
-    /// For the command line, instead of alerts(): watches no cluster.
+    /// For other commands, instead of alerts(): watches no cluster.
     [[nodiscard]] Alerts& runAlerts();
     [[nodiscard]] Async<EvidenceIdentity> evidenceIdentity();
     /// A reader for checking evidence from any source on this console.

@@ -59,8 +59,8 @@ void UsageRecorder::recordIfDue(const ClusterId& id)
 {
     const ClusterService* cluster = m_clusters.service(id);
     Source& source = m_sources[id];
-    if (cluster == nullptr || cluster->status()->connection == ConnectionState::Connecting
-        || source.isAsking
+    if (m_isPaused || cluster == nullptr
+        || cluster->status()->connection == ConnectionState::Connecting || source.isAsking
         || (source.askedAt && std::chrono::abs(m_clock.now() - *source.askedAt) < kRecordEvery)) {
         return;
     }

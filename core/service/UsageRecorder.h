@@ -8,6 +8,8 @@
 namespace quorate::service {
 
 inline constexpr Millis kRecordEvery = Seconds(30);
+/// The key in window.ini that names a shared database.
+inline constexpr QLatin1String kUsageDatabaseSetting("usageDatabase");
 
 struct RecordedUsage {
     qint64 begun = 0;
@@ -26,6 +28,8 @@ public:
     void setPlace(const QString& place);
     /// From now on, records every cluster that reports usage.
     void keepRecording();
+    /// While another process records, `keepRecording` rests.
+    void setPaused(bool isPaused) { m_isPaused = isPaused; }
     /// Records once. The cluster's status must be fresh. Error "not-offered" if it has no usage.
     [[nodiscard]] Async<RecordedUsage> record(const ClusterId& id);
     /// Why the last attempt of `keepRecording` failed.
@@ -51,6 +55,7 @@ private:
     ClusterRegistry& m_clusters;
     const Clock& m_clock;
     QString m_place;
+    bool m_isPaused = false;
     std::map<ClusterId, Source> m_sources;
     Pool m_pool;
 };

@@ -117,8 +117,8 @@ std::optional<Error> expiryIn(const QString& host, const QString& messages)
 
 bool isForbiddenBySudo(const QString& messages)
 {
-    static const QRegularExpression forbidden(
-        QStringLiteral(R"(is\snot\s(allowed\sto|in\sthe\ssudoers)|may\snot\srun\ssudo)"));
+    static const QRegularExpression forbidden(QStringLiteral(
+        R"(is\snot\s(allowed\sto|in\sthe\ssudoers)|may\snot\srun\ssudo|I'm\safraid\sI\scan't)"));
     return messages.contains(forbidden);
 }
 
@@ -132,7 +132,7 @@ Error limitedSudo(const QString& host)
 Error diagnoseSudo(const QString& host, const QString& messages, bool gotPassword)
 {
     static const QRegularExpression rejected(QStringLiteral(
-        R"(incorrect\spassword|account\s(is\s)?locked|[Aa]uthentication\s(fail|error))"));
+        R"(incorrect\spassword|account\s(is\s)?locked|[Aa]uthentication\s(fail|error)|PAM\serror:\sPermission\sdenied)"));
     if (const auto expired = expiryIn(host, messages)) {
         return *expired;
     }

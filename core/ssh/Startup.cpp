@@ -14,14 +14,31 @@ QByteArray startupScript(const QByteArray& marker, bool sudo)
         return "printf " + marker + kShellReady + '\n';
     }
     // With a rule that needs no password, sudo also lists the user's rights without one.
-    return QByteArray(R"sh(if [ "$(id -u)" = 0 ]; then
+    // sudo-rs counts a refused -n as a failed login, so it is started without, and killed at its
+    // prompt.
+    return QByteArray(R"sh(q_is_rs=; q_try_sudo() {
+  [ -n "$q_is_rs" ] || { LC_ALL=C sudo -n sh -c : 2>&1 </dev/null; return; }
+  sh -c 'echo $$; exec sleep 600' | {
+    read -r feeder
+    LC_ALL=C sh -c 'echo $$; exec sudo -S sh -c "printf %s @ G"' 2>&1 | {
+      read -r pid
+      said=
+      while part=$(dd bs=512 count=1 2>/dev/null; echo .); [ "$part" != . ]; do
+        said=$said${part%.}
+        case $said in *'[sudo:'*) kill -9 "$pid"; said='authentication is required'; break ;; esac
+      done
+      kill "$feeder"
+      case $said in *@G*) ;; *) printf %s "$said"; exit 1 ;; esac
+    }
+  }
+} 2>/dev/null; if [ "$(id -u)" = 0 ]; then
   printf @R
-elif printf @S; said=$(LC_ALL=C sudo -n sh -c : 2>&1 </dev/null); then
+elif printf @S; case $(sudo -V 2>&1 </dev/null) in sudo-rs*) q_is_rs=yes ;; esac; said=$(q_try_sudo); then
   exec sudo -n sh -c 'printf %s @ R; exec sh' 2>&1
 elif [ "${said#*password is required}" = "${said#*authentication is required}" ]; then
   printf %s "$said"
   exit 1
-elif { sudo -n -l && ! sudo -n -l sh -c :; } >/dev/null 2>&1 </dev/null; then
+elif [ -z "$q_is_rs" ] && { sudo -n -l && ! sudo -n -l sh -c :; } >/dev/null 2>&1 </dev/null; then
   printf @L
 else
   printf @P

@@ -42,6 +42,7 @@ std::vector<TaskSpec> makeTaskCatalogue()
     };
     return {
         {word("reboot"), Text::tr("Reboot a node"), word("nodes"), {node}},
+        {word("node-restart"), Text::tr("Restart the service on a node"), word("nodes"), {node}},
         {word("shutdown"), Text::tr("Shut down a node"), word("nodes"), {node}},
         {word("hand-over"), Text::tr("Move the leader or virtual address"), word("nodes")},
         {word("member-add"), Text::tr("Add a node"), word("members"), {host}},
@@ -182,7 +183,7 @@ std::vector<Task> tasksOf(const Definition& definition,
     std::vector<Task> tasks;
     for (const TaskSpec& spec : taskCatalogue()) {
         Task& task = tasks.emplace_back(Task{spec, implied[spec.id]});
-        if (spec.id == word("redeploy")) {
+        if (spec.id == word("redeploy") || spec.id == word("node-restart")) {
             const QString restart = definition.id + word("-restart");
             task.support = supportOf(restart);
             task.procedure = task.support == Support::No ? QString() : restart;

@@ -70,6 +70,8 @@ task|pause --param host=host-1
 member reinitialise|host-1
 node reboot|host-1
 service redeploy|etcd
+node restart|host-1
+switchover|- it starts a run, and the nodes keep serving
 upgrade|--plan plan.yaml
 member remove|host-1
 member replace|host-1 host-4

@@ -2,6 +2,7 @@
 #include "ui/metering/UsageBar.h"
 
 #include "core/base/VisibleText.h"
+#include "core/service/UsageRecorder.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/FlowLayout.h"
@@ -25,7 +26,7 @@ constexpr quint32 kNamesInMenu = 40; ///< use the session table's filter to find
 constexpr int kMonthsInMenu = 24;
 constexpr int kKeptDays[] = {0, 90, 180, 365, 730};
 const QString kReports = QStringLiteral("usageReports");
-const QString kDatabase = QStringLiteral("usageDatabase");
+const QString kDatabase = service::kUsageDatabaseSetting;
 const QString kZoneSetting = QStringLiteral("usageZone");
 
 /// Escapes a name from a file for use on a button or in a menu.

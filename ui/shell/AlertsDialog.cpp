@@ -50,6 +50,11 @@ AlertsDialog::AlertsDialog(const UiContext& context, service::Alerts& alerts, QW
     m_webhook = addField(tr("Post to a webhook at this HTTPS address:"), settings.webhook,
                          QStringLiteral("alertWebhookEdit"));
     addFormat(settings);
+    m_resolved =
+        new QCheckBox(tr("Also report resolved alerts to the command and a generic webhook"), this);
+    m_resolved->setObjectName(QStringLiteral("alertResolvedCheck"));
+    m_resolved->setChecked(settings.reportsResolved);
+    column->addWidget(m_resolved);
     m_notice = new NoticeBar(theme, this);
     column->addWidget(m_notice);
     auto* buttons = new QHBoxLayout;
@@ -128,7 +133,8 @@ service::AlertSettings AlertsDialog::chosen() const
             .command = m_command->text().trimmed(),
             .webhook = m_webhook->text().trimmed(),
             .format = static_cast<service::WebhookFormat>(m_format->currentIndex()),
-            .routingKey = m_routingKey->text().trimmed()};
+            .routingKey = m_routingKey->text().trimmed(),
+            .reportsResolved = m_resolved->isChecked()};
 }
 
 void AlertsDialog::tryOut()

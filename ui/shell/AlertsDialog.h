@@ -33,6 +33,7 @@ private:
     service::Alerts& m_alerts;
     QCheckBox* m_notification = nullptr;
     QCheckBox* m_sound = nullptr;
+    QCheckBox* m_resolved = nullptr;
     QLineEdit* m_command = nullptr;
     QLineEdit* m_webhook = nullptr;
     QComboBox* m_format = nullptr; ///< in the order of WebhookFormat

@@ -152,6 +152,9 @@ Result<std::vector<NodeId>> chooseNodes(const NodeChoice& choice, const Plan& pl
         if (parameter.isEmpty()) {
             continue;
         }
+        if (keeps && choice.isOptional && parameters.at(parameter).isEmpty()) {
+            return std::vector<NodeId>();
+        }
         const Result<NodeId> named = nodeNamedBy(parameter, parameters, snapshot);
         if (!named) {
             return fail(named.error());

@@ -36,13 +36,6 @@ QString kindText(const Need& need)
     return QStringLiteral("other");
 }
 
-/// Cluster, title and text in one string, for chat programs.
-QString wholeText(const Need& need)
-{
-    return (need.text.isEmpty() ? headOf(need) : Text::sentences({headOf(need), need.text}))
-        .english();
-}
-
 /// One run of the command. Deletes itself when the process ends.
 class CommandRun final : public QObject {
 public:
@@ -67,7 +60,7 @@ public:
         m_out.resolve(fail(cancelledError()));
     }
 
-    [[nodiscard]] Async<bool> start(const Need& need)
+    [[nodiscard]] Async<bool> start(const Alert& alert)
     {
         const Async<bool> answer = m_out.future();
         if (m_words.isEmpty()) {
@@ -75,10 +68,10 @@ public:
             return answer;
         }
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        const QJsonObject facts = alertFacts(need);
+        const QJsonObject facts = alertFacts(alert);
         for (auto fact = facts.begin(); fact != facts.end(); ++fact) {
             environment.insert(QStringLiteral("QUORATE_ALERT_") + fact.key().toUpper(),
-                               visibleText(fact.value().toString()));
+                               visibleText(fact.value().toVariant().toString()));
         }
         m_process.setProcessEnvironment(environment);
         os::giveOwnGroup(m_process);
@@ -87,7 +80,7 @@ public:
             os::killGroup(m_process);
         });
         m_process.start(m_words.front(), m_words.mid(1));
-        m_process.write(toJson(need) + '\n');
+        m_process.write(toJson(alert) + '\n');
         m_process.closeWriteChannel();
         return answer;
     }
@@ -133,21 +126,29 @@ private:
 
 } // namespace
 
-QJsonObject alertFacts(const Need& need)
+QJsonObject alertFacts(const Alert& alert)
 {
-    return {{QStringLiteral("kind"), kindText(need)},
-            {QStringLiteral("cluster"), need.clusterName},
-            {QStringLiteral("severity"), toString(need.severity)},
-            {QStringLiteral("title"), need.title.english()},
-            {QStringLiteral("text"), wholeText(need)},
-            {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
+    const Need need = asShown(alert);
+    QJsonObject facts{{QStringLiteral("kind"), kindText(alert.need)},
+                      {QStringLiteral("cluster"), need.clusterName},
+                      {QStringLiteral("severity"), toString(need.severity)},
+                      {QStringLiteral("title"), need.title.english()},
+                      {QStringLiteral("text"), wholeText(need).english()},
+                      {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
+    if (alert.resolvedAt) {
+        facts[u"resolves"] = kindText(alert.need);
+        facts[u"kind"] = QStringLiteral("resolved");
+        facts[u"resolved"] = true;
+        facts[u"resolvedAt"] = toIso(*alert.resolvedAt);
+    }
+    return facts;
 }
 
-QByteArray toJson(const Need& need) { return visibleJson(alertFacts(need)); }
+QByteArray toJson(const Alert& alert) { return visibleJson(alertFacts(alert)); }
 
-Async<bool> runAlertCommand(const QString& command, const Need& need, QObject* owner)
+Async<bool> runAlertCommand(const QString& command, const Alert& alert, QObject* owner)
 {
-    return (new CommandRun(command, owner))->start(need); // deleted when done, or with `owner`
+    return (new CommandRun(command, owner))->start(alert); // deleted when done, or with `owner`
 }
 
 } // namespace quorate::service

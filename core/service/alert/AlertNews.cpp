@@ -8,20 +8,19 @@
 namespace quorate::service {
 namespace {
 
-/// If the majority is back for less than this, it still counts as the same loss: docs/limits.md.
+/// An unresolved need that returns within this time is the same event: docs/limits.md.
 constexpr Millis kCalm = std::chrono::minutes(5);
 /// Longer than the time from the first reminder to expiry. A certificate that is gone by then was
 /// replaced.
 constexpr Millis kCertificateKept = std::chrono::hours(60 * 24);
 
-/// One run can wait several times, each time for something else.
+} // namespace
+
 QString eventOf(const Need& need)
 {
     return need.kind == Need::Kind::Run ? need.id + QLatin1Char('\n') + need.text.english()
                                         : need.id;
 }
-
-} // namespace
 
 bool isAlert(const Need& need)
 {
@@ -43,9 +42,35 @@ bool isAlert(const Need& need)
 
 Text headOf(const Need& need) { return Text::join({need.clusterName, need.title}, ": "); }
 
+Text wholeText(const Need& need)
+{
+    return need.text.isEmpty() ? headOf(need) : Text::sentences({headOf(need), need.text});
+}
+
+Need asShown(const Alert& alert)
+{
+    Need need = alert.need;
+    if (alert.resolvedAt) {
+        need.severity = Severity::Info;
+        need.title = Text::tr("Resolved: %1").arg(need.title);
+        need.text =
+            Text::tr("The alert was open for %1.")
+                .arg(toDurationText(*alert.resolvedAt - need.since.value_or(*alert.resolvedAt)));
+    }
+    return need;
+}
+
 bool AlertNews::isOver(const Seen& seen, TimePoint now)
 {
     return seen.goneAt && (seen.kind == Need::Kind::Run || now - *seen.goneAt > kCalm);
+}
+
+void AlertNews::know(const Need& need) { m_seen[eventOf(need)] = {.kind = need.kind}; }
+
+void AlertNews::forget(const Need& need)
+{
+    m_seen.erase(eventOf(need));
+    m_seen.erase(nearlyFullId(need.id));
 }
 
 std::vector<Need> AlertNews::take(const std::vector<Need>& needs, TimePoint now)

@@ -25,6 +25,11 @@ namespace {
 
 const QString kToldKey = QStringLiteral("alerts/told");
 const QString kStopKey = QStringLiteral("alerts/stop-told");
+const QString kOpenKey = QStringLiteral("alerts/open");
+/// While alerts are open, they are saved this often, and those that are owed are posted again.
+constexpr Millis kFollowUpInterval = std::chrono::minutes(1);
+/// After a longer time in which nobody watched, the same trouble may be a new event.
+constexpr Millis kUnwatchedMax = std::chrono::minutes(5);
 /// The network may be the very thing that has just failed: docs/limits.md.
 constexpr RetryPolicy kWebhookRetry{
     .attemptsMax = 3, .delayFirst = Seconds(5), .delayMax = Seconds(10)};
@@ -61,6 +66,19 @@ AlertSettings withWebhook(AlertSettings settings, const WebhookSecrets& webhook)
     settings.webhook = webhook.address;
     settings.routingKey = webhook.routingKey;
     return settings;
+}
+
+/// Without the webhook.
+AlertSettings storedSettings(store::Store& store)
+{
+    const auto read = [&store](const char* key, const char* fallback) {
+        return store.setting(QLatin1String(key), QLatin1String(fallback)).value_or(QString());
+    };
+    return {.notification = read("alerts/notification", "yes") == QLatin1String("yes"),
+            .sound = read("alerts/sound", "no") == QLatin1String("yes"),
+            .command = read("alerts/command", ""),
+            .format = webhookFormatFrom(read("alerts/format", "")),
+            .reportsResolved = read("alerts/resolved", "no") == QLatin1String("yes")};
 }
 
 AlertNews::Told readTold(store::Store& store)
@@ -107,16 +125,10 @@ Alerts::Alerts(store::Store& store, secret::SecretStore& secrets,
     , m_store(store)
     , m_clock(std::move(clock))
     , m_trust(std::move(trust))
+    , m_settings(storedSettings(store))
     , m_webhook(store, secrets)
     , m_news(readTold(store))
 {
-    const auto read = [&store](const char* key, const char* fallback) {
-        return store.setting(QLatin1String(key), QLatin1String(fallback)).value_or(QString());
-    };
-    m_settings = {.notification = read("alerts/notification", "yes") == QLatin1String("yes"),
-                  .sound = read("alerts/sound", "no") == QLatin1String("yes"),
-                  .command = read("alerts/command", ""),
-                  .format = webhookFormatFrom(read("alerts/format", ""))};
     // The keychain may be locked by the time of an alert.
     deliver(m_webhook.read(), this, [this](const Result<WebhookSecrets>& found) {
         if (!found) {
@@ -134,8 +146,67 @@ Alerts::Alerts(Attention& attention, store::Store& store, secret::SecretStore& s
         return alerts && cluster.isEmpty() ? alerts->ownNeeds() : std::vector<Need>();
     });
     connect(&attention, &Attention::changed, this, &Alerts::look);
+    takeOver();
+}
+
+void Alerts::takeOver()
+{
+    m_isStandingBy = false;
+    const QJsonObject saved =
+        QJsonDocument::fromJson(m_store.setting(kOpenKey, {}).value_or(QString()).toUtf8())
+            .object();
+    m_open = OpenAlerts(saved[u"alerts"].toArray());
+    m_news = AlertNews(readTold(m_store));
+    if (m_clock->now() - fromIso(saved[u"at"].toString()).value_or(TimePoint{}) < kUnwatchedMax) {
+        for (const Need& need : m_open.needs()) {
+            m_news.know(need);
+        }
+    }
     // Deferred, so that alerts pending at startup are sent once the GUI is listening.
     QTimer::singleShot(0, this, &Alerts::look);
+}
+
+void Alerts::saveOpen()
+{
+    m_followedUpAt = m_clock->now();
+    const QJsonObject saved{{QStringLiteral("at"), toIso(m_followedUpAt)},
+                            {QStringLiteral("alerts"), m_open.toJson()}};
+    log::warnIfFailed(m_store.setSetting(
+        kOpenKey, QString::fromUtf8(QJsonDocument(saved).toJson(QJsonDocument::Compact))));
+}
+
+void Alerts::followUp(const OpenAlerts::IsOver& isOver)
+{
+    m_settings = storedSettings(m_store); // a window may have changed them
+    m_webhook.followStore();
+    const TimePoint now = m_clock->now();
+    const std::vector<Need> resolved = m_open.takeResolved(m_attention->needs(), isOver, now);
+    for (const Need& need : resolved) {
+        m_news.forget(need);
+    }
+    if (m_isStandingBy) {
+        return;
+    }
+    AlertSettings channels = settings();
+    if (!channels.reportsResolved && !m_reportsResolved) { // a released script would page again
+        channels.command.clear();
+        if (channels.format == WebhookFormat::Generic) {
+            channels.webhook.clear();
+        }
+    }
+    for (const Need& need : resolved) {
+        Q_EMIT reported({need, now});
+        report({need, now}, channels);
+    }
+    const bool isDue = !m_open.needs().empty() && now - m_followedUpAt >= kFollowUpInterval;
+    if (isDue || !resolved.empty()) {
+        saveOpen();
+        channels = settings();
+        channels.command.clear();
+        for (const Need& need : m_open.takeOwed()) {
+            report({need}, channels);
+        }
+    }
 }
 
 Alerts::~Alerts() { m_stop.request_stop(); }
@@ -175,6 +246,7 @@ Result<void> Alerts::setSettings(const AlertSettings& settings)
     for (const auto& [key, value] :
          {std::pair{QStringLiteral("alerts/notification"), word(settings.notification)},
           std::pair{QStringLiteral("alerts/sound"), word(settings.sound)},
+          std::pair{QStringLiteral("alerts/resolved"), word(settings.reportsResolved)},
           std::pair{QStringLiteral("alerts/command"), settings.command},
           std::pair{QStringLiteral("alerts/format"), toString(settings.format)}}) {
         if (auto kept = m_store.setSetting(key, value); !kept) {
@@ -209,7 +281,7 @@ Async<bool> Alerts::tryOut(const AlertSettings& settings)
     need.text = Text::tr("This is only a test. No action is needed.");
     need.since = m_clock->now();
     Q_EMIT wanted(need, settings);
-    return send(need, settings);
+    return send({need}, settings);
 }
 
 void Alerts::look()
@@ -218,12 +290,18 @@ void Alerts::look()
     const std::vector<Need> fresh = m_news.take(m_attention->needs(), m_clock->now());
     const bool isOfCertificate =
         std::ranges::find(fresh, Need::Kind::Certificate, &Need::kind) != fresh.end();
-    if (isOfCertificate || told != m_news.certificates().size()) {
+    if (!m_isStandingBy && (isOfCertificate || told != m_news.certificates().size())) {
         // If saving fails, the alert is merely repeated after the next start.
         (void)m_store.setSetting(kToldKey, toldText(m_news.certificates()));
     }
     for (const Need& need : fresh) {
-        tell(need);
+        m_open.open(need);
+        if (m_isStandingBy) {
+            Q_EMIT wanted(need, settings());
+        } else {
+            saveOpen();
+            tell(need);
+        }
     }
 }
 
@@ -241,20 +319,31 @@ void Alerts::tell(const Need& need)
 {
     const AlertSettings now = settings();
     Q_EMIT wanted(need, now);
-    if (now.command.isEmpty() && now.webhook.isEmpty()) {
-        return;
+    Q_EMIT reported({need});
+    if (need.kind == Need::Kind::Run) {
+        // A watcher of the same data folder also sees the stops that quoratectl announces.
+        const QByteArray channels = m_unsaved ? (now.command + now.webhook).toUtf8() : QByteArray();
+        const QString stop =
+            eventOf(need)
+            + QString::fromLatin1(
+                QCryptographicHash::hash(channels, QCryptographicHash::Sha256).toHex());
+        if (m_attention == nullptr) {
+            (void)m_store.setSetting(kStopKey, stop);
+        } else if (m_store.setting(kStopKey, {}).value_or(QString()) == stop) {
+            (void)m_store.setSetting(kStopKey, QLatin1String(""));
+            return;
+        }
     }
-    // A window on the same data folder also sees the stops that quoratectl announces.
-    const QString stop = need.id + need.text.english();
-    if (need.kind == Need::Kind::Run && m_attention == nullptr && !m_unsaved) {
-        (void)m_store.setSetting(kStopKey, stop);
-    } else if (need.kind == Need::Kind::Run && !m_unsaved
-               && m_store.setting(kStopKey, {}).value_or(QString()) == stop) {
-        (void)m_store.setSetting(kStopKey, QLatin1String(""));
+    report({need}, now);
+}
+
+void Alerts::report(const Alert& alert, const AlertSettings& channels)
+{
+    if (channels.command.isEmpty() && channels.webhook.isEmpty()) {
         return;
     }
     ++m_sending;
-    deliver(send(need, now), this, [this](const Result<bool>& sent) {
+    deliver(send(alert, channels), this, [this](const Result<bool>& sent) {
         note(sent, Text::tr("An alert could not be sent"));
         if (--m_sending == 0) {
             for (const Resolver<bool>& waiting : std::exchange(m_awaitingDelivery, {})) {
@@ -295,19 +384,19 @@ std::vector<Need> Alerts::ownNeeds() const
     return {need};
 }
 
-Async<bool> Alerts::send(const Need& need, const AlertSettings& settings)
+Async<bool> Alerts::send(const Alert& alert, const AlertSettings& settings)
 {
     std::vector<Async<bool>> ways;
     if (!settings.command.isEmpty()) {
-        ways.push_back(runAlertCommand(settings.command, need, this));
+        ways.push_back(runAlertCommand(settings.command, alert, this));
     }
     if (StoredWebhook::isAbridged(settings.webhook)) {
         ways.push_back(
-            andThen(m_webhook.read(), [this, need, settings](const WebhookSecrets& found) {
-                return post(need, withWebhook(settings, found));
+            andThen(m_webhook.read(), [this, alert, settings](const WebhookSecrets& found) {
+                return post(alert, withWebhook(settings, found));
             }));
     } else if (!settings.webhook.isEmpty()) {
-        ways.push_back(post(need, settings));
+        ways.push_back(post(alert, settings));
     }
     const Resolver<bool> out;
     all<bool>(std::move(ways)).then([out](const std::vector<Result<bool>>& answers) {
@@ -316,7 +405,7 @@ Async<bool> Alerts::send(const Need& need, const AlertSettings& settings)
     return out.future();
 }
 
-Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
+Async<bool> Alerts::post(const Alert& alert, const AlertSettings& settings)
 {
     net::TrustPolicy trust = m_trust;
     if (const auto added = addedAuthorities(m_store); !added.empty()) {
@@ -329,22 +418,26 @@ Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
     }
     net::HttpRequest request;
     request.method = "POST";
-    request.url = webhookUrl(need, settings);
+    request.url = webhookUrl(alert.need, settings);
     request.secretPath = true;
-    request.body = webhookBody(need, settings);
+    request.body = webhookBody(alert, settings);
     // The same key for every attempt, so the receiver can drop duplicates.
     request.idempotencyKey = QString::fromLatin1(
         QCryptographicHash::hash(request.body, QCryptographicHash::Sha256).toHex());
-    const bool isTrial = need.id == kTrial; // the user is waiting for the result
+    const bool isTrial = alert.need.id == kTrial; // the user is waiting for the result
     const RetryPolicy policy = isTrial ? RetryPolicy{.attemptsMax = 1} : kWebhookRetry;
     auto sent = retry(
         policy, [this, request] { return m_http->send(request, {}); }, m_stop.get_token());
     const Resolver<bool> out;
     quorate::detail::onAnswer<net::HttpResponse>(
-        std::move(sent), [out, host = request.url.host()](Result<net::HttpResponse> answer) {
+        std::move(sent), [out, alert, self = QPointer(this),
+                          host = request.url.host()](Result<net::HttpResponse> answer) {
             if (answer) {
                 out.resolve(true);
                 return;
+            }
+            if (self) {
+                self->m_open.owe(alert.need);
             }
             // The URL may be a secret, so name only the host.
             Error error = std::move(answer).error();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/net/TrustStore.h"
-#include "core/service/alert/AlertNews.h"
+#include "core/service/alert/OpenAlerts.h"
 #include "core/service/alert/StoredWebhook.h"
 
 #include <stop_token>
@@ -23,6 +23,9 @@ struct AlertSettings {
     QString webhook{}; ///< https address that the alert is posted to
     WebhookFormat format = WebhookFormat::Generic;
     QString routingKey{}; ///< PagerDuty's integration key
+    /// The command and a generic webhook also learn that an alert is resolved. The other formats
+    /// always do.
+    bool reportsResolved = false;
     bool operator==(const AlertSettings&) const = default;
 };
 
@@ -42,6 +45,14 @@ public:
     Alerts(store::Store& store, secret::SecretStore& secrets, std::shared_ptr<const Clock> clock,
            net::TrustPolicy trust = {}, QObject* parent = nullptr);
     ~Alerts() override;
+    /// Another process sends the alerts of `attention`. This one only emits `wanted`.
+    void standBy() { m_isStandingBy = true; }
+    /// That process has ended.
+    void takeOver();
+    /// Call it every few seconds: reports what is over, and repeats what the webhook did not get.
+    void followUp(const OpenAlerts::IsOver& isOver);
+    /// From now on, behaves as if `reportsResolved` were set.
+    void reportResolved() { m_reportsResolved = true; }
     /// For RunService::runDriven: announces a run's start, stops and end. With an Attention, which
     /// reports every stop, that is only done for scheduled runs.
     void announce(const RunViewPtr& before, const RunViewPtr& now);
@@ -63,16 +74,20 @@ Q_SIGNALS:
     /// Requests a notification and sound according to `settings`. Also emitted for test alerts.
     void wanted(const quorate::service::Need& need,
                 const quorate::service::AlertSettings& settings);
+    /// This process reports an alert or its end, even if it has no channel to report it to.
+    void reported(const quorate::service::Alert& alert);
     void failed(const quorate::Error& error);
 
 private:
     void look();
     void tell(const Need& need);
+    void report(const Alert& alert, const AlertSettings& channels);
+    void saveOpen();
     void note(const Result<bool>& sent, const Text& title);
     [[nodiscard]] std::vector<Need> ownNeeds() const;
     /// Runs the command and calls the webhook.
-    [[nodiscard]] Async<bool> send(const Need& need, const AlertSettings& settings);
-    [[nodiscard]] Async<bool> post(const Need& need, const AlertSettings& settings);
+    [[nodiscard]] Async<bool> send(const Alert& alert, const AlertSettings& settings);
+    [[nodiscard]] Async<bool> post(const Alert& alert, const AlertSettings& settings);
 
     Attention* m_attention = nullptr;
     store::Store& m_store;
@@ -84,6 +99,10 @@ private:
     std::vector<Resolver<bool>> m_awaitingDelivery;
     StoredWebhook m_webhook;
     AlertNews m_news;
+    OpenAlerts m_open;
+    TimePoint m_followedUpAt{};
+    bool m_isStandingBy = false;
+    bool m_reportsResolved = false;
     std::optional<Error> m_problem; ///< nullopt: the latest alert was delivered
     Text m_problemTitle;
     std::unique_ptr<net::HttpClient> m_http; ///< created on the first webhook call

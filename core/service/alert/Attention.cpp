@@ -5,8 +5,10 @@
 
 #include "core/domain/HostNotes.h"
 #include "core/quorum/Service.h"
+#include "core/service/alert/LostSight.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/Environments.h"
+#include "core/service/cluster/StatusWords.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <algorithm>
@@ -140,13 +142,23 @@ public:
     void addQuorum()
     {
         const quorum::Assessment& now = m_status.assessment;
-        const bool isLost = hasLostQuorum(now);
-        if (m_isPlanned || (!isLost && now.service.headline.isEmpty())) {
+        const bool isSplit =
+            std::ranges::any_of(now.service.problems, [](const quorum::Problem& problem) {
+                return problem.id == quorum::kTwoOwners && problem.isOutage;
+            });
+        const bool isLost = hasLostQuorum(now) && !isSplit;
+        const QStringList responders = respondersInOutage(m_status);
+        if (m_isPlanned || (!isLost && now.service.headline.isEmpty() && responders.isEmpty())) {
+            return;
+        }
+        if (!responders.isEmpty()) {
+            addLostSight(responders);
             return;
         }
         const bool isOutage = overallState(now) == quorum::ClusterState::Lost;
         const Text title =
-            !isLost ? (isOutage ? Text::tr("Users are not served") : Text::tr("Service degraded"))
+            isSplit   ? Text::tr("Split brain")
+            : !isLost ? (isOutage ? Text::tr("Users are not served") : Text::tr("Service degraded"))
             : now.rules.empty() ? Text::tr("Quorum lost")
                                 : Text::tr("Availability rule broken");
         const QString key = isLost ? QLatin1String(isOutage ? "lost" : "rule")
@@ -154,6 +166,21 @@ public:
                                          + QLatin1String(isOutage ? "/outage" : "");
         Need& need = add(Need::Kind::Quorum, key, title, now.sentence.text());
         need.severity = isOutage || isLost ? Severity::Error : Severity::Warning;
+        need.action = Text::tr("Show nodes");
+        need.target = QStringLiteral("nodes");
+    }
+    void addLostSight(const QStringList& responders)
+    {
+        const QStringList silent = nodeNamesIf(
+            *m_status.snapshot, [](const NodeRecord& node) { return node.error.has_value(); });
+        Need& need =
+            add(Need::Kind::Quorum, QStringLiteral("service/unseen/outage"),
+                Text::tr("No responding node serves users"),
+                Text::sentences({Text::tr("%1 respond, but do not serve",
+                                          "%1 responds, but does not serve", responders.size())
+                                     .arg(Text::list(responders)),
+                                 Text::tr("%1 cannot be reached").arg(Text::list(silent))}));
+        need.severity = Severity::Error;
         need.action = Text::tr("Show nodes");
         need.target = QStringLiteral("nodes");
     }
@@ -342,7 +369,8 @@ bool isPlannedTrouble(const ClusterService& service, const RunService& runs, Tim
     const StatusPtr status = service.status();
     const quorum::Assessment& assessment = status->assessment;
     const std::vector<quorum::Problem>& problems = assessment.service.problems;
-    const bool isLost = assessment.state == quorum::ClusterState::Lost;
+    const bool isLost =
+        assessment.state == quorum::ClusterState::Lost || !respondersInOutage(*status).isEmpty();
     if (!isLost && assessment.service.headline.isEmpty()) {
         return false;
     }

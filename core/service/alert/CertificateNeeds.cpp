@@ -62,6 +62,14 @@ void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>
 
 } // namespace
 
+bool knowsCertificates(const Board& board, const ClusterId& cluster)
+{
+    return board.takenAt && board.waiting == 0
+           && std::ranges::none_of(board.rows, [&cluster](const certificate::BoardRow& row) {
+                  return row.place.clusterId == cluster.value && row.chain.empty();
+              });
+}
+
 std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster, TimePoint now)
 {
     std::vector<Need> needs;

@@ -12,4 +12,7 @@ namespace quorate::service {
 [[nodiscard]] std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
                                                  TimePoint now);
 
+/// Whether every certificate of the cluster has been seen.
+[[nodiscard]] bool knowsCertificates(const Board& board, const ClusterId& cluster);
+
 } // namespace quorate::service

@@ -21,6 +21,9 @@ inline constexpr QLatin1String kSilent("out of reach");
 inline constexpr QLatin1String kUnknown("unknown");
 /// Ends the outage of a learner or removed node.
 inline constexpr QLatin1String kNoVoter("non-voter");
+/// An event, not a state: the node has become the leader. Incident::seenBy is the sentence, and
+/// the cluster had no leader from Incident::knownUntil at the earliest.
+inline constexpr QLatin1String kNewLeader("new-leader");
 
 inline bool isUncertain(const QString& state) { return state == kSilent || state == kUnknown; }
 

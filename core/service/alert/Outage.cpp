@@ -92,6 +92,9 @@ Text outageDuration(const Outage& outage, TimePoint now)
 
 void followOutage(std::optional<Outage>& outage, const store::Incident& incident)
 {
+    if (incident.to == states::kNewLeader) {
+        return;
+    }
     if (states::isGood(incident.to)) {
         outage.reset();
         return;
@@ -114,6 +117,16 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
     std::vector<Outage> outages;
     std::map<std::pair<ClusterId, NodeId>, std::size_t> open;
     for (const store::Incident& incident : incidents) {
+        if (incident.to == states::kNewLeader) {
+            outages.push_back({.cluster = incident.cluster,
+                               .name = incident.name,
+                               .start = incident.knownUntil,
+                               .end = incident.at,
+                               .state = incident.to,
+                               .seenBy = incident.seenBy,
+                               .plannedBy = incident.plannedBy});
+            continue;
+        }
         const std::pair key{incident.cluster, incident.node};
         auto found = open.find(key);
         if (found != open.end()) {
@@ -163,7 +176,11 @@ Text textOf(const Outage& outage, TimePoint now)
     const Text lasted = outageDuration(outage, now);
     const bool lasts = !outage.end;
     Text text;
-    if (outage.state == states::kLost) {
+    if (outage.state == states::kNewLeader) {
+        text = outage.end == outage.start
+                   ? outage.seenBy
+                   : Text::tr("%1, after an interruption of up to %2").arg(outage.seenBy, lasted);
+    } else if (outage.state == states::kLost) {
         text = (lasts ? Text::tr("The cluster has been without quorum for %1")
                       : Text::tr("The cluster was without quorum for %1"))
                    .arg(lasted);
@@ -193,7 +210,8 @@ Text textOf(const Outage& outage, TimePoint now)
     if (!outage.plannedBy.isEmpty()) {
         return Text::tr("%1 (planned: %2)").arg(text, outage.plannedBy);
     }
-    const bool isOwnWord = outage.seenBy == outage.name || outage.isOfCluster();
+    const bool isOwnWord =
+        outage.seenBy == outage.name || outage.isOfCluster() || outage.state == states::kNewLeader;
     return isOwnWord ? text : Text::tr("%1 (reported by %2)").arg(text, outage.seenBy);
 }
 

@@ -67,6 +67,7 @@ void PoolWatch::look()
                     const Result<std::vector<platform::PoolLevel>>& levels) {
                     std::vector<Need> needs =
                         levels ? poolNeeds(*levels, id, name) : std::vector<Need>();
+                    m_known[id] = levels.has_value();
                     if (needs != m_needs[id]) {
                         m_needs[id] = std::move(needs);
                         Q_EMIT changed();

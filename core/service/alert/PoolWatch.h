@@ -23,6 +23,11 @@ public:
     explicit PoolWatch(ClusterRegistry& clusters, QObject* parent = nullptr);
     /// Based on the last response; empty once the cluster stops responding.
     [[nodiscard]] std::vector<Need> needs(const ClusterId& cluster) const;
+    /// Whether the last request got a response.
+    [[nodiscard]] bool knows(const ClusterId& cluster) const
+    {
+        return m_known.contains(cluster) && m_known.at(cluster);
+    }
     void look();
 
 Q_SIGNALS:
@@ -32,6 +37,7 @@ private:
     ClusterRegistry& m_clusters;
     QTimer m_timer;
     std::map<ClusterId, std::vector<Need>> m_needs;
+    std::map<ClusterId, bool> m_known;
 };
 
 } // namespace quorate::service

@@ -46,6 +46,17 @@ StoredWebhook::StoredWebhook(store::Store& store, secret::SecretStore& secrets)
 
 bool StoredWebhook::isAbridged(const QString& address) { return address.endsWith(kAbridgedPath); }
 
+void StoredWebhook::followStore()
+{
+    const auto entry = m_store.setting(kWebhookEntry, {});
+    const auto address = m_store.setting(kWebhookAddress, {});
+    if (m_isSaved && entry && address && *entry != m_entry
+        && (address->isEmpty() || isAbridged(*address))) {
+        m_entry = *entry;
+        m_known = {*address};
+    }
+}
+
 Async<WebhookSecrets> StoredWebhook::read()
 {
     if (!isAbridged(m_known.address)) {

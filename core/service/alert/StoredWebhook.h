@@ -29,6 +29,8 @@ public:
     /// The address is abridged until `read` has succeeded.
     [[nodiscard]] const WebhookSecrets& known() const { return m_known; }
     [[nodiscard]] Async<WebhookSecrets> read();
+    /// Adopts the webhook that another process has saved.
+    void followStore();
     /// If this fails, the webhook is still known until the program exits.
     [[nodiscard]] Async<bool> replace(const WebhookSecrets& webhook);
 

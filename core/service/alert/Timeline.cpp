@@ -99,6 +99,7 @@ void Timeline::dropRemovedClusters()
     const auto isOfRemoved = [&](const auto& entry) { return isRemoved(entry.first.first); };
     std::erase_if(m_known, isOfRemoved);
     std::erase_if(m_orders, isOfRemoved);
+    std::erase_if(m_leaders, [&](const auto& entry) { return isRemoved(entry.first); });
     if (std::erase_if(m_incidents, [&](const auto& each) { return isRemoved(each.cluster); }) > 0) {
         Q_EMIT changed();
     }
@@ -125,10 +126,54 @@ void Timeline::look(const ClusterId& id)
     if (status->assessment.leader) {
         seeNonVoters(*status);
     }
+    seeLeader(*status);
     if (const auto seen = seenOf(*status);
         seen && !isPlannedTrouble(*service, m_runs, m_clock.now())) {
         see({id, {}}, status->identity.name, {}, *seen);
     }
+}
+
+void Timeline::seeLeader(const ClusterStatus& status)
+{
+    const ClusterId& id = status.identity.id;
+    const quorum::Assessment& assessment = status.assessment;
+    const quorum::VoterVerdict* leader =
+        assessment.leader ? assessment.verdictOf(*assessment.leader) : nullptr;
+    Leader& known = m_leaders[id];
+    if (leader == nullptr || leader->state != quorum::VoterState::Ready) {
+        known.wasMissing = true;
+        return;
+    }
+    const TimePoint now = m_clock.now();
+    const Leader former = std::exchange(known, {leader->node, leader->name, now});
+    if (former.node.isEmpty() || former.node == leader->node) {
+        return;
+    }
+    // A run explains the change, unless the former leader has failed.
+    Text planned = plannedBy({id, former.node});
+    const Outage* outage = outageOf(id, former.node);
+    const auto active = m_runs.activeRun(id);
+    if (const RunViewPtr view = active ? m_runs.view(*active) : nullptr;
+        planned.isEmpty() && view != nullptr && view->phase != run::RunPhase::Paused
+        && (outage == nullptr
+            || (outage->state != states::kDown && !states::isUncertain(outage->state)))) {
+        planned = run::shortTitle(view->title);
+    }
+    const AvailabilityRule* owner = ownerRule(status.identity.rules);
+    record({.cluster = id,
+            .at = now,
+            .knownUntil = former.wasMissing && now - former.seenAt < kShown ? former.seenAt : now,
+            .node = leader->node,
+            .name = leader->name,
+            .from = states::kReady,
+            .to = states::kNewLeader,
+            .seenBy =
+                owner != nullptr
+                    ? Text::tr("The role \"%1\" moved from %2 to %3")
+                          .arg(owner->role, former.name, leader->name)
+                    : Text::tr("The leader changed from %1 to %2").arg(former.name, leader->name),
+            .plannedBy = planned});
+    Q_EMIT changed();
 }
 
 void Timeline::seeNonVoters(const ClusterStatus& status)

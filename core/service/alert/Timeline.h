@@ -61,6 +61,13 @@ private:
         bool wasOut = false;  ///< the node went out; the order is done once it is back
         bool isOfRun = false; ///< a run brings back the nodes it takes out
     };
+    struct Leader {
+        NodeId node{};
+        QString name{};
+        TimePoint seenAt{};
+        bool wasMissing = false; ///< a status since then had no leader that serves
+    };
+    void seeLeader(const ClusterStatus& status);
     void dropRemovedClusters(); ///< as the store does
     void look(const ClusterId& id);
     void seeNonVoters(const ClusterStatus& status);
@@ -83,6 +90,7 @@ private:
     std::vector<store::Incident> m_incidents;
     std::map<Key, Known> m_known;
     std::map<Key, Order> m_orders;
+    std::map<ClusterId, Leader> m_leaders;
 };
 
 /// Callbacks backed by `store`, which must outlive the timeline.

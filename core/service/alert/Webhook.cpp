@@ -61,10 +61,11 @@ bool isChangeEvent(const Need& need)
            && (need.kind == Need::Kind::RunStarted || need.kind == Need::Kind::RunEnded);
 }
 
-/// A trigger or change event of the Events API v2, whose severities include ours.
-QJsonObject pagerEvent(const Need& need, const QString& text, const QString& routingKey)
+/// An event of the Events API v2, whose severities include ours.
+QJsonObject pagerEvent(const Alert& alert, const QString& text, const QString& routingKey)
 {
-    const QJsonObject facts = alertFacts(need);
+    const Need& need = alert.need;
+    const QJsonObject facts = alertFacts(alert);
     QJsonObject payload{{QStringLiteral("summary"), text.left(kPagerSummaryMax)},
                         {QStringLiteral("source"),
                          need.clusterName.isEmpty() ? QStringLiteral("Quorate") : need.clusterName},
@@ -78,11 +79,13 @@ QJsonObject pagerEvent(const Need& need, const QString& text, const QString& rou
     payload.insert(QStringLiteral("severity"), toString(need.severity));
     payload.insert(QStringLiteral("class"), facts[QStringLiteral("kind")]);
     // A repeated request joins its incident. A later event opens a new one and pages again.
-    const QByteArray key = QCryptographicHash::hash(toJson(need), QCryptographicHash::Sha256);
-    return {{QStringLiteral("routing_key"), routingKey},
-            {QStringLiteral("event_action"), QStringLiteral("trigger")},
-            {QStringLiteral("dedup_key"), QString::fromLatin1(key.toHex())},
-            {QStringLiteral("payload"), payload}};
+    const QByteArray key =
+        QCryptographicHash::hash(toJson(Alert{need}), QCryptographicHash::Sha256);
+    return {
+        {QStringLiteral("routing_key"), routingKey},
+        {QStringLiteral("event_action"), QLatin1String(alert.resolvedAt ? "resolve" : "trigger")},
+        {QStringLiteral("dedup_key"), QString::fromLatin1(key.toHex())},
+        {QStringLiteral("payload"), payload}};
 }
 
 } // namespace
@@ -125,16 +128,16 @@ QUrl webhookUrl(const Need& need, const AlertSettings& settings)
     return url;
 }
 
-QByteArray webhookBody(const Need& need, const AlertSettings& settings)
+QByteArray webhookBody(const Alert& alert, const AlertSettings& settings)
 {
-    const QString text = visibleText(alertFacts(need).value(QStringLiteral("text")).toString());
+    const QString text = visibleText(wholeText(asShown(alert)).english());
     switch (settings.format) {
     case WebhookFormat::Slack: return visibleJson(slackMessage(text));
-    case WebhookFormat::Teams: return visibleJson(teamsMessage(need));
-    case WebhookFormat::PagerDuty: return visibleJson(pagerEvent(need, text, settings.routingKey));
+    case WebhookFormat::Teams: return visibleJson(teamsMessage(asShown(alert)));
+    case WebhookFormat::PagerDuty: return visibleJson(pagerEvent(alert, text, settings.routingKey));
     case WebhookFormat::Generic: break;
     }
-    return toJson(need);
+    return toJson(alert);
 }
 
 } // namespace quorate::service

@@ -14,7 +14,7 @@ namespace quorate::service {
 [[nodiscard]] std::optional<WebhookFormat> webhookFormatAt(const QString& address);
 
 /// The request body. Text from nodes is never interpreted as markup, a link or a mention.
-[[nodiscard]] QByteArray webhookBody(const Need& need, const AlertSettings& settings);
+[[nodiscard]] QByteArray webhookBody(const Alert& alert, const AlertSettings& settings);
 [[nodiscard]] QUrl webhookUrl(const Need& need, const AlertSettings& settings);
 
 } // namespace quorate::service

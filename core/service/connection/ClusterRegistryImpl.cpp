@@ -370,6 +370,31 @@ std::optional<ClusterId> ClusterRegistryImpl::reuse(const ClusterFile& file, con
     return id;
 }
 
+void ClusterRegistryImpl::followStore()
+{
+    auto stored = m_context.store.clusters().profiles();
+    if (!stored
+        || std::ranges::is_permutation(*stored, m_profiles, {}, &store::ClusterProfile::id,
+                                       &store::ClusterProfile::id)) {
+        return;
+    }
+    for (const store::ClusterProfile& former : std::exchange(m_profiles, *std::move(stored))) {
+        if (std::ranges::count(m_profiles, former.id, &store::ClusterProfile::id) == 0) {
+            stopPolling(former.id);
+        }
+    }
+    Q_EMIT clustersChanged();
+}
+
+void ClusterRegistryImpl::stopPolling(const ClusterId& id)
+{
+    const auto running = m_services.find(id);
+    if (running != m_services.end()) {
+        running->second.release()->deleteLater(); // a window may still be using it
+        m_services.erase(running);
+    }
+}
+
 Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
 {
     const auto found = std::ranges::find(m_profiles, id, &store::ClusterProfile::id);
@@ -397,11 +422,7 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
         !removed) {
         return removed;
     }
-    const auto running = m_services.find(id);
-    if (running != m_services.end()) {
-        running->second.release()->deleteLater(); // a window may still be using it
-        m_services.erase(running);
-    }
+    stopPolling(id);
     // Best effort: anything left in a locked or missing keychain is never used again.
     const PlatformFacts& facts = factsOf(profile.file.platform);
     if (!facts.usesSsh || !profile.user.isEmpty()) {

@@ -32,6 +32,8 @@ public:
                                                  std::shared_ptr<const Secret> password,
                                                  std::shared_ptr<const Secret> etcd) override;
     [[nodiscard]] Result<void> remove(const ClusterId& id) override;
+    /// Follows the clusters that another process has connected or removed.
+    void followStore();
 
 private:
     explicit ClusterRegistryImpl(Context& context);
@@ -50,6 +52,8 @@ private:
                                           const Connected& connected);
     [[nodiscard]] Async<bool> keepEtcd(const ClusterId& id, const Secret& etcd);
     [[nodiscard]] Result<void> removePinsOf(const store::ClusterProfile& profile);
+
+    void stopPolling(const ClusterId& id);
 
     Context& m_context;
     std::vector<store::ClusterProfile> m_profiles;

@@ -21,6 +21,8 @@ constexpr int kLimitParts = 5;
 /// A poll's commands get 0.4% of a core. The rest of 1% is for sshd, the service and the pulses.
 constexpr int kIntervalPerCost = 250;
 constexpr Millis kCalmIntervalMax = Seconds(60);
+/// While another node is in trouble. A pulse does not notice that a node takes over a role.
+constexpr Millis kBesideTroubleMax = Seconds(10);
 /// For a node in trouble, or if a pulse would miss a stopped service. Two polls fit into 10 s.
 constexpr Millis kWaryIntervalMax = Seconds(6);
 
@@ -370,7 +372,11 @@ Millis NodePolls::calmInterval() const
             longest = std::max(longest, poll.resting->cost * kIntervalPerCost);
         }
     }
-    return std::min(longest, kCalmIntervalMax);
+    const bool isAnyTroubled = std::ranges::any_of(m_records, [](const NodeRecord& record) {
+        return record.error || (record.last && isTroubled(record.last->self));
+    });
+    return std::min(longest,
+                    isAnyTroubled ? std::max(kBesideTroubleMax, interval()) : kCalmIntervalMax);
 }
 
 void NodePolls::beat()

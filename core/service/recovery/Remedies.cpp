@@ -3,6 +3,7 @@
 
 #include "core/quorum/Service.h"
 #include "core/service/alert/Attention.h"
+#include "core/service/alert/LostSight.h"
 #include "core/service/team/OtherRuns.h"
 #include "core/system/Definition.h"
 
@@ -14,6 +15,9 @@ namespace {
 constexpr QLatin1String kWhenStopped("stopped");
 constexpr QLatin1String kDataLostProblem("data-lost");
 constexpr QLatin1String kWhenDown("down");
+constexpr QLatin1String kWhenElection("election");
+constexpr QLatin1String kWhenNoMajority("no-majority");
+constexpr QLatin1String kWhenUnseen("unseen");
 
 QStringList presentTroubles(const ClusterStatus& status)
 {
@@ -36,6 +40,16 @@ QStringList presentTroubles(const ClusterStatus& status)
     }
     if (verdict.state == quorum::ServiceLevel::NotServing) {
         ids.append(kWhenDown);
+    }
+    if (ids.contains(quorum::kNoOwner)) {
+        const bool hasMajority =
+            std::ranges::any_of(status.assessment.rules, [](const quorum::RuleCount& count) {
+                return count.rule.kind == AvailabilityRule::Kind::Majority && count.margin >= 0;
+            });
+        ids.append(hasMajority ? kWhenElection : kWhenNoMajority);
+    }
+    if (!respondersInOutage(status).isEmpty()) {
+        ids.append(kWhenUnseen);
     }
     if (!nodesToStart(status).empty()) {
         ids.append(kWhenStopped);
@@ -114,6 +128,14 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
                          Text::tr("Starts the service on every host that responds."),
                          {kWhenStopped},
                          start});
+    }
+    if (!troubles.contains(kWhenElection)) {
+        remedies.insert(
+            remedies.begin(),
+            {Text::tr("Bring back the hosts that do not respond"),
+             Text::tr("Check their power and network. They may still serve if they are only cut "
+                      "off, so do not force a new cluster until you know that they are off."),
+             {kWhenUnseen}});
     }
     std::erase_if(remedies, [&troubles](const systems::Remedy& remedy) {
         return std::ranges::none_of(remedy.when.isEmpty() ? QStringList(kWhenDown) : remedy.when,

@@ -3,18 +3,17 @@
 
 #include "core/base/Json.h"
 #include "core/base/Log.h"
-#include "core/base/PlainFile.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/run/Machine.h"
 #include "core/run/Replay.h"
 #include "core/run/SnapshotJson.h"
+#include "core/service/ProcessLock.h"
 #include "core/service/plan/UpgradeServiceImpl.h"
 #include "core/service/run/ReportGlue.h"
 #include "core/service/run/Rollback.h"
 
 #include <QDir>
 #include <QJsonDocument>
-#include <QSysInfo>
 #include <QUuid>
 
 #include <algorithm>
@@ -25,7 +24,6 @@ namespace {
 
 /// Activity entries searched for those of a run. Our own choice: a year of heavy use.
 constexpr int kActivityMax = 20'000;
-constexpr qint64 kLockBytesMax = 4096; ///< a few short lines
 
 /// Never overwrites an existing report: the run gets its own subfolder instead.
 QString ownFolder(const QString& folder, const RunId& id)
@@ -247,21 +245,10 @@ bool RunBook::isDrivenElsewhere(const RunId& id) const
     return !lock->tryLock(0) && lock->error() == QLockFile::LockFailedError;
 }
 
-/// A lock file from another machine came with a copy of the folder and would never go stale. If
-/// that machine still drives the run, it holds the cluster's lease.
+/// If another machine still drives the run, it holds the cluster's lease.
 std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
 {
-    constexpr qsizetype kMachineLine = 3; // lines: process, program, host, machine, boot
-    const QString path = lockPath(id);
-    const auto text = readPlainFile(path, kLockBytesMax);
-    const QList<QByteArray> lines = text ? text->split('\n') : QList<QByteArray>();
-    if (const QByteArray machine = lines.value(kMachineLine);
-        !machine.isEmpty() && machine != QSysInfo::machineUniqueId()) {
-        QFile::remove(path);
-    }
-    auto lock = std::make_unique<QLockFile>(path);
-    lock->setStaleLockTime(0); // stale only when its process is gone, never by age
-    return lock;
+    return processLock(lockPath(id));
 }
 
 RunBook::Entry* RunBook::entryOf(const RunId& id) const

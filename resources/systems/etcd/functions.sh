@@ -158,13 +158,14 @@ leading_id() (
 )
 
 # Prints the ID of a voter that has this member's data and serves clients. If no member's client port can be asked from here, the
-# quorum check has just asked it on its own host.
+# quorum check has just asked it on its own host. $new_leader limits the choice to one.
 successor() (
   etcd_read_process
   etcd_read_members || true
   connected=$(metrics) || true
   etcd_members | etcd_member_lines | while read -r id role peer client _; do
     [ "$id" != "$1" ] && [ "$role" = voter ] && [ -n "$client" ] || continue
+    [ "${new_leader:-$id}" = "$id" ] || continue
     [ -z "$connected" ] || echo "$connected" | grep -q "^$id=" || continue
     [ "$(etcd_compare_with "$peer")" != different ] || continue
     [ -z "$http_endpoint" ] || client=${client%:*}:${http_endpoint##*:}
@@ -179,8 +180,15 @@ move_leader() (
   self=$(leading_id)
   [ -n "$self" ] || { echo "This member no longer leads."; exit 0; }
   next=$(successor "$self")
+  [ -n "$next" ] || [ -z "${new_leader-}" ] || die "The chosen member does not serve clients or has other data, so the leadership was not moved."
   [ -n "$next" ] || die "No other voting member serves clients and has the same data, so the leadership was not moved."
   etcd_change maintenance/transfer-leadership "{\"targetID\": \"$next\"}" move-leader "$(printf %x "$next")"
+)
+
+has_stepped_down() (
+  leads=$(leading_id) || exit
+  [ -z "$leads" ] || die "This member still leads."
+  serves_reads
 )
 
 # etcdctl may run as another user, so it starts in an open folder inside a closed one.

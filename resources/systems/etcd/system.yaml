@@ -108,6 +108,14 @@ rules:
 probe: {title: Reads, run: probe_reads}
 
 preflight:
+  candidate:
+    title: The chosen member can become the leader
+    run: |
+      [ "$kind" != learner ] || die "A learner cannot lead."
+      leads=$(leading_id) || fail_unknown "etcd does not report its leader."
+      [ -z "$leads" ] || die "This member is already the leader."
+    cure: Choose another member.
+    before: [name-member]
   recovery-flags:
     title: No recovery option is left in the configuration
     run: etcd_for_each_start etcd_check_flags
@@ -204,7 +212,7 @@ recovery:
     procedure: etcd-restore
 
 tasks:
-  hand-over: {elsewhere: 'Run "etcdctl move-leader ID" against the leader. Every rolling procedure moves it for you.'}
+  hand-over: {title: Make leader, procedure: etcd-switchover, parameter: to, inputs: [{id: host, title: New leader, format: node}]}
   properties: {elsewhere: "Edit etcd's configuration on {nodes}, then redeploy the service."}
 
 actions:
@@ -233,13 +241,19 @@ actions:
   move-leader:
     title: Move the leadership to another member
     run: move_leader
-    check: |
-      leads=$(leading_id) || exit
-      [ -z "$leads" ] || die "This member still leads."
-      serves_reads
+    check: has_stepped_down
     hands-over: true
     takes-node-away: false
     repeatable: true
+  move-leader-to: {run: new_leader=$chosen; move_leader, check: has_stepped_down, hands-over: true, takes-node-away: false, repeatable: true}
+
+  name-member:
+    run: etcd_status | json_flatten | sed -n 's/.*header\.member_id=//p'
+    takes-node-away: false
+    repeatable: true
+  leads:
+    check: '[ -n "$(leading_id)" ] || die "This member does not lead."'
+    check-timeout: 5 s
 
   install: {title: Install the package and restart etcd, check: is_healthy}
   roll-back: {check: is_healthy}

@@ -305,7 +305,7 @@ patroni_service() (
     'Commit=' || current_setting('synchronous_commit'), 'ReadOnly=' || current_setting('default_transaction_read_only'),
     'Synchronous=' || (select count(*) from pg_stat_replication where sync_state in ('sync', 'quorum')),
     'Free=' || current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - $clients,
-    'Clients=' || $clients, 'Limit=' || current_setting('max_connections'),
+    'Standby=' || pg_is_in_recovery(), 'Clients=' || $clients, 'Limit=' || current_setting('max_connections'),
     'Fresh=' || (pg_last_xact_replay_timestamp() > now() - interval '$fresh_seconds s'), 'Waiting=' || (select min(pid) $waiting)])") ||
     { [ -e "$data/postmaster.pid" ] || printf '%s\n' "Error=$(postgres_error)"; exit 1; }
   printf '%s\n' "$facts"
@@ -392,19 +392,49 @@ patroni_probe() (
 )
 
 # Prints the name of the best replica that streams from this primary, confirms that it is in sync, and accepts connections.
-# A busy replica may need a moment.
+# A busy replica may need a moment. $new_leader limits the choice to one.
 patroni_successor() (
   wait_seconds=10
   deadline=$(($(date +%s) + wait_seconds))
   patroni_read || bin=/nonexistent
   until streaming=$(patroni_followers "$endpoint") &&
     patroni_members | grep '^[12] ' | while read -r _ _ url address name; do
+      [ "${new_leader:-$name}" = "$name" ] || continue
       if printf '%s\n' "$streaming" | grep -qxFe "$name" && patroni_in_sync "$url" &&
         { [ ! -x "$bin/pg_isready" ] || postgres_accepts "$address" 2 >&2; }; then printf '%s\n' "$name"; break; fi
     done | grep .; do
-    [ "$(date +%s)" -lt "$deadline" ] || die "No replica is in sync, accepts connections and is allowed to take over. The primary was left alone."
+    [ "$(date +%s)" -lt "$deadline" ] || die "No replica${new_leader:+ named $new_leader} is in sync, accepts connections and is allowed to take over. The primary was left alone."
     sleep 1
   done
+)
+
+# patronictl exits with 0 when it is refused.
+# A delayed replica reconnects only when it has replayed what it has, so those that are no candidates get 30 s to follow.
+patroni_switchover() (
+  [ "$kind" != witness ] || exit 0
+  status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
+  [ "$status" = 200 ] || { echo "This node is no longer the primary."; exit 0; }
+  postgres_checkpoint
+  all=$(patroni_members)
+  candidate=$(patroni_successor)
+  result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 5-)" --candidate "$candidate" --force 2>&1) || true
+  printf '%s\n' "$result"
+  echo "$result" | grep -qi 'Successfully switched over\|falling back to DCS' # the check decides
+  deadline=$(($(date +%s) + 30))
+  until patroni_settled 3 2>/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do sleep 1; done
+)
+
+patroni_check_candidate() (
+  [ "$kind" != witness ] || die "A witness has no database."
+  all=$(patroni_members)
+  rank=$(printf '%s\n' "$all" | while read -r rank _ _ _ name; do [ "$name" != "$member_name" ] || echo "$rank"; done)
+  case $rank in
+    0) die "This node is already the primary." ;;
+    1) ;;
+    2) ! printf '%s\n' "$all" | grep -q '^1 ' || die "In synchronous mode, only a synchronous standby can take over." ;;
+    3) die "Its tags bar this replica from taking over." ;;
+    *) fail_unknown "Patroni does not list the member $member_name." ;;
+  esac
 )
 
 # Only a container has an excuse for not trying the successor's port.

@@ -103,6 +103,8 @@ poll:
     | (first($members[] | select(.role | IN("leader", "standby_leader"))) // {}) as $leader
     | .host.pairs as $host | (.voters.pairs // {}) as $list | ([$host.Nodes // "" | scan("\\S+")] | length) as $listed
     | ($status.state == "running" and ($status.role | IN("master", "primary", "standby_leader"))) as $leads
+    # PostgreSQL goes on taking writes when its Patroni is frozen or has been killed.
+    | ($status.state == null and $sql.Standby == "false") as $orphan
     | (($settings.kind | test("delayed")) and ($leads | not)) as $delayed
     | ($settings.kind | test("database") | not) as $hasEtcd
     | (if $status.replication_state then $status.replication_state == "streaming" else $host.Receiver != null end) as $streams
@@ -158,7 +160,7 @@ poll:
             and any($members[]; .name == $name and .role == "replica") then "It is not a synchronous standby."
           else null end) as $unfit
     | {ready: ($database == null and $store == null),
-       serving: (if $fault then false elif $sql.Commit and $database == null and ($delayed | not) then true else null end),
+       serving: (if $fault then false elif $orphan or ($sql.Commit and $database == null and ($delayed | not)) then true else null end),
        servingReason: $fault,
        canTakeOver: ($unfit == null),
        takeOverReason: $unfit,
@@ -170,7 +172,7 @@ poll:
        figures: [{title: "Connections", value: $sql.Clients, of: $sql.Limit},
                  {title: "Replication lag", value: (if $leader.name and $status.state == "running" and ($strayed | not) then $lag else null end), unit: "bytes"}],
        version: $status.patroni.version,
-       leader: $leads,
+       leader: ($leads or $orphan),
        kind: (if $leads | not then null elif $hasEtcd then "member" else "database" end),
        roles: [(select($database == null and $status.role == "replica" and ($delayed | not)) | "replica in sync"), (select($health == "true") | "etcd member")],
        cluster: ($status.database_system_identifier | strings // null),
@@ -282,6 +284,11 @@ preflight:
     run: patroni_check_successor
     cure: Let a replica catch up, open its port, or remove its tag nofailover or noloadbalance.
     before: [hand-over]
+  candidate:
+    title: The chosen node can become the primary
+    run: patroni_check_candidate
+    cure: Choose another replica.
+    before: [name-member]
   long-transactions:
     title: No long transaction would be aborted
     run: patroni_needs_database; postgres_no_long_transactions
@@ -343,14 +350,22 @@ preflight:
     severity: info
 
 recovery:
+  - title: Stop the primary whose Patroni does not run
+    text: >-
+      What it commits is lost when it rejoins. On the primary that is not ready, run "systemctl kill --signal KILL patroni", which also ends
+      PostgreSQL. Copy its data folder if you need those writes, and then start Patroni.
+    when: [two-owners]
   - title: Restore the quorum of Patroni's store
     text: >-
       Without its store, Patroni demotes the primary. Start the stopped members. If the store lost its data, start Patroni on the last
       primary first: a node with an empty data folder would create a new database.
-    when: [no-owner]
+    when: [no-majority]
   - title: End the maintenance mode
     text: While it is paused, Patroni elects no leader and does not start PostgreSQL. Run "patronictl resume".
     when: [paused]
+  - title: Wait for Patroni's failover
+    text: Its store has quorum. Unless Patroni is paused, it promotes a replica when the leader lock expires, by default within 30 s.
+    when: [election]
   - title: Remove what blocks the clients
     text: >-
       Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with
@@ -358,7 +373,7 @@ recovery:
     when: [not-serving]
   - title: Promote a replica
     text: >-
-      If the primary cannot return, make sure that it is off, and run "patronictl failover" with the most advanced replica. Writes that
+      If Patroni does not fail over and the primary cannot return, make sure that it is off, and run "patronictl failover" with the most advanced replica. Writes that
       have not reached it are lost.
     when: [no-owner]
   - title: Find out why the node is not ready
@@ -379,7 +394,7 @@ properties:
 
 tasks:
   apply-settings: {title: Apply pending settings, page: services, procedure: patroni-apply-settings}
-  hand-over: {elsewhere: 'Run "patronictl switchover" on {node}. Every rolling procedure switches over for you.'}
+  hand-over: {title: Make primary, procedure: patroni-switchover, parameter: to, inputs: [{id: host, title: New primary, format: node}]}
   member-add: {elsewhere: "Start Patroni on the new host with the cluster's scope and a name of its own. Then add the host to this connection."}
   member-remove: {elsewhere: "Stop and disable Patroni on that replica, and remove its etcd member if it has one. Then remove the host from this connection."}
   backup: {elsewhere: "Use pgBackRest, Barman or pg_basebackup."}
@@ -400,26 +415,17 @@ actions:
       [ "$running" = "$installed" ] || die "A restart would change ${program##*/} from $running to $installed. Use ${program##*/}-upgrade."
     check-timeout: 10 s
 
-  # patronictl exits with 0 when it is refused.
-  # A delayed replica reconnects only when it has replayed what it has, so those that are no candidates get 30 s to follow.
   switchover:
     title: Switch over to a replica that is in sync
-    run: |
-      [ "$kind" != witness ] || exit 0
-      status=$(patroni_api -o /dev/null -w '%{http_code}' --url "$endpoint/leader")
-      [ "$status" = 200 ] || { echo "This node is no longer the primary."; exit 0; }
-      postgres_checkpoint
-      all=$(patroni_members)
-      candidate=$(patroni_successor)
-      result=$(patroni_ctl switchover --leader "$(printf '%s\n' "$all" | grep '^0 ' | cut -d ' ' -f 5-)" --candidate "$candidate" --force 2>&1) || true
-      printf '%s\n' "$result"
-      echo "$result" | grep -qi 'Successfully switched over\|falling back to DCS' # the check decides
-      deadline=$(($(date +%s) + 30))
-      until patroni_settled 3 2>/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do sleep 1; done
+    run: patroni_switchover
     check: '[ "$kind" = witness ] || patroni_settled 2'
     check-timeout: 3 min
     hands-over: true
     takes-node-away: false
+  switchover-to: {run: new_leader=$chosen; patroni_switchover, check: patroni_settled 2, check-timeout: 3 min, hands-over: true, takes-node-away: false}
+
+  name-member: {run: 'printf "%s\n" "$member_name"', takes-node-away: false, repeatable: true}
+  leads: {check: 'patroni_leads || die "This node is not the primary."', check-timeout: 5 s}
 
   install:
     title: Install the packages and restart Patroni

@@ -2,6 +2,7 @@
 // What happened to nodes, and what needs a person: the two lists that every page shows.
 #include "tests/support/Test.h"
 
+#include "core/service/alert/AlertCommand.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/IncidentStates.h"
 #include "core/service/alert/NodeNeeds.h"
@@ -67,6 +68,58 @@ protected:
     std::map<NodeId, store::LastKnown> known;
     std::unique_ptr<Timeline> timeline;
 };
+
+TEST_F(Watched, AChangeOfLeaderIsAnEventWithItsInterruption)
+{
+    auto nodes = threeNodes();
+    see(nodes);
+    std::swap(nodes[0].leader, nodes[1].leader);
+    see(nodes);
+    nodes[1].leader = false;
+    see(nodes, Seconds(4));
+    nodes[2].leader = true;
+    see(nodes, Seconds(5));
+    restart();
+    QStringList events;
+    for (const Outage& outage : outages()) {
+        if (!outage.isOfCluster()) {
+            events.append(textOf(outage, clock.now()).english());
+        }
+    }
+    EXPECT_EQ(
+        events,
+        (QStringList{
+            text("The leader changed from node-1 to node-2"),
+            text("The leader changed from node-2 to node-3, after an interruption of up to 9 s")}));
+    EXPECT_EQ(timeline->outageOf(fixtures::gatewayProd().identity.id, NodeId{text("node-3")}),
+              nullptr);
+}
+
+TEST_F(Watched, SilentNodesAndASurvivorThatDoesNotServeAreAnOutage)
+{
+    const Attention attention(clusters, runs, clock);
+    ClusterIdentity identity = fixtures::gatewayProd().identity;
+    identity.environment = Environment::Test;
+    const auto needsWith = [&](NodeState survivor) {
+        auto nodes = threeNodes();
+        for (NodeFixture& node : nodes) {
+            node = {.name = node.name,
+                    .state = survivor,
+                    .reachable = node.name == u"node-3",
+                    .seenByPeers = PeerState::Unknown};
+        }
+        ClusterStatus status = fixtures::makeStatus(identity, nodes, clock.now());
+        status.assessedAt += Seconds(10);
+        clusters.at(0).setStatus(status);
+        return attention.needs();
+    };
+    EXPECT_TRUE(needsWith(NodeState::Ready).empty()) << "the others may only be cut from us";
+    const std::vector<Need> needs = needsWith(NodeState::NotReady);
+    ASSERT_EQ(needs.size(), 1U);
+    EXPECT_EQ(alertFacts({needs.front()})[u"kind"], text("not-serving"));
+    EXPECT_EQ(needs.front().text.english(),
+              text("node-3 responds, but does not serve. node-1 and node-2 cannot be reached."));
+}
 
 TEST_F(Watched, ANodeThatGoesDownAndComesBackIsOneOutageWithWitnesses)
 {

@@ -57,9 +57,18 @@ protected:
         alerts.reset();
         net::TrustPolicy trust;
         trust.authorities = {authority.certificate()};
-        alerts = std::make_unique<Alerts>(attention, *store, keychain,
-                                          std::make_shared<SystemClock>(), trust);
+        alerts = std::make_unique<Alerts>(attention, *store, keychain, alertClock, trust);
         wanted.emplace(alerts.get(), &Alerts::wanted);
+    }
+    /// What the watch lock's timer does.
+    void followUpFor(Millis time)
+    {
+        for (Millis passed{0}; passed < time; passed += Seconds(5)) {
+            alertClock->advance(Seconds(5));
+            alerts->followUp(
+                [this](const Need& need) { return hasRecovered(need, *clusters.at(0).status()); });
+        }
+        ASSERT_TRUE(test::waitFor(alerts->delivered()));
     }
     bool isOnDisk(const char* word)
     {
@@ -88,6 +97,7 @@ protected:
     const test::TestAuthority authority{text("Hooks")};
     test::TempDir folder;
     ManualClock clock{fixtures::sceneTime()};
+    std::shared_ptr<ManualClock> alertClock = std::make_shared<ManualClock>(SystemClock().now());
     fixtures::FixtureRegistry clusters{{fixtures::gatewayProd()}};
     fixtures::FixtureRunService runs;
     Attention attention{clusters, runs, clock};
@@ -125,6 +135,137 @@ TEST_F(AlertsTest, ALostMajorityReachesCommandAndWebhookOnce)
     EXPECT_EQ(problem(), nullptr);
 }
 
+class PagedAlerts : public AlertsTest {
+protected:
+    void SetUp() override
+    {
+        AlertsTest::SetUp();
+        server.onRequest([this](const test::FakeRequest&, QSslSocket* socket) {
+            test::FakeServer::answer(socket, status, {});
+        });
+        ASSERT_TRUE(alerts->setSettings({.command = keeper(),
+                                         .webhook = server.url(text("/v2/enqueue")).toString(),
+                                         .format = WebhookFormat::PagerDuty,
+                                         .routingKey = QString(32, u'k')}));
+        test::drainEvents();
+    }
+    [[nodiscard]] QStringList sent(const char* field) const
+    {
+        QStringList values;
+        for (const test::FakeRequest& request : server.requests()) {
+            values.append(QJsonDocument::fromJson(request.body)[text(field)].toString());
+        }
+        return values;
+    }
+    [[nodiscard]] QString actions() const { return sent("event_action").join(u' '); }
+
+    test::FakeServer server{authority.issue()};
+    int status = 202;
+};
+
+TEST_F(PagedAlerts, AnIncidentClosesOnlyWhenTheClusterIsSeenToServe)
+{
+    loseMajority();
+    followUpFor(Seconds(5));
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    followUpFor(Seconds(10));
+    loseMajority();
+    followUpFor(Seconds(5));
+    EXPECT_EQ(actions(), u"trigger") << "a moment of service ends nothing";
+    ClusterStatus unseen = fixtures::gatewayProdCutOff();
+    unseen.identity.environment = Environment::Test;
+    clusters.at(0).setStatus(unseen);
+    followUpFor(Seconds(120));
+    EXPECT_EQ(actions(), u"trigger") << "nor does the loss of sight";
+
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    followUpFor(Seconds(20));
+    ASSERT_EQ(actions(), u"trigger resolve");
+    EXPECT_EQ(sent("dedup_key").at(1), sent("dedup_key").at(0));
+    EXPECT_TRUE(folder.read(text("done")).contains(R"("kind":"majority-lost")"))
+        << "a released script is not told";
+
+    loseMajority();
+    followUpFor(Seconds(5));
+    EXPECT_EQ(actions(), u"trigger resolve trigger");
+    alerts->reportResolved();
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    followUpFor(Seconds(20));
+    const QJsonObject facts = QJsonDocument::fromJson(folder.read(text("done"))).object();
+    EXPECT_EQ(facts[u"kind"], text("resolved"));
+    EXPECT_EQ(facts[u"resolved"], QJsonValue(true));
+    EXPECT_EQ(facts[u"resolves"], text("majority-lost"));
+    EXPECT_TRUE(folder.read(text("environment")).contains("QUORATE_ALERT_RESOLVED=true\n"));
+}
+
+TEST_F(PagedAlerts, TheNextProcessNeitherRepeatsNorForgetsAnIncident)
+{
+    loseMajority();
+    followUpFor(Seconds(600));
+    make();
+    test::drainEvents();
+    followUpFor(Seconds(5));
+    EXPECT_EQ(actions(), u"trigger");
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    make();
+    followUpFor(Seconds(20));
+    ASSERT_EQ(actions(), u"trigger resolve");
+    EXPECT_EQ(sent("dedup_key").at(1), sent("dedup_key").at(0));
+}
+
+TEST_F(PagedAlerts, AfterAnHourWithoutAWatcherTheSameTroubleIsNews)
+{
+    loseMajority();
+    followUpFor(Seconds(5));
+    alertClock->advance(std::chrono::hours(1));
+    make();
+    test::drainEvents();
+    followUpFor(Seconds(5));
+    EXPECT_EQ(actions(), u"trigger trigger");
+}
+
+TEST_F(PagedAlerts, AProcessThatStandsByOnlyNotifies)
+{
+    alerts->standBy();
+    loseMajority();
+    followUpFor(Seconds(120));
+    EXPECT_EQ(wanted->count(), 1);
+    EXPECT_EQ(actions(), u"");
+    alerts->takeOver();
+    test::drainEvents();
+    followUpFor(Seconds(5));
+    EXPECT_EQ(actions(), u"trigger") << "the other process had not sent it";
+}
+
+TEST_F(PagedAlerts, SettingsThatAnotherProcessSavesApplyAtOnce)
+{
+    Alerts window(*store, keychain, alertClock);
+    ASSERT_TRUE(window.setSettings(
+        {.webhook = server.url(text("/chat")).toString(), .format = WebhookFormat::Slack}));
+    test::drainEvents();
+    followUpFor(Seconds(5));
+    loseMajority();
+    followUpFor(Seconds(5));
+    clusters.at(0).setStatus(fixtures::gatewayProd());
+    followUpFor(Seconds(20));
+    ASSERT_EQ(server.requests().size(), 2U);
+    EXPECT_TRUE(
+        sent("text").at(1).contains(text(": Resolved: Quorum lost. The alert was open for")));
+    EXPECT_FALSE(QFile::exists(folder.path(text("done"))));
+}
+
+TEST_F(PagedAlerts, WhatTheWebhookRefusedIsPostedAgain)
+{
+    status = 400;
+    loseMajority();
+    followUpFor(Seconds(5));
+    status = 202;
+    followUpFor(Seconds(60));
+    followUpFor(Seconds(120));
+    EXPECT_EQ(actions(), u"trigger trigger");
+    EXPECT_EQ(problem(), nullptr);
+}
+
 TEST_F(AlertsTest, AWebhookMayHaveACertificateFromTheCompanysCa)
 {
     const test::TestAuthority company{text("Company")};
@@ -146,7 +287,7 @@ TEST_F(AlertsTest, WhatNodesSayIsNoArgumentAndBreaksNoLine)
     Need need;
     need.clusterName = text("a\nQUORATE_ALERT_KIND=x $(touch \"$1/hurt\")");
     need.title = text("`touch hurt`");
-    ASSERT_TRUE(test::waitFor(runAlertCommand(keeper(), need, alerts.get())));
+    ASSERT_TRUE(test::waitFor(runAlertCommand(keeper(), {need}, alerts.get())));
     EXPECT_FALSE(QFile::exists(folder.path(text("hurt"))));
     EXPECT_EQ(folder.read(text("done")).count('\n'), 1);
     EXPECT_FALSE(folder.read(text("environment")).contains("\nQUORATE_ALERT_KIND=x"));
@@ -227,6 +368,7 @@ TEST_F(AlertsTest, TheOnlyNodeMayGoWithoutAnAlarmWhenItWasOurOrder)
 
 TEST_F(AlertsTest, WhatWaitedBeforeTheStartIsToldAfterIt)
 {
+    alerts.reset();
     loseMajority();
     make();
     EXPECT_EQ(wanted->count(), 0) << "nobody could have shown it yet";

@@ -183,23 +183,6 @@ void planTask(Session& session, const service::PlanRequest& request)
         });
 }
 
-void withTasks(
-    Session& session,
-    const std::function<void(service::ClusterService&, const std::vector<systems::Task>&)>& use)
-{
-    session.withCluster([&session, use](service::ClusterService& cluster) {
-        // This reports a definition that cannot be used.
-        session.whenReady<bool>(cluster.platform().prepare({}), [&session, &cluster, use](bool) {
-            const auto tasks = service::tasksOf(cluster, session.services().upgrades());
-            tasks.empty() ? session.endWith(
-                makeError(ErrorKind::Validation, QStringLiteral("not-offered"),
-                          Text::tr("Only a cluster with a system definition has a list of tasks"),
-                          Text::tr("See quoratectl --help")))
-                          : use(cluster, tasks);
-        });
-    });
-}
-
 void listTasks(Session& session)
 {
     withTasks(session, [&session](service::ClusterService&,
@@ -260,6 +243,23 @@ void startNamedTask(Session& session)
 }
 
 } // namespace
+
+void withTasks(
+    Session& session,
+    const std::function<void(service::ClusterService&, const std::vector<systems::Task>&)>& use)
+{
+    session.withCluster([&session, use](service::ClusterService& cluster) {
+        // This reports a definition that cannot be used.
+        session.whenReady<bool>(cluster.platform().prepare({}), [&session, &cluster, use](bool) {
+            const auto tasks = service::tasksOf(cluster, session.services().upgrades());
+            tasks.empty() ? session.endWith(
+                makeError(ErrorKind::Validation, QStringLiteral("not-offered"),
+                          Text::tr("Only a cluster with a system definition has a list of tasks"),
+                          Text::tr("See quoratectl --help")))
+                          : use(cluster, tasks);
+        });
+    });
+}
 
 void refuseTask(Session& session, service::ClusterService& cluster, const systems::TaskSpec& task)
 {

@@ -21,4 +21,9 @@ void addTaskOptions(CommandSpec& command);
 /// "quoratectl node reboot"
 [[nodiscard]] QString commandFor(const systems::Task& task);
 
+/// Calls `use` with the cluster's tasks, or ends the session if it has none.
+void withTasks(
+    Session& session,
+    const std::function<void(service::ClusterService&, const std::vector<systems::Task>&)>& use);
+
 } // namespace quorate::ctl

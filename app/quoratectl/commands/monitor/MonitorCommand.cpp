@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/RunAlerts.h"
+#include "app/quoratectl/Signals.h"
+#include "app/quoratectl/commands/meter/MeterOptions.h"
+#include "app/quoratectl/commands/monitor/MetricsFile.h"
+#include "core/service/UsageRecorder.h"
+#include "core/service/alert/AlertCommand.h"
+#include "core/service/alert/Alerts.h"
+#include "core/service/alert/WatchLock.h"
+
+#include <QSettings>
+
+namespace quorate::ctl {
+namespace {
+
+void printAlert(Session& session, const service::Alert& alert)
+{
+    if (session.arguments().json()) {
+        printJson(service::alertFacts(alert));
+    } else {
+        print(Text::layout("%1 %2").arg(toIso(session.now()), wholeText(asShown(alert))));
+    }
+}
+
+void sayWatching(Session& session)
+{
+    const std::size_t count = session.services().clusters().clusters().size();
+    printError(
+        session.services().watchLock().isHeld()
+            ? Text::tr("Watching %n clusters.", "Watching %n cluster.", count)
+            : Text::tr("Standing by. Another monitor or a window sends the alerts until it ends."));
+}
+
+/// Where the window would record it, because the two take over from each other.
+void recordUsage(Session& session)
+{
+    const QSettings window(session.services().home() + QLatin1String("/window.ini"),
+                           QSettings::IniFormat);
+    const QString shared = window.value(service::kUsageDatabaseSetting).toString();
+    service::UsageRecorder& usage = session.services().usage();
+    usage.setPlace(shared.isEmpty() || session.arguments().has("--database")
+                       ? usagePlace(session.arguments())
+                       : shared);
+    usage.keepRecording();
+}
+
+/// Only the first failure ends the monitor: it is likely to be a wrong path.
+Result<void> keepWritingMetrics(Session& session)
+{
+    auto* file =
+        new MetricsFile(session.services(), session.arguments().value("--metrics"), &session);
+    QObject::connect(&session.services().watchLock(), &service::WatchLock::tried, file,
+                     [file, hasFailed = false]() mutable {
+                         const Result<void> written = file->write();
+                         if (!std::exchange(hasFailed, !written) && !written) {
+                             reportError(written.error());
+                         }
+                     });
+    return file->write();
+}
+
+void monitor(Session& session)
+{
+    service::Services& services = session.services();
+    if (session.arguments().has("--cluster")) {
+        session.endWith(usage(Text::tr("The monitor watches all connected clusters"),
+                              Text::tr("Leave out --cluster")));
+        return;
+    }
+    services.setPrompter({}); // nobody is there to answer
+    service::Alerts& alerts = services.alerts();
+    alerts.reportResolved();
+    const auto started = setUpAlerts(session, alerts).and_then([&session] {
+        return session.arguments().has("--metrics") ? keepWritingMetrics(session) : Result<void>();
+    });
+    if (!started) {
+        session.endWith(started.error());
+        return;
+    }
+    QObject::connect(&alerts, &service::Alerts::reported, &session,
+                     std::bind_front(printAlert, std::ref(session)));
+    services.certificates().watch();
+    recordUsage(session);
+    const auto say = [&session] { sayWatching(session); };
+    QObject::connect(&services.watchLock(), &service::WatchLock::takenOver, &session, say);
+    QObject::connect(&services.clusters(), &service::ClusterRegistry::clustersChanged, &session,
+                     say);
+    say();
+    QObject::connect(new Signals(&session), &Signals::interrupted, &session,
+                     [&session] { endAfterAlerts(session, kDone); });
+}
+
+} // namespace
+
+Commands monitorCommands()
+{
+    return {{"monitor",
+             "",
+             Text::tr("Watch all connected clusters and send alerts until stopped"),
+             {{"--metrics", "FILE", Text::tr("keep writing Prometheus metrics to this file")},
+              {"--database", "URL",
+               Text::tr("use a shared database: postgresql://user@host/database")}},
+             inSession(monitor)}};
+}
+
+} // namespace quorate::ctl

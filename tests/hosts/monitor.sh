@@ -1,0 +1,109 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Alerts and metrics without a window, judged by what the hosts do.
+source "$(dirname "$0")/lib.sh"
+
+readonly alert_seconds=45 resolve_seconds=60
+
+alerts() { jq -rs 'map(.kind + (.resolves | if . then ":" + . else "" end)) | join(" ")' "$folder/alerts"; }
+has_alerted() { [[ " $(alerts) " == *" $1 "* ]]; }
+has_metric() { grep -E -- "^quorate_$1" "$folder/quorate.prom"; }
+has_said() { grep -- "$2" "$1"; } # file pattern
+
+within() { # seconds what command…
+  local began=$SECONDS
+  await "${@:2}"
+  note "$2 took $((SECONDS - began)) s"
+  ((SECONDS - began <= $1)) || fail "that is more than $1 s"
+}
+
+start_monitor() {
+  : >>"$folder/alerts"
+  QUORATE_ALERT_COMMAND="tee -a $folder/alerts" ctl_start monitor "$@"
+}
+
+expect_valid_metrics() {
+  dpkg-deb --fsys-tarfile "$("$lab_script" download prometheus | grep /prometheus_)" | tar -x ./usr/bin/promtool
+  usr/bin/promtool check metrics <quorate.prom
+}
+
+# The survivor of three Galera hosts cannot tell whether the others are off.
+case_galera() {
+  local first
+  start_lab 3 galera
+  refused cannot-write monitor --metrics absent/quorate.prom
+  start_monitor --metrics "$folder/quorate.prom"
+  await "the monitor" has_said driver.log 'Watching 0 clusters'
+  connect galera --name 'shop "eu"'
+  await "the metrics" has_metric 'serving.cluster="shop \\"eu\\"". 1$'
+  await "the updates" has_metric 'pending_updates.*node="host-3"'
+  has_metric 'margin.* 1$'
+  expect_valid_metrics
+
+  first=$driver
+  mv driver.log first.log
+  start_monitor --metrics "$folder/quorate.prom"
+  await "the second monitor" has_said driver.log 'Standing by'
+  lab cut 2
+  lab cut 3
+  within "$alert_seconds" "the alert" has_alerted not-serving
+  exits 1 on 1 'mariadb -e "create database refused"'
+  await_status 3 'Bring back the hosts that do not respond'
+  await "the metrics" has_metric 'serving.* (0|NaN)$'
+
+  note "the second monitor takes over, and resolves the alert of the first"
+  kill -9 "$first"
+  await "the take-over" has_said driver.log 'Watching 1 cluster'
+  cut_ssh 1
+  sleep 30
+  expect_equal "the alerts after losing sight of the last host" "$(alerts)" not-serving
+  mend_ssh 1
+  lab mend 2
+  lab mend 3
+  await "the database" on 1 'mariadb -e "create database if not exists accepted"'
+  within "$resolve_seconds" "the resolution" has_alerted resolved:not-serving
+  expect_equal "the alerts of the outage" "$(alerts | grep -o '[a-z:]*not-serving' | xargs)" 'not-serving resolved:not-serving'
+  kill "$driver"
+  ctl_wait
+}
+
+# PostgreSQL goes on taking writes when its Patroni is frozen.
+case_patroni() {
+  local old new
+  start_lab 3 patroni
+  connect patroni
+  start_monitor
+  old=$(lab leader)
+  on "$old" 'systemctl kill -s STOP --kill-who=main patroni'
+  await "a second primary" has_writers 2
+  within "$alert_seconds" "the alert" has_alerted not-serving
+  has_said alerts 'Split brain'
+  await_status 2 'each claim the role "primary"'
+  expect_output 'Stop the primary whose Patroni does not run'
+
+  note "the advice is followed"
+  on "$old" 'systemctl kill --signal KILL patroni'
+  await "one primary" has_writers 1
+  on "$old" 'systemctl start patroni'
+  await_status 0
+  within "$resolve_seconds" "the resolution" has_alerted resolved:not-serving
+  new=$(lab leader)
+  expect_different "the primary" "$new" "$old"
+
+  note "an ordinary failover needs no repair"
+  lab off "$new"
+  await_status 3 "Wait for Patroni's failover"
+  expect_no_match "the store has quorum" 'Restore the quorum' "$output"
+  await_status 1
+  ctl_kill >/dev/null
+}
+
+has_writers() { # count
+  local host count=0
+  for host in $hosts; do
+    ! on "$host" "cd /; runuser -u postgres -- psql -Atc 'select pg_is_in_recovery()' | grep -x f" || count=$((count + 1))
+  done
+  ((count == $1))
+}
+
+run_case "$@"
