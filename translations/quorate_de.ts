@@ -19701,10 +19701,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Es wird geprüft, ob auf %1 alles wieder läuft</translation>
     </message>
     <message>
-        <source>%1, overriding %2</source>
-        <translation>%1, übergangen: %2</translation>
-    </message>
-    <message>
         <source>Nothing was changed. Correct this and try again</source>
         <translation>Es wurde nichts geändert. Beheben Sie das Problem, und versuchen Sie es erneut</translation>
     </message>
@@ -21671,10 +21667,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with &quot;patronictl edit-config&quot;; new writes then exist on only one host.</source>
         <translation>Starten Sie den Pooler oder einen synchronen Standby oder beenden Sie inaktive Sitzungen. Kann kein Standby zurückkehren, schalten Sie synchronous_mode_strict mit „patronictl edit-config“ aus; neue Daten liegen dann nur auf einem Host.</translation>
-    </message>
-    <message>
-        <source>If the primary cannot return, make sure that it is off, and run &quot;patronictl failover&quot; with the most advanced replica. Writes that have not reached it are lost.</source>
-        <translation>Kann der Primärknoten nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist, und führen Sie „patronictl failover“ mit dem aktuellsten Replikat aus. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
     </message>
     <message>
         <source>Restore the connection between the members, and to their gateways. Then check under System &gt; Clustering that every member is enabled and, in an active/passive pair, that one owns the VIP.</source>
@@ -26399,6 +26391,42 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Check their power and network. They may still serve if they are only cut off, so do not force a new cluster until you know that they are off.</source>
         <translation>Prüfen Sie ihre Stromversorgung und ihr Netzwerk. Wenn sie nur abgeschnitten sind, arbeiten sie möglicherweise weiter. Erzwingen Sie daher keinen neuen Cluster, bevor Sie wissen, dass sie ausgeschaltet sind.</translation>
+    </message>
+    <message>
+        <source>Wait for Patroni&apos;s failover</source>
+        <translation>Auf das Failover von Patroni warten</translation>
+    </message>
+    <message>
+        <source>Its store has quorum. Unless Patroni is paused, it promotes a replica when the leader lock expires, by default within 30 s.</source>
+        <translation>Sein Speicher hat ein Quorum. Sofern Patroni nicht pausiert ist, stuft es ein Replikat hoch, sobald die Leader-Sperre abläuft, standardmäßig binnen 30 s.</translation>
+    </message>
+    <message>
+        <source>If Patroni does not fail over and the primary cannot return, make sure that it is off, and run &quot;patronictl failover&quot; with the most advanced replica. Writes that have not reached it are lost.</source>
+        <translation>Wenn Patroni kein Failover ausführt und der Primärserver nicht zurückkehren kann, stellen Sie sicher, dass er ausgeschaltet ist, und führen Sie „patronictl failover“ mit dem aktuellsten Replikat aus. Schreibzugriffe, die es nicht erreicht haben, gehen verloren.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, overriding the checks %2</source>
+        <comment>%1, overriding the check %2</comment>
+        <translation>
+            <numerusform>%1, trotz der fehlgeschlagenen Prüfung %2</numerusform>
+            <numerusform>%1, trotz der fehlgeschlagenen Prüfungen %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No node is selected</source>
+        <translation>Kein Knoten ist ausgewählt</translation>
+    </message>
+    <message>
+        <source>Select a node in the table first</source>
+        <translation>Wählen Sie zuerst einen Knoten in der Tabelle aus</translation>
+    </message>
+    <message>
+        <source>Bring back the members that are not ready</source>
+        <translation>Die Mitglieder zurückholen, die nicht bereit sind</translation>
+    </message>
+    <message>
+        <source>Quorum returns by itself once a majority works again. Check each one&apos;s host, network and log, and restart a member that hangs.</source>
+        <translation>Das Quorum kehrt von selbst zurück, sobald eine Mehrheit wieder arbeitet. Prüfen Sie jeweils Host, Netzwerk und Log, und starten Sie ein hängendes Mitglied neu.</translation>
     </message>
 </context>
 <context>

@@ -72,7 +72,7 @@ case_reboot() {
   expect_equal "the boot" "$(boot_of 2)" "$before"
   refused not-whole node reboot host-2 --yes --override starts-at-boot
   expect_output 'pool.service is no longer running.*tcp/6432'
-  grep -rqa --exclude='*.log' 'overriding starts-at-boot' "$home" || fail "the activity does not record the override"
+  grep -rqa --exclude='*.log' 'overriding the check starts-at-boot' "$home" || fail "the activity does not record the override"
 }
 
 case_unpatched_host() {

@@ -221,6 +221,23 @@ case_sudo() {
   expect_third_refuses 'sudo failed on host-3.*locked'
 }
 
+# sudo-rs does not prompt again after a failure that pam_faillock has counted, and it counts a refused -n too.
+case_sudo_rs() {
+  start_hardened
+  configure_sshd 4 'MaxStartups 10'
+  on 1 'sudo -V 2>&1 | grep ^sudo-rs'
+  connect_typed
+  for _ in 1 2 3; do refused prompt-declined status </dev/null; done
+  expect_failed_logins 0
+  refused sudo-denied --password-stdin status <<<wrong
+  expect_output 'Check the password'
+  expect_failed_logins 1
+  ctl --password-stdin status <lab/password
+  on 3 "echo 'admin ALL=(ALL) NOPASSWD: /usr/bin/systemctl' >/etc/sudoers.d/admin"
+  expect_third_refuses 'may not run sh with sudo on host-3'
+  expect_failed_logins 0
+}
+
 case_passwords() {
   start_hardened
   configure_sshd 4 'MaxStartups 10'

@@ -64,12 +64,11 @@ patroni_successor() { echo db-2; }
 patroni_settled() { :; }
 patroni_ctl() { echo "$reply"; }
 STAND_INS
-  script=$(sed -n '/^  switchover:/,/^    check:/s/^      //p' "$definition")
   kind=member endpoint=
   reply='Could not switchover using Patroni api, falling back to DCS'
-  succeeds eval "$script"
+  succeeds patroni_switchover
   reply='Switchover failed, details: 412'
-  refuses 412 eval "$script"
+  refuses 412 patroni_switchover
 }
 
 test_rpm_that_refuses_another_series() {

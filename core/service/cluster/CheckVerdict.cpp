@@ -101,7 +101,9 @@ CheckFindings checkFindings(const std::vector<CheckResult>& results, Severity le
 Text titleWithOverrides(const Text& title, const QStringList& overrides)
 {
     return overrides.isEmpty() ? title
-                               : Text::tr("%1, overriding %2").arg(title, Text::list(overrides));
+                               : Text::tr("%1, overriding the checks %2",
+                                          "%1, overriding the check %2", overrides.size())
+                                     .arg(title, Text::list(overrides));
 }
 
 TextList checkNotices(const std::vector<CheckResult>& results)

@@ -205,6 +205,8 @@ recovery:
       While the others have quorum, use Nodes > Members or "quoratectl member reinitialise NODE". Its data is moved aside, and it
       gets a copy from the leader. Never restore a snapshot on one member alone.
     when: [diverged, data-lost, corrupt]
+  - title: Bring back the members that are not ready
+    text: Quorum returns by itself once a majority works again. Check each one's host, network and log, and restart a member that hangs.
   - title: Restore a snapshot
     text: >-
       Only if the cluster cannot be repaired. Every change since the snapshot is lost, so if a member still runs, create a backup
@@ -247,10 +249,7 @@ actions:
     repeatable: true
   move-leader-to: {run: new_leader=$chosen; move_leader, check: has_stepped_down, hands-over: true, takes-node-away: false, repeatable: true}
 
-  name-member:
-    run: etcd_status | json_flatten | sed -n 's/.*header\.member_id=//p'
-    takes-node-away: false
-    repeatable: true
+  name-member: {run: etcd_field header.member_id, takes-node-away: false, repeatable: true}
   leads:
     check: '[ -n "$(leading_id)" ] || die "This member does not lead."'
     check-timeout: 5 s

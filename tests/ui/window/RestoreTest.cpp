@@ -5,7 +5,11 @@
 #include "core/service/change/BackupChanges.h"
 #include "core/service/recovery/Remedies.h"
 #include "tests/fixtures/StoppedEtcd.h"
+#include "tests/fixtures/UnpatchedEtcd.h"
 #include "tests/support/TempDir.h"
+#include "ui/cluster/NodeActions.h"
+#include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
 
 namespace quorate::ui {
 namespace {
@@ -110,8 +114,33 @@ TEST_F(RestoreWindow, AFailedCheckCanBeOverridden)
     ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
     EXPECT_EQ(dialogs.confirmations.at(1).risks, QStringList(u"kv-2: An option is wrong."_qs));
     EXPECT_EQ(dialogs.confirmations.at(2).typedName, u"kv") << "it is confirmed again";
-    EXPECT_TRUE(dialogs.confirmations.at(2).title.endsWith(u", overriding configuration"));
+    EXPECT_TRUE(
+        dialogs.confirmations.at(2).title.endsWith(u", overriding the check configuration"));
     EXPECT_EQ(runs.started.front().overrides, dialogs.consents);
+}
+
+TEST_F(RestoreWindow, ATaskForOneNodeTakesTheSelectedOne)
+{
+    open(fixtures::runningEtcd());
+    fixtures::equipEtcd(clusters->at(0), upgrades, folder.write(test::text("a.db"), "data"));
+    find<QAction>("nodesPaneAction")->trigger();
+    test::drainEvents();
+    window->nodeActions().setNode({});
+    ASSERT_TRUE(press("task-node-restart"));
+    EXPECT_EQ(window->upgradePane().wizard(), nullptr) << "it would restart all of them";
+    EXPECT_EQ(dialogs.errors.size(), 1U);
+
+    window->nodeActions().setNode(u"kv-3"_qs);
+    ASSERT_TRUE(press("task-hand-over"));
+    ASSERT_NE(window->upgradePane().wizard(), nullptr);
+    EXPECT_EQ(window->upgradePane().wizard()->controller().parameter({.id = u"to"_qs}), u"kv-3");
+
+    find<QAction>("nodesPaneAction")->trigger();
+    window->nodeActions().setNode(u"kv-2"_qs);
+    ASSERT_TRUE(press("task-node-restart"));
+    const UpgradeController& restart = window->upgradePane().wizard()->controller();
+    EXPECT_EQ(restart.method()->id.value, u"etcd-restart");
+    EXPECT_EQ(restart.chosenNodes(), std::vector{NodeId{u"kv-2"_qs}});
 }
 
 TEST_F(RestoreWindow, ASilentHostMustBeNamed)
