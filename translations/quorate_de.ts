@@ -26800,7 +26800,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Also report resolved alerts to the command and a generic webhook</source>
-        <translation>Behobene Alarme auch an den Befehl und einen generischen Webhook melden</translation>
+        <translation>Behobene Alarme auch an den Befehl und einen allgemeinen Webhook melden</translation>
     </message>
 </context>
 <context>
@@ -29214,7 +29214,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
     <message>
         <source>Re&amp;boot…</source>
-        <translation>&amp;Neu starten…</translation>
+        <translation>Host &amp;neu starten…</translation>
     </message>
     <message>
         <source>&amp;Shut down…</source>

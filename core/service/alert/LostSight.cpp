@@ -4,13 +4,8 @@
 #include "core/quorum/Service.h"
 
 namespace quorate::service {
-namespace {
 
-constexpr Millis kLostSightAfter = Seconds(5); ///< docs/limits.md
-
-} // namespace
-
-QStringList respondersInOutage(const ClusterStatus& status)
+QStringList respondersInOutage(const ClusterStatus& status, Millis silentFor)
 {
     if (overallState(status.assessment) != quorum::ClusterState::Unknown) {
         return {};
@@ -25,9 +20,8 @@ QStringList respondersInOutage(const ClusterStatus& status)
             }
             names.append(node.name);
         } else if (node.isInClusterFile()) {
-            if (node.cannotBeAsked()
-                || status.assessedAt - node.failingSince.value_or(status.assessedAt)
-                       < kLostSightAfter) {
+            if (node.cannotBeAsked() || !node.failingSince
+                || status.assessedAt - *node.failingSince < silentFor) {
                 return {};
             }
             isAnySilent = true;

@@ -5,7 +5,10 @@
 
 namespace quorate::service {
 
-/// The nodes that respond, if none of them serves and the others have been silent for a while.
-[[nodiscard]] QStringList respondersInOutage(const ClusterStatus& status);
+inline constexpr Millis kLostSightAfter = Seconds(5); ///< for an alert; see docs/limits.md
+
+/// The nodes that respond, if none of them serves and the others have been silent for so long.
+[[nodiscard]] QStringList respondersInOutage(const ClusterStatus& status,
+                                             Millis silentFor = kLostSightAfter);
 
 } // namespace quorate::service

@@ -5,9 +5,9 @@
 #include "core/service/alert/PoolWatch.h"
 
 #include <QJsonObject>
+#include <QMap>
 
 #include <algorithm>
-#include <array>
 
 namespace quorate::service {
 namespace {
@@ -17,14 +17,16 @@ constexpr Millis kResolvedAfter = Seconds(15);
 constexpr std::size_t kOpenAlertsMax = 500;
 
 /// The kinds that have an end, with their stored names.
-constexpr std::array<std::pair<Need::Kind, QStringView>, 6> kLastingKinds{
-    {{Need::Kind::Run, u"run"},
-     {Need::Kind::Quorum, u"quorum"},
-     {Need::Kind::Node, u"node"},
-     {Need::Kind::Access, u"access"},
-     {Need::Kind::Certificate, u"certificate"},
-     {Need::Kind::Pool, u"pool"}}};
-using LastingKind = decltype(kLastingKinds)::value_type;
+const QMap<Need::Kind, QString>& lastingKinds()
+{
+    static const QMap<Need::Kind, QString> kinds{{Need::Kind::Run, u"run"_qs},
+                                                 {Need::Kind::Quorum, u"quorum"_qs},
+                                                 {Need::Kind::Node, u"node"_qs},
+                                                 {Need::Kind::Access, u"access"_qs},
+                                                 {Need::Kind::Certificate, u"certificate"_qs},
+                                                 {Need::Kind::Pool, u"pool"_qs}};
+    return kinds;
+}
 
 /// Needs that differ only in their threshold are about the same thing.
 QString subjectOfNeed(const Need& need)
@@ -40,16 +42,10 @@ OpenAlerts::OpenAlerts(const QJsonArray& saved)
 {
     for (const auto& value : saved) {
         const QJsonObject entry = value.toObject();
-        const QString name = entry[u"kind"].toString();
-        const auto* kind =
-            std::ranges::find(kLastingKinds, QStringView(name), &LastingKind::second);
-        if (kind == kLastingKinds.end()) {
-            continue;
-        }
         const auto since = fromIso(entry[u"since"].toString());
         m_entries.push_back(
             {.need = {.id = entry[u"id"].toString(),
-                      .kind = kind->first,
+                      .kind = lastingKinds().key(entry[u"kind"].toString(), Need::Kind::Other),
                       .cluster = ClusterId{entry[u"cluster"].toString()},
                       .clusterName = entry[u"clusterName"].toString(),
                       .severity = entry[u"isError"].toBool() ? Severity::Error : Severity::Warning,
@@ -64,9 +60,8 @@ QJsonArray OpenAlerts::toJson() const
 {
     QJsonArray saved;
     for (const auto& [need, overSince, isOwed] : m_entries) {
-        const auto* kind = std::ranges::find(kLastingKinds, need.kind, &LastingKind::first);
         saved.append(QJsonObject{{u"id"_qs, need.id},
-                                 {u"kind"_qs, kind->second.toString()},
+                                 {u"kind"_qs, lastingKinds().value(need.kind)},
                                  {u"cluster"_qs, need.cluster.value},
                                  {u"clusterName"_qs, need.clusterName},
                                  {u"isError"_qs, need.severity == Severity::Error},
@@ -87,8 +82,7 @@ std::vector<Need> OpenAlerts::needs() const
 
 void OpenAlerts::open(const Need& need)
 {
-    if (need.cluster.isEmpty()
-        || std::ranges::count(kLastingKinds, need.kind, &LastingKind::first) == 0) {
+    if (need.cluster.isEmpty() || !lastingKinds().contains(need.kind)) {
         return;
     }
     if (m_entries.size() >= kOpenAlertsMax) {

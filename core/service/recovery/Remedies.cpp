@@ -48,7 +48,7 @@ QStringList presentTroubles(const ClusterStatus& status)
             });
         ids.append(hasMajority ? kWhenElection : kWhenNoMajority);
     }
-    if (!respondersInOutage(status).isEmpty()) {
+    if (!respondersInOutage(status, Millis(0)).isEmpty()) {
         ids.append(kWhenUnseen);
     }
     if (!nodesToStart(status).empty()) {
