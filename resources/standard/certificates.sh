@@ -36,7 +36,9 @@ certificates_each() (
 pem_stage() (
   [ -d "${1%/*}/.quorate-swap" ] || mkdir -m 755 "${1%/*}/.quorate-swap" || exit
   cd "${1%/*}/.quorate-swap" && [ "$(stat -c %u .)" = "$(id -u)" ] &&
-    cat >"$2" && cp --attributes-only --preserve=all "$1" "$2" && touch "$2" && sync "$2" .
+    cat >"$2" && cp --attributes-only --preserve=all "$1" "$2" || exit
+  # The cp of uutils silently skips a source under /proc/PID/root.
+  chown --reference="$1" "$2" && chmod --reference="$1" "$2" && touch "$2" && sync "$2" .
 )
 
 # TARGET PATH. Replaces it with a link in one step.

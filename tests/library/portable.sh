@@ -94,6 +94,17 @@ test_certificate_swap() {
   equal "$(cat db.crt db.key | xargs)" 'new.crt new.key'
 }
 
+# The cp of uutils does nothing for a source in a container.
+test_certificate_mode() {
+  stand_in cp 'exit 0'
+  file=$work/db.pem key=$work/db.pem
+  echo old >db.pem
+  echo new >new.pem
+  chmod 440 db.pem
+  succeeds pem_swap new.pem
+  equal "$(stat -c %a db.pem) $(cat db.pem)" '440 new'
+}
+
 # Since 3.5.28, the status needs a user. etcdctl prints an empty list when it is refused.
 test_etcd_refuses_status() {
   stand_in etcdctl '[ "$ETCDCTL_USER" != root:secret ] || exec echo "[{\"Status\": 1}]"
