@@ -61,11 +61,14 @@ void sendTestAlert(Session& session)
 
 } // namespace
 
-Result<void> setUpAlerts(Session& session, service::Alerts& alerts)
+Result<void> setUpAlerts(Session& session, service::Alerts& alerts, bool isUnattended)
 {
     QObject::connect(&alerts, &service::Alerts::failed, &session, warnOfAlerts);
-    return useAlertVariables(alerts).map(
-        [&alerts] { checkAlertChannel(alerts.settings()).or_else(warnOfAlerts); });
+    return useAlertVariables(alerts).map([&] {
+        if (isUnattended) {
+            checkAlertChannel(alerts.settings()).or_else(warnOfAlerts);
+        }
+    });
 }
 
 void announceRuns(Session& session)
@@ -75,14 +78,7 @@ void announceRuns(Session& session)
                                                 const service::RunViewPtr& now) mutable {
         service::Alerts& alerts = session.services().runAlerts();
         if (!std::exchange(isSetUp, true)) {
-            QObject::connect(&alerts, &service::Alerts::failed, &session, warnOfAlerts);
-            const auto usable = useAlertVariables(alerts).and_then([&] {
-                return now->waitsUntil && !before ? checkAlertChannel(alerts.settings())
-                                                  : Result<void>();
-            });
-            if (!usable) {
-                warnOfAlerts(usable.error());
-            }
+            setUpAlerts(session, alerts, now->waitsUntil && !before).or_else(warnOfAlerts);
         }
         alerts.announce(before, now);
     };

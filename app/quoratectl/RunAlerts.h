@@ -5,8 +5,9 @@
 
 namespace quorate::ctl {
 
-/// Applies QUORATE_ALERT_*, and prints a warning if there is no channel or an alert is not sent.
-[[nodiscard]] Result<void> setUpAlerts(Session& session, service::Alerts& alerts);
+/// Applies QUORATE_ALERT_*, and warns if an alert is not sent or unattended work has no channel.
+[[nodiscard]] Result<void> setUpAlerts(Session& session, service::Alerts& alerts,
+                                       bool isUnattended = true);
 /// Sends alerts for the runs that this process comes to drive.
 void announceRuns(Session& session);
 /// Ends the session once those alerts have been sent.

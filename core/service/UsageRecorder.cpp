@@ -4,6 +4,8 @@
 #include "core/metering/store/UsageStore.h"
 #include "core/service/cluster/KnownClusters.h"
 
+#include <QDir>
+
 namespace quorate::service {
 namespace {
 
@@ -30,6 +32,13 @@ Async<platform::UsageNews> usageSince(ClusterService& cluster, const QString& cu
 }
 
 } // namespace
+
+QString usagePlace(const QString& home, const QString& shared)
+{
+    return !shared.isEmpty() || home.isEmpty()
+               ? shared
+               : QDir::cleanPath(QDir(home).absoluteFilePath(QStringLiteral("usage.db")));
+}
 
 UsageRecorder::UsageRecorder(ClusterRegistry& clusters, const Clock& clock)
     : m_clusters(clusters)

@@ -11,6 +11,9 @@ inline constexpr Millis kRecordEvery = Seconds(30);
 /// The key in window.ini that names a shared database.
 inline constexpr QLatin1String kUsageDatabaseSetting("usageDatabase");
 
+/// The `shared` database, or else the file in the data folder. Empty if there is neither.
+[[nodiscard]] QString usagePlace(const QString& home, const QString& shared);
+
 struct RecordedUsage {
     qint64 begun = 0;
     qint64 ended = 0;

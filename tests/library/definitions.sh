@@ -10,7 +10,7 @@ use_definition() {
   mkdir library
   cp "$library"/*.sh library
   cat "$library/../systems/$1/functions.sh" - >library/zz.sh
-  definition=$library/../systems/$1/system.yaml library=$work/library
+  library=$work/library
 }
 
 # The service is a stand-in that reads $work/main.conf and the folder $work/parts.

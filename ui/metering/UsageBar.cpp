@@ -65,8 +65,7 @@ QString usagePlace(const UiContext& context)
 {
     const QString shared =
         context.settings != nullptr ? context.settings->value(kDatabase).toString() : QString();
-    return !shared.isEmpty() || context.home.isEmpty() ? shared
-                                                       : context.home + QStringLiteral("/usage.db");
+    return service::usagePlace(context.home, shared);
 }
 
 UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWidget* parent)

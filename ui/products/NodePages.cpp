@@ -2,12 +2,15 @@
 #include "ui/products/NodePages.h"
 
 #include "core/platform/feature/KeptBackups.h"
+#include "ui/cluster/NodeActions.h"
+#include "ui/cluster/TaskBar.h"
 #include "ui/products/BackupsPage.h"
 #include "ui/products/MembersPage.h"
 
 namespace quorate::ui {
 
-NodePages::NodePages(const UiContext& context, Pane* list, QWidget* parent)
+NodePages::NodePages(const UiContext& context, const NodeActions& nodes, Pane* list,
+                     QWidget* parent)
     : TabbedPane(context, "nodeTabs", parent)
 {
     addPage(
@@ -22,6 +25,9 @@ NodePages::NodePages(const UiContext& context, Pane* list, QWidget* parent)
         "members");
     addPage("backupsPage", tr("Backups"), new BackupsPage(context, this),
             offers<platform::KeptBackups>, "backups");
+    taskBar().setSelection([this, &nodes, list](const QString& input) {
+        return input == u"host" && list->isVisibleTo(this) ? nodes.node() : QString();
+    });
 }
 
 } // namespace quorate::ui

@@ -62,9 +62,18 @@ CleanupPage::CleanupPage(const UiContext& context, QWidget* parent)
     connect(&context.runs, &service::RunService::runChanged, this, &CleanupPage::refresh);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
             &CleanupPage::refresh);
-    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this,
-            &CleanupPage::refresh);
+    connect(&context.clusters, &service::ClusterRegistry::statusChanged, this, [this] {
+        if (!isHidden()) {
+            refresh();
+        }
+    });
     refresh();
+}
+
+void CleanupPage::showEvent(QShowEvent* event)
+{
+    refresh();
+    QWidget::showEvent(event);
 }
 
 void CleanupPage::refresh()

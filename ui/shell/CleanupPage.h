@@ -30,6 +30,9 @@ public:
 Q_SIGNALS:
     void runChosen(const quorate::RunId& id);
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
     void refresh();
 

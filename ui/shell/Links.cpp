@@ -103,17 +103,12 @@ void Links::openTask(const QString& id, const QString& subject)
     if (!subject.isEmpty() && !task->inputs.empty()) {
         given.parameters[task->inputs.front().id] = subject;
     } else if (task->page == u"nodes" && !task->inputs.empty()
-               && systems::namesNode(task->inputs.front())) {
-        const QString selected = m_window.nodeActions().node();
-        if (selected.isEmpty()) {
-            m_context.dialogs.showError(makeError(ErrorKind::Validation,
-                                                  QStringLiteral("node-unknown"),
-                                                  Text::tr("No node is selected"),
-                                                  Text::tr("Select a node in the table first")),
-                                        [] {});
-            return;
-        }
-        given.parameters[task->inputs.front().id] = selected;
+               && task->inputs.front().id == u"host") {
+        m_context.dialogs.showError(makeError(ErrorKind::Validation, QStringLiteral("node-unknown"),
+                                              Text::tr("No node is selected"),
+                                              Text::tr("Select a node in the table first")),
+                                    [] {});
+        return;
     }
     const auto request = service::requestFor(*task, given, *cluster->status());
     if (!request) {

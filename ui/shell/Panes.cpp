@@ -75,7 +75,8 @@ std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& no
     };
     add("overviewPane", Pane::tr("Overview"), "window", paneOfNodes<OverviewPane>(context, nodes));
     add("nodesPane", Pane::tr("Nodes"), "window", [&context, &nodes](QWidget* parent) {
-        return new NodePages(context, paneOfNodes<NodesPane>(context, nodes)(parent), parent);
+        return new NodePages(context, nodes, paneOfNodes<NodesPane>(context, nodes)(parent),
+                             parent);
     });
     add("upgradePane", Pane::tr("Upgrade"), "upgrade", plainPane<UpgradePane>(context));
     add("productsPane", Pane::tr("Products"), "products", plainPane<ProductsPane>(context));

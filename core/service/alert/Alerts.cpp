@@ -177,16 +177,16 @@ void Alerts::saveOpen()
 
 void Alerts::followUp(const OpenAlerts::IsOver& isOver)
 {
-    m_settings = storedSettings(m_store); // a window may have changed them
-    m_webhook.followStore();
     const TimePoint now = m_clock->now();
     const std::vector<Need> resolved = m_open.takeResolved(m_attention->needs(), isOver, now);
     for (const Need& need : resolved) {
         m_news.forget(need);
     }
-    if (m_isStandingBy) {
+    const bool isDue = !m_open.needs().empty() && now - m_followedUpAt >= kFollowUpInterval;
+    if (m_isStandingBy || (resolved.empty() && !isDue)) {
         return;
     }
+    rereadSettings();
     AlertSettings channels = settings();
     if (!channels.reportsResolved && !m_reportsResolved) { // a released script would page again
         channels.command.clear();
@@ -198,15 +198,19 @@ void Alerts::followUp(const OpenAlerts::IsOver& isOver)
         Q_EMIT reported({need, now});
         report({need, now}, channels);
     }
-    const bool isDue = !m_open.needs().empty() && now - m_followedUpAt >= kFollowUpInterval;
-    if (isDue || !resolved.empty()) {
-        saveOpen();
-        channels = settings();
-        channels.command.clear();
-        for (const Need& need : m_open.takeOwed()) {
-            report({need}, channels);
-        }
+    saveOpen();
+    channels = settings();
+    channels.command.clear();
+    for (const Need& need : m_open.takeOwed()) {
+        report({need}, channels);
     }
+}
+
+/// Another process may have changed them.
+void Alerts::rereadSettings()
+{
+    m_settings = storedSettings(m_store);
+    m_webhook.followStore();
 }
 
 Alerts::~Alerts() { m_stop.request_stop(); }
@@ -296,10 +300,14 @@ void Alerts::look()
     }
     for (const Need& need : fresh) {
         m_open.open(need);
+    }
+    if (!m_isStandingBy && !fresh.empty()) {
+        saveOpen();
+    }
+    for (const Need& need : fresh) {
         if (m_isStandingBy) {
             Q_EMIT wanted(need, settings());
         } else {
-            saveOpen();
             tell(need);
         }
     }
@@ -317,6 +325,7 @@ void Alerts::remind(const Text& text)
 
 void Alerts::tell(const Need& need)
 {
+    rereadSettings();
     const AlertSettings now = settings();
     Q_EMIT wanted(need, now);
     Q_EMIT reported({need});

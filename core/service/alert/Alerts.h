@@ -82,6 +82,7 @@ private:
     void look();
     void tell(const Need& need);
     void report(const Alert& alert, const AlertSettings& channels);
+    void rereadSettings();
     void saveOpen();
     void note(const Result<bool>& sent, const Text& title);
     [[nodiscard]] std::vector<Need> ownNeeds() const;

@@ -65,11 +65,13 @@ void PoolWatch::look()
                 this,
                 [this, id, name = service->status()->identity.name](
                     const Result<std::vector<platform::PoolLevel>>& levels) {
-                    std::vector<Need> needs =
-                        levels ? poolNeeds(*levels, id, name) : std::vector<Need>();
-                    m_known[id] = levels.has_value();
-                    if (needs != m_needs[id]) {
-                        m_needs[id] = std::move(needs);
+                    const std::vector<Need> before = needs(id);
+                    if (levels) {
+                        m_needs[id] = poolNeeds(*levels, id, name);
+                    } else {
+                        m_needs.erase(id);
+                    }
+                    if (needs(id) != before) {
                         Q_EMIT changed();
                     }
                 });

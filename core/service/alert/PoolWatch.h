@@ -24,10 +24,7 @@ public:
     /// Based on the last response; empty once the cluster stops responding.
     [[nodiscard]] std::vector<Need> needs(const ClusterId& cluster) const;
     /// Whether the last request got a response.
-    [[nodiscard]] bool knows(const ClusterId& cluster) const
-    {
-        return m_known.contains(cluster) && m_known.at(cluster);
-    }
+    [[nodiscard]] bool knows(const ClusterId& cluster) const { return m_needs.contains(cluster); }
     void look();
 
 Q_SIGNALS:
@@ -36,8 +33,7 @@ Q_SIGNALS:
 private:
     ClusterRegistry& m_clusters;
     QTimer m_timer;
-    std::map<ClusterId, std::vector<Need>> m_needs;
-    std::map<ClusterId, bool> m_known;
+    std::map<ClusterId, std::vector<Need>> m_needs; ///< of the clusters that have responded
 };
 
 } // namespace quorate::service

@@ -198,6 +198,31 @@ TEST_F(PagedAlerts, AnIncidentClosesOnlyWhenTheClusterIsSeenToServe)
     EXPECT_TRUE(folder.read(text("environment")).contains("QUORATE_ALERT_RESOLVED=true\n"));
 }
 
+TEST_F(PagedAlerts, CertificatesPoolsAndRunsAreResolvedButNotByTheirNextThreshold)
+{
+    const ClusterId id = fixtures::gatewayProd().identity.id;
+    const auto present = std::make_shared<std::vector<Need>>();
+    attention.addSource(
+        [present](const ClusterId& of) { return of.isEmpty() ? std::vector<Need>() : *present; });
+    const auto resolvedWith = [&](const std::map<QString, Need::Kind>& needs) {
+        present->clear();
+        for (const auto& [key, kind] : needs) {
+            present->push_back({.id = id.value + key, .kind = kind, .cluster = id, .title = key});
+        }
+        attention.look();
+        followUpFor(Seconds(25));
+        return sent("event_action").count(text("resolve"));
+    };
+    using enum Need::Kind;
+    EXPECT_EQ(resolvedWith({{text("/certificate/ab/30"), Certificate},
+                            {text("/pool/a"), Pool},
+                            {text("/run/1"), Run}}),
+              0);
+    EXPECT_EQ(
+        resolvedWith({{text("/certificate/ab/7"), Certificate}, {text("/pool/a/full"), Pool}}), 1);
+    EXPECT_EQ(resolvedWith({}), 5);
+}
+
 TEST_F(PagedAlerts, TheNextProcessNeitherRepeatsNorForgetsAnIncident)
 {
     loseMajority();

@@ -260,8 +260,6 @@ Commands meterCommands()
     const OptionSpec zoneOption{"--zone", "NAME",
                                 Text::tr("time zone for periods and for times without one, such as "
                                          "Europe/Berlin (default: this computer's)")};
-    const OptionSpec databaseOption{
-        "--database", "URL", Text::tr("use a shared database: postgresql://user@host/database")};
     const OptionSpec within{"--within", "MINUTES",
                             Text::tr("a denial is not a true denial if a licence was granted "
                                      "within this time (default: 10)")};
@@ -285,7 +283,7 @@ Commands meterCommands()
                     zoneOption,
                     {"--pseudonyms", "",
                      Text::tr("replace users, machines and addresses with pseudonyms")},
-                    databaseOption,
+                    kDatabaseOption,
                     csvOption,
                     pdfOption,
                     kOutputOption});
@@ -294,11 +292,11 @@ Commands meterCommands()
     return {
         {"meter import", "FILE",
          Text::tr("Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output"),
-         meterImportOptions(zoneOption, databaseOption), inZone(importUsage)},
+         meterImportOptions(zoneOption, kDatabaseOption), inZone(importUsage)},
         {"meter collect",
          "",
          Text::tr("Record the sessions of all clusters; run it every 1 to 5 minutes"),
-         {databaseOption},
+         {kDatabaseOption},
          inSession(collectUsage)},
         {"meter sessions", "", Text::tr("List sessions, or show totals with --by"),
          reporting(Text::tr("field to group sessions by, such as user or product"),
@@ -316,12 +314,12 @@ Commands meterCommands()
         {"meter keep",
          "[DAYS]",
          Text::tr("Show or set how many days detailed records are kept"),
-         {kYesOption, zoneOption, databaseOption},
+         {kYesOption, zoneOption, kDatabaseOption},
          onUsage(keep)},
         {"meter pools", "[POOL]",
          Text::tr(
              "Show, set or remove the number of licences in each pool, or delete a pool's usage"),
-         meterPoolOptions(licencesOption, {fromOption, zoneOption, databaseOption, csvOption,
+         meterPoolOptions(licencesOption, {fromOption, zoneOption, kDatabaseOption, csvOption,
                                            pdfOption, kOutputOption}),
          onUsage(pools)},
     };

@@ -6,6 +6,7 @@
 #include "core/metering/TimeText.h"
 #include "core/metering/store/PastImports.h"
 #include "core/service/Services.h"
+#include "core/service/UsageRecorder.h"
 
 #include <QDir>
 
@@ -20,8 +21,6 @@ namespace {
 using metering::Selection;
 using metering::Zone;
 using store::UsageStore;
-
-constexpr auto kUsageFile = "usage.db";
 
 /// Narrows the selected pools (all by default) to those of the given clusters.
 void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Selection& selection)
@@ -56,10 +55,8 @@ QStringList storedValues(const metering::Names& names, int field)
 
 QString usagePlace(const Arguments& arguments)
 {
-    return arguments.has("--database")
-               ? arguments.value("--database")
-               : QDir::cleanPath(
-                   QDir(arguments.home()).absoluteFilePath(QLatin1String(kUsageFile)));
+    return arguments.has("--database") ? arguments.value("--database")
+                                       : service::usagePlace(arguments.home(), {});
 }
 
 Result<std::unique_ptr<UsageStore>> openUsage(const Arguments& arguments)

@@ -14,6 +14,9 @@
 
 namespace quorate::ctl {
 
+inline const OptionSpec kDatabaseOption{
+    "--database", "URL", Text::tr("use a shared database: postgresql://user@host/database")};
+
 /// The store given with --database, or the file in the home folder.
 [[nodiscard]] QString usagePlace(const Arguments& arguments);
 [[nodiscard]] Result<std::unique_ptr<store::UsageStore>> openUsage(const Arguments& arguments);

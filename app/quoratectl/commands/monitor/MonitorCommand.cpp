@@ -39,9 +39,8 @@ void recordUsage(Session& session)
                            QSettings::IniFormat);
     const QString shared = window.value(service::kUsageDatabaseSetting).toString();
     service::UsageRecorder& usage = session.services().usage();
-    usage.setPlace(shared.isEmpty() || session.arguments().has("--database")
-                       ? usagePlace(session.arguments())
-                       : shared);
+    usage.setPlace(service::usagePlace(session.services().home(),
+                                       session.arguments().value("--database", shared)));
     usage.keepRecording();
 }
 
@@ -99,8 +98,7 @@ Commands monitorCommands()
              "",
              Text::tr("Watch all connected clusters and send alerts until stopped"),
              {{"--metrics", "FILE", Text::tr("keep writing Prometheus metrics to this file")},
-              {"--database", "URL",
-               Text::tr("use a shared database: postgresql://user@host/database")}},
+              kDatabaseOption},
              inSession(monitor)}};
 }
 
