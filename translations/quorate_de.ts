@@ -8967,10 +8967,6 @@
         <translation>„%2“ wurde nicht gestartet, weil %1 noch die führende Rolle hat</translation>
     </message>
     <message>
-        <source>Move the role to another node manually, then resume.</source>
-        <translation>Übertragen Sie die Rolle manuell auf einen anderen Knoten und setzen Sie den Lauf fort.</translation>
-    </message>
-    <message>
         <source>The run cannot continue safely</source>
         <translation>Der Lauf kann nicht sicher fortgesetzt werden</translation>
     </message>
@@ -19945,10 +19941,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Gestoppte Knoten starten</translation>
     </message>
     <message>
-        <source>Starts the service on every host that responds.</source>
-        <translation>Startet den Dienst auf jedem Host, der antwortet.</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is part of the quorum rule, which cannot be overridden</source>
         <translation>„%1“ gehört zur Quorumregel, die sich nicht übergehen lässt</translation>
     </message>
@@ -20343,10 +20335,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>the name of the cluster, to confirm a restore</source>
         <translation>der Clustername zur Bestätigung einer Wiederherstellung</translation>
-    </message>
-    <message>
-        <source>What to do, least destructive first:</source>
-        <translation>Maßnahmen, die schonendste zuerst:</translation>
     </message>
     <message>
         <source>Run a recovery procedure that status suggests</source>
@@ -21005,10 +20993,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Anfragen an die virtuelle Adresse</translation>
     </message>
     <message>
-        <source>Start the proxy, then keepalived</source>
-        <translation>Proxy starten, dann keepalived</translation>
-    </message>
-    <message>
         <source>Clear keepalived&apos;s fault</source>
         <translation>Fehlerzustand von keepalived beheben</translation>
     </message>
@@ -21019,10 +21003,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Move the address to a node that serves</source>
         <translation>Adresse auf einen funktionierenden Knoten verschieben</translation>
-    </message>
-    <message>
-        <source>Leave the address on one node</source>
-        <translation>Adresse auf nur einem Knoten belassen</translation>
     </message>
     <message>
         <source>The proxy keeps no data. The upgrade can be rolled back at any time.</source>
@@ -21593,16 +21573,8 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Erhöhen Sie zuerst quota-backend-bytes in der Konfiguration jedes Mitglieds.</translation>
     </message>
     <message>
-        <source>This is enough while the cluster still serves, or if all nodes crashed at the same moment.</source>
-        <translation>Das genügt, solange der Cluster noch verfügbar ist oder wenn alle Knoten gleichzeitig abgestürzt sind.</translation>
-    </message>
-    <message>
         <source>Only if no node has usable data. Bootstrap one empty server, load the latest backup with the mariadb client, and start the others.</source>
         <translation>Nur wenn kein Knoten brauchbare Daten hat. Starten Sie einen leeren Server per Bootstrap, laden Sie die neueste Sicherung mit dem mariadb-Client und starten Sie die anderen.</translation>
-    </message>
-    <message>
-        <source>keepalived is started only where the proxy serves. If one of them fails, &quot;quoratectl preflight&quot; tests its configuration.</source>
-        <translation>keepalived wird nur dort gestartet, wo der Proxy Anfragen bedient. Schlägt ein Start fehl, prüft „quoratectl preflight“ die Konfiguration.</translation>
     </message>
     <message>
         <source>A node in the state FAULT takes no address. Its log names the tracked script, file or interface that failed.</source>
@@ -21615,10 +21587,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>If a standby&apos;s proxy serves and the owner&apos;s does not, run &quot;systemctl stop keepalived&quot; on the owner.</source>
         <translation>Wenn nur der Proxy eines Standby-Knotens Anfragen bedient, führen Sie auf dem Inhaber der Adresse „systemctl stop keepalived“ aus.</translation>
-    </message>
-    <message>
-        <source>Check that VRRP packets pass between the nodes, and that virtual_router_id and the password match. If keepalived was killed and left the address behind, start it again.</source>
-        <translation>Prüfen Sie, ob VRRP-Pakete zwischen den Knoten ankommen und ob virtual_router_id und Passwort übereinstimmen. Wurde keepalived hart beendet und hat die Adresse zurückgelassen, starten Sie es erneut.</translation>
     </message>
     <message>
         <source>Check that the database is reachable and the licence is valid. Then run &quot;supervisorctl status&quot; on each server, and start what is stopped. Do not do this while the servers and the database differ in version.</source>
@@ -21655,10 +21623,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Power on every node. A node can take 15 minutes to become Ready.</source>
         <translation>Schalten Sie jeden Knoten ein. Es kann 15 Minuten dauern, bis ein Knoten Ready ist.</translation>
-    </message>
-    <message>
-        <source>Without its store, Patroni demotes the primary. Start the stopped members. If the store lost its data, start Patroni on the last primary first: a node with an empty data folder would create a new database.</source>
-        <translation>Ohne seinen Konfigurationsspeicher stuft Patroni den Primärknoten herab. Starten Sie die gestoppten Mitglieder. Hat der Speicher seine Daten verloren, starten Sie Patroni zuerst auf dem letzten Primärknoten: Ein Knoten mit leerem Datenordner würde eine neue Datenbank anlegen.</translation>
     </message>
     <message>
         <source>While it is paused, Patroni elects no leader and does not start PostgreSQL. Run &quot;patronictl resume&quot;.</source>
@@ -23359,10 +23323,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Restore the backup on one host, and bootstrap the cluster from there.</source>
         <translation>Stellen Sie die Sicherung auf einem Host wieder her und starten Sie den Cluster von dort per Bootstrap.</translation>
-    </message>
-    <message>
-        <source>Stop keepalived on the host that owns the address. Every rolling procedure moves it for you.</source>
-        <translation>Stoppen Sie keepalived auf dem Host, der die Adresse hält. Jedes rollierende Verfahren verschiebt sie für Sie.</translation>
     </message>
     <message>
         <source>Edit the configuration files on {nodes}, then redeploy the service.</source>
@@ -25909,14 +25869,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Am Ende des Laufs offene Aufräumaufgabe: %1</translation>
     </message>
     <message>
-        <source>Find out why the node is not ready</source>
-        <translation>Klären, warum der Knoten nicht bereit ist</translation>
-    </message>
-    <message>
-        <source>After a switchover or a restart, a replica needs time to catch up. If it does not, check its host and Patroni&apos;s log.</source>
-        <translation>Nach einem Switchover oder Neustart braucht ein Replikat Zeit zum Aufholen. Holt es nicht auf, prüfen Sie seinen Host und das Protokoll von Patroni.</translation>
-    </message>
-    <message>
         <source>No contact with majority</source>
         <translation>Kein Kontakt zur Mehrheit</translation>
     </message>
@@ -26301,14 +26253,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Schreibzugriffe pausieren beim Wechsel des Leaders kurz. Kein Mitglied wird neu gestartet.</translation>
     </message>
     <message>
-        <source>To go back, make the former leader the leader again.</source>
-        <translation>Machen Sie den bisherigen Leader wieder zum Leader, um zurückzukehren.</translation>
-    </message>
-    <message>
-        <source>New leader (empty for any suitable node)</source>
-        <translation>Neuer Leader (leer für einen beliebigen geeigneten Knoten)</translation>
-    </message>
-    <message>
         <source>How long the nodes must stay healthy afterwards (at least 10 s)</source>
         <translation>Wie lange die Knoten danach fehlerfrei laufen müssen (mindestens 10 s)</translation>
     </message>
@@ -26317,32 +26261,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Das Mitglied, das übernimmt</translation>
     </message>
     <message>
-        <source>Identify the new leader</source>
-        <translation>Den neuen Leader ermitteln</translation>
-    </message>
-    <message>
-        <source>Move the leadership</source>
-        <translation>Den Leader wechseln</translation>
-    </message>
-    <message>
-        <source>Check that it is the leader</source>
-        <translation>Prüfen, ob er der Leader ist</translation>
-    </message>
-    <message>
         <source>The chosen node can become the primary</source>
         <translation>Der gewählte Knoten kann Primärserver werden</translation>
     </message>
     <message>
         <source>Choose another replica.</source>
         <translation>Wählen Sie ein anderes Replikat.</translation>
-    </message>
-    <message>
-        <source>Stop the primary whose Patroni does not run</source>
-        <translation>Den Primärserver stoppen, dessen Patroni nicht läuft</translation>
-    </message>
-    <message>
-        <source>What it commits is lost when it rejoins. On the primary that is not ready, run &quot;systemctl kill --signal KILL patroni&quot;, which also ends PostgreSQL. Copy its data folder if you need those writes, and then start Patroni.</source>
-        <translation>Was er festschreibt, geht beim Wiederbeitritt verloren. Führen Sie auf dem Primärserver, der nicht bereit ist, „systemctl kill --signal KILL patroni“ aus; das beendet auch PostgreSQL. Kopieren Sie seinen Datenordner, falls Sie diese Änderungen brauchen, und starten Sie dann Patroni.</translation>
     </message>
     <message>
         <source>Make primary</source>
@@ -26361,44 +26285,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die Clients des Primärservers werden getrennt, und Schreibzugriffe schlagen einige Sekunden lang fehl.</translation>
     </message>
     <message>
-        <source>To go back, make the former primary the primary again.</source>
-        <translation>Machen Sie den bisherigen Primärserver wieder zum Primärserver, um zurückzukehren.</translation>
-    </message>
-    <message>
-        <source>New primary (empty for any suitable node)</source>
-        <translation>Neuer Primärserver (leer für einen beliebigen geeigneten Knoten)</translation>
-    </message>
-    <message>
-        <source>Identify the new primary</source>
-        <translation>Den neuen Primärserver ermitteln</translation>
-    </message>
-    <message>
-        <source>Switch over</source>
-        <translation>Umschalten</translation>
-    </message>
-    <message>
-        <source>Check that it is the primary</source>
-        <translation>Prüfen, ob er der Primärserver ist</translation>
-    </message>
-    <message>
         <source>Split brain</source>
         <translation>Split-Brain</translation>
     </message>
     <message>
-        <source>Bring back the hosts that do not respond</source>
-        <translation>Die Hosts zurückholen, die nicht antworten</translation>
-    </message>
-    <message>
-        <source>Check their power and network. They may still serve if they are only cut off, so do not force a new cluster until you know that they are off.</source>
-        <translation>Prüfen Sie ihre Stromversorgung und ihr Netzwerk. Wenn sie nur abgeschnitten sind, arbeiten sie möglicherweise weiter. Erzwingen Sie daher keinen neuen Cluster, bevor Sie wissen, dass sie ausgeschaltet sind.</translation>
-    </message>
-    <message>
         <source>Wait for Patroni&apos;s failover</source>
         <translation>Auf das Failover von Patroni warten</translation>
-    </message>
-    <message>
-        <source>Its store has quorum. Unless Patroni is paused, it promotes a replica when the leader lock expires, by default within 30 s.</source>
-        <translation>Sein Speicher hat ein Quorum. Sofern Patroni nicht pausiert ist, stuft es ein Replikat hoch, sobald die Leader-Sperre abläuft, standardmäßig binnen 30 s.</translation>
     </message>
     <message>
         <source>If Patroni does not fail over and the primary cannot return, make sure that it is off, and run &quot;patronictl failover&quot; with the most advanced replica. Writes that have not reached it are lost.</source>
@@ -26421,12 +26313,228 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Wählen Sie zuerst einen Knoten in der Tabelle aus</translation>
     </message>
     <message>
-        <source>Bring back the members that are not ready</source>
-        <translation>Die Mitglieder zurückholen, die nicht bereit sind</translation>
+        <source>Move the role to another node, then resume.</source>
+        <translation>Übertragen Sie die Rolle auf einen anderen Knoten und setzen Sie den Lauf fort.</translation>
     </message>
     <message>
-        <source>Quorum returns by itself once a majority works again. Check each one&apos;s host, network and log, and restart a member that hangs.</source>
-        <translation>Das Quorum kehrt von selbst zurück, sobald eine Mehrheit wieder arbeitet. Prüfen Sie jeweils Host, Netzwerk und Log, und starten Sie ein hängendes Mitglied neu.</translation>
+        <source>Hand over again</source>
+        <translation>Rolle erneut übergeben</translation>
+    </message>
+    <message>
+        <source>The run repeats &quot;%1&quot;, and then continues</source>
+        <translation>Der Lauf wiederholt „%1“ und fährt dann fort</translation>
+    </message>
+    <message>
+        <source>Free disk space on {nodes}</source>
+        <translation>Speicherplatz auf {nodes} freigeben</translation>
+    </message>
+    <message>
+        <source>The file system {detail} is full. Enlarge it or remove other files, but never a database&apos;s data or write-ahead log.</source>
+        <translation>Das Dateisystem {detail} ist voll. Vergrößern Sie es oder entfernen Sie andere Dateien, aber nie die Daten oder das Write-Ahead-Log einer Datenbank.</translation>
+    </message>
+    <message>
+        <source>Resume the suspended service on {nodes}</source>
+        <translation>Den angehaltenen Dienst auf {nodes} fortsetzen</translation>
+    </message>
+    <message>
+        <source>Its processes exist, but do not run. Unless that is intended, run &quot;systemctl kill --signal CONT {detail}&quot; there. After &quot;systemctl freeze&quot;, use &quot;systemctl thaw&quot;.</source>
+        <translation>Seine Prozesse existieren, laufen aber nicht. Falls das nicht gewollt ist, führen Sie dort „systemctl kill --signal CONT {detail}“ aus. Nach „systemctl freeze“ verwenden Sie „systemctl thaw“.</translation>
+    </message>
+    <message>
+        <source>Start the service on {nodes}</source>
+        <translation>Den Dienst auf {nodes} starten</translation>
+    </message>
+    <message>
+        <source>The service is not running there. Nodes that run are left alone.</source>
+        <translation>Der Dienst läuft dort nicht. Laufende Knoten bleiben unberührt.</translation>
+    </message>
+    <message>
+        <source>Repair the network between the nodes</source>
+        <translation>Das Netzwerk zwischen den Knoten reparieren</translation>
+    </message>
+    <message>
+        <source>The service runs on {nodes}, but cannot reach its peers. Check firewalls, routes and peer certificates.</source>
+        <translation>Der Dienst läuft auf {nodes}, erreicht aber die anderen Knoten nicht. Prüfen Sie Firewalls, Routen und Peer-Zertifikate.</translation>
+    </message>
+    <message>
+        <source>Check the power and network of {nodes}</source>
+        <translation>Stromversorgung und Netzwerk von {nodes} prüfen</translation>
+    </message>
+    <message>
+        <source>This computer gets no response. A host that is only cut off may still serve, so do not force a failover or a new cluster until you know that it is off.</source>
+        <translation>Dieser Computer erhält keine Antwort. Ein Host, der nur abgeschnitten ist, kann weiterarbeiten. Erzwingen Sie daher weder ein Failover noch einen neuen Cluster, bevor Sie wissen, dass er ausgeschaltet ist.</translation>
+    </message>
+    <message>
+        <source>{detail}. Check firewalls, routes and peer certificates.</source>
+        <translation>{detail}. Prüfen Sie Firewalls, Routen und Peer-Zertifikate.</translation>
+    </message>
+    <message>
+        <source>Find out why Quorate cannot query {nodes}</source>
+        <translation>Klären, warum Quorate {nodes} nicht abfragen kann</translation>
+    </message>
+    <message>
+        <source>{detail}. Check the service and the connection&apos;s settings.</source>
+        <translation>{detail}. Prüfen Sie den Dienst und die Einstellungen der Verbindung.</translation>
+    </message>
+    <message>
+        <source>Read the service&apos;s log on {nodes}</source>
+        <translation>Das Protokoll des Dienstes auf {nodes} lesen</translation>
+    </message>
+    <message>
+        <source>{detail}. A node that has just started or rejoined may only need time.</source>
+        <translation>{detail}. Ein Knoten, der gerade gestartet oder wieder beigetreten ist, braucht vielleicht nur Zeit.</translation>
+    </message>
+    <message>
+        <source>To hand over again: quoratectl run retry %1</source>
+        <translation>Rolle erneut übergeben: quoratectl run retry %1</translation>
+    </message>
+    <message>
+        <source>What to do:</source>
+        <translation>Empfohlene Maßnahme:</translation>
+    </message>
+    <message>
+        <source>Other options:</source>
+        <translation>Weitere Möglichkeiten:</translation>
+    </message>
+    <message>
+        <source>Move the leading role of {system} to another node</source>
+        <translation>Die führende Rolle von {system} auf einen anderen Knoten übertragen</translation>
+    </message>
+    <message>
+        <source>To go back, move the role to its former holder.</source>
+        <translation>Um zurückzukehren, übertragen Sie die Rolle wieder auf den bisherigen Knoten.</translation>
+    </message>
+    <message>
+        <source>Node that takes over (empty for any suitable one)</source>
+        <translation>Übernehmender Knoten (leer für einen beliebigen geeigneten)</translation>
+    </message>
+    <message>
+        <source>Identify the node that takes over</source>
+        <translation>Den übernehmenden Knoten ermitteln</translation>
+    </message>
+    <message>
+        <source>Check that it has taken over</source>
+        <translation>Prüfen, ob er übernommen hat</translation>
+    </message>
+    <message>
+        <source>All nodes are stopped, so there is no cluster that they could join. Their positions are compared first.</source>
+        <translation>Alle Knoten sind gestoppt; es gibt also keinen Cluster, dem sie beitreten könnten. Zuerst werden ihre Positionen verglichen.</translation>
+    </message>
+    <message>
+        <source>Restart MariaDB on {nodes}</source>
+        <translation>MariaDB auf {nodes} neu starten</translation>
+    </message>
+    <message>
+        <source>Its data has diverged, so a full transfer will replace it, and changes that only it has are lost. Copy its data folder if you need them, then run &quot;systemctl restart mariadb&quot; there.</source>
+        <translation>Seine Daten weichen ab und werden durch eine vollständige Übertragung ersetzt. Änderungen, die nur er hat, gehen verloren. Kopieren Sie bei Bedarf seinen Datenordner und führen Sie dann dort „systemctl restart mariadb“ aus.</translation>
+    </message>
+    <message>
+        <source>Move the virtual address</source>
+        <translation>Die virtuelle Adresse verschieben</translation>
+    </message>
+    <message>
+        <source>The owner would not take the address back</source>
+        <translation>Der Inhaber würde die Adresse nicht zurückholen</translation>
+    </message>
+    <message>
+        <source>Give its VRRP instances &quot;state BACKUP&quot; and &quot;nopreempt&quot;, or change the priorities instead.</source>
+        <translation>Geben Sie seinen VRRP-Instanzen „state BACKUP“ und „nopreempt“, oder ändern Sie stattdessen die Prioritäten.</translation>
+    </message>
+    <message>
+        <source>The chosen node can become the owner</source>
+        <translation>Der gewählte Knoten kann Inhaber werden</translation>
+    </message>
+    <message>
+        <source>Choose the standby of a pair, or leave the choice empty.</source>
+        <translation>Wählen Sie den Standby-Knoten eines Paars, oder lassen Sie die Auswahl leer.</translation>
+    </message>
+    <message>
+        <source>Start the proxy and keepalived on {nodes}</source>
+        <translation>Proxy und keepalived auf {nodes} starten</translation>
+    </message>
+    <message>
+        <source>One of them is not running. keepalived is started only where the proxy serves. If one of them fails, &quot;quoratectl preflight&quot; tests its configuration.</source>
+        <translation>Einer von beiden läuft nicht. keepalived wird nur dort gestartet, wo der Proxy Anfragen bedient. Schlägt ein Start fehl, prüft „quoratectl preflight“ die Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Let VRRP packets pass between the nodes</source>
+        <translation>VRRP-Pakete zwischen den Knoten zulassen</translation>
+    </message>
+    <message>
+        <source>Each owner takes the other for dead. Check the firewalls, and that virtual_router_id and the password match.</source>
+        <translation>Jeder Inhaber hält den anderen für ausgefallen. Prüfen Sie die Firewalls und ob virtual_router_id und Passwort übereinstimmen.</translation>
+    </message>
+    <message>
+        <source>Make owner</source>
+        <translation>Zum Inhaber machen</translation>
+    </message>
+    <message>
+        <source>New owner</source>
+        <translation>Neuer Inhaber</translation>
+    </message>
+    <message>
+        <source>Move the virtual address to another node</source>
+        <translation>Die virtuelle Adresse auf einen anderen Knoten verschieben</translation>
+    </message>
+    <message>
+        <source>keepalived restarts on the owner. Service is interrupted for about a second, and open connections break.</source>
+        <translation>keepalived startet auf dem Inhaber neu. Der Dienst wird etwa eine Sekunde unterbrochen, und offene Verbindungen brechen ab.</translation>
+    </message>
+    <message>
+        <source>Stop PostgreSQL on {nodes}</source>
+        <translation>PostgreSQL auf {nodes} stoppen</translation>
+    </message>
+    <message>
+        <source>Another node has become the primary, but Patroni does not respond here, so it cannot demote this one. Anything written to it since the failover will be lost.</source>
+        <translation>Ein anderer Knoten ist Primärserver geworden, aber Patroni antwortet hier nicht und kann diesen daher nicht herabstufen. Alles, was seit dem Failover auf ihn geschrieben wurde, geht verloren.</translation>
+    </message>
+    <message>
+        <source>The replicas have lost the primary, but reach Patroni&apos;s store. One of them is promoted when the leader lock expires, by default within 30 s. If that does not happen, see the other options.</source>
+        <translation>Die Replikate haben den Primärserver verloren, erreichen aber den Speicher von Patroni. Eines wird hochgestuft, sobald die Leader-Sperre abläuft, standardmäßig binnen 30 s. Falls nicht, sehen Sie sich die weiteren Möglichkeiten an.</translation>
+    </message>
+    <message>
+        <source>Start Patroni on {nodes}</source>
+        <translation>Patroni auf {nodes} starten</translation>
+    </message>
+    <message>
+        <source>It is not running. A former primary rejoins as a replica, and writes that only it has are lost.</source>
+        <translation>Es läuft nicht. Ein früherer Primärserver tritt als Replikat wieder bei; Schreibvorgänge, die nur er hat, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Stop the primary that does not hold the leader lock</source>
+        <translation>Den Primärserver stoppen, der die Leader-Sperre nicht hält</translation>
+    </message>
+    <message>
+        <source>The command &quot;patronictl list&quot; names the leader. What the other primary commits is lost when it rejoins.</source>
+        <translation>Der Befehl „patronictl list“ nennt den Leader. Was der andere Primärserver festschreibt, geht beim Wiederbeitritt verloren.</translation>
+    </message>
+    <message>
+        <source>Start etcd on {nodes}</source>
+        <translation>etcd auf {nodes} starten</translation>
+    </message>
+    <message>
+        <source>This member of Patroni&apos;s store is not running. Without a majority of them, Patroni demotes the primary.</source>
+        <translation>Dieses Mitglied des Speichers von Patroni läuft nicht. Ohne eine Mehrheit der Mitglieder stuft Patroni den Primärserver herab.</translation>
+    </message>
+    <message>
+        <source>It does not respond to {nodes}. Check its members and the network. If the store lost its data, start Patroni on the last primary first: a node with an empty data folder would create a new database.</source>
+        <translation>Von {nodes} aus antwortet er nicht. Prüfen Sie seine Mitglieder und das Netzwerk. Hat der Speicher seine Daten verloren, starten Sie Patroni zuerst auf dem letzten Primärserver: Ein Knoten mit leerem Datenordner würde eine neue Datenbank anlegen.</translation>
+    </message>
+    <message>
+        <source>Stop PostgreSQL on the former primary</source>
+        <translation>PostgreSQL auf dem früheren Primärserver stoppen</translation>
+    </message>
+    <message>
+        <source>Its clients are disconnected. A node is stopped only if Patroni&apos;s store names another running primary.</source>
+        <translation>Seine Clients werden getrennt. Ein Knoten wird nur gestoppt, wenn der Speicher von Patroni einen anderen laufenden Primärserver nennt.</translation>
+    </message>
+    <message>
+        <source>Its data folder is not changed. Writes that only it has are lost when you start it again, so copy that folder first if you need them.</source>
+        <translation>Sein Datenordner bleibt unverändert. Schreibvorgänge, die nur er hat, gehen beim nächsten Start verloren. Kopieren Sie den Ordner vorher, falls Sie sie brauchen.</translation>
+    </message>
+    <message>
+        <source>Stop Patroni and PostgreSQL</source>
+        <translation>Patroni und PostgreSQL stoppen</translation>
     </message>
 </context>
 <context>
@@ -30485,16 +30593,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Planen…</translation>
     </message>
     <message>
-        <source>Start…</source>
-        <translation>Starten…</translation>
+        <source>Other options</source>
+        <translation>Weitere Möglichkeiten</translation>
     </message>
     <message>
-        <source>least destructive first</source>
-        <translation>die schonendste zuerst</translation>
+        <source>Run…</source>
+        <translation>Ausführen…</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Starten</translation>
+        <source>Run</source>
+        <translation>Ausführen</translation>
     </message>
 </context>
 <context>

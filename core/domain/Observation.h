@@ -104,6 +104,12 @@ struct NodeSelf {
     ServiceReport service{};
     std::vector<Figure> figures{};
     bool operator==(const NodeSelf&) const = default;
+
+    /// Where the poll does not test the service, readiness stands for it.
+    [[nodiscard]] bool serves() const
+    {
+        return service.serving.value_or(state == NodeState::Ready);
+    }
 };
 
 /// What a node reports about one member of the cluster (possibly itself).

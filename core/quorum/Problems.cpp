@@ -15,12 +15,17 @@ constexpr Millis kResponseLagMax = Seconds(2); ///< one poll interval; see docs/
 
 bool saysReady(const Observation* answer) { return answer->self.state == NodeState::Ready; }
 
-bool isServing(const Observation* answer)
-{
-    return answer->self.service.serving.value_or(saysReady(answer));
-}
+bool isServing(const Observation* answer) { return answer->self.serves(); }
 
 bool testsService(const Observation* answer) { return answer->self.service.serving.has_value(); }
+
+/// For systems whose own quorum is not a majority of the listed hosts, as when members leave
+/// cleanly.
+bool servesWithQuorum(const Observation* answer)
+{
+    const auto fact = answer->self.facts.find(QStringLiteral("has-quorum"));
+    return isServing(answer) && fact != answer->self.facts.end() && fact->second == u"true";
+}
 
 bool isAnySilent(const Evidence& evidence)
 {
@@ -155,6 +160,7 @@ void addPartition(const Evidence& evidence, Problems& list)
 {
     std::map<NodeId, std::set<NodeId>> cuts; // in either direction
     Text first;
+    bool isSplit = false; // both sides accept writes
     for (const Observation* answer : evidence.fresh) {
         QStringList missed;
         for (const Known& peer : evidence.voters) {
@@ -162,6 +168,7 @@ void addPartition(const Evidence& evidence, Problems& list)
                 && saysReady(answer) && saysReady(peer.answer)
                 && !reaches(*answer, *peer.record).value_or(true)) {
                 missed.append(evidence.nameOf(peer.id));
+                isSplit = isSplit || (servesWithQuorum(answer) && servesWithQuorum(peer.answer));
                 cuts[answer->node].insert(peer.id);
                 cuts[peer.id].insert(answer->node);
             }
@@ -179,9 +186,10 @@ void addPartition(const Evidence& evidence, Problems& list)
             {kPartition, alone->first,
              Text::tr("The cluster is partitioned: %1 is cut off from %2")
                  .arg(evidence.nameOf(alone->first),
-                      Text::list(evidence.namesOf({alone->second.begin(), alone->second.end()})))});
+                      Text::list(evidence.namesOf({alone->second.begin(), alone->second.end()}))),
+             isSplit});
     } else if (!cuts.empty()) {
-        list.push_back({kPartition, {}, first});
+        list.push_back({kPartition, {}, first, isSplit});
     }
 }
 
@@ -314,7 +322,8 @@ bool isServiceTested(const Evidence& evidence)
 ServiceLevel levelOf(const Evidence& evidence, const Assessment& a, const Problems& list)
 {
     if (std::ranges::any_of(list, &Problem::isOutage)
-        || (a.state == ClusterState::Lost && !lacksOnlyStandbys(evidence, a))) {
+        || (a.state == ClusterState::Lost && !lacksOnlyStandbys(evidence, a)
+            && std::ranges::none_of(evidence.fresh, servesWithQuorum))) {
         return ServiceLevel::NotServing;
     }
     if (a.state == ClusterState::Unknown || dependsOnSilentNode(evidence, list)) {

@@ -88,7 +88,7 @@ constexpr Wording kWordings[] = {
                                "again, or mark it as done.")},
     {"still-leader",
      QT_TRANSLATE_NOOP("Text", "\"%2\" was not started because %1 still has the leading role"),
-     QT_TRANSLATE_NOOP("Text", "Move the role to another node manually, then resume.")},
+     QT_TRANSLATE_NOOP("Text", "Move the role to another node, then resume.")},
     {"host-key-changed", QT_TRANSLATE_NOOP("Text", "The run cannot continue safely"),
      QT_TRANSLATE_NOOP("Text",
                        "Verify the new host key and update your known hosts file, then resume.")},

@@ -295,6 +295,18 @@ std::vector<CommandOffer> failureOffers(const Plan& plan, const RunState& state)
     return offers;
 }
 
+/// Going back by one step must undo nothing else, so the node has to be still in service.
+bool canHandOverAgain(const Plan& plan, const RunState& state)
+{
+    if (state.current < 1 || state.nodeOut || state.returnTo == RunPhase::Cancelling
+        || detail::progressAt(state, state.current).attempts > 0) {
+        return false;
+    }
+    const PlanStep& before = stepAt(plan, state.current - 1);
+    return effectsOf(before).handsOver && commandIn(before.act) != nullptr
+           && before.node == stepAt(plan, state.current).node;
+}
+
 std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
                                         const QString& code)
 {
@@ -336,6 +348,11 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
     } else if (code == QLatin1String("point-of-no-return")) {
         add(RunCommand::Resume, Text::tr("Resume"),
             Text::tr("The run passes the point of no return and can no longer be rolled back"));
+    } else if (code == QLatin1String("still-leader") && canHandOverAgain(plan, state)) {
+        add(RunCommand::RetryStep, Text::tr("Hand over again"),
+            Text::tr("The run repeats \"%1\", and then continues")
+                .arg(stepAt(plan, state.current - 1).title));
+        add(RunCommand::Resume, Text::tr("Resume"), rechecks());
     } else if (isWrongVersion(state)) {
         add(RunCommand::Resume, Text::tr("Check again"),
             Text::tr("Quorate checks the version again. The installation is not repeated"));

@@ -11,8 +11,8 @@ quorate_library(NAME service
     change/BackupChanges.cpp change/ChangeRun.cpp change/ChangeErrors.cpp change/ChangeWords.cpp change/StepEntries.cpp change/LastBackups.cpp change/MemberChanges.cpp change/HostMemberChanges.cpp change/ProductChanges.cpp change/ServiceChanges.cpp change/ReplicationChanges.cpp certificate/WebServerFront.cpp cluster/Systems.cpp plan/VendorPackages.cpp
     cluster/ConnectionEdit.cpp cluster/HostList.cpp cluster/HostReport.cpp cluster/HostSurvey.cpp cluster/InputLogs.cpp cluster/SecretSettings.cpp cluster/SshAliases.cpp
     certificate/AddedAuthorities.cpp certificate/HostExchange.cpp shared/DutyRouter.cpp shared/SharedChecks.cpp shared/Sharers.cpp
-    recovery/BackupFiles.cpp recovery/Recovery.cpp recovery/Remedies.cpp
-    task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/OtherRuns.cpp team/OtherRunWatch.cpp run/DueRun.cpp alert/RunAlert.cpp alert/OpenAlerts.cpp alert/WatchLock.cpp alert/Metrics.cpp alert/LostSight.cpp plan/SavedPlan.cpp
+    recovery/Advice.cpp recovery/BackupFiles.cpp recovery/Causes.cpp recovery/Recovery.cpp recovery/Remedies.cpp
+    task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/OtherRuns.cpp team/OtherRunWatch.cpp run/DueRun.cpp alert/RunAlert.cpp alert/OpenAlerts.cpp alert/WatchLock.cpp alert/Metrics.cpp cluster/LostSight.cpp plan/SavedPlan.cpp
     run/Salvage.cpp run/TakeOverOffer.cpp run/TakeOvers.cpp run/RunActivity.cpp
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product
     quorate::procedure quorate::package quorate::run quorate::runner quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network

@@ -66,8 +66,10 @@ struct ClientProbe {
 struct Remedy {
     Text title{};
     Text text{};
-    QStringList when{}; ///< problem IDs; empty: whenever users are not served
+    QStringList when{}; ///< any of these causes; empty: whenever users are not served
     QString procedure{};
+    QStringList onlyIf{};  ///< all of these must be present too
+    bool isUrgent = false; ///< it precedes the advice that every system gets
 };
 
 /// Something that an operator does (Tasks.h). At most one of `procedure`, `action`, `steps` and

@@ -4,6 +4,7 @@
 #include "core/base/Json.h"
 #include "core/base/VisibleText.h"
 #include "core/domain/Figures.h"
+#include "core/domain/Symptoms.h"
 #include "core/procedure/Paths.h"
 
 #include <QCryptographicHash>
@@ -75,15 +76,16 @@ void readLists(JsonReader& in, NodeSelf& self)
     }
 }
 
-void readFacts(JsonReader& in, NodeSelf& self)
+void readFacts(JsonReader& in, NodeSelf& self, const char* field, const QString& prefix)
 {
-    const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
+    const QJsonObject facts = in.optionalObject(field).value_or(QJsonObject());
     for (auto it = facts.begin(); it != facts.end(); ++it) {
+        const bool isAbsent = it->isNull() || (prefix == kSymptomPrefix && !it->toBool(true));
         if (it->isArray() || it->isObject() || facts.size() > kPolledListMax) {
-            in.reject("facts",
+            in.reject(field,
                       Text::tr("at most %1 booleans, numbers or strings").arg(kPolledListMax));
-        } else if (!it->isNull()) {
-            self.facts[polledText(it.key())] = polledText(it->toVariant().toString());
+        } else if (!isAbsent) {
+            self.facts[prefix + polledText(it.key())] = polledText(it->toVariant().toString());
         }
     }
 }
@@ -281,7 +283,7 @@ const QStringList& pollFields()
         QStringLiteral("instance,cluster,member,ready,reason,version,leader,roles,voters,services,"
                        "warnings,errors,rebootNeeded,updatesAvailable,facts,unknown,kind,members,"
                        "votersReady,owns,serving,servingReason,canTakeOver,takeOverReason,peers,"
-                       "agree,needsOwner,problems,figures")
+                       "agree,needsOwner,problems,figures,symptoms")
             .split(u',');
     return fields;
 }
@@ -306,7 +308,8 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     if (!kind.isUpgraded) {
         self.version = {}; // it would be that of another program
     }
-    readFacts(in, self);
+    readFacts(in, self, "facts", {});
+    readFacts(in, self, "symptoms", kSymptomPrefix);
     readLists(in, self);
     self.service = readServiceReport(in);
     self.figures = readFigures(in, output.value(u"figures"));

@@ -16,7 +16,7 @@ all:
         download-updates: download-updates, patch-os: patch-os, reboot: reboot, rejoin: rejoin, resume: resume, finish: finish,
         secure-version: secure-version, roll-back: roll-back, start-stopped: start-stopped,
         prepare-certificates: prepare-certificates, trust-new-ca: trust-new-ca, replace-certificates: replace-certificates,
-        verify-certificates: verify-certificates, discard-keys: discard-keys}
+        verify-certificates: verify-certificates, discard-keys: discard-keys, name-member: name-member, leads: leads}
 
 procedures:
   upgrade:
@@ -78,6 +78,34 @@ procedures:
     checks: [{id: no-foreign-work}]
     undo: Starting a service changes nothing that has to be undone.
   # A `template` takes the place of the steps at the end of this file.
+  move-role:
+    title: Move the leading role of {system} to another node
+    needs-package: false
+    undo: To go back, move the role to its former holder.
+    checks: [{id: all-nodes-ready}, {id: no-disagreements}, {id: no-foreign-work}, {id: node-conditions}]
+    obligations: []
+    parameters:
+      - {id: to, type: text, title: Node that takes over (empty for any suitable one), default: ""}
+      - {id: stabilisation, title: How long the nodes must stay healthy afterwards (at least 10 s), default: 10 s}
+    values: [{id: chosen, title: The member that takes over}]
+    template:
+      - on-nodes:
+          nodes: $to
+          optional: true
+          steps:
+            - {required: true, do: run, action: name-member, capture: chosen, title: Identify the node that takes over, expected: 1 s, limit: 1 min}
+      - on-nodes:
+          nodes: leader
+          steps:
+            - {required: true, do: run, action: hand-over, title: Hand over to another node, expected: 5 s, limit: 10 min}
+      - once:
+          steps:
+            - {do: wait-all-ready, title: Wait until all nodes are healthy, expected: 10 s, limit: 10 min}
+      - on-nodes:
+          nodes: $to
+          optional: true
+          steps:
+            - {required: true, do: run, action: leads, title: Check that it has taken over, expected: 1 s, limit: 1 min}
   certificates:
     title: Replace the certificates of {system}
     users: {cut-off: false, impact: "No node goes offline. New connections get the new certificate, so clients must trust its issuer."}

@@ -19,11 +19,38 @@ reboot_needed() {
     awk '$1 == "btime" { boot = $2 } /^[0-9]+$/ && $1 > boot { found = 1 } END { exit !found }' /proc/stat -
 }
 
+# PROPERTIES of a unit, with its ControlGroup and FreezerState. Succeeds if any of its processes is suspended.
+service_is_suspended() (
+  case $1 in *FreezerState=frozen*) exit 0 ;; *ControlGroup=/*) ;; *) exit 1 ;; esac
+  group=${1#*ControlGroup=}
+  group=${group%%[[:space:]]*}
+  [ -d "/sys/fs/cgroup$group" ] || group=/systemd$group
+  while read -r pid; do
+    read -r line <"/proc/$pid/stat" || continue
+    case ${line##*) } in T*) exit 0 ;; esac
+  done 2>/dev/null <"/sys/fs/cgroup$group/cgroup.procs"
+  exit 1
+)
+
+# Prints Full=PATH for a local file system that may hold data. A database that fails to add a log file removes it again, so
+# some space is left.
+full_file_system() (
+  free_kib_min=65536
+  df -Pkl -x tmpfs -x devtmpfs -x squashfs -x erofs -x iso9660 -x udf -x vfat 2>/dev/null | while read -r _ _ _ free used path; do
+    case $used:$path in *:/boot* | *:/snap/* | *:/sys/*) ;; 99%:* | 100%:*)
+      if [ "$free" -lt "$free_kib_min" ] && [ -w "$path" ]; then printf 'Full=%s\n' "$path"; break; fi ;;
+    esac
+  done
+)
+
 service_state() {
   if reboot_needed; then echo RebootNeeded=yes; fi
+  full_file_system
   [ -n "${1:-$unit}" ] || return 0
-  q_state=$(TZ=UTC systemctl show -p LoadState,ActiveState,InvocationID,Result,NRestarts,ActiveEnterTimestamp -- "${1:-$unit}") || return
+  q_state=$(TZ=UTC systemctl show -p LoadState,ActiveState,SubState,InvocationID,Result,NRestarts,ActiveEnterTimestamp,ControlGroup,FreezerState \
+    -- "${1:-$unit}") || return
   echo "$q_state"
+  if service_is_suspended "$q_state"; then echo Suspended=yes; fi
   case $q_state in *Result=exit-code*) echo "Error=$(service_error "$@" 2>/dev/null)" ;; esac
 }
 

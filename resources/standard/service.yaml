@@ -34,6 +34,8 @@ poll:
     | .instance //= ($service.InvocationID | select(. != "") // null)
     | .voters |= (if type == "string" then tonumber? // . else . end)
     | if .rebootNeeded == null then .rebootNeeded = ($service.RebootNeeded == "yes") else . end
+    | if $service.Full then .symptoms["disk-full"] //= $service.Full else . end
+    | if $service.SubState // "" | startswith("start") then .symptoms.starting = true else . end
     | if $service.ActiveState == null then .
       elif $service.LoadState == "not-found" and ($runs | not) then
         "This host has no service \($settings.unit). Correct the setting unit." as $missing
@@ -42,6 +44,8 @@ poll:
         | {version, since: $service.ActiveEnterTimestamp, restarts: $service.NRestarts} as $known
         | .services |= map(if .id == $settings.unit then ($known | with_entries(select(.value))) + . else . end)
         | if $runs | not then del(.unknown) + {ready: false, reason: ("The service \($settings.unit) is \($service.ActiveState). \($service.Error // "")" | rtrimstr(" "))}
+          elif $service.Suspended and (.ready != true or .serving == false) then
+            del(.unknown) + {ready: false, reason: "A process of the service \($settings.unit) is suspended."} | .symptoms.frozen = $settings.unit
           elif $silent | not then .
           elif $service.Units | split(" ") | .[1:] - .[:1] | any(. == $settings.unit) then .ready = true
           else .unknown = "The service \($settings.unit) runs, but cannot be asked: \([$own[].error | strings | split("\n")[0] | values][0] // "no response")"

@@ -81,7 +81,7 @@ bench_watch() {
     echo "  host-$host: watched ${series[watched-$host]}; unwatched ${series[unwatched-$host]}millionths of a core"
     record added "$(printf %.2f "$(($(mean "watched-$host") - $(mean "unwatched-$host")))e-4")"
   done
-  limit_row "Processor time that watching $watched_system adds, on the busiest host" "$(largest added)" % 1
+  limit_row "Processor time that watching $watched_system adds, on the busiest host" "$(largest added)" % 2
 
   for ((round = 0; round < rounds; ++round)); do
     host=$((round % size + 1))

@@ -41,6 +41,8 @@ case_galera() {
   expect_valid_metrics
 
   first=$driver
+  # shellcheck disable=SC2064 # the variable is local
+  trap "(kill -9 $first || true) 2>/dev/null; clean_up" EXIT
   mv driver.log first.log
   start_monitor --metrics "$folder/quorate.prom"
   await "the second monitor" has_said driver.log 'Standing by'
@@ -48,11 +50,13 @@ case_galera() {
   lab cut 3
   within "$alert_seconds" "the alert" has_alerted not-serving
   exits 1 on 1 'mariadb -e "create database refused"'
-  await_status 3 'Bring back the hosts that do not respond'
+  await_status 3 '^No responding node serves users'
+  expect_output 'Check the power and network of host-2 and host-3'
   await "the metrics" has_metric 'serving.* (0|NaN)$'
 
   note "the second monitor takes over, and resolves the alert of the first"
   kill -9 "$first"
+  trap clean_up EXIT
   await "the take-over" has_said driver.log 'Watching 1 cluster'
   cut_ssh 1
   sleep 30
@@ -65,6 +69,14 @@ case_galera() {
   expect_equal "the alerts of the outage" "$(alerts | grep -o '[a-z:]*not-serving' | xargs)" 'not-serving resolved:not-serving'
   kill "$driver"
   ctl_wait
+
+  note "a node that is cut off is forced to become a second primary component"
+  await_status 0
+  on 3 "mariadb -e \"set global wsrep_provider_options = 'gmcast.isolate=1'\""
+  await_status 1 'Repair the network between the nodes'
+  on 3 "mariadb -e \"set global wsrep_provider_options = 'pc.bootstrap=1'\""
+  await "a write on each side" on_each '1 3' 'mariadb -e "create database if not exists split"'
+  await_status 2 'Stop MariaDB in the smaller primary component'
 }
 
 # PostgreSQL goes on taking writes when its Patroni is frozen.
@@ -79,16 +91,22 @@ case_patroni() {
   within "$alert_seconds" "the alert" has_alerted not-serving
   has_said alerts 'Split brain'
   await_status 2 'each claim the role "primary"'
-  expect_output 'Stop the primary whose Patroni does not run'
+  expect_output "Stop PostgreSQL on host-$old"
 
   note "the advice is followed"
-  on "$old" 'systemctl kill --signal KILL patroni'
+  ctl recover patroni-stop-former-primary --yes
   await "one primary" has_writers 1
   on "$old" 'systemctl start patroni'
   await_status 0
   within "$resolve_seconds" "the resolution" has_alerted resolved:not-serving
   new=$(lab leader)
   expect_different "the primary" "$new" "$old"
+
+  note "the rightful primary is left alone"
+  ctl recover patroni-stop-former-primary --yes
+  expect_equal "the primary" "$(lab leader)" "$new"
+  ctl meter report
+  expect_output 'Connections to the primary'
 
   note "an ordinary failover needs no repair"
   lab off "$new"

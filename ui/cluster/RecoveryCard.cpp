@@ -8,6 +8,7 @@
 
 #include <QGridLayout>
 #include <QPushButton>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
@@ -28,7 +29,6 @@ RecoveryCard::RecoveryCard(const UiContext& context, QWidget* parent)
 
 void RecoveryCard::showCluster(service::ClusterService* cluster)
 {
-    using Start = service::WayOut::Start;
     std::vector<service::WayOut> ways;
     if (cluster != nullptr) {
         m_cluster = cluster->status()->identity.id;
@@ -43,41 +43,74 @@ void RecoveryCard::showCluster(service::ClusterService* cluster)
         m_rows->deleteLater();
     }
     m_rows = new QWidget(m_card);
-    auto* grid = new QGridLayout(m_rows);
+    auto* column = new QVBoxLayout(m_rows);
+    column->setContentsMargins(0, 0, 0, 0);
+    auto* others = new QToolButton(m_rows);
+    others->setObjectName(QStringLiteral("otherOptionsButton"));
+    others->setText(tr("Other options"));
+    others->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    others->setArrowType(Qt::RightArrow);
+    others->setAutoRaise(true);
+    others->setCheckable(true);
+    others->setVisible(m_ways.size() > 1);
+    connect(others, &QToolButton::toggled, this, [this, others](bool isOpen) {
+        m_showsOthers = isOpen;
+        others->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
+    });
+    for (const service::WayOut& way : m_ways) {
+        const bool isRecommended = &way == &m_ways.front();
+        QWidget* row = makeRow(way, isRecommended);
+        column->addWidget(row);
+        if (isRecommended) {
+            column->addWidget(others);
+        } else {
+            row->hide();
+            connect(others, &QToolButton::toggled, row, &QWidget::setVisible);
+        }
+    }
+    others->setChecked(m_showsOthers);
+    m_card->add(m_rows);
+    setVisible(!m_ways.empty());
+}
+
+QWidget* RecoveryCard::makeRow(const service::WayOut& way, bool isRecommended)
+{
+    using Start = service::WayOut::Start;
+    auto* row = new QWidget(m_rows);
+    auto* grid = new QGridLayout(row);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setColumnStretch(0, 1);
-    for (int row = 0; row < std::ssize(m_ways); ++row) {
-        const service::WayOut& way = m_ways[static_cast<std::size_t>(row)];
-        const Text line =
-            Text::layout("%1. %2").arg(row + 1).arg(Text::sentences({way.title, way.text}));
-        auto* label = new TextLabel(m_context.theme, TextStyle::Body, line.translated(), m_rows);
+    const auto addLine = [&](int line, TextStyle style, const Text& text) {
+        auto* label = new TextLabel(m_context.theme, style, text.translated(), row);
         label->setWordWrap(true);
-        grid->addWidget(label, row, 0);
-        if (way.start == Start::ByHand) {
-            continue;
-        }
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse); // it may quote a command
+        grid->addWidget(label, line, 0);
+    };
+    addLine(0, TextStyle::Strong, way.title);
+    addLine(1, TextStyle::Body, way.text);
+    if (way.start != Start::ByHand) {
         auto* button = new QPushButton(way.start == Start::WithBackup ? tr("Choose a backup")
                                        : way.start == Start::WithPlan ? tr("Plan…")
-                                                                      : tr("Start…"),
-                                       m_rows);
+                                                                      : tr("Run…"),
+                                       row);
         button->setObjectName(way.procedure.value + QLatin1String("Button"));
         button->setAccessibleDescription(way.title.translated());
-        grid->addWidget(button, row, 1);
+        if (isRecommended) {
+            button->setProperty("kind", QStringLiteral("primary"));
+        }
+        grid->addWidget(button, 0, 1, 2, 1);
         connect(button, &QPushButton::clicked, this, [this, way] { begin(way); });
     }
-    m_card->add(m_rows);
-    m_card->setCaption(m_ways.size() > 1 ? tr("least destructive first") : QString());
-    setVisible(!m_ways.empty());
+    return row;
 }
 
 void RecoveryCard::begin(const service::WayOut& way)
 {
     if (way.start == service::WayOut::Start::Directly) {
-        askRecovery(
-            m_context, *m_progress,
-            {m_cluster, {.procedure = way.procedure}, tr("Start"), [this](const RunId& run) {
-                 Q_EMIT linkChosen(QLatin1String("run:") + run.value);
-             }});
+        askRecovery(m_context, *m_progress,
+                    {m_cluster, {.procedure = way.procedure}, tr("Run"), [this](const RunId& run) {
+                         Q_EMIT linkChosen(QLatin1String("run:") + run.value);
+                     }});
     } else {
         Q_EMIT linkChosen(way.start == service::WayOut::Start::WithBackup
                               ? QStringLiteral("backups")

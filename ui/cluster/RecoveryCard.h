@@ -11,7 +11,8 @@ namespace quorate::ui {
 class Card;
 class NoticeBar;
 
-/// What to do about a cluster in trouble, least destructive first. Hidden if there is nothing.
+/// The recommended action for a cluster in trouble, with the other options folded. Hidden if there
+/// is nothing.
 class RecoveryCard final : public QWidget {
     Q_OBJECT
 
@@ -23,6 +24,7 @@ Q_SIGNALS:
     void linkChosen(const QString& target); ///< as in Pane
 
 private:
+    [[nodiscard]] QWidget* makeRow(const service::WayOut& way, bool isRecommended);
     void begin(const service::WayOut& way);
 
     const UiContext& m_context;
@@ -31,6 +33,7 @@ private:
     Card* m_card = nullptr;
     NoticeBar* m_progress = nullptr;
     QWidget* m_rows = nullptr;
+    bool m_showsOthers = false;
 };
 
 } // namespace quorate::ui

@@ -229,6 +229,10 @@ private:
                 return std::ranges::find(view.offers, command, &run::CommandOffer::command)
                        != view.offers.end();
             };
+            if (offers(run::RunCommand::RetryStep) && view.attention
+                && view.attention->code == u"still-leader") {
+                print(Text::tr("To hand over again: quoratectl run retry %1").arg(view.id.value));
+            }
             if (offers(run::RunCommand::RetryStep) && !offers(run::RunCommand::Resume)) {
                 print(Text::tr("To retry the step: quoratectl run retry %1").arg(view.id.value));
             } else if (!run::isEnded(view.phase)) {

@@ -120,6 +120,25 @@ bool Commands::giveWay(const Error& refusal)
     return true;
 }
 
+namespace {
+
+/// Goes back to the previous step, with a key that none of its attempts has had.
+void repeatHandover(Flow& flow)
+{
+    RunState& state = flow.state();
+    flow.progress() = {};
+    --state.current;
+    const int attempts = std::exchange(flow.progress(), {}).attempts;
+    flow.progress().attempts = attempts;
+    for (auto& [node, host] : state.watch.hosts) {
+        host.clearedAt = -1;
+    }
+    flow.enterStep(state.current);
+    state.generation = attempts;
+}
+
+} // namespace
+
 bool Commands::obey(const event::Commanded& commanded)
 {
     if (m_state.live.overlay && !needsNoLease(commanded.command)) {
@@ -152,6 +171,10 @@ bool Commands::obey(const event::Commanded& commanded)
     }
     case RunCommand::RetryStep:
         m_state.phase = m_state.returnTo;
+        if (m_state.attention->code == QLatin1String("still-leader")) {
+            repeatHandover(m_flow);
+            break;
+        }
         m_state.tries = 0;
         m_state.conditionWaived =
             m_state.conditionWaived || m_state.attention->code == QLatin1String("fact-missing");

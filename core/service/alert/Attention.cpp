@@ -5,9 +5,9 @@
 
 #include "core/domain/HostNotes.h"
 #include "core/quorum/Service.h"
-#include "core/service/alert/LostSight.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/cluster/Environments.h"
+#include "core/service/cluster/LostSight.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/team/OtherRuns.h"
 
@@ -77,6 +77,18 @@ Text sshObstacle(const ClusterStatus& status)
     return status.connection == ConnectionState::NeedsPassword ? Text::tr("SSH sign-in failed")
            : status.connection == ConnectionState::NeedsTrust  ? Text::tr("Host key not trusted")
                                                                : Text();
+}
+
+/// While the cluster's state is unknown: whether no node has shown that this issue is over.
+bool isUnresolved(const Need& need, const ClusterStatus& status)
+{
+    const std::vector<NodeRecord>& nodes = status.snapshot->nodes;
+    if (need.kind == Need::Kind::Quorum) {
+        return !need.id.endsWith(u"/silent") && std::ranges::none_of(nodes, isSeenToServe);
+    }
+    return need.kind == Need::Kind::Node && std::ranges::any_of(nodes, [&](const NodeRecord& node) {
+               return need.id.endsWith(u'/' + node.id.value) && !isSeenToServe(node);
+           });
 }
 
 class NeedsOfCluster {
@@ -174,8 +186,7 @@ public:
         const QStringList silent = nodeNamesIf(
             *m_status.snapshot, [](const NodeRecord& node) { return node.error.has_value(); });
         Need& need =
-            add(Need::Kind::Quorum, QStringLiteral("service/unseen/outage"),
-                Text::tr("No responding node serves users"),
+            add(Need::Kind::Quorum, QStringLiteral("service/unseen/outage"), lostSightHeadline(),
                 Text::sentences({Text::tr("%1 respond, but do not serve",
                                           "%1 responds, but does not serve", responders.size())
                                      .arg(Text::list(responders)),
@@ -183,6 +194,22 @@ public:
         need.severity = Severity::Error;
         need.action = Text::tr("Show nodes");
         need.target = QStringLiteral("nodes");
+    }
+    /// Losing sight of more nodes must not clear an issue, unless an outage takes its place.
+    void addUnresolved(const std::vector<Need>& before)
+    {
+        const auto isOutage = [](const Need& need) {
+            return need.kind == Need::Kind::Quorum && need.severity == Severity::Error;
+        };
+        if (m_isPlanned || overallState(m_status.assessment) != quorum::ClusterState::Unknown
+            || std::ranges::any_of(list, isOutage)) {
+            return;
+        }
+        for (const Need& need : before) {
+            if (isUnresolved(need, m_status) && std::ranges::count(list, need.id, &Need::id) == 0) {
+                list.push_back(need);
+            }
+        }
     }
     void addAccess(const Clock& clock)
     {
@@ -457,6 +484,7 @@ std::vector<Need> Attention::found() const
         for (const Source& source : m_sources) {
             std::ranges::move(source(id), std::back_inserter(of.list));
         }
+        of.addUnresolved(needsOf(id));
         std::ranges::move(of.list, std::back_inserter(needs));
     }
     for (const Source& source : m_sources) {

@@ -210,6 +210,9 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
         }
     }
     if (view != nullptr) {
+        for (const NodeId& node : view->nodesDown) {
+            order({id, node}, run::shortTitle(view->title), true);
+        }
         for (const NodeId& node : view->nodesSilent) {
             dropOrder({id, node});
         }

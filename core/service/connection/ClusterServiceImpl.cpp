@@ -4,6 +4,7 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/quorum/Service.h"
 #include "core/service/cluster/KeptPassword.h"
+#include "core/service/cluster/LostSight.h"
 #include "core/service/cluster/StatusWords.h"
 
 #include <QPointer>
@@ -137,8 +138,9 @@ void ClusterServiceImpl::publishSoon()
     }
 }
 
-/// Answers from just before and after a handover can add up to two owners, or to none. A new
-/// problem is therefore published only when the responding nodes have been asked again.
+/// Answers from just before and after a handover can add up to two owners, or to none, and those
+/// from an election to a lost quorum. A new problem is therefore published only when the responding
+/// nodes have been asked again.
 bool ClusterServiceImpl::holdsBack(const ClusterStatus& status)
 {
     const auto isNew = [this](const quorum::Problem& problem) {
@@ -153,7 +155,8 @@ bool ClusterServiceImpl::holdsBack(const ClusterStatus& status)
         return !node.isReachable() || node.attemptedAt >= m_doubtSince;
     };
     if (m_status == nullptr || !traitsOf(status.identity).reportsService
-        || std::ranges::none_of(status.assessment.service.problems, isNew)
+        || (std::ranges::none_of(status.assessment.service.problems, isNew)
+            && (!hasLostQuorum(status.assessment) || hasLostQuorum(m_status->assessment)))
         || (m_doubtSince
             && (status.assessedAt < m_doubtSince
                 || std::ranges::all_of(status.snapshot->nodes, isAskedAgain)))) {
@@ -180,6 +183,10 @@ void ClusterServiceImpl::publish()
     }
     if (activeChange() && traitsOf(status->identity).hasListedHosts) {
         explainMembers(status->assessment, activeChange()->title);
+    }
+    if (traitsOf(status->identity).reportsService
+        && !respondersInOutage(*status, Millis(0)).isEmpty()) {
+        status->assessment.sentence = {lostSightHeadline(), status->assessment.sentence.text()};
     }
     status->nodesReachable = static_cast<int>(
         std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));

@@ -20,7 +20,8 @@ constexpr Millis kJoinMax{100};
 constexpr int kLimitParts = 5;
 /// A poll's commands get 0.4% of a core. The rest of 1% is for sshd, the service and the pulses.
 constexpr int kIntervalPerCost = 250;
-constexpr Millis kCalmIntervalMax = Seconds(60);
+/// An outage that no pulse notices, such as a partition, must still show within 30 s.
+constexpr Millis kCalmIntervalMax = Seconds(20);
 /// While another node is in trouble. A pulse does not notice that a node takes over a role.
 constexpr Millis kBesideTroubleMax = Seconds(10);
 /// For a node in trouble, or if a pulse would miss a stopped service. Two polls fit into 10 s.

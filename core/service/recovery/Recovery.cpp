@@ -103,11 +103,28 @@ Result<QStringList> unaccountedHosts(const ClusterSnapshot& snapshot, const QStr
     return missing;
 }
 
-PlanRequest recoveryPlanRequest(const ClusterStatus& status, const procedure::Procedure& procedure,
+/// Empty for all nodes. Short of an outage, a symptom is treated only where it was seen.
+std::vector<NodeId> nodesToRecover(ClusterService& cluster, const procedure::Procedure& procedure)
+{
+    if (procedure.id == startProcedureOf(procedure.system)) {
+        return nodesToStart(*cluster.status());
+    }
+    if (const auto definition = cluster.platform().definition();
+        definition && !procedure.cutsUsersOff) {
+        for (const Advice& advice : adviceFor(*cluster.status(), *definition)) {
+            if (advice.procedure == procedure.id && advice.cause.isSymptom) {
+                return advice.cause.nodes;
+            }
+        }
+    }
+    return {};
+}
+
+PlanRequest recoveryPlanRequest(ClusterService& cluster, const procedure::Procedure& procedure,
                                 const RecoveryRequest& request)
 {
     PlanRequest made;
-    made.cluster = status.identity.id;
+    made.cluster = cluster.status()->identity.id;
     made.procedure = procedure.id;
     made.parameters = request.parameters;
     made.parameters.erase(kHostsOff);
@@ -117,9 +134,7 @@ PlanRequest recoveryPlanRequest(const ClusterStatus& status, const procedure::Pr
     if (request.backup && takesParameter(procedure, kBackupTime)) {
         made.parameters[kBackupTime] = backupTimeText(*request.backup);
     }
-    if (procedure.id == startProcedureOf(procedure.system)) {
-        made.nodes = nodesToStart(status);
-    }
+    made.nodes = nodesToRecover(cluster, procedure);
     return made;
 }
 
@@ -271,7 +286,7 @@ Async<RunId> Recovery::start(const RecoveryRequest& request, TimePoint now) cons
                      Text::tr("A restore must be confirmed with the cluster's name")));
         }
         const PlanRequest planned =
-            recoveryPlanRequest(*status, *recoveryProcedure(of, request.procedure), request);
+            recoveryPlanRequest(of.cluster, *recoveryProcedure(of, request.procedure), request);
         if (!request.backup) {
             return startWithoutHostsOff(of, request, planned);
         }

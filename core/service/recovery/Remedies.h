@@ -3,6 +3,7 @@
 
 #include "core/service/cluster/ClusterService.h"
 #include "core/service/plan/UpgradeService.h"
+#include "core/service/recovery/Advice.h"
 #include "core/service/run/RunService.h"
 
 namespace quorate::service {
@@ -19,19 +20,14 @@ struct WayOut {
     Text text{};
     ProcedureId procedure{};
     Start start = Start::ByHand;
+    Cause cause{};
     bool operator==(const WayOut&) const = default;
 };
 
-/// The standard procedure that starts stopped nodes.
-[[nodiscard]] ProcedureId startProcedureOf(const SystemKind& system);
 [[nodiscard]] bool restoresBackup(const procedure::Procedure& procedure);
-/// Whether the node responds and reports a service that does not run.
-[[nodiscard]] bool hasStoppedService(const NodeRecord& node);
-/// Those nodes, unless they have lost their data: they could form a new, empty cluster.
-[[nodiscard]] std::vector<NodeId> nodesToStart(const ClusterStatus& status);
 
-/// The entries of the definition's `recovery` that apply now, least destructive first. None while
-/// a run or an action is stopping nodes on purpose.
+/// The recommended action, then the other options. None while a run or an action is stopping nodes
+/// on purpose.
 [[nodiscard]] std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgrades,
                                           const RunService& runs);
 /// Whether the cluster has a run that has neither stopped nor ended.

@@ -65,9 +65,10 @@ void readSafeguards(const Reading& file, yaml::MapReader& parent)
     for (const yaml::Node& item : parent.sequenceOrEmpty(word("recovery")).items) {
         yaml::MapReader in(file.report, item,
                            QStringLiteral("recovery[%1]").arg(file.out.recovery.size()),
-                           fields({"title", "text", "when", "procedure"}));
+                           fields({"title", "text", "when", "procedure", "if", "urgent"}));
         file.out.recovery.push_back({in.prose(word("title")), in.proseOrEmpty(word("text")),
-                                     oneOrMore(in, "when"), in.textOr(word("procedure"), {})});
+                                     oneOrMore(in, "when"), in.textOr(word("procedure"), {}),
+                                     oneOrMore(in, "if"), in.flagOr(word("urgent"), false)});
     }
 }
 

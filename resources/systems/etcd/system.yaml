@@ -205,8 +205,6 @@ recovery:
       While the others have quorum, use Nodes > Members or "quoratectl member reinitialise NODE". Its data is moved aside, and it
       gets a copy from the leader. Never restore a snapshot on one member alone.
     when: [diverged, data-lost, corrupt]
-  - title: Bring back the members that are not ready
-    text: Quorum returns by itself once a majority works again. Check each one's host, network and log, and restart a member that hangs.
   - title: Restore a snapshot
     text: >-
       Only if the cluster cannot be repaired. Every change since the snapshot is lost, so if a member still runs, create a backup
@@ -214,7 +212,7 @@ recovery:
     procedure: etcd-restore
 
 tasks:
-  hand-over: {title: Make leader, procedure: etcd-switchover, parameter: to, inputs: [{id: host, title: New leader, format: node}]}
+  hand-over: {title: Make leader, procedure: etcd-move-role, parameter: to, inputs: [{id: host, title: New leader, format: node}]}
   properties: {elsewhere: "Edit etcd's configuration on {nodes}, then redeploy the service."}
 
 actions:
@@ -242,12 +240,11 @@ actions:
 
   move-leader:
     title: Move the leadership to another member
-    run: move_leader
+    run: new_leader=$(printf %s "${all_chosen-}" | cut -d ' ' -f 2-); move_leader
     check: has_stepped_down
     hands-over: true
     takes-node-away: false
     repeatable: true
-  move-leader-to: {run: new_leader=$chosen; move_leader, check: has_stepped_down, hands-over: true, takes-node-away: false, repeatable: true}
 
   name-member: {run: etcd_field header.member_id, takes-node-away: false, repeatable: true}
   leads:
@@ -371,6 +368,7 @@ procedures:
     parameters: [{id: version, type: text, title: "Version of the etcd package to install, such as 3.5.16-4"}]
     use: {prepare: download-with-apt, install: install-with-apt}
   restart: {title: "Restart etcd, one member at a time", repairs: [database-full], use: {prepare: same-version-on-disk, finish: disarm}}
+  move-role: {title: Move the leadership of etcd, users: {impact: Writes pause briefly when the leader changes. No member restarts.}}
   patch-os: {use: {prepare: same-version-on-disk}}
   certificates-recovery: {use: {start-stopped: start-unless-running}}
   start:

@@ -37,7 +37,7 @@ poll:
       as: pairs
     arbiter: {run: '[ "$kind" = arbiter ] && ss -Htnp state established | grep -c garbd'}
   jq: |
-    .arbiter.ok as $arbiter | .db.pairs | (.wsrep_cluster_status == "Primary") as $primary
+    .arbiter.ok as $arbiter | (.db.status == 124) as $hangs | .db.pairs | (.wsrep_cluster_status == "Primary") as $primary
     | (if $primary then (.wsrep_cluster_size | tonumber) - (.hosts | tonumber) else 0 end) as $unlisted
     | ($primary and .wsrep_ready == "ON") as $serves
     | (if (.rejects // "NONE") != "NONE" then "Queries are rejected, because wsrep_reject_queries is \(.rejects)."
@@ -46,7 +46,10 @@ poll:
     | (if .wsrep_cluster_size == "1" then false elif $primary and $unlisted == 0 then true else null end) as $reaches
     | {ready: ($arbiter or $serves and .wsrep_local_state_comment == "Synced"), version, member: .wsrep_gcomm_uuid,
        reason: (if $primary then .wsrep_local_state_comment else .wsrep_cluster_status end
-                | if . then "Galera's state is \(.)." elif $settings.kind == "arbiter" and ($arbiter | not) then "garbd reaches no member." else null end),
+                | if . then "Galera's state is \(.)." elif $settings.kind == "arbiter" and ($arbiter | not) then "garbd reaches no member."
+                  elif $hangs then "MariaDB does not respond." else null end),
+       facts: {"has-quorum": $primary},
+       symptoms: {"non-primary": (.wsrep_cluster_status == "non-Primary")},
        serving: (if $settings.kind == "arbiter" then null else $serves and $refusal == null end), servingReason: $refusal,
        peers: ([.listed // "" | scan("[^ ]+") | select(. != $node and $reaches != null) | {(.): $reaches}] | add),
        agree: (if $serves then {history: {value: .wsrep_local_state_uuid}} else null end),
@@ -118,10 +121,16 @@ preflight:
     before: [stop-for-bootstrap]
 
 recovery:
-  - title: Start the stopped nodes
-    text: This is enough while the cluster still serves, or if all nodes crashed at the same moment.
-    when: [stopped]
-    procedure: galera-start
+  - title: Start Galera from its most advanced node
+    text: All nodes are stopped, so there is no cluster that they could join. Their positions are compared first.
+    when: [all-stopped]
+    urgent: true
+    procedure: galera-bootstrap
+  - title: Stop MariaDB in the smaller primary component
+    text: Two parts of the cluster accept writes. What only the stopped part has is lost when it rejoins, so dump its data first.
+    when: [partition]
+    if: [down]
+    urgent: true
   - title: Let the servers accept queries
     text: Set wsrep_reject_queries to NONE, or end idle connections.
     when: [not-serving]
@@ -130,7 +139,14 @@ recovery:
     when: [flow-control]
   - title: Start Galera from its most advanced node
     text: Use this if no node is in a primary component. It compares the nodes' positions, and stops if one of them is not known.
+    when: [non-primary, down]
+    if: [down]
     procedure: galera-bootstrap
+  - title: Restart MariaDB on {nodes}
+    text: >-
+      Its data has diverged, so a full transfer will replace it, and changes that only it has are lost. Copy its data folder if you need
+      them, then run "systemctl restart mariadb" there.
+    when: [diverged]
   - title: Restore a dump
     text: Only if no node has usable data. Bootstrap one empty server, load the latest backup with the mariadb client, and start the others.
 

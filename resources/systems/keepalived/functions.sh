@@ -18,6 +18,7 @@ vrrp_state() (
   fi
   awk '/^ VRRP Instance = / { inside = 1 } inside && $1 == "State" { print "State=" $3; inside = 0 }
     /^ VRRP Script = / { script = $4 } /^   Status = BAD/ { print "Failing=" script }
+    /^   Preempt = enabled/ { print "Preempts=yes" }
     /^   Master router = [1-9a-f]/ { print "Peer=" $4 }
     !/^     / { list = /^   Virtual IP/ ? "Address=" : /^   Unicast Peer/ ? "Peer=" : ""; next }
     list && $1 ~ /[.:]./ { sub(/\/.*/, "", $1); print list $1 }' "$file"
@@ -61,6 +62,23 @@ vrrp_handed_over() {
   vrrp_each vrrp_ask_owner | awk -F = '$2 == "here" { print "This node still has the address " $1 "."; bad = 1 }
     $2 ~ /^(silent|fails|unknown)/ { print "No other node serves at " $1 "."; bad = 1 } $2 ~ /^(responds|declines)/ { good = 1 } END { exit bad || !good }'
 }
+
+vrrp_hand_over() (
+  wait_seconds=10
+  systemctl stop -- "$keepalived_unit"
+  deadline=$(($(date +%s) + wait_seconds))
+  until fault=$(vrrp_handed_over); do
+    [ "$(date +%s)" -lt "$deadline" ] || { echo "$fault"; vrrp_start; die "$fault keepalived was started again."; }
+    sleep 0.2
+  done
+)
+
+# A keepalived that has just started listens for about three advertisements before it claims an address.
+vrrp_stands_by() (
+  listen_seconds=5
+  sleep "$listen_seconds"
+  service_check "$keepalived_unit" && vrrp_handed_over
+)
 
 vrrp_guard_file() { echo "/etc/systemd/system/${keepalived_unit%.service}.service.d/quorate-wait-for-proxy.conf"; }
 

@@ -77,8 +77,9 @@ poll:
     # Its program is asked for the version only if root runs it.
     vrrp:
       run: |
-        state=$(TZ=UTC systemctl show -p LoadState,ActiveState,NRestarts,ActiveEnterTimestamp,MainPID,User -- "$keepalived_unit") || exit
+        state=$(TZ=UTC systemctl show -p LoadState,ActiveState,NRestarts,ActiveEnterTimestamp,MainPID,User,ControlGroup,FreezerState -- "$keepalived_unit") || exit
         printf '%s\n' "$state"
+        if service_is_suspended "$state"; then echo Suspended=yes; exit; fi
         vrrp_state || exit
         pid=${state#*MainPID=}
         case $state in *User=[![:space:]]*) ;; *) "/proc/${pid%%[!0-9]*}/exe" -v 2>&1 | grep '^Keepalived v' || true ;; esac
@@ -98,6 +99,7 @@ poll:
     | (if $vrrp.LoadState | IN(null, "not-found") then {unknown: "This host has no service \($settings.keepalived_unit). Correct the setting keepalived-unit."}
        elif $vrrp.ActiveState | IN("active", "reloading") | not
        then {reason: "keepalived is \($vrrp.ActiveState)\(if $owned != [] then ", but left the virtual address behind" else "" end)."}
+       elif $vrrp.Suspended then {reason: "keepalived is suspended.", symptoms: {frozen: $settings.keepalived_unit}}
        elif .proxy.ok | not then {reason: "The proxy is not running."}
        elif $states == [] then {unknown: "keepalived did not report the state of a VRRP instance. Check the setting keepalived-unit. \(.vrrp.error)"}
        elif $states - ["MASTER", "BACKUP"] != [] then {reason: "keepalived is in the state \(($states - ["MASTER", "BACKUP"])[0]) and cannot take the virtual address."}
@@ -163,6 +165,22 @@ preflight:
     title: keepalived accepts its configuration on disk
     run: service_startable "$keepalived_unit"; vrrp_validate
     cure: Correct the configuration, and test it with keepalived -t.
+    before: [restart, move-address]
+  no-preemption:
+    title: The owner would not take the address back
+    run: |
+      state=$(observe vrrp_state)
+      case $state in *State=MASTER*Preempts=*) die "This node preempts: it takes the address back from a node with a lower priority." ;; esac
+    cure: Give its VRRP instances "state BACKUP" and "nopreempt", or change the priorities instead.
+    before: [move-address]
+  candidate:
+    title: The chosen node can become the owner
+    run: |
+      state=$(observe vrrp_state)
+      case $state in *State=BACKUP*) ;; *) die "This node is already the owner, or is not on standby." ;; esac
+      case $nodes in *' '*' '*) die "With more than two nodes, VRRP chooses the new owner by priority." ;; esac
+    cure: Choose the standby of a pair, or leave the choice empty.
+    before: [name-member]
   proxy-tools:
     title: The tools for the handover are installed
     run: need_tools curl ip ss timeout
@@ -178,8 +196,8 @@ preflight:
     severity: info # the verdict blocks a handover to a proxy that fails
 
 recovery:
-  - title: Start the proxy, then keepalived
-    text: keepalived is started only where the proxy serves. If one of them fails, "quoratectl preflight" tests its configuration.
+  - title: Start the proxy and keepalived on {nodes}
+    text: One of them is not running. keepalived is started only where the proxy serves. If one of them fails, "quoratectl preflight" tests its configuration.
     when: [stopped]
     procedure: keepalived-start
   - title: Clear keepalived's fault
@@ -191,10 +209,8 @@ recovery:
   - title: Move the address to a node that serves
     text: If a standby's proxy serves and the owner's does not, run "systemctl stop keepalived" on the owner.
     when: [not-serving]
-  - title: Leave the address on one node
-    text: >-
-      Check that VRRP packets pass between the nodes, and that virtual_router_id and the password match. If keepalived was killed
-      and left the address behind, start it again.
+  - title: Let VRRP packets pass between the nodes
+    text: Each owner takes the other for dead. Check the firewalls, and that virtual_router_id and the password match.
     when: [two-owners]
 
 logs: |
@@ -202,7 +218,7 @@ logs: |
     sed '/: Printing .* data for process/d'
 
 tasks:
-  hand-over: {elsewhere: Stop keepalived on the host that owns the address. Every rolling procedure moves it for you.}
+  hand-over: {title: Make owner, procedure: keepalived-move-role, parameter: to, inputs: [{id: host, title: New owner, format: node}]}
   properties: {elsewhere: "Edit the configuration files on {nodes}, then redeploy the service."}
   backup: {elsewhere: "Copy the configuration of the proxy and keepalived, and the certificates, from {nodes}."}
 
@@ -220,19 +236,21 @@ actions:
   # On an owner, this hands the addresses over. On a standby, it keeps them away during the work.
   stop-keepalived:
     title: Stop keepalived
-    run: |
-      systemctl stop -- "$keepalived_unit"
-      deadline=$(($(date +%s) + 10))
-      until fault=$(vrrp_handed_over); do
-        [ "$(date +%s)" -lt "$deadline" ] || { echo "$fault"; vrrp_start; die "$fault keepalived was started again."; }
-        sleep 0.2
-      done
-      vrrp_guard
+    run: vrrp_hand_over; vrrp_guard
     check: |
       ! systemctl -q is-active -- "$keepalived_unit" || die "keepalived is still running."
       vrrp_handed_over
     hands-over: true
     repeatable: true
+
+  move-address:
+    title: Move the virtual address
+    run: vrrp_hand_over; vrrp_start
+    check: vrrp_stands_by
+    hands-over: true
+    takes-node-away: false
+  name-member: {run: 'printf "%s\n" "$node"', takes-node-away: false, repeatable: true}
+  leads: {check: 'vrrp_state | grep -x State=MASTER || die "This node does not own the virtual address."', check-timeout: 5 s}
 
   start-keepalived:
     title: Start keepalived
@@ -279,3 +297,7 @@ procedures:
     undo: The proxy keeps no data. The upgrade can be rolled back at any time.
   restart: {title: "Restart the proxy and keepalived, one node at a time", use: {prepare: same-version-on-disk}}
   patch-os: {title: Patch the operating system of the keepalived hosts and reboot, use: {prepare: same-version-on-disk}}
+  move-role:
+    title: Move the virtual address to another node
+    users: {impact: "keepalived restarts on the owner. Service is interrupted for about a second, and open connections break."}
+    use: {hand-over: move-address}

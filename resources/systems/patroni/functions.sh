@@ -169,6 +169,11 @@ patroni_export() {
 
 patroni_ctl() (
   pid=$(process_find patroni patroni.py) || die "Patroni is not running."
+  patroni_ctl_with_store "$@"
+)
+
+# The same after patroni_read, for a command that needs no Patroni on this host.
+patroni_ctl_with_store() (
   patroni_export
   # In a Citus cluster, patronictl must be told which group is meant.
   group=$(patroni_configuration "$pid" "$config_file" | value_of citus.group)
@@ -292,10 +297,36 @@ postgres_accepts() (
 # NAME. Prints its value in the files on disk. PostgreSQL fails if it rejects any of them.
 postgres_setting() { postgres_run postgres -C "$1" -D "$data" --config-file="$folder/postgresql.conf"; }
 
+# Sets $postmaster. It asks nothing, because the server may hang.
+postgres_runs_as_primary() {
+  [ ! -e "$data/standby.signal" ] && [ ! -e "$data/recovery.signal" ] && [ ! -e "$data/recovery.conf" ] &&
+    { read -r postmaster <"$data/postmaster.pid" && read -r title <"/proc/$postmaster/comm"; } 2>/dev/null &&
+    case $title in postgres | postmaster) ;; *) false ;; esac
+}
+
+# The store itself must name another leader. The processes are killed, because a suspended one that was resumed could commit again.
+patroni_stop_former_primary() (
+  [ "$kind" != witness ] || exit 0
+  [ "$installed_by" != container ] || die "PostgreSQL runs in a container. Stop that container."
+  patroni_read || die "$config_file names no data folder that contains a database."
+  postgres_runs_as_primary || { echo "No primary runs on this node."; exit 0; }
+  leader=$(patroni_ctl_with_store list -f tsv | awk -F '\t' 'NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
+    $at["Role"] == "Leader" && $at["State"] == "running" { print $at["Member"] }')
+  [ -n "$leader" ] && [ -n "$member_name" ] ||
+    die "Patroni's store does not confirm another running primary, so this one was left alone. If you are sure, run \"systemctl kill --signal KILL $unit\" here."
+  [ "$leader" != "$member_name" ] || { echo "This node holds the leader lock, and was left alone."; exit 0; }
+  # shellcheck disable=SC2046 # numbers
+  kill -s KILL $(process_tree "$postmaster") $(service_pid) 2>/dev/null || true
+  systemctl stop -- "$unit"
+  echo "PostgreSQL was stopped, because $leader holds the leader lock. Its data is in $data."
+)
+
 # Prints NAME=VALUE lines about what a client would meet. A commit counts as stuck if it is still waiting at a second look.
 patroni_service() (
   stuck_seconds=2 fresh_seconds=10
   { patroni_read && [ -x "$bin/psql" ]; } || die "psql or the data folder was not found."
+  if postgres_runs_as_primary; then echo Primary=yes; fi
+  [ "$(stat -f -c %a "$data")" != 0 ] || echo Full=yes
   case $pooler in '' | none) ;; *)
     postgres_accepts "$(echo "$pooler" | sed -E 's/^(\*|0\.0\.0\.0|\[::\]):/localhost:/')" 2 >/dev/null || echo Pooler=down ;;
   esac

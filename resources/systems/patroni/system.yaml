@@ -68,7 +68,7 @@ poll:
   answers:
     patroni:
       run: |
-        [ "$kind" = witness ] || patroni_api -w '\n%{http_code}\n' --url "$endpoint/leader" --url "$endpoint/replica?lag=$max_lag"
+        [ "$kind" = witness ] || patroni_api --fail-early -w '\n%{http_code}\n' --url "$endpoint/leader" --url "$endpoint/replica?lag=$max_lag"
     cluster: {run: '[ "$kind" = witness ] || patroni_cluster'}
     sql: {run: '[ "$kind" = witness ] || patroni_service', as: pairs}
     # Patroni 3.0.2 does not say whether a replica streams, so the WAL receiver is looked for.
@@ -146,27 +146,36 @@ poll:
        elif ($sql.Free // 1 | tonumber) <= 0 or (.sql.error | test("too many clients")) then "New connections are refused: \($node) has reached max_connections."
        elif .sql.error | test("timeout expired|is shutting down|could not fork") then "PostgreSQL on \($node) accepts no new connections: \(.sql | why | sub(".*failed: "; ""))."
        elif $writes | not then null
+       elif $sql.Full then "Writes fail: the data disk of \($node) is full."
        elif $sql.Stuck or $standbysNeeded > ($sql.Synchronous // 0 | tonumber) then "Writes are blocked: \($node) waits for a synchronous standby."
        elif $sql.ReadOnly == "on" then "Writes are refused: default_transaction_read_only is on."
        else null end) as $fault
-    | ($database.reason // $fault
-       // if $settings.kind == "witness" then "It has no database."
-          elif $leads then null
-          elif $status.tags.nofailover then "It has the tag nofailover."
-          elif ($status.tags.failover_priority // 1) <= 0 then "Its failover_priority is 0."
-          elif $delayed then "It is a delayed replica."
-          elif $status.watchdog_failed then "Its watchdog is required, but cannot be used."
-          elif (.cluster.text | test("\nsynchronous_mode=(true|on|yes|1|quorum)"; "i")) and $leader.role == "leader"
-            and any($members[]; .name == $name and .role == "replica") then "It is not a synchronous standby."
-          else null end) as $unfit
+    | (if $settings.kind == "witness" then "It has no database."
+       elif $leads then null
+       elif $status.tags.nofailover then "It has the tag nofailover."
+       elif ($status.tags.failover_priority // 1) <= 0 then "Its failover_priority is 0."
+       elif $delayed then "It is a delayed replica."
+       elif $status.watchdog_failed then "Its watchdog is required, but cannot be used."
+       elif (.cluster.text | test("\nsynchronous_mode=(true|on|yes|1|quorum)"; "i")) and $leader.role == "leader"
+         and any($members[]; .name == $name and .role == "replica") then "It is not a synchronous standby."
+       else null end) as $barred
+    | ($database.reason // $fault // $barred) as $unfit
+    | ([(.cluster.text | split("\n")[1:][] | scan("^([0-9.,]+) (.+)/liveness") as [$time, $url]
+         | $members[] | select(.api_url == $url + "/patroni") | {"Patroni on \(.name)": ($time | test("[1-9]"))}),
+        (select($status.state) | {"Patroni on \($name)": true})] | add) as $peers
+    | ($status.role == "replica" and ($leader.state != "running" or $peers["Patroni on \($leader.name)"] == false)) as $leaderless
     | {ready: ($database == null and $store == null),
        serving: (if $fault then false elif $orphan or ($sql.Commit and $database == null and ($delayed | not)) then true else null end),
        servingReason: $fault,
        canTakeOver: ($unfit == null),
        takeOverReason: $unfit,
-       peers: ([(.cluster.text | split("\n")[1:][] | scan("^([0-9.,]+) (.+)/liveness") as [$time, $url]
-                 | $members[] | select(.api_url == $url + "/patroni") | {"Patroni on \(.name)": ($time | test("[1-9]"))}),
-                (select($status.state) | {"Patroni on \($name)": true})] | add),
+       $peers,
+       symptoms: {"unmanaged-primary": ($sql.Primary != null and $status.state == null),
+                  "owner-lost": $leaderless,
+                  election: ($leaderless and $members != [] and $store == null and $barred == null and ($status.pause | not)),
+                  alone: ($hasEtcd and $store != null and ([$voters[].reply | values] | unique) == ["000"]),
+                  "store-stopped": (.etcd.text | test("^stopped")),
+                  "store-lost": ($store.reason != null or ($status.state != null and $members == []))},
        agree: {"system identifier": {value: $status.database_system_identifier}},
        problems: [(select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over. End it with patronictl resume."})],
        figures: [{title: "Connections", value: $sql.Clients, of: $sql.Limit},
@@ -350,22 +359,39 @@ preflight:
     severity: info
 
 recovery:
-  - title: Stop the primary whose Patroni does not run
+  - title: Stop PostgreSQL on {nodes}
     text: >-
-      What it commits is lost when it rejoins. On the primary that is not ready, run "systemctl kill --signal KILL patroni", which also ends
-      PostgreSQL. Copy its data folder if you need those writes, and then start Patroni.
+      Another node has become the primary, but Patroni does not respond here, so it cannot demote this one. Anything written to it
+      since the failover will be lost.
+    when: [unmanaged-primary]
+    if: [owner-ready]
+    urgent: true
+    procedure: patroni-stop-former-primary
+  - title: Wait for Patroni's failover
+    text: >-
+      The replicas have lost the primary, but reach Patroni's store. One of them is promoted when the leader lock expires, by default
+      within 30 s. If that does not happen, see the other options.
+    when: [election]
+    if: [no-owner]
+    urgent: true
+  - title: Start Patroni on {nodes}
+    text: It is not running. A former primary rejoins as a replica, and writes that only it has are lost.
+    when: [stopped]
+    procedure: patroni-start
+  - title: Stop the primary that does not hold the leader lock
+    text: The command "patronictl list" names the leader. What the other primary commits is lost when it rejoins.
     when: [two-owners]
+  - title: Start etcd on {nodes}
+    text: This member of Patroni's store is not running. Without a majority of them, Patroni demotes the primary.
+    when: [store-stopped]
   - title: Restore the quorum of Patroni's store
     text: >-
-      Without its store, Patroni demotes the primary. Start the stopped members. If the store lost its data, start Patroni on the last
+      It does not respond to {nodes}. Check its members and the network. If the store lost its data, start Patroni on the last
       primary first: a node with an empty data folder would create a new database.
-    when: [no-majority]
+    when: [store-lost]
   - title: End the maintenance mode
     text: While it is paused, Patroni elects no leader and does not start PostgreSQL. Run "patronictl resume".
     when: [paused]
-  - title: Wait for Patroni's failover
-    text: Its store has quorum. Unless Patroni is paused, it promotes a replica when the leader lock expires, by default within 30 s.
-    when: [election]
   - title: Remove what blocks the clients
     text: >-
       Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with
@@ -375,13 +401,12 @@ recovery:
     text: >-
       If Patroni does not fail over and the primary cannot return, make sure that it is off, and run "patronictl failover" with the most advanced replica. Writes that
       have not reached it are lost.
-    when: [no-owner]
-  - title: Find out why the node is not ready
-    text: After a switchover or a restart, a replica needs time to catch up. If it does not, check its host and Patroni's log.
     when: [not-ready]
+    if: [no-owner]
   - title: Reinitialise a replica that cannot follow the primary
     text: Use the Members page or "quoratectl member reinitialise HOST". It needs a running primary, and replaces the replica's data.
-    when: [not-ready, diverged]
+    when: [diverged, not-ready]
+    if: [owner-ready]
 
 # Patroni's dynamic configuration, without lists such as pg_hba.
 properties:
@@ -394,7 +419,7 @@ properties:
 
 tasks:
   apply-settings: {title: Apply pending settings, page: services, procedure: patroni-apply-settings}
-  hand-over: {title: Make primary, procedure: patroni-switchover, parameter: to, inputs: [{id: host, title: New primary, format: node}]}
+  hand-over: {title: Make primary, procedure: patroni-move-role, parameter: to, inputs: [{id: host, title: New primary, format: node}]}
   member-add: {elsewhere: "Start Patroni on the new host with the cluster's scope and a name of its own. Then add the host to this connection."}
   member-remove: {elsewhere: "Stop and disable Patroni on that replica, and remove its etcd member if it has one. Then remove the host from this connection."}
   backup: {elsewhere: "Use pgBackRest, Barman or pg_basebackup."}
@@ -417,12 +442,11 @@ actions:
 
   switchover:
     title: Switch over to a replica that is in sync
-    run: patroni_switchover
+    run: new_leader=$(printf %s "${all_chosen-}" | cut -d ' ' -f 2-); patroni_switchover
     check: '[ "$kind" = witness ] || patroni_settled 2'
     check-timeout: 3 min
     hands-over: true
     takes-node-away: false
-  switchover-to: {run: new_leader=$chosen; patroni_switchover, check: patroni_settled 2, check-timeout: 3 min, hands-over: true, takes-node-away: false}
 
   name-member: {run: 'printf "%s\n" "$member_name"', takes-node-away: false, repeatable: true}
   leads: {check: 'patroni_leads || die "This node is not the primary."', check-timeout: 5 s}
@@ -441,6 +465,9 @@ actions:
       for name in $(case $kind in member | delayed) patroni_stopped_unit etcd ;; esac) "$unit"; do
         service_enqueue start "$name"
       done
+
+  # It is not ready, so the cluster loses nothing that a quorum check would count.
+  stop-former-primary: {run: patroni_stop_former_primary, takes-node-away: false, repeatable: true}
 
   # Patroni keeps the leader lock meanwhile.
   # patronictl reads the value as YAML, which would turn "on" into true.
@@ -545,3 +572,6 @@ procedures:
     kinds: [member, database, delayed, delayed-database]
     use: {prepare: same-version-on-disk}
   patch-os: {title: Patch the operating system of the Patroni hosts and reboot, use: {prepare: same-version-on-disk, rejoin: await-start}}
+  move-role:
+    title: Switch over to another primary
+    users: {impact: "The clients of the primary are disconnected, and writes fail for a few seconds."}

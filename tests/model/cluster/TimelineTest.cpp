@@ -121,6 +121,41 @@ TEST_F(Watched, SilentNodesAndASurvivorThatDoesNotServeAreAnOutage)
               text("node-3 responds, but does not serve. node-1 and node-2 cannot be reached."));
 }
 
+TEST_F(Watched, LosingSightOfTheOtherNodesClearsNoIssue)
+{
+    Attention attention(clusters, runs, clock);
+    attention.addSource([this](const ClusterId& id) {
+        return id.isEmpty() ? std::vector<Need>()
+                            : nodeNeeds(*clusters.at(0).status(), *timeline, clock.now());
+    });
+    const auto issues = [&] {
+        return std::ranges::count(attention.needs(), Need::Kind::Node, &Need::kind);
+    };
+    auto nodes = withSecond(false, PeerState::Down);
+    for (int poll = 0; poll < 40; ++poll) {
+        see(nodes);
+    }
+    ASSERT_EQ(issues(), 1);
+    nodes[0].reachable = nodes[2].reachable = false;
+    see(nodes);
+    see(nodes);
+    EXPECT_EQ(issues(), 1);
+    see(threeNodes());
+    EXPECT_EQ(issues(), 0);
+}
+
+TEST_F(Watched, TheNodesThatARunStopsTogetherArePlanned)
+{
+    see(threeNodes());
+    run::RunView restore = fixtures::runAtNodeTwo();
+    restore.nodeOut.reset();
+    restore.nodesDown = {NodeId{text("node-2")}};
+    runs.add(restore);
+    see(withSecond(false, PeerState::Down));
+    ASSERT_EQ(outages().size(), 1U);
+    EXPECT_EQ(outages().front().plannedBy, run::shortTitle(restore.title));
+}
+
 TEST_F(Watched, ANodeThatGoesDownAndComesBackIsOneOutageWithWitnesses)
 {
     see(threeNodes());

@@ -44,6 +44,15 @@ TEST_F(RestoreWindow, OverviewStartsTheStoppedMembersThatRespond)
     EXPECT_EQ(upgrades.asked.back().nodes.size(), 2U);
 }
 
+TEST_F(RestoreWindow, OnlyTheRecommendedActionShowsUntilTheOthersAreAskedFor)
+{
+    openStopped();
+    EXPECT_TRUE(find<QWidget>("etcd-startButton")->isVisible());
+    EXPECT_FALSE(find<QWidget>("etcd-restoreButton")->isVisible());
+    ASSERT_TRUE(press("otherOptionsButton"));
+    EXPECT_TRUE(find<QWidget>("etcd-restoreButton")->isVisible());
+}
+
 TEST_F(RestoreWindow, AStoppedRunComesBeforeEveryRemedy)
 {
     openStopped();

@@ -182,6 +182,17 @@ TEST_F(ServiceVerdicts, APartitionIsBetweenReadyNodes)
     EXPECT_EQ(mayLeave(), "");
 }
 
+TEST_F(ServiceVerdicts, ASystemsOwnQuorumDecidesWhetherItServes)
+{
+    const char* down = "'ready': false";
+    const char* primary = "'facts': {'has-quorum': true}";
+    const char* alone = "'facts': {'has-quorum': true}, 'peers': {'a': false, 'b': false}";
+    EXPECT_EQ(poll("majority", {down, down, ""}), "not-serving: ");
+    EXPECT_EQ(poll("majority", {down, down, alone}), "degraded: ");
+    EXPECT_EQ(poll("majority", {primary, primary, alone}),
+              "not-serving: The cluster is partitioned: c is cut off from a and b");
+}
+
 TEST_F(ServiceVerdicts, AConflictWithAHostThatHasMissedAPollIsDoubtedButStillBlocks)
 {
     for (const char* second : {"'leader': true", "'peers': {'a': false}"}) {

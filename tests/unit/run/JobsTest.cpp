@@ -149,6 +149,25 @@ TEST(Jobs, ANodeThatStillLeadsAfterItsHandoverStays)
     EXPECT_EQ(jobsOf(bench), QStringLiteral("backup2 health2 install2 health1 switch1 install1"));
 }
 
+TEST(Jobs, ARunThatStoppedAtTheLeaderCanHandOverAgain)
+{
+    RunBench bench(test::primaryPlan(2));
+    bench.start();
+    while (!jobsOf(bench).endsWith(QLatin1String("switch1"))
+           && bench.state.phase == RunPhase::Running) {
+        bench.step();
+    }
+    bench.leader = NodeId{QStringLiteral("node-1")};
+    bench.lookOn();
+    ASSERT_EQ(bench.attention(), QStringLiteral("still-leader"));
+    ASSERT_TRUE(decide(bench, RunCommand::RetryStep));
+    EXPECT_EQ(bench.state.generation, 1) << "under its first key, the job would not run again";
+    runToEnd(bench);
+    EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
+    EXPECT_EQ(jobsOf(bench),
+              QStringLiteral("backup2 health2 install2 health1 switch1 switch1 install1"));
+}
+
 TEST(Jobs, APostponedNodeLeavesTheBackupFirstAndRepeatsItsHealthGate)
 {
     RunBench bench(test::primaryPlan(3));

@@ -300,7 +300,7 @@ TEST_F(RestingPolls, KeepToTheBudgetWithoutMakingAResponseLookNewer)
     EXPECT_EQ(polls.records()[0].heardAt(), clock.now());
     cost = Seconds(5);
     EXPECT_EQ(pollsAfter(Seconds(1)), 2);
-    EXPECT_EQ(pollsAfter(Seconds(60)), 2) << "however much they cost";
+    EXPECT_EQ(pollsAfter(Seconds(20)), 2) << "however much they cost";
 }
 
 TEST_F(RestingPolls, FollowALostSignOfLifeAndSpreadOnlyARealChange)

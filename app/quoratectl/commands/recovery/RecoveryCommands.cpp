@@ -124,12 +124,12 @@ void printWaysOut(Session& session, const ClusterId& cluster)
 {
     int number = 0;
     for (const service::WayOut& way : waysOutOf(session, cluster)) {
-        if (number++ == 0) {
-            printHead(Text::tr("What to do, least destructive first:"));
+        if (++number <= 2) {
+            printHead(number == 1 ? Text::tr("What to do:") : Text::tr("Other options:"));
         }
-        print(Text::layout("  %1. %2").arg(number).arg(Text::sentences({way.title, way.text})));
+        print(Text::layout("  %1").arg(Text::sentences({way.title, way.text})));
         if (const QString command = commandOfWay(session, way); !command.isEmpty()) {
-            print(Text::layout("       %1").arg(command));
+            print(Text::layout("    %1").arg(command));
         }
     }
 }
@@ -138,7 +138,13 @@ QJsonArray waysOutJson(Session& session, const ClusterId& cluster)
 {
     QJsonArray list;
     for (const service::WayOut& way : waysOutOf(session, cluster)) {
+        QJsonArray nodes;
+        for (const NodeId& node : way.cause.nodes) {
+            nodes.append(node.value);
+        }
         list.append(QJsonObject{{QStringLiteral("title"), way.title.english()},
+                                {QStringLiteral("cause"), way.cause.id},
+                                {QStringLiteral("nodes"), nodes},
                                 {QStringLiteral("text"), way.text.english()},
                                 {QStringLiteral("procedure"), way.procedure.value},
                                 {QStringLiteral("command"), commandOfWay(session, way)}});

@@ -1,9 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/alert/LostSight.h"
+#include "core/service/cluster/LostSight.h"
 
+#include "core/domain/Symptoms.h"
 #include "core/quorum/Service.h"
 
 namespace quorate::service {
+
+bool isSeenToServe(const NodeRecord& node)
+{
+    return node.isReachable() && node.last->self.serves()
+           && !hasSymptom(node.last->self, QStringLiteral("owner-lost"));
+}
+
+Text lostSightHeadline() { return Text::tr("No responding node serves users"); }
 
 QStringList respondersInOutage(const ClusterStatus& status, Millis silentFor)
 {
@@ -14,8 +23,7 @@ QStringList respondersInOutage(const ClusterStatus& status, Millis silentFor)
     bool isAnySilent = false;
     for (const NodeRecord& node : status.snapshot->nodes) {
         if (node.isReachable()) {
-            const NodeSelf& self = node.last->self;
-            if (self.service.serving.value_or(self.state == NodeState::Ready)) {
+            if (isSeenToServe(node)) {
                 return {};
             }
             names.append(node.name);

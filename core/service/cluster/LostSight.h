@@ -7,6 +7,10 @@ namespace quorate::service {
 
 inline constexpr Millis kLostSightAfter = Seconds(5); ///< for an alert; see docs/limits.md
 
+/// A standby counts only while it reaches the owner, as far as its poll says.
+[[nodiscard]] bool isSeenToServe(const NodeRecord& node);
+[[nodiscard]] Text lostSightHeadline();
+
 /// The nodes that respond, if none of them serves and the others have been silent for so long.
 [[nodiscard]] QStringList respondersInOutage(const ClusterStatus& status,
                                              Millis silentFor = kLostSightAfter);

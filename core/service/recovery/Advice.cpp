@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/recovery/Advice.h"
+
+#include "core/quorum/Service.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+/// What was seen on a host comes before what may only follow from it.
+enum class AdviceRank : std::uint8_t {
+    Urgent,
+    DiskFull,
+    Frozen,
+    Stopped,
+    Isolated,
+    StopsClients,
+    Unreachable,
+    DiskFullElsewhere, ///< a node that rejoins may need room on its donor
+    Observed,
+    Diagnosis,
+    LastResort
+};
+
+std::vector<systems::Remedy> standardRemedies(const ProcedureId& start)
+{
+    return {
+        {Text::tr("Free disk space on {nodes}"),
+         Text::tr("The file system {detail} is full. Enlarge it or remove other files, but never a "
+                  "database's data or write-ahead log."),
+         {causes::kDiskFull}},
+        {Text::tr("Resume the suspended service on {nodes}"),
+         Text::tr("Its processes exist, but do not run. Unless that is intended, run \"systemctl "
+                  "kill --signal CONT {detail}\" there. After \"systemctl freeze\", use "
+                  "\"systemctl thaw\"."),
+         {causes::kFrozen}},
+        {Text::tr("Start the service on {nodes}"),
+         Text::tr("The service is not running there. Nodes that run are left alone."),
+         {causes::kStopped},
+         start.value},
+        {Text::tr("Repair the network between the nodes"),
+         Text::tr(
+             "The service runs on {nodes}, but cannot reach its peers. Check firewalls, routes "
+             "and peer certificates."),
+         {causes::kIsolated}},
+        {Text::tr("Check the power and network of {nodes}"),
+         Text::tr("This computer gets no response. A host that is only cut off may still serve, so "
+                  "do not force a failover or a new cluster until you know that it is off."),
+         {causes::kUnreachable}},
+        {Text::tr("Repair the network between the nodes"),
+         Text::tr("{detail}. Check firewalls, routes and peer certificates."),
+         {quorum::kPartition}},
+        {Text::tr("Find out why Quorate cannot query {nodes}"),
+         Text::tr("{detail}. Check the service and the connection's settings."),
+         {kCannotAsk}},
+        {Text::tr("Read the service's log on {nodes}"),
+         Text::tr("{detail}. A node that has just started or rejoined may only need time."),
+         {causes::kUnhealthy}}};
+}
+
+AdviceRank rankOfCause(const Cause& cause, const ClusterSnapshot& snapshot)
+{
+    static const std::map<QString, AdviceRank> ranks{
+        {causes::kFrozen, AdviceRank::Frozen},
+        {causes::kStopped, AdviceRank::Stopped},
+        {causes::kIsolated, AdviceRank::Isolated},
+        {causes::kUnreachable, AdviceRank::Unreachable},
+        {kCannotAsk, AdviceRank::Diagnosis},
+        {causes::kUnhealthy, AdviceRank::Diagnosis},
+        {quorum::kNotReady, AdviceRank::LastResort},
+        {causes::kDown, AdviceRank::LastResort}};
+    if (cause.id == causes::kDiskFull) { // on a healthy node, it rarely explains other trouble
+        const auto isHealthy = [&snapshot](const NodeId& id) {
+            const NodeSelf& self = snapshot.node(id)->last->self;
+            return self.state == NodeState::Ready && self.serves() && self.service.problems.empty();
+        };
+        return std::ranges::all_of(cause.nodes, isHealthy) ? AdviceRank::DiskFullElsewhere
+                                                           : AdviceRank::DiskFull;
+    }
+    if (const auto found = ranks.find(cause.id); found != ranks.end()) {
+        return found->second;
+    }
+    return cause.stopsClients ? AdviceRank::StopsClients : AdviceRank::Observed;
+}
+
+Advice adviceOn(const Cause& cause, const systems::Remedy& remedy)
+{
+    QStringList names;
+    std::ranges::transform(cause.nodes, std::back_inserter(names), &NodeId::value);
+    const auto filled = [&](const Text& text) {
+        return text.with(QStringLiteral("nodes"), Text::list(names))
+            .with(QStringLiteral("detail"), cause.detail);
+    };
+    return {filled(remedy.title), filled(remedy.text), ProcedureId{remedy.procedure}, cause};
+}
+
+} // namespace
+
+ProcedureId startProcedureOf(const SystemKind& system)
+{
+    return ProcedureId{system.id + QLatin1String("-start")};
+}
+
+std::vector<Advice> adviceFor(const ClusterStatus& status, const systems::Definition& definition)
+{
+    const std::map<QString, Cause> found = causesIn(status);
+    const auto isPresent = [&found](const QString& id) { return found.contains(id); };
+    std::vector<systems::Remedy> remedies = definition.recovery;
+    std::ranges::copy_if(standardRemedies(startProcedureOf(status.identity.system)),
+                         std::back_inserter(remedies), [&](const systems::Remedy& standard) {
+                             return standard.procedure.isEmpty()
+                                    || std::ranges::count(definition.recovery, standard.procedure,
+                                                          &systems::Remedy::procedure)
+                                           == 0;
+                         });
+    std::multimap<AdviceRank, Advice> ranked;
+    for (const systems::Remedy& remedy : remedies) {
+        const QStringList when = remedy.when.isEmpty() ? QStringList(causes::kDown) : remedy.when;
+        const auto id = std::ranges::find_if(when, isPresent);
+        if (id != when.end() && std::ranges::all_of(remedy.onlyIf, isPresent)) {
+            const Cause& cause = found.at(*id);
+            ranked.emplace(remedy.isUrgent ? AdviceRank::Urgent
+                                           : rankOfCause(cause, *status.snapshot),
+                           adviceOn(cause, remedy));
+        }
+    }
+    std::vector<Advice> list;
+    for (const auto& [rank, advice] : ranked) {
+        if (std::ranges::count(list, advice.title, &Advice::title) == 0) {
+            list.push_back(advice);
+        }
+    }
+    return list;
+}
+
+} // namespace quorate::service
