@@ -21625,10 +21625,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Schalten Sie jeden Knoten ein. Es kann 15 Minuten dauern, bis ein Knoten Ready ist.</translation>
     </message>
     <message>
-        <source>While it is paused, Patroni elects no leader and does not start PostgreSQL. Run &quot;patronictl resume&quot;.</source>
-        <translation>Solange Patroni pausiert ist, wählt es keinen Leader und startet PostgreSQL nicht. Führen Sie „patronictl resume“ aus.</translation>
-    </message>
-    <message>
         <source>Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with &quot;patronictl edit-config&quot;; new writes then exist on only one host.</source>
         <translation>Starten Sie den Pooler oder einen synchronen Standby oder beenden Sie inaktive Sitzungen. Kann kein Standby zurückkehren, schalten Sie synchronous_mode_strict mit „patronictl edit-config“ aus; neue Daten liegen dann nur auf einem Host.</translation>
     </message>
@@ -26129,10 +26125,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Damit es dort bleibt, tragen Sie in der Patroni-Konfiguration unter postgresql.basebackup waldir ein.</translation>
     </message>
     <message>
-        <source>Use the Members page or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and replaces the replica&apos;s data.</source>
-        <translation>Verwenden Sie die Seite Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primary und ersetzt die Daten des Replikats.</translation>
-    </message>
-    <message>
         <source>Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its serial console. Include disabled members, because the cluster refuses a member that runs a newer version. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
         <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Rollen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
     </message>
@@ -26291,10 +26283,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Wait for Patroni&apos;s failover</source>
         <translation>Auf das Failover von Patroni warten</translation>
-    </message>
-    <message>
-        <source>If Patroni does not fail over and the primary cannot return, make sure that it is off, and run &quot;patronictl failover&quot; with the most advanced replica. Writes that have not reached it are lost.</source>
-        <translation>Wenn Patroni kein Failover ausführt und der Primärserver nicht zurückkehren kann, stellen Sie sicher, dass er ausgeschaltet ist, und führen Sie „patronictl failover“ mit dem aktuellsten Replikat aus. Schreibzugriffe, die es nicht erreicht haben, gehen verloren.</translation>
     </message>
     <message numerus="yes">
         <source>%1, overriding the checks %2</source>
@@ -26485,14 +26473,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>PostgreSQL auf {nodes} stoppen</translation>
     </message>
     <message>
-        <source>Another node has become the primary, but Patroni does not respond here, so it cannot demote this one. Anything written to it since the failover will be lost.</source>
-        <translation>Ein anderer Knoten ist Primärserver geworden, aber Patroni antwortet hier nicht und kann diesen daher nicht herabstufen. Alles, was seit dem Failover auf ihn geschrieben wurde, geht verloren.</translation>
-    </message>
-    <message>
-        <source>The replicas have lost the primary, but reach Patroni&apos;s store. One of them is promoted when the leader lock expires, by default within 30 s. If that does not happen, see the other options.</source>
-        <translation>Die Replikate haben den Primärserver verloren, erreichen aber den Speicher von Patroni. Eines wird hochgestuft, sobald die Leader-Sperre abläuft, standardmäßig binnen 30 s. Falls nicht, sehen Sie sich die weiteren Möglichkeiten an.</translation>
-    </message>
-    <message>
         <source>Start Patroni on {nodes}</source>
         <translation>Patroni auf {nodes} starten</translation>
     </message>
@@ -26535,6 +26515,42 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Stop Patroni and PostgreSQL</source>
         <translation>Patroni und PostgreSQL stoppen</translation>
+    </message>
+    <message>
+        <source>This runs on %1 in the cluster %2</source>
+        <translation>Dies wird auf %1 im Cluster %2 ausgeführt</translation>
+    </message>
+    <message>
+        <source>Stop MariaDB in the smaller primary component</source>
+        <translation>MariaDB in der kleineren Primärkomponente stoppen</translation>
+    </message>
+    <message>
+        <source>Two parts of the cluster accept writes. What only the stopped part has is lost when it rejoins, so dump its data first.</source>
+        <translation>Zwei Teile des Clusters nehmen Schreibzugriffe an. Was nur der gestoppte Teil hat, geht beim Wiederbeitritt verloren. Sichern Sie daher zuerst seine Daten.</translation>
+    </message>
+    <message>
+        <source>Another node holds the leader lock, but Patroni has not demoted this one. Writes that only this node has will be lost.</source>
+        <translation>Ein anderer Knoten hält die Leader-Sperre, aber Patroni hat diesen nicht herabgestuft. Schreibvorgänge, die nur dieser Knoten hat, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>The replicas have lost the primary, but reach Patroni&apos;s store. One of them is promoted when the leader lock expires, by default within 30 s.</source>
+        <translation>Die Replikate haben den Primärserver verloren, erreichen aber den Speicher von Patroni. Eines wird hochgestuft, sobald die Leader-Sperre abläuft, standardmäßig binnen 30 s.</translation>
+    </message>
+    <message>
+        <source>While it is paused, Patroni elects no leader and does not start PostgreSQL. Run &quot;patronictl -c {detail} resume&quot;.</source>
+        <translation>Solange Patroni pausiert ist, wählt es keinen Leader und startet PostgreSQL nicht. Führen Sie „patronictl -c {detail} resume“ aus.</translation>
+    </message>
+    <message>
+        <source>The leader lock has expired, and no replica has taken it; tags, lag or synchronous mode may bar them. If the primary cannot return, make sure that it is off. Then run &quot;patronictl -c {detail} failover&quot;, and choose the replica with the least lag. Writes that have not reached it are lost.</source>
+        <translation>Die Leader-Sperre ist abgelaufen, und kein Replikat hat sie übernommen; Tags, Rückstand oder der synchrone Modus können das verhindern. Kann der Primärserver nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist. Führen Sie dann „patronictl -c {detail} failover“ aus und wählen Sie das Replikat mit dem geringsten Rückstand. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Use Nodes &gt; Members or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and replaces the replica&apos;s data.</source>
+        <translation>Verwenden Sie Knoten &gt; Mitglieder oder „quoratectl member reinitialise HOST“. Das erfordert einen laufenden Primärserver und ersetzt die Daten des Replikats.</translation>
+    </message>
+    <message>
+        <source>A former primary is rewound when it rejoins, and writes that only it has are lost. Copy its data folder first if you need them.</source>
+        <translation>Ein früherer Primärserver wird beim Wiederbeitritt zurückgesetzt; Schreibvorgänge, die nur er hat, gehen verloren. Kopieren Sie vorher seinen Datenordner, falls Sie sie brauchen.</translation>
     </message>
 </context>
 <context>

@@ -96,7 +96,8 @@ case_patroni() {
   note "the advice is followed"
   ctl recover patroni-stop-former-primary --yes
   await "one primary" has_writers 1
-  on "$old" 'systemctl start patroni'
+  with_stabilisation ctl recover patroni-start --yes
+  expect_output 'writes that only it has are lost'
   await_status 0
   within "$resolve_seconds" "the resolution" has_alerted resolved:not-serving
   new=$(lab leader)
@@ -105,8 +106,10 @@ case_patroni() {
   note "the rightful primary is left alone"
   ctl recover patroni-stop-former-primary --yes
   expect_equal "the primary" "$(lab leader)" "$new"
-  ctl meter report
-  expect_output 'Connections to the primary'
+
+  note "the monitor samples usage"
+  on "$new" "systemd-run -q --uid postgres psql -c 'select pg_sleep(600)'"
+  await "a recorded session" has_recorded_session
 
   note "an ordinary failover needs no repair"
   lab off "$new"
@@ -115,6 +118,8 @@ case_patroni() {
   await_status 1
   ctl_kill >/dev/null
 }
+
+has_recorded_session() { ctl_json meter sessions --open | jq -e '.sessions != []'; }
 
 has_writers() { # count
   local host count=0

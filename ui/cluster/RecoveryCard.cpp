@@ -86,7 +86,7 @@ QWidget* RecoveryCard::makeRow(const service::WayOut& way, bool isRecommended)
         label->setTextInteractionFlags(Qt::TextSelectableByMouse); // it may quote a command
         grid->addWidget(label, line, 0);
     };
-    addLine(0, TextStyle::Strong, way.title);
+    addLine(0, isRecommended ? TextStyle::SentenceStrong : TextStyle::Strong, way.title);
     addLine(1, TextStyle::Body, way.text);
     if (way.start != Start::ByHand) {
         auto* button = new QPushButton(way.start == Start::WithBackup ? tr("Choose a backup")

@@ -46,7 +46,8 @@ void noteProblems(const ClusterStatus& status, Causes& found)
         Cause& cause = noteCause(found, problem.id, problem.node, problem.text);
         cause.stopsClients |= problem.isOutage && problem.id != quorum::kNoOwner
                               && (node == nullptr || respondsReady(*node));
-        if (problem.id == quorum::kNotReady && node != nullptr && node->isReachable()) {
+        if (problem.id == quorum::kNotReady && node != nullptr && node->isReachable()
+            && !respondsReady(*node)) {
             noteCause(found, causes::kUnhealthy, node->id, problem.text);
         }
     }

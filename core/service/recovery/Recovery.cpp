@@ -106,18 +106,31 @@ Result<QStringList> unaccountedHosts(const ClusterSnapshot& snapshot, const QStr
 /// Empty for all nodes. Short of an outage, a symptom is treated only where it was seen.
 std::vector<NodeId> nodesToRecover(ClusterService& cluster, const procedure::Procedure& procedure)
 {
+    std::vector<NodeId> nodes;
     if (procedure.id == startProcedureOf(procedure.system)) {
-        return nodesToStart(*cluster.status());
+        nodes = nodesToStart(*cluster.status());
     }
-    if (const auto definition = cluster.platform().definition();
-        definition && !procedure.cutsUsersOff) {
-        for (const Advice& advice : adviceFor(*cluster.status(), *definition)) {
-            if (advice.procedure == procedure.id && advice.cause.isSymptom) {
-                return advice.cause.nodes;
-            }
+    const auto definition = cluster.platform().definition();
+    if (!definition || procedure.cutsUsersOff) {
+        return nodes;
+    }
+    for (const Advice& advice : adviceFor(*cluster.status(), *definition)) {
+        if (advice.procedure == procedure.id && advice.cause.isSymptom) {
+            std::ranges::copy_if(
+                advice.cause.nodes, std::back_inserter(nodes),
+                [&nodes](const NodeId& node) { return std::ranges::count(nodes, node) == 0; });
         }
     }
-    return {};
+    return nodes;
+}
+
+Text placeOfRecovery(const ClusterStatus& status, const std::vector<NodeId>& nodes)
+{
+    QStringList names;
+    std::ranges::transform(nodes, std::back_inserter(names), &NodeId::value);
+    return names.isEmpty() ? Text()
+                           : Text::tr("This runs on %1 in the cluster %2")
+                                 .arg(Text::list(names), status.identity.name);
 }
 
 PlanRequest recoveryPlanRequest(ClusterService& cluster, const procedure::Procedure& procedure,
@@ -222,13 +235,15 @@ Result<RecoveryPreview> Recovery::preview(const RecoveryRequest& request, TimePo
                     Text::tr("A run on this cluster has not finished"),
                     Text::tr("Pause the run, or wait for it to finish"));
     }
-    if (procedure->id == startProcedureOf(procedure->system) && nodesToStart(*status).empty()) {
+    const std::vector<NodeId> nodes = nodesToRecover(cluster, *procedure);
+    if (procedure->id == startProcedureOf(procedure->system) && nodes.empty()) {
         return fail(ErrorKind::Precondition, QStringLiteral("nothing-to-start"),
                     Text::tr("No responding node is stopped and still has its data"),
                     Text::tr("See the cluster's status for what else you can do"));
     }
     RecoveryPreview shown{.title = titleWithOverrides(procedure->title, request.start.overrides),
-                          .consequence = Text::sentences({procedure->userImpact, procedure->undo}),
+                          .consequence = Text::sentences({placeOfRecovery(*status, nodes),
+                                                          procedure->userImpact, procedure->undo}),
                           .needsTypedName = procedure->purpose == procedure::Purpose::Restore};
     if (const auto& backup = request.backup) {
         const auto fits = judgeBackup(*backup, *status, hasBeenRestored(runs, status->identity.id));

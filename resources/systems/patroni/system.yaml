@@ -170,9 +170,11 @@ poll:
        canTakeOver: ($unfit == null),
        takeOverReason: $unfit,
        $peers,
-       symptoms: {"unmanaged-primary": ($sql.Primary != null and $status.state == null),
+       symptoms: {"unmanaged-primary": ($sql.Primary != null and $leaderStatus != "200"),
                   "owner-lost": $leaderless,
-                  election: ($leaderless and $members != [] and $store == null and $barred == null and ($status.pause | not)),
+                  election: ($leaderless and $leader.name != null and $store == null and $barred == null and ($status.pause | not)),
+                  "lock-expired": ($leaderless and $members != [] and $leader.name == null and $store == null | if . then $settings.config_file else null end),
+                  "maintenance-mode": (if $status.pause then $settings.config_file else null end),
                   alone: ($hasEtcd and $store != null and ([$voters[].reply | values] | unique) == ["000"]),
                   "store-stopped": (.etcd.text | test("^stopped")),
                   "store-lost": ($store.reason != null or ($status.state != null and $members == []))},
@@ -361,8 +363,7 @@ preflight:
 recovery:
   - title: Stop PostgreSQL on {nodes}
     text: >-
-      Another node has become the primary, but Patroni does not respond here, so it cannot demote this one. Anything written to it
-      since the failover will be lost.
+      Another node holds the leader lock, but Patroni has not demoted this one. Writes that only this node has will be lost.
     when: [unmanaged-primary]
     if: [owner-ready]
     urgent: true
@@ -370,7 +371,7 @@ recovery:
   - title: Wait for Patroni's failover
     text: >-
       The replicas have lost the primary, but reach Patroni's store. One of them is promoted when the leader lock expires, by default
-      within 30 s. If that does not happen, see the other options.
+      within 30 s.
     when: [election]
     if: [no-owner]
     urgent: true
@@ -384,14 +385,15 @@ recovery:
   - title: Start etcd on {nodes}
     text: This member of Patroni's store is not running. Without a majority of them, Patroni demotes the primary.
     when: [store-stopped]
+    procedure: patroni-start
   - title: Restore the quorum of Patroni's store
     text: >-
       It does not respond to {nodes}. Check its members and the network. If the store lost its data, start Patroni on the last
       primary first: a node with an empty data folder would create a new database.
     when: [store-lost]
   - title: End the maintenance mode
-    text: While it is paused, Patroni elects no leader and does not start PostgreSQL. Run "patronictl resume".
-    when: [paused]
+    text: While it is paused, Patroni elects no leader and does not start PostgreSQL. Run "patronictl -c {detail} resume".
+    when: [maintenance-mode]
   - title: Remove what blocks the clients
     text: >-
       Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with
@@ -399,12 +401,12 @@ recovery:
     when: [not-serving]
   - title: Promote a replica
     text: >-
-      If Patroni does not fail over and the primary cannot return, make sure that it is off, and run "patronictl failover" with the most advanced replica. Writes that
-      have not reached it are lost.
-    when: [not-ready]
+      The leader lock has expired, and no replica has taken it; tags, lag or synchronous mode may bar them. If the primary cannot return, make
+      sure that it is off. Then run "patronictl -c {detail} failover", and choose the replica with the least lag. Writes that have not reached it are lost.
+    when: [lock-expired]
     if: [no-owner]
   - title: Reinitialise a replica that cannot follow the primary
-    text: Use the Members page or "quoratectl member reinitialise HOST". It needs a running primary, and replaces the replica's data.
+    text: Use Nodes > Members or "quoratectl member reinitialise HOST". It needs a running primary, and replaces the replica's data.
     when: [diverged, not-ready]
     if: [owner-ready]
 
@@ -575,3 +577,5 @@ procedures:
   move-role:
     title: Switch over to another primary
     users: {impact: "The clients of the primary are disconnected, and writes fail for a few seconds."}
+  start:
+    undo: A former primary is rewound when it rejoins, and writes that only it has are lost. Copy its data folder first if you need them.

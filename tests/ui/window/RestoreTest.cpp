@@ -42,6 +42,8 @@ TEST_F(RestoreWindow, OverviewStartsTheStoppedMembersThatRespond)
     ASSERT_TRUE(test::waitUntil([&] { return !runs.started.empty(); }));
     EXPECT_EQ(upgrades.asked.back().procedure.value, u"etcd-start");
     EXPECT_EQ(upgrades.asked.back().nodes.size(), 2U);
+    EXPECT_TRUE(
+        dialogs.confirmations.at(0).consequence.contains(u"on kv-1 and kv-2 in the cluster kv"));
 }
 
 TEST_F(RestoreWindow, OnlyTheRecommendedActionShowsUntilTheOthersAreAskedFor)
