@@ -26405,8 +26405,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Prüfen, ob er übernommen hat</translation>
     </message>
     <message>
-        <source>All nodes are stopped, so there is no cluster that they could join. Their positions are compared first.</source>
-        <translation>Alle Knoten sind gestoppt; es gibt also keinen Cluster, dem sie beitreten könnten. Zuerst werden ihre Positionen verglichen.</translation>
+        <source>There is no primary component that the stopped nodes could join. The positions of all nodes are compared first.</source>
+        <translation>Es gibt keine Primärkomponente, der die gestoppten Knoten beitreten könnten. Zuerst werden die Positionen aller Knoten verglichen.</translation>
     </message>
     <message>
         <source>Restart MariaDB on {nodes}</source>
@@ -26551,6 +26551,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>A former primary is rewound when it rejoins, and writes that only it has are lost. Copy its data folder first if you need them.</source>
         <translation>Ein früherer Primärserver wird beim Wiederbeitritt zurückgesetzt; Schreibvorgänge, die nur er hat, gehen verloren. Kopieren Sie vorher seinen Datenordner, falls Sie sie brauchen.</translation>
+    </message>
+    <message>
+        <source>Repair PostgreSQL on {nodes}, or release its leader lock</source>
+        <translation>PostgreSQL auf {nodes} reparieren oder die Leader-Sperre freigeben</translation>
+    </message>
+    <message>
+        <source>It does not start, and Patroni keeps trying, by default for 5 minutes. Its log says why. To fail over at once, run &quot;systemctl stop {detail}&quot; there; writes that no replica has are lost.</source>
+        <translation>Es startet nicht, und Patroni versucht es weiter, standardmäßig 5 Minuten lang. Das Protokoll nennt den Grund. Für ein sofortiges Failover führen Sie dort „systemctl stop {detail}“ aus; Schreibvorgänge, die kein Replikat hat, gehen verloren.</translation>
     </message>
 </context>
 <context>

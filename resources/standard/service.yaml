@@ -45,7 +45,8 @@ poll:
         | .services |= map(if .id == $settings.unit then ($known | with_entries(select(.value))) + . else . end)
         | if $runs | not then del(.unknown) + {ready: false, reason: ("The service \($settings.unit) is \($service.ActiveState). \($service.Error // "")" | rtrimstr(" "))}
           elif $service.Suspended and (.ready != true or .serving == false) then
-            del(.unknown) + {ready: false, reason: "A process of the service \($settings.unit) is suspended."} | .symptoms.frozen = $settings.unit
+            del(.unknown) | .ready = (.ready == true) | .symptoms.frozen = $settings.unit
+            | .reason = (["A process of the service \($settings.unit) is suspended.", (.reason | values)] | join(" "))
           elif $silent | not then .
           elif $service.Units | split(" ") | .[1:] - .[:1] | any(. == $settings.unit) then .ready = true
           else .unknown = "The service \($settings.unit) runs, but cannot be asked: \([$own[].error | strings | split("\n")[0] | values][0] // "no response")"

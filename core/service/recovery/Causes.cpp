@@ -13,7 +13,7 @@ using Causes = std::map<QString, Cause>;
 
 constexpr QLatin1String kDataLostProblem("data-lost");
 constexpr QLatin1String kStartingSymptom("starting");
-constexpr QLatin1String kAllStoppedCause("all-stopped");
+constexpr QLatin1String kQuorumLostCause("quorum-lost");
 constexpr QLatin1String kOwnerReadyCause("owner-ready");
 
 Cause& noteCause(Causes& found, const QString& id, const NodeId& node = {}, const Text& detail = {})
@@ -135,12 +135,11 @@ Causes causesIn(const ClusterStatus& status)
             noteCause(found, causes::kStopped, node);
         }
     }
-    if (found.contains(causes::kStopped) && !found.contains(causes::kDiskFull)
-        && std::ranges::all_of(snapshot.nodes, hasStoppedService)) {
-        noteCause(found, kAllStoppedCause);
-    }
     if (status.assessment.service.state == quorum::ServiceLevel::NotServing) {
         noteCause(found, causes::kDown);
+        if (hasLostQuorum(status.assessment)) {
+            noteCause(found, kQuorumLostCause);
+        }
     }
     return found;
 }

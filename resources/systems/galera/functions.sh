@@ -117,7 +117,8 @@ check_flags() {
 # With --help, the server checks its options and exits. It gets an empty data folder, so the installed plugins have to be named.
 validate_options() (
   set -f
-  plugins=$(ask_server 'select group_concat(distinct dl separator ";") from mysql.plugin' | grep -vx NULL) || true
+  # Outside a primary component, only a session that does not replicate may read a table.
+  plugins=$(ask_server 'set session wsrep_on = 0; select group_concat(distinct dl separator ";") from mysql.plugin' | grep -vx NULL) || true
   messages=$([ -z "${trial:-}" ] || find "$trial/tree" -path '*/english/errmsg.sys' | sed 's|/english/.*||; q')
   # shellcheck disable=SC2086 # one option a word
   said=$(exec 3>&1; {

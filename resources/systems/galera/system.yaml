@@ -122,9 +122,9 @@ preflight:
 
 recovery:
   - title: Start Galera from its most advanced node
-    text: All nodes are stopped, so there is no cluster that they could join. Their positions are compared first.
-    when: [all-stopped]
-    urgent: true
+    text: There is no primary component that the stopped nodes could join. The positions of all nodes are compared first.
+    when: [stopped]
+    if: [quorum-lost]
     procedure: galera-bootstrap
   - title: Stop MariaDB in the smaller primary component
     text: Two parts of the cluster accept writes. What only the stopped part has is lost when it rejoins, so dump its data first.

@@ -170,9 +170,10 @@ poll:
        canTakeOver: ($unfit == null),
        takeOverReason: $unfit,
        $peers,
-       symptoms: {"unmanaged-primary": ($sql.Primary != null and $leaderStatus != "200"),
+       symptoms: {"unmanaged-primary": ($sql.Primary != null and $leaderStatus != "200" and ($status.state == null or $store == null)),
+                  "failed-primary": (if $leader.name == $name and ($status.state // "" | test("failed")) then $settings.unit else null end),
                   "owner-lost": $leaderless,
-                  election: ($leaderless and $leader.name != null and $store == null and $barred == null and ($status.pause | not)),
+                  election: ($leaderless and $peers["Patroni on \($leader.name)"] == false and $store == null and $barred == null and ($status.pause | not)),
                   "lock-expired": ($leaderless and $members != [] and $leader.name == null and $store == null | if . then $settings.config_file else null end),
                   "maintenance-mode": (if $status.pause then $settings.config_file else null end),
                   alone: ($hasEtcd and $store != null and ([$voters[].reply | values] | unique) == ["000"]),
@@ -394,6 +395,11 @@ recovery:
   - title: End the maintenance mode
     text: While it is paused, Patroni elects no leader and does not start PostgreSQL. Run "patronictl -c {detail} resume".
     when: [maintenance-mode]
+  - title: Repair PostgreSQL on {nodes}, or release its leader lock
+    text: >-
+      It does not start, and Patroni keeps trying, by default for 5 minutes. Its log says why. To fail over at once, run
+      "systemctl stop {detail}" there; writes that no replica has are lost.
+    when: [failed-primary]
   - title: Remove what blocks the clients
     text: >-
       Start the pooler or a synchronous standby, or end idle sessions. If no standby can return, turn off synchronous_mode_strict with

@@ -5,4 +5,4 @@ poll:
       text: |
         {"members": [{"name": "db 2", "role": "replica"}]}
         synchronous_mode=true
-  expect: {symptoms: {election: false, owner-lost: true, lock-expired: /etc/patroni/config.yml}}
+  expect: {symptoms: {election: false, owner-lost: true, lock-expired: /srv/db/cluster.yaml}}
