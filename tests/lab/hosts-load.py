@@ -291,4 +291,5 @@ def main():
     print(leaders[0])
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -26,6 +26,7 @@ Preparation (root on Debian 12; the results are cached in $QUORATE_LAB_CACHE, by
 A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
   hosts.sh up DIR [N] [--owner PID]   boot host-1 … host-N (default 3) at 10.78.0.11 …; shut down when PID ends
                   [--spare N]      boot N more hosts, which setup, repository and load ignore
+  QUORATE_LAB_DISK                 for up: a size such as 1G. The disks are then in memory, can be filled, and are lost at down.
   hosts.sh setup DIR SYSTEM        configure, enable and start etcd, galera, keepalived (2 hosts) or patroni; wait until healthy
   hosts.sh setup DIR ID [ARG…]     the same for the stand-in in stand-ins/ID; its setup.sh describes the arguments
   hosts.sh in DIR COMMAND…         run a program of this machine on the lab's network; no other can reach the hosts

@@ -33,6 +33,7 @@ make_disk() { # host
   local disk=$dir/host-$1/upper i
   local admin=$disk/home/admin
   [[ ! -d $disk ]] || return 0
+  [[ -z ${QUORATE_LAB_DISK:-} ]] || mount --mkdir -t tmpfs -o "size=$QUORATE_LAB_DISK,mode=755" tmpfs "$dir/host-$1"
   mkdir -p "$disk/etc/ssh" "$admin/.ssh" "$dir/host-$1"/{work,merged}
   echo "host-$1" >"$disk/etc/hostname"
   tr -d - </proc/sys/kernel/random/uuid >"$disk/etc/machine-id"
@@ -229,6 +230,9 @@ verb_down() {
     rm -f "$dir/$name"
   done
   on_all_hosts verb_off
-  for i in $(all_hosts); do ip netns del "$lab-$i" 2>/dev/null || true; done
+  for i in $(all_hosts); do
+    ip netns del "$lab-$i" 2>/dev/null || true
+    ! mountpoint -q "$dir/host-$i" || umount -l "$dir/host-$i"
+  done
   ip netns del "$lab" 2>/dev/null || true
 }
