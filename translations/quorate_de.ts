@@ -26541,8 +26541,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Solange Patroni pausiert ist, wählt es keinen Leader und startet PostgreSQL nicht. Führen Sie „patronictl -c {detail} resume“ aus.</translation>
     </message>
     <message>
-        <source>The leader lock has expired, and no replica has taken it; tags, lag or synchronous mode may bar them. If the primary cannot return, make sure that it is off. Then run &quot;patronictl -c {detail} failover&quot;, and choose the replica with the least lag. Writes that have not reached it are lost.</source>
-        <translation>Die Leader-Sperre ist abgelaufen, und kein Replikat hat sie übernommen; Tags, Rückstand oder der synchrone Modus können das verhindern. Kann der Primärserver nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist. Führen Sie dann „patronictl -c {detail} failover“ aus und wählen Sie das Replikat mit dem geringsten Rückstand. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
+        <source>The leader lock has expired, and no replica has taken it; lag, synchronous mode or the tag nofailover may bar them. Remove that tag first. If the primary cannot return, make sure that it is off. Then run &quot;patronictl -c {detail} failover&quot;, and choose the replica with the least lag. Writes that have not reached it are lost.</source>
+        <translation>Die Leader-Sperre ist abgelaufen, und kein Replikat hat sie übernommen; Rückstand, der synchrone Modus oder das Tag nofailover können das verhindern. Entfernen Sie zuerst dieses Tag. Kann der Primärserver nicht zurückkehren, stellen Sie sicher, dass er ausgeschaltet ist. Führen Sie dann „patronictl -c {detail} failover“ aus und wählen Sie das Replikat mit dem geringsten Rückstand. Schreibvorgänge, die es nicht erreicht haben, gehen verloren.</translation>
     </message>
     <message>
         <source>Use Nodes &gt; Members or &quot;quoratectl member reinitialise HOST&quot;. It needs a running primary, and replaces the replica&apos;s data.</source>

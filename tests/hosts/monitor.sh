@@ -92,10 +92,14 @@ case_patroni() {
   has_said alerts 'Split brain'
   await_status 2 'each claim the role "primary"'
   expect_output "Stop PostgreSQL on host-$old"
+  expect_different "the node that is marked as the leader" "$(status_json | jq -r '.nodes[] | select(.leader).id')" "host-$old"
 
   note "the advice is followed"
   ctl recover patroni-stop-former-primary --yes
   await "one primary" has_writers 1
+  on "$old" 'patronictl -c /etc/patroni/config.yml pause'
+  await_status 1 'maintenance mode'
+  on "$old" "$(status_json | jq -er '.recovery[0].text | capture("Run \"(?<command>.*)\"").command')"
   with_stabilisation ctl recover patroni-start --yes
   expect_output 'writes that only it has are lost'
   await_status 0

@@ -34,6 +34,21 @@ void explainMembers(quorum::Assessment& assessment, const Text& change)
     }
 }
 
+/// Of two owners, the one that is not ready has lost its claim, and must not be shown as the
+/// leader.
+void preferReadyOwner(ClusterStatus& status)
+{
+    const auto isReadyOwner = [](const NodeRecord& node) {
+        return node.isReachable() && node.last->self.leader
+               && node.last->self.state == NodeState::Ready;
+    };
+    const std::vector<NodeRecord>& nodes = status.snapshot->nodes;
+    if (status.assessment.leader && ownerRule(status.identity.rules) != nullptr
+        && std::ranges::count_if(nodes, isReadyOwner) == 1) {
+        status.assessment.leader = std::ranges::find_if(nodes, isReadyOwner)->id;
+    }
+}
+
 } // namespace
 
 ClusterServiceImpl::ClusterServiceImpl(Context& context, store::ClusterProfile profile,
@@ -188,6 +203,7 @@ void ClusterServiceImpl::publish()
         && !respondersInOutage(*status, Millis(0)).isEmpty()) {
         status->assessment.sentence = {lostSightHeadline(), status->assessment.sentence.text()};
     }
+    preferReadyOwner(*status);
     status->nodesReachable = static_cast<int>(
         std::ranges::count_if(m_link.polls()->records(), &NodeRecord::isReachable));
     status->connectionError = worstError();

@@ -376,6 +376,12 @@ recovery:
     when: [election]
     if: [no-owner]
     urgent: true
+  # Without a ready primary, resuming first could start a failover beside one that still runs.
+  - title: End the maintenance mode
+    text: While it is paused, Patroni elects no leader and does not start PostgreSQL. Run "patronictl -c {detail} resume".
+    when: [maintenance-mode]
+    if: [stopped, owner-ready]
+    urgent: true
   - title: Start Patroni on {nodes}
     text: It is not running. A former primary rejoins as a replica, and writes that only it has are lost.
     when: [stopped]
@@ -407,7 +413,7 @@ recovery:
     when: [not-serving]
   - title: Promote a replica
     text: >-
-      The leader lock has expired, and no replica has taken it; tags, lag or synchronous mode may bar them. If the primary cannot return, make
+      The leader lock has expired, and no replica has taken it; lag, synchronous mode or the tag nofailover may bar them. Remove that tag first. If the primary cannot return, make
       sure that it is off. Then run "patronictl -c {detail} failover", and choose the replica with the least lag. Writes that have not reached it are lost.
     when: [lock-expired]
     if: [no-owner]
