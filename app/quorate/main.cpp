@@ -128,7 +128,8 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
             .exchanges = &all.exchanges(),
             .requests = &all.requests(),
             .systems = &all.systems(),
-            .usage = &all.usage()};
+            .usage = &all.usage(),
+            .updates = &all.updates()};
 }
 
 int showFailure(const ui::Theme& theme, const Error& error, const QString& home)

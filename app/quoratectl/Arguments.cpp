@@ -194,7 +194,9 @@ const std::vector<OptionSpec>& commonOptions()
                       "folder)")},
             {"--json", "", Text::tr("print JSON (docs/guide/command-line.md)")},
             {"--no-color", "", Text::tr("do not use colours")},
-            {"--verbose", "", Text::tr("log more detail, and copy the log to standard error")},
+            {"--verbose", "",
+             Text::tr("show every step and all output of programs; copy a detailed log to standard "
+                      "error")},
             {"--help", "", Text::tr("show help")},
             {"--user", "NAME", Text::tr("the user name for signing in to the nodes")},
             {"--password-stdin", "",

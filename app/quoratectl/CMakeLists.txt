@@ -12,7 +12,7 @@ quorate_library(NAME quoratectl
     commands/SystemCommands.cpp commands/TrustCommands.cpp commands/UpgradeCommands.cpp commands/VoterCommands.cpp
     commands/WebServerCommands.cpp commands/team/TakeOverCommands.cpp commands/team/OtherRunCommands.cpp
     commands/meter/MeterCollect.cpp commands/preflight/PreflightCommand.cpp commands/task/TaskCommands.cpp commands/task/TaskRoutes.cpp commands/updates/UpdatesCommand.cpp
-    commands/monitor/MetricsFile.cpp commands/monitor/MonitorCommand.cpp commands/task/NodeTasks.cpp
+    commands/monitor/MetricsFile.cpp commands/monitor/MonitorCommand.cpp commands/task/NodeTasks.cpp commands/updates/DirectRuns.cpp commands/updates/PlanOptions.cpp Progress.cpp
   ALONE Arguments.cpp # the only source that includes CLI11, which is slow to compile
   LINKS quorate::service quorate::report quorate::certificate quorate::metering_store quorate::metering_report
     quorate::language quorate::log

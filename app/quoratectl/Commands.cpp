@@ -54,7 +54,14 @@ Handler inSession(std::function<void(Session&)> start)
         Session session(arguments, **services);
         announceRuns(session);
         QTimer::singleShot(0, &session, [&session, &start] {
-            session.services().setPrompter(terminalPrompter(session.arguments(), &session));
+            session.services().setPrompter(
+                [&session,
+                 ask = terminalPrompter(session.arguments(), &session)](const Prompt& prompt) {
+                    if (isTerminal()) {
+                        session.progress().show({}); // it would overwrite the answer
+                    }
+                    return ask(prompt);
+                });
             if (const auto accepted = readSecrets(session).and_then(
                     [&session] { return acceptKnownSystem(session); });
                 !accepted) {

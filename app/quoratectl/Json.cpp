@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Json.h"
 
+#include "core/domain/Components.h"
 #include "core/domain/ControlPlane.h"
 #include "core/domain/Figures.h"
 #include "core/quorum/Service.h"
@@ -9,6 +10,22 @@
 
 namespace quorate::ctl {
 namespace {
+
+void addVersions(QJsonObject& node, const NodeSelf& self)
+{
+    if (!self.version.isNull()) {
+        node[QStringLiteral("version")] = self.version.toString();
+    }
+    QJsonObject components;
+    for (const auto& [name, value] : self.facts) {
+        if (name == kPackageVersionFact) {
+            node[QStringLiteral("packageVersion")] = value;
+        } else if (name.startsWith(kComponentPrefix)) {
+            components[name.mid(kComponentPrefix.size())] = value;
+            node[QStringLiteral("components")] = components;
+        }
+    }
+}
 
 QJsonArray figuresJson(const std::vector<Figure>& figures)
 {
@@ -44,9 +61,7 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
             const bool known = self.state != NodeState::Unrecognised;
             node[QStringLiteral("state")] = known ? toString(self.state) : self.stateText.english();
         }
-        if (!self.version.isNull()) {
-            node[QStringLiteral("version")] = self.version.toString();
-        }
+        addVersions(node, self);
         if (record.isReachable() && self.service.serving) {
             node[QStringLiteral("serving")] = *self.service.serving;
         }

@@ -20,7 +20,15 @@ bool colorsAllowed = true; ///< process-wide; set once from the arguments
 /// Asked once, because asking can wait for a write that is blocked.
 const bool isOutputTerminal = os::isTerminal(stdout);
 
-void write(FILE* file, const QByteArray& line) { log::writeStream(file, line + '\n'); }
+qsizetype transientWidth = 0;
+auto lastOutputAt = std::chrono::steady_clock::now();
+
+void write(FILE* file, const QByteArray& line)
+{
+    showTransient({});
+    lastOutputAt = std::chrono::steady_clock::now();
+    log::writeStream(file, line + '\n');
+}
 
 /// Core's remedies suit the window too, so they name no command. This adds one, by error code.
 Text commandFor(const Error& error)
@@ -30,6 +38,7 @@ Text commandFor(const Error& error)
         {QStringLiteral("lease-namespace-absent"), "quoratectl cluster lease-namespace NAME"},
         {QStringLiteral("etcd-certificate-needed"), "--etcd-cert, --etcd-key, --etcd-ca"},
         {QStringLiteral("bad-etcd-seal"), "--etcd-cert, --etcd-key, --etcd-ca"},
+        {QStringLiteral("other-component"), "quoratectl upgrade --component NAME --to latest"},
         {QStringLiteral("no-home"), "--home DIR"},
         {QStringLiteral("store-unavailable"), "--home DIR"},
         {QStringLiteral("store-foreign"), "--home DIR"},
@@ -67,7 +76,7 @@ Error published(Error error)
 
 int exitCodeOf(const Error& error, const QString& command)
 {
-    if (command == QLatin1String("status")) {
+    if (command == QLatin1String("status") || error.code == u"updates-unclassified") {
         return kCouldNotTell;
     }
     switch (error.kind) {
@@ -138,6 +147,23 @@ void sayError(const Error& error, bool json)
         printJson({{QStringLiteral("error"), toJson(published(error))}});
     }
     reportError(error, QStringLiteral("quoratectl: "));
+}
+
+bool showTransient(const Text& text)
+{
+    constexpr qsizetype kWidthMax = 79; // a line that wraps cannot be replaced
+    const QString line = visibleText(text.translated()).left(kWidthMax);
+    if (isOutputTerminal && transientWidth + line.size() > 0) {
+        log::writeStream(stdout, line.leftJustified(transientWidth).toUtf8() + '\r');
+        transientWidth = line.size();
+    }
+    return isOutputTerminal;
+}
+
+std::chrono::milliseconds timeSinceOutput()
+{
+    return std::chrono::floor<std::chrono::milliseconds>(std::chrono::steady_clock::now()
+                                                         - lastOutputAt);
 }
 
 bool hasOutputFailed() { return log::outputError() != 0; }

@@ -6,6 +6,7 @@
 #include <QJsonObject>
 #include <QStringList>
 
+#include <chrono>
 #include <vector>
 
 namespace quorate::ctl {
@@ -41,6 +42,9 @@ void reportError(const Error& error, const Text& lead = {});
 void sayError(const Error& error, bool json);
 /// Columns are as wide as their widest cell.
 void printTable(const TextList& head, const std::vector<TextList>& rows);
+/// On a terminal, shows a line that the next output replaces, and returns true.
+bool showTransient(const Text& text);
+[[nodiscard]] std::chrono::milliseconds timeSinceOutput();
 [[nodiscard]] bool hasOutputFailed(); ///< a write to standard output
 void setColors(bool allowed);
 bool isTerminal(); ///< checks both standard input and output: can we prompt the user?

@@ -81,7 +81,8 @@ void Session::end(int code)
 {
     if (!m_ended) {
         m_ended = true;
-        QCoreApplication::exit(code);
+        m_progress.show({});
+        QCoreApplication::exit(code == kDone && m_hasDoubt ? kCouldNotTell : code);
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Arguments.h"
 #include "app/quoratectl/Output.h"
+#include "app/quoratectl/Progress.h"
 #include "core/service/Services.h"
 
 #include <QObject>
@@ -50,6 +51,9 @@ public:
     bool endIfNeedsInput(const service::ConnectOutcome& outcome);
     [[nodiscard]] std::vector<QByteArray> acceptedFingerprints() const;
 
+    [[nodiscard]] Progress& progress() { return m_progress; }
+    /// The command leaves a question open, so its success becomes kCouldNotTell.
+    void noteDoubt() { m_hasDoubt = true; }
     void end(int code);
     /// Prints the error (as JSON with --json) and ends the session.
     void endWith(const Error& error);
@@ -85,6 +89,8 @@ private:
     service::Services& m_services;
     std::optional<ClusterId> m_used; ///< set by `withCluster`
     std::vector<service::HostReport> m_hostReports;
+    Progress m_progress{m_arguments.json()};
+    bool m_hasDoubt = false;
     bool m_ended = false;
 };
 

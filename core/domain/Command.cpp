@@ -9,12 +9,13 @@ namespace quorate {
 namespace act {
 namespace {
 
-constexpr std::array<std::pair<const char*, bool Command::*>, 5> kCommandFlags{
+constexpr std::array<std::pair<const char*, bool Command::*>, 6> kCommandFlags{
     {{"job", &Command::isJob},
      {"takes-node-away", &Command::takesNodeAway},
      {"repeatable", &Command::repeatable},
      {"installs", &Command::installs},
-     {"hands-over", &Command::handsOver}}};
+     {"hands-over", &Command::handsOver},
+     {"parallel", &Command::isParallel}}};
 constexpr QLatin1String kRestartsService("restarts-service");
 constexpr QLatin1String kRestartsHost("restarts-host");
 

@@ -46,6 +46,7 @@ struct Command {
     QString host{};   ///< the SSH host that runs it, or a variable with one; empty: the node
     /// If set, the ID of a cluster on the same host. That one runs it, on its node `$node`.
     QString cluster{};
+    bool isParallel = false; ///< the nodes of an `on-nodes` block may run it at the same time
     bool operator==(const Command&) const = default;
 
     /// Whether it can interrupt everything on the host: a reboot or an OS patch.

@@ -33,6 +33,7 @@ struct HostProfile {
     Variables variables{};              ///< its settings, whether given, discovered or default
     std::map<QString, Text> refusals{}; ///< action → why it cannot run on this host
     std::vector<HostDuty> duties{};     ///< of the other clusters that use this host
+    std::vector<act::Command> hooks{};  ///< in the order in which they run (Hooks.h)
 };
 using HostProfiles = std::map<NodeId, HostProfile>;
 

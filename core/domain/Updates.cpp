@@ -16,6 +16,22 @@ constexpr qsizetype kUpdateFactMax = 400; ///< characters
 /// In the order of PackageUpdate::State.
 QStringList updateStateWords() { return QStringLiteral("ready held blocked").split(u' '); }
 
+/// `line` is "ID deb|rpm NAME INSTALLED OFFERED…", or "ID - REASON".
+HostPackage hostPackageFrom(const QString& line)
+{
+    const QStringList words = line.split(u' ', Qt::SkipEmptyParts);
+    HostPackage found{.component = {.id = words.value(0)}};
+    if (words.value(1) == u"-" || !isPackageVersion(words.value(3))) {
+        found.problem = hostOutput(line.section(u' ', 2).left(kUpdateFactMax));
+        return found;
+    }
+    found.format = words.at(1) == u"rpm" ? PackageFormat::Rpm : PackageFormat::Deb;
+    found.name = words.at(2);
+    found.installed = words.at(3);
+    std::ranges::copy_if(words.mid(4), std::back_inserter(found.offered), isPackageVersion);
+    return found;
+}
+
 } // namespace
 
 PackageUpdates HostUpdates::withState(PackageUpdate::State state) const
@@ -36,6 +52,10 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
         const QString value = line.mid(key.size() + 1);
         if (key == u"installed") {
             host.installed[value.section(u' ', 0, 0)] = value.section(u' ', 1, 1);
+        } else if (key == u"component") {
+            host.packages.push_back(hostPackageFrom(value));
+        } else if (key == u"unclassified") {
+            host.unclassified.append(value.left(kUpdateFactMax));
         } else if (!states.contains(key)) {
             facts[key] = value.left(kUpdateFactMax);
         } else if (const PackageUpdates one = parseUpdateLines(value); !one.empty()) {
@@ -50,6 +70,7 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
     host.os = fact("os");
     host.kernel = fact("kernel");
     host.needsRestart = !fact("restart").isEmpty();
+    host.isFiltered = !fact("filtered").isEmpty();
     if (facts.contains(QStringLiteral("reboot"))) {
         host.rebootReason = fact("reboot");
     }
@@ -62,7 +83,7 @@ HostUpdates parseHostUpdates(const NodeId& node, const QString& output, bool has
     } else if (!fault.isEmpty()) {
         host.problem = Text::tr("The updates could not be listed: %1")
                            .arg(hostOutput(fault.left(kUpdateFactMax)));
-    } else if (host.installed.isEmpty()) {
+    } else if (host.installed.isEmpty() && host.packages.empty()) {
         host.problem = Text::tr("The host listed no packages");
     }
     return host;

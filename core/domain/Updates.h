@@ -4,6 +4,8 @@
 #include "core/base/Ids.h"
 #include "core/base/Text.h"
 #include "core/base/Time.h"
+#include "core/domain/Components.h"
+#include "core/domain/PackageVersion.h"
 
 #include <QJsonArray>
 #include <QMap>
@@ -33,6 +35,17 @@ struct PackageUpdate {
 using PackageUpdates = std::vector<PackageUpdate>;
 using UpdatesByNode = std::map<NodeId, PackageUpdates>;
 
+/// The package of a component on one host.
+struct HostPackage {
+    Component component{};
+    QString name{};
+    PackageFormat format = PackageFormat::Deb;
+    QString installed{};
+    QStringList offered{}; ///< by the host's repositories
+    Text problem{};        ///< why no repository can upgrade it; empty: one can
+    bool operator==(const HostPackage&) const = default;
+};
+
 /// What a host reports about its packages. All texts are untrusted.
 struct HostUpdates {
     NodeId node{};
@@ -45,6 +58,9 @@ struct HostUpdates {
     bool needsRestart = false;             ///< an update is installed, but not yet running
     PackageUpdates updates{};
     QMap<QString, QString> installed{};
+    std::vector<HostPackage> packages{}; ///< one for each component; none on a witness
+    QStringList unclassified{};          ///< updates whose repository does not mark security fixes
+    bool isFiltered = false; ///< the script has applied the operator's choice of updates
     bool operator==(const HostUpdates&) const = default;
 
     [[nodiscard]] bool needsReboot() const { return rebootReason && !rebootReason->isEmpty(); }
@@ -52,7 +68,7 @@ struct HostUpdates {
 };
 using UpdateSurvey = std::vector<HostUpdates>;
 
-/// Reads the output of `list_updates` (resources/standard/updates.sh).
+/// Reads the output of `list_updates` or `list_versions` (resources/standard).
 [[nodiscard]] HostUpdates parseHostUpdates(const NodeId& node, const QString& output,
                                            bool hasSucceeded);
 

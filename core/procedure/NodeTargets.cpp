@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/NodeTargets.h"
 
+#include <algorithm>
 #include <set>
 
 namespace quorate::procedure {
+
+bool changesOnlyRevision(const Plan& plan, const NodeId& node)
+{
+    const auto source = plan.sourceVersions.find(node);
+    return !plan.targetPackage.isEmpty() && source != plan.sourceVersions.end()
+           && source->second == plan.targetVersion && std::ranges::count(plan.order, node) > 0;
+}
 
 Version targetOf(const Plan& plan, const NodeId& node)
 {
@@ -23,6 +31,9 @@ QString targetsText(const Plan& plan)
 {
     std::set<Version> targets;
     for (const NodeId& node : plan.order) {
+        if (changesOnlyRevision(plan, node)) {
+            return plan.targetPackage;
+        }
         targets.insert(targetOf(plan, node));
     }
     QStringList texts;

@@ -123,6 +123,9 @@ struct Plan {
     Millis interruptionMax{0};     ///< a longer interruption of the service stops the run; 0: any
     RunId rollsBack{};             ///< the run that this one reverts; may be empty
     bool pausesAtNoReturn = false; ///< before the work that leads to the first `pointOfNoReturn`
+    /// The versions of the main deb or rpm package, with their revisions; empty if not known.
+    QString targetPackage{};
+    std::map<QString, QString> sourcePackages{}; ///< by node
     // None of the following changes the hash.
     QString ticket{};     ///< of the change; see checkedTicket
     QString reportedId{}; ///< the ID that the cluster itself reported; may be empty

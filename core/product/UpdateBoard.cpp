@@ -1,9 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/product/UpdateBoard.h"
 
+#include "core/product/VersionOffers.h"
+
 #include <algorithm>
+#include <set>
 
 namespace quorate::product {
+namespace {
+
+TextList offerSentences(const UpdateSurvey& hosts)
+{
+    TextList parts;
+    std::ranges::transform(versionOffers(hosts), std::back_inserter(parts),
+                           &VersionOffer::sentence);
+    parts.removeAll(Text());
+    return parts;
+}
+
+} // namespace
 
 Text doubtAbout(const HostUpdates& host, TimePoint now)
 {
@@ -39,7 +54,7 @@ Text updatesSentence(const UpdateSurvey& hosts, TimePoint now)
     const bool hasSecurity = std::ranges::any_of(hosts, [](const HostUpdates& host) {
         return std::ranges::any_of(host.updates, &PackageUpdate::isSecurity);
     });
-    TextList parts;
+    TextList parts = offerSentences(hosts);
     if (unknown > 0) {
         parts.append(Text::tr("The updates of %n hosts are not known",
                               "The updates of %n host are not known", unknown));
@@ -56,6 +71,52 @@ Text updatesSentence(const UpdateSurvey& hosts, TimePoint now)
     }
     return Text::sentences(parts.isEmpty() ? TextList{Text::tr("All hosts are up to date")}
                                            : parts);
+}
+
+TextList PatchNews::parts() const
+{
+    TextList all;
+    if (securityUpdates > 0) {
+        all.append(Text::tr("%n security updates are pending", "%n security update is pending",
+                            securityUpdates));
+    }
+    if (reboots > 0) {
+        all.append(Text::tr("%n hosts need a reboot", "%n host needs a reboot", reboots));
+    }
+    if (unknownHosts > 0) {
+        all.append(Text::tr("The updates of %n hosts are not known",
+                            "The updates of %n host are not known", unknownHosts));
+    }
+    return all;
+}
+
+Text PatchNews::ageText(TimePoint now) const
+{
+    const auto age = std::chrono::ceil<std::chrono::minutes>(now - indexedAt.value_or(now));
+    return indexedAt ? Text::tr("The package index is %1 old")
+                           .arg(toDurationText(std::max<Millis>(age, std::chrono::minutes(1))))
+                     : Text();
+}
+
+PatchNews patchNews(const UpdateSurvey& hosts, TimePoint now)
+{
+    PatchNews news{.reboots = std::ranges::count_if(hosts, &HostUpdates::needsReboot),
+                   .unknownHosts = doubtsAbout(hosts, now).size()};
+    std::set<QString> names;
+    for (const HostUpdates& host : hosts) {
+        for (const PackageUpdate& update : host.updates) {
+            news.securityUpdates += update.isSecurity && names.insert(update.name).second ? 1 : 0;
+        }
+        if (host.indexedAt) {
+            news.indexedAt = std::min(*host.indexedAt, news.indexedAt.value_or(TimePoint::max()));
+        }
+    }
+    return news;
+}
+
+TextList updateNews(const UpdateSurvey& hosts, TimePoint now)
+{
+    return offerSentences(hosts) + patchNews(hosts, now).parts();
 }
 
 Text pendingText(const HostUpdates& host, TimePoint now)

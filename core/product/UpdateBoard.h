@@ -13,6 +13,19 @@ inline constexpr std::chrono::days kIndexAgeMax{7};
 /// The same for each host, with its name.
 [[nodiscard]] TextList doubtsAbout(const UpdateSurvey& hosts, TimePoint now);
 [[nodiscard]] Text updatesSentence(const UpdateSurvey& hosts, TimePoint now);
+/// What an operator should act on: security updates, reboots, and lists that are not known.
+struct PatchNews {
+    qsizetype securityUpdates = 0; ///< different packages
+    qsizetype reboots = 0;
+    qsizetype unknownHosts = 0;
+    std::optional<TimePoint> indexedAt{}; ///< of the oldest index
+
+    [[nodiscard]] TextList parts() const;            ///< "3 security updates", …
+    [[nodiscard]] Text ageText(TimePoint now) const; ///< a sentence; may be empty
+};
+[[nodiscard]] PatchNews patchNews(const UpdateSurvey& hosts, TimePoint now);
+/// The available versions, then the parts of `patchNews`.
+[[nodiscard]] TextList updateNews(const UpdateSurvey& hosts, TimePoint now);
 [[nodiscard]] Text pendingText(const HostUpdates& host, TimePoint now); ///< "12 (3 security)"
 [[nodiscard]] Text rebootText(const HostUpdates& host);
 [[nodiscard]] bool needsPatching(const HostUpdates& host);

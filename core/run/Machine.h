@@ -15,6 +15,9 @@ struct LookNow {
     bool operator==(const LookNow&) const = default;
 }; ///< query every node now, in addition to regular polling
 struct Perform {
+    /// The serial of an action that starts before its step. Nobody waits for the answer: the step
+    /// sends the same key again, and so finds the job.
+    static constexpr int kAhead = -1;
     ActTarget target;
     Act act;
     QString key; ///< idempotency key: same key = same intent

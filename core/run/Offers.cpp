@@ -364,18 +364,18 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state,
     return offers;
 }
 
-CommandOffer overrideOffer(const RunState& state, const procedure::CheckResult& check)
+CommandOffer overrideOffer(const Plan& plan, const RunState& state,
+                           const procedure::CheckResult& check)
 {
-    const bool isOfHost = state.stage == Stage::Preflight || state.stage == Stage::Compare;
+    const std::optional<NodeId> node = detail::nodeOfOverride(plan, state);
     return {.command = RunCommand::Override,
             .title = check.id.startsWith(kMissingItem)
                          ? Text::tr("Continue without %1").arg(check.id.section(u':', 1))
                          : Text::tr("Override \"%1\"").arg(check.id),
             .consequence =
-                isOfHost
-                    ? Text::tr("The run ignores this check on %1. Your name is recorded")
-                          .arg(state.watch.asked.value)
-                    : Text::tr("The rest of the run ignores this check. Your name is recorded"),
+                node ? Text::tr("The run ignores this check on %1. Your name is recorded")
+                           .arg(node->value)
+                     : Text::tr("The rest of the run ignores this check. Your name is recorded"),
             .check = check.id};
 }
 
@@ -402,7 +402,7 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
     }
     if (state.attention) {
         for (const procedure::CheckResult& check : state.attention->overridable) {
-            offers.push_back(overrideOffer(state, check));
+            offers.push_back(overrideOffer(plan, state, check));
         }
     }
     if (state.returnTo == RunPhase::Cancelling) {
@@ -413,7 +413,7 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
     return offers;
 }
 
-std::vector<CommandOffer> beforeStart(const RunState& state)
+std::vector<CommandOffer> beforeStart(const Plan& plan, const RunState& state)
 {
     std::vector<CommandOffer> offers;
     if (const auto& why = state.live.overlay ? state.live.overlay : state.attention) {
@@ -424,7 +424,7 @@ std::vector<CommandOffer> beforeStart(const RunState& state)
                 : CommandOffer{RunCommand::Resume, Text::tr("Start now"),
                                Text::tr("The checks run again, and the run starts if they pass")});
         for (const procedure::CheckResult& check : why->overridable) {
-            offers.push_back(overrideOffer(state, check));
+            offers.push_back(overrideOffer(plan, state, check));
         }
     } else if (state.stage != Stage::Lease) {
         offers.push_back({RunCommand::Pause, Text::tr("Put on hold"),
@@ -445,7 +445,7 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
         return offers;
     }
     if (state.schedule) {
-        return beforeStart(state);
+        return beforeStart(plan, state);
     }
     if (state.live.overlay && state.phase == RunPhase::Paused
         && state.live.overlay == state.attention) {

@@ -375,7 +375,7 @@ Text sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
                                "Finished: %n node downgraded to %1", plan.order.size())
                     : Text::tr("Finished: %n nodes upgraded to %1",
                                "Finished: %n node upgraded to %1", plan.order.size()))
-            .arg(plan.targetVersion.toString());
+            .arg(targetsText(plan));
     case RunPhase::Failed: return Text::join({endOf(plan, state), leftBehind(plan, state)}, ". ");
     case RunPhase::TakenOver: return state.cause;
     case RunPhase::Cancelled: // a colleague may have discarded it

@@ -13,7 +13,7 @@ quorate_library(NAME service
     certificate/AddedAuthorities.cpp certificate/HostExchange.cpp shared/DutyRouter.cpp shared/SharedChecks.cpp shared/Sharers.cpp
     recovery/Advice.cpp recovery/BackupFiles.cpp recovery/Causes.cpp recovery/Recovery.cpp recovery/Remedies.cpp
     task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/OtherRuns.cpp team/OtherRunWatch.cpp run/DueRun.cpp alert/RunAlert.cpp alert/OpenAlerts.cpp alert/WatchLock.cpp alert/Metrics.cpp cluster/LostSight.cpp plan/SavedPlan.cpp
-    run/Salvage.cpp run/TakeOverOffer.cpp run/TakeOvers.cpp run/RunActivity.cpp
+    plan/RepositoryUpgrade.cpp plan/UpdateQueries.cpp change/HostHooks.cpp alert/UpdateWatch.cpp run/Salvage.cpp run/TakeOverOffer.cpp run/TakeOvers.cpp run/RunActivity.cpp
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product
     quorate::procedure quorate::package quorate::run quorate::runner quorate::simulate quorate::report quorate::log quorate::metering_store Qt6::Network
   PRIVATE_LINKS quorate::power CURL::libcurl OpenSSL::Crypto)

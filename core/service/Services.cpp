@@ -11,6 +11,7 @@
 #include "core/service/alert/NodeNeeds.h"
 #include "core/service/alert/PoolWatch.h"
 #include "core/service/alert/Timeline.h"
+#include "core/service/alert/UpdateWatch.h"
 #include "core/service/alert/WatchLock.h"
 #include "core/service/certificate/CertificateServiceImpl.h"
 #include "core/service/certificate/ExchangeServiceImpl.h"
@@ -59,6 +60,8 @@ struct Services::Parts {
         return cluster == nullptr // it was removed
                || (hasRecovered(need, *cluster->status())
                    && (need.kind != Need::Kind::Pool || pools->knows(need.cluster))
+                   && (need.kind != Need::Kind::Updates || !alerts->reportsUpdates()
+                       || (updates && updates->knows(need.cluster)))
                    && (need.kind != Need::Kind::Certificate
                        || knowsCertificates(*certificates->board(), need.cluster)));
     }
@@ -81,6 +84,7 @@ struct Services::Parts {
     std::unique_ptr<WatchLock> watchLock;
     std::unique_ptr<Timeline> timeline;
     std::unique_ptr<PoolWatch> pools;
+    std::unique_ptr<UpdateWatch> updates;
     std::unique_ptr<UsageRecorder> usage;
     std::unique_ptr<Attention> attention;
     std::unique_ptr<Alerts> alerts;
@@ -200,6 +204,10 @@ Alerts& Services::alerts()
                          m_parts->alerts.get(), &Alerts::remind);
         QObject::connect(&runs(), &RunService::runDriven, m_parts->alerts.get(), &Alerts::announce);
         Parts& parts = *m_parts;
+        parts.attention->addSource([this](const ClusterId& cluster) {
+            return m_parts->alerts && m_parts->alerts->reportsUpdates() ? updates().needs(cluster)
+                                                                        : std::vector<Need>();
+        });
         if (!watchLock().isHeld()) {
             parts.alerts->standBy();
         }
@@ -236,6 +244,15 @@ Timeline& Services::timeline()
                                                        *m_parts->clock, std::move(keep));
     }
     return *m_parts->timeline;
+}
+UpdateWatch& Services::updates()
+{
+    if (!m_parts->updates) {
+        m_parts->updates = std::make_unique<UpdateWatch>(clusters(), upgrades(), runs(), clock());
+        QObject::connect(m_parts->updates.get(), &UpdateWatch::changed, &attention(),
+                         &Attention::look);
+    }
+    return *m_parts->updates;
 }
 UsageRecorder& Services::usage()
 {

@@ -23,6 +23,7 @@ class SigningRequests;
 class ReportMaker;
 class Systems;
 class Timeline;
+class UpdateWatch;
 class UsageRecorder;
 class WatchLock;
 struct EvidenceIdentity;
@@ -64,6 +65,7 @@ public:
     [[nodiscard]] Attention& attention();
     [[nodiscard]] Alerts& alerts();
     [[nodiscard]] Timeline& timeline();
+    [[nodiscard]] UpdateWatch& updates();
     [[nodiscard]] UsageRecorder& usage(); ///< idle until it is given a place
     /// For other commands, instead of alerts(): watches no cluster.
     [[nodiscard]] Alerts& runAlerts();

@@ -347,6 +347,11 @@ void Driver::startEffects(std::vector<run::Effect> effects)
             if (!m_intended.contains(perform->key)) {
                 m_violations.push_back(QStringLiteral("unjournalled"));
             }
+            if (const auto* command = std::get_if<act::Command>(&perform->act);
+                perform->serial == run::effect::Perform::kAhead
+                && (command == nullptr || !command->isParallel)) {
+                m_violations.push_back(QStringLiteral("out-of-turn"));
+            }
             Result<OperationId> answer =
                 m_refusal ? fail(*m_refusal)
                           : m_cluster.perform(perform->target, perform->act, perform->key, m_now);

@@ -29,6 +29,9 @@ constexpr std::array kConsequences{
             "Text",
             "The run would take the active node offline before its handover has taken effect")},
     Consequence{
+        "out-of-turn",
+        QT_TRANSLATE_NOOP("Text", "The run would start an action before its step is reached")},
+    Consequence{
         "two-out",
         QT_TRANSLATE_NOOP(
             "Text",

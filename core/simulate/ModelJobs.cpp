@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelJobs.h"
 
+#include "core/domain/Hooks.h"
 #include "core/simulate/ModelSteps.h"
 
 #include "core/procedure/NodeTargets.h"
@@ -33,6 +34,9 @@ void ModelJobs::prepare(ModelOperation& job, TimePoint now)
         return;
     }
     job.step = &*step;
+    if (job.own != nullptr && isHook(step->act)) {
+        job.own->hasLeft = true; // as far as its clients are concerned
+    }
     job.endsAt = now + m_cluster.spread(step->expected > Millis(0) ? step->expected : kJobNominal);
     if (!step->data.capture.isEmpty() && job.own != nullptr
         && !std::exchange(job.own->losesOutput, false)) {

@@ -53,6 +53,20 @@ yaml::Node withStandardCalls(yaml::Node part, const Library& library)
     return part;
 }
 
+/// An action that the definition changes is parallel only if the definition says so.
+yaml::Node withOwnActionsInTurn(yaml::Node part, const yaml::Node& root)
+{
+    for (yaml::Entry& section : part.entries) {
+        for (yaml::Entry& action : section.value.entries) {
+            if (root.findPath(section.key + u'/' + action.key) != nullptr) {
+                std::erase_if(action.value.entries,
+                              [](const yaml::Entry& field) { return field.key == u"parallel"; });
+            }
+        }
+    }
+    return part;
+}
+
 /// Puts the standard parts that the file asks for under it.
 yaml::Node withStandardParts(yaml::Node root, const Library& library)
 {
@@ -74,7 +88,7 @@ yaml::Node withStandardParts(yaml::Node root, const Library& library)
     }
     if (const yaml::Node* package = root.find(word("package"));
         package != nullptr && package->find(word("kind")) != nullptr) {
-        base = yaml::overlaid(base, part("package"));
+        base = yaml::overlaid(base, withOwnActionsInTurn(part("package"), root));
     }
     return yaml::overlaid(base, root);
 }
@@ -123,7 +137,7 @@ Definition readSections(yaml::Report& report, const yaml::Node& root, const QByt
                     "package", "actions", "logs", "tls-endpoints", "tested", "https", "licences",
                     "sessions", "certificate", "console", "former-sha256"},
                    {"service", "discover", "kinds", "procedures", "unfinished", "preflight",
-                    "include", "probe", "recovery", "tasks", "properties"}));
+                    "include", "probe", "recovery", "tasks", "properties", "components"}));
     in.integer(word("format"), 1, 2);
     in.mapOrEmpty(word("procedures")); // StandardProcedures.h reads it
     out.isUnfinished = in.flagOr(word("unfinished"), false);
@@ -136,8 +150,8 @@ Definition readSections(yaml::Report& report, const yaml::Node& root, const QByt
     out.isTestedOnStandIns = !in.choiceOr(word("tested"), {word("stand-ins")}, {}).isEmpty();
     for (const auto read :
          {detail::readSettings, detail::readKinds, detail::readSsh, detail::readHttps,
-          detail::readPackage, detail::readHealth, detail::readActions, detail::readSafeguards,
-          detail::readPanes, detail::readTasks}) {
+          detail::readPackage, detail::readHealth, detail::readActions, detail::readComponents,
+          detail::readSafeguards, detail::readPanes, detail::readTasks}) {
         read(file, in);
     }
     return out;
@@ -150,7 +164,8 @@ bool isWording(const QString& path)
     static const QStringList paths = detail::fields(
         {"/title", "/former-sha256", "/settings/title", "/ssh/hold/advice",
          "/certificate/instructions", "/procedures", "/probe/title", "/recovery", "/tasks"});
-    static const QRegularExpression title(word("^/(actions|kinds|preflight)/[^/]+/(title|cure)$"));
+    static const QRegularExpression title(
+        word("^/(actions|kinds|preflight|components)/[^/]+/(title|cure)$"));
     return paths.contains(path) || path.contains(title);
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/base/Result.h"
 #include "core/domain/Availability.h"
+#include "core/domain/Components.h"
 #include "core/procedure/load/Loader.h"
 #include "core/procedure/yaml/Yaml.h"
 
@@ -21,6 +22,7 @@ struct Setting {
     bool isOptional = false; ///< of a secret: it is empty unless it was given
     QString sendTo{};        ///< of a secret: requests to this HTTPS server may carry it
     bool isHost = false;     ///< it must name a listed host
+    bool isRequired = false; ///< the operator must give it for the cluster
 };
 
 enum class Shell { Posix, Bare, None };
@@ -120,6 +122,9 @@ struct Hold {
 /// The health gate that runs over a new connection to Hold::fallbackPort.
 inline constexpr QLatin1String kVerifyFallbackPort("verify-fallback-port");
 
+/// The key in Definition::updates of the script that lists the versions of all components.
+inline constexpr QLatin1String kListVersions("(components)");
+
 /// Where the `jq` of a section is in system.yaml.
 struct JqPlace {
     qsizetype lineBefore = 0;
@@ -165,6 +170,8 @@ struct Definition : procedure::SystemActions {
     QStringList transientKinds{};             ///< those that are never stored, such as learner
     std::vector<Remedy> recovery{};           ///< least destructive first
     std::map<QString, Instruction> updates{}; ///< by action: lists the updates that it installs
+    Components components{};                  ///< empty unless it names its packages
+    std::map<std::size_t, QString> ruleSettings{}; ///< by rule: the setting that gives its count
     std::vector<TaskSpec> tasks{};
     Query properties{};
     /// The file with the standard parts merged in, and its scripts as they were written.
@@ -194,5 +201,8 @@ instructionsOf(const Definition& definition);
 /// "setting-unknown".
 [[nodiscard]] Result<Variables> settingVariables(const Definition& definition,
                                                  const Variables& given);
+/// Validation error "bad-setting" if a required setting is missing, or a rule's count is wrong.
+[[nodiscard]] Result<AvailabilityRules> rulesWith(const Definition& definition,
+                                                  const Variables& given);
 
 } // namespace quorate::systems

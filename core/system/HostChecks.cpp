@@ -2,6 +2,7 @@
 #include "core/system/HostChecks.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/domain/Hooks.h"
 #include "core/system/Library.h"
 #include "core/system/ScriptTools.h"
 #include "core/system/check/Lint.h"
@@ -193,6 +194,9 @@ std::vector<HostCheck> standardChecks(const Definition& definition, const Coming
                           + quotedWords(tools.certain),
                       Text::tr("The tools that the steps call are installed"),
                       Text::tr("Install the missing tools on the node")),
+        standardCheck(kAllHooks.data(), kBeforeNode.data(), word("check_hooks"),
+                      Text::tr("Only root can change the hooks"),
+                      Text::tr("Correct the owner and the permissions")),
         standardCheck("certificates", "restart", word("check_files") + quotedWords(files),
                       Text::tr("The certificate files exist"),
                       Text::tr("Restore the file, or correct the service's configuration"))};

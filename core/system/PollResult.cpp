@@ -283,7 +283,7 @@ const QStringList& pollFields()
         QStringLiteral("instance,cluster,member,ready,reason,version,leader,roles,voters,services,"
                        "warnings,errors,rebootNeeded,updatesAvailable,facts,unknown,kind,members,"
                        "votersReady,owns,serving,servingReason,canTakeOver,takeOverReason,peers,"
-                       "agree,needsOwner,problems,figures,symptoms")
+                       "agree,needsOwner,problems,figures,symptoms,components")
             .split(u',');
     return fields;
 }
@@ -310,6 +310,7 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     }
     readFacts(in, self, "facts", {});
     readFacts(in, self, "symptoms", kSymptomPrefix);
+    readFacts(in, self, "components", kComponentPrefix);
     readLists(in, self);
     self.service = readServiceReport(in);
     self.figures = readFigures(in, output.value(u"figures"));

@@ -26,7 +26,9 @@ std::vector<std::pair<QString, Instruction>> instructionsOf(const Definition& de
         add(QLatin1String("actions.") + name + QLatin1String(".check"), action.check);
     }
     for (const auto& [name, query] : definition.updates) {
-        add(QLatin1String("actions.") + name + QLatin1String(".updates"), query);
+        add(name == kListVersions ? QStringLiteral("components")
+                                  : QStringLiteral("actions.%1.updates").arg(name),
+            query);
     }
     for (const HostCheck& check : definition.preflight) {
         add(QLatin1String("preflight.") + check.id, check.run);

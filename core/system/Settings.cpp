@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/Definition.h"
 
+#include "core/domain/ClusterFile.h"
 #include "core/procedure/yaml/YamlReader.h"
 #include "core/system/Findings.h"
 
@@ -49,6 +50,33 @@ Result<Variables> settingVariables(const Definition& definition, const Variables
         return checkKind(definition, variables[kKindSetting]).map([&] { return variables; });
     }
     return variables;
+}
+
+Result<AvailabilityRules> rulesWith(const Definition& definition, const Variables& given)
+{
+    Variables values = given;
+    TextList missing;
+    for (const Setting& setting : definition.settings) {
+        if (values.try_emplace(setting.id, setting.defaultValue).first->second.trimmed().isEmpty()
+            && setting.isRequired) {
+            missing.append(Text::layout("%1 (%2)").arg(setting.id, setting.title));
+        }
+    }
+    if (!missing.isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-setting"),
+                    Text::tr("These settings are required: %1").arg(Text::join(missing, "; ")),
+                    Text::tr("Give them when you connect"));
+    }
+    AvailabilityRules rules = definition.rules;
+    for (const auto& [index, id] : definition.ruleSettings) {
+        rules[index].count = values[id].toInt();
+        if (rules[index].count < 1 || rules[index].count > ClusterFile::kNodesMax) {
+            return fail(
+                ErrorKind::Validation, QStringLiteral("bad-setting"),
+                Text::tr("The setting \"%1\" must be a number of nodes, and at least 1").arg(id));
+        }
+    }
+    return rules;
 }
 
 Result<void> checkKind(const Definition& definition, const QString& kind)

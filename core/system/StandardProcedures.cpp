@@ -3,6 +3,7 @@
 
 #include "core/base/PlainFile.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/yaml/YamlMerge.h"
 #include "core/procedure/yaml/YamlReader.h"
 
@@ -15,6 +16,9 @@ namespace {
 namespace yaml = procedure::yaml;
 using procedure::word;
 using yaml::Node;
+
+/// It is laid over the definition's upgrade, whose versions, checks and actions it shares.
+constexpr QLatin1String kFromRepository("repository-upgrade");
 
 const QByteArray& standardText()
 {
@@ -116,6 +120,11 @@ public:
         } else {
             m_lacksAction = namesUnknownAction(at(m_root, "steps"), m_definition);
         }
+        if (m_usesRepository && !canUseRepository()) {
+            m_lacksAction = true;
+            reject(m_own, Text::tr("requires the standard steps, deb or rpm packages, and an "
+                                   "action \"install\" that calls package_install"));
+        }
         if (m_lacksAction && !isSet(m_own)) {
             return std::nullopt;
         }
@@ -209,7 +218,8 @@ private:
     void mergeFields()
     {
         const QStringList bases = keysOf(standard("procedures"));
-        if (!bases.contains(m_name) && !isSet(at(m_own, "like")) && isSet(at(m_own, "steps"))) {
+        if ((!bases.contains(m_name) || m_name == kFromRepository) && !isSet(at(m_own, "like"))
+            && isSet(at(m_own, "steps"))) {
             m_root = fieldsOf(m_own, m_name).node(); // a whole procedure
             put(m_root, "format", at(standard("all"), "format"));
             return;
@@ -217,6 +227,8 @@ private:
         m_base = bases.contains(m_name) && !isSet(at(m_own, "like"))
                      ? m_name
                      : fieldsOf(m_own, m_name).choice(word("like"), bases);
+        m_usesRepository = m_base == kFromRepository;
+        m_base = m_usesRepository ? word("upgrade") : m_base;
         m_root = placed(yaml::overlaid(standard("all"), at(standard("procedures"), m_base)), m_own);
         const bool reportsDisk = m_definition.shell == Shell::Posix && !m_definition.isSshOnDemand;
         Node checks = at(m_root, "checks");
@@ -249,6 +261,10 @@ private:
             put(m_root, "repairs", both);
         }
         overlay(m_base);
+        if (m_usesRepository) {
+            m_root =
+                yaml::overlaid(m_root, placed(at(standard("procedures"), kFromRepository), m_own));
+        }
         if (m_name != m_base) {
             overlay(m_name);
         }
@@ -264,6 +280,20 @@ private:
     [[nodiscard]] const Node& action(QAnyStringView slot) const
     {
         return at(at(m_definition.source, "actions"), actionName(slot));
+    }
+
+    /// Whatever else a definition's own steps or installation do must not be bypassed.
+    [[nodiscard]] bool canUseRepository() const
+    {
+        const Node* upgrade = at(m_definition.source, "procedures").find(word("upgrade"));
+        const Node& kind = at(at(m_definition.source, "package"), "kind");
+        const auto isManaged = [](const Node& one) {
+            return one.text == u"deb" || one.text == u"rpm";
+        };
+        const auto install = m_definition.actions.find(actionName("install"));
+        return (upgrade == nullptr || (isSet(*upgrade) && !isSet(at(*upgrade, "steps"))))
+               && (isManaged(kind) || std::ranges::any_of(kind.items, isManaged))
+               && install != m_definition.actions.end() && procedure::takesUpdates(install->second);
     }
 
     void addCleanupTask()
@@ -285,6 +315,7 @@ private:
         const bool isRequired = isSet(take(step, "required"));
         const QString slot = at(step, "action").text;
         if (isSet(only) ? std::ranges::count(only.items, m_base, &Node::text) == 0
+                              && !(m_usesRepository && only.items.front().text == kFromRepository)
                         : m_base == word("start")) {
             return std::nullopt;
         }
@@ -342,6 +373,7 @@ private:
     yaml::Report m_report;
     QString m_base; ///< the standard procedure that it is like
     Node m_root;
+    bool m_usesRepository = false;
     bool m_lacksAction = false;
 };
 
@@ -374,6 +406,8 @@ standardProcedures(const Definition& definition, const std::set<ProcedureId>& ex
         const derived::Node* entry = own.find(name);
         const ProcedureId id{definition.id + u'-' + name};
         if (name == QLatin1String("all") || except.contains(id)
+            || (name == derived::kFromRepository && entry == nullptr
+                && except.contains(ProcedureId{definition.id + QLatin1String("-upgrade")}))
             || (entry != nullptr && !derived::isSet(*entry))) {
             continue;
         }

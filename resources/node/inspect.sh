@@ -2,32 +2,25 @@
 # Runs preflight checks in the background, because polls share the connection and must not wait for a slow check.
 # shellcheck shell=sh disable=SC2154,SC2016,SC2034 # Inspector.cpp sets q_seconds and defines q_checks
 
-q_check() { # MARKER NAME SCRIPT
-  q_script=$3 q_number=$2
-  q_answer "$1" "$2" 'q_run_check 2>&1'
+q_check() { # MARKER NAME SCRIPT; like q_answer in session.sh
+  exec 5<&0
+  { q_run_check "$2" "$3" </dev/null 2>&1 3>&- 5<&- 6<&-; printf '\n%s=%s' "$1" "$?"; } | q_print_in_turn "$1" "$2"
 }
 
-# It uses resources/standard/unknown.sh.
+# NAME SCRIPT. It uses resources/standard/unknown.sh.
 q_run_check() {
-  q_limit=
-  [ -z "$q_broken" ] || fail_unknown "$q_broken"
-  ! command -v timeout >/dev/null || q_limit="timeout -k 2 $q_seconds"
-  # shellcheck disable=SC2086 # a program and its options
-  watch_unknowns "${q_folder:+$q_folder/unknown.$q_number}" $q_limit sh -ec "$q_script"
+  [ -z "$q_broken" ] || (fail_unknown "$q_broken") || return
+  export q_unknowns="${q_folder:+$q_folder/unknown.$1}"
+  if command -v timeout >/dev/null; then timeout -k 2 "$q_seconds" sh -ec "$2"; else sh -ec "$2"; fi
+  status_unless_unknown $?
 }
 
-# FOLDER. Waits a moment, then prints the answers or "pending FOLDER".
+# FOLDER. Waits a moment, then prints the answers or "pending FOLDER". The folder is locked while the checks run.
 q_inspected() {
-  q_naps_left=20
-  while [ $((q_naps_left -= 1)) -ge 0 ]; do
-    [ -d "$1" ] || return
-    if [ -e "$1/answers" ]; then
-      cat "$1/answers" && rm -f "$1/answers" "$1"/unknown.* && rmdir "$1"
-      return
-    fi
-    sleep 0.025 2>/dev/null || { sleep 1; break; }
-  done
-  printf 'pending %s' "$1"
+  [ -d "$1" ] || return
+  flock -w 0.5 6 2>/dev/null 6<"$1"
+  [ -e "$1/answers" ] || q_nap # BusyBox's flock cannot wait
+  if [ -e "$1/answers" ]; then cat "$1/answers" && rm -f "$1/answers" "$1"/unknown.* && rmdir "$1"; else printf 'pending %s' "$1"; fi
 }
 
 # The answers wait in memory, so this works on a full disk. They are deleted if nobody fetches them.
@@ -36,11 +29,15 @@ q_inspect() {
   [ -f "$package_dir/.staged" ] || package='' package_dir=''
   q_broken=$(need_basic_tools 2>&1)
   q_folder=$(mktemp -d /run/quorate-checks.XXXXXX 2>/dev/null || mktemp -d /dev/shm/quorate-checks.XXXXXX 2>/dev/null) || { q_checks; return; }
+  exec 6<"$q_folder"
+  flock 6 2>/dev/null
   (
     exec </dev/null >/dev/null 2>&1
     q_checks >"$q_folder/part" && mv "$q_folder/part" "$q_folder/answers"
+    exec 6<&-
     while [ -d "$q_folder" ] && [ $((q_seconds -= 1)) -gt 0 ]; do sleep 1; done
     rm -rf "$q_folder"
   ) &
+  exec 6<&-
   q_inspected "$q_folder"
 }

@@ -42,17 +42,22 @@ q_df() {
 
 q_is_full() { [ "$(q_df | awk 'NR == 2 { print $4 }')" = 0 ]; }
 
-# MARKER NAME SCRIPT. Answers are joined into a pipeline: they run at the same time, and each waits for the end of its
-# predecessor before it prints to descriptor 3. That needs no temporary file.
-q_answer() {
-  q_error=$({
-    q_text=$({ (eval "$3") </dev/null 3>&-; printf '\n%s=%s' "$1" "$?"; } | head -c 1048576)
-    read -r _
-    printf '\n%s:%s\n%s' "$1" "$2" "$q_text" >&3
-  } 2>&1 | tail -c 4096)
-  printf '\n%s:%s.error\n%s' "$1" "$2" "$q_error" >&3
-  return 0 # keeps the pipe open until now, whatever the shell does with a last command
+# Answers are joined into a pipeline: they run at the same time, and each waits for the end of its predecessor before it prints to
+# descriptor 3. That needs no temporary file. A program that ends an answer keeps the pipe open as descriptor 4.
+
+q_print_in_turn() { # MARKER NAME; the predecessor is descriptor 5
+  read -r _ <&5
+  printf '\n%s:%s\n' "$1" "$2" >&3
+  exec head -c 1048576 4>&1 >&3
 }
+
+q_answer() { # MARKER NAME SCRIPT; q_errors must follow it in the pipeline
+  exec 5<&0 2>&1
+  { (eval "$3") </dev/null 3>&- 5<&-; printf '\n%s=%s' "$1" "$?"; } | q_print_in_turn "$1" "$2"
+  printf '\n%s:%s.error\n' "$1" "$2" >&3
+}
+
+q_errors() { exec tail -c 4096 4>&1 >&3; }
 
 # NAME SCRIPT. Repeats SCRIPT in the background, until its results are no longer taken.
 q_probe_start() {
@@ -92,9 +97,29 @@ q_probe_take() { # NAME [last]
   [ $# = 1 ] || rm -rf "$q_dir"
 }
 
+# Editors and package managers leave copies, which are no hooks.
+q_hooks() {
+  for q_file in /etc/quorate/hooks/before-node.d/* /etc/quorate/hooks/after-node.d/*; do
+    case $q_file in *~ | *.dpkg-* | *.rpmnew | *.rpmsave | *.rpmorig) continue ;; esac
+    [ ! -f "$q_file" ] || [ ! -x "$q_file" ] || printf '%s\n' "${q_file#/etc/quorate/hooks/}"
+  done
+}
+
+q_package_version() {
+  # shellcheck disable=SC2016
+  case ${installed_by-}:${packages-} in
+    deb:?*) dpkg-query --show --showformat '${Version}\n' -- "${packages%% *}" ;;
+    rpm:?*) timeout 1 rpm -q --qf '%{EVR}\n' -- "${packages%% *}" ;;
+  esac 2>/dev/null
+}
+
 q_facts() { # MARKER SYSTEM
   printf '\n%s:.runs\n' "$1"
   q_runs
+  printf '\n%s:.hooks\n' "$1"
+  q_hooks
+  printf '\n%s:.package\n' "$1"
+  q_package_version
   printf '\n%s:.machine\n%s' "$1" "${q_machine-}"
   printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"
   for q_dir in "$QUORATE_DIR"/packages/*; do

@@ -79,8 +79,12 @@ package_check() (
   esac || die "The dry run failed, and nothing was changed. If a dependency is missing, stage its file together with the package."
 )
 
-# To disable every exclude, dnf 4 wants "all" and dnf 5 a star.
 package_install() (
+  if [ -z "${package-}${package_dir-}" ] && [ -n "${planned_updates+set}" ]; then updates_install; else package_install_files; fi
+)
+
+# To disable every exclude, dnf 4 wants "all" and dnf 5 a star.
+package_install_files() (
   package_supports "$installed_by" "$program" || exit
   trial_forget
   case $installed_by in

@@ -42,6 +42,16 @@ actions:
     run: package_secure
     takes-node-away: false
     repeatable: true
+    parallel: true
+
+  download-version:
+    updates: |
+      service_runs_program || echo restart=yes
+      list_changes_to "${version-}" $packages
+    run: version_download
+    takes-node-away: false
+    repeatable: true
+    parallel: true
 
   roll-back:
     run: service_restart_after package_roll_back
@@ -65,6 +75,7 @@ actions:
     run: updates_download
     takes-node-away: false
     repeatable: true
+    parallel: true
 
   patch-os:
     updates: list_updates $packages

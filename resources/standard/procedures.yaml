@@ -14,7 +14,7 @@ all:
   checks: [{id: standard}, {id: odd-voters}]
   use: {take-backup: take-backup, prepare: prepare, hand-over: hand-over, drain: drain, install: install, restart: restart,
         download-updates: download-updates, patch-os: patch-os, reboot: reboot, rejoin: rejoin, resume: resume, finish: finish,
-        secure-version: secure-version, roll-back: roll-back, start-stopped: start-stopped,
+        secure-version: secure-version, download-version: download-version, roll-back: roll-back, start-stopped: start-stopped,
         prepare-certificates: prepare-certificates, trust-new-ca: trust-new-ca, replace-certificates: replace-certificates,
         verify-certificates: verify-certificates, discard-keys: discard-keys, name-member: name-member, leads: leads}
 
@@ -22,6 +22,12 @@ procedures:
   upgrade:
     title: Upgrade {system}
     checks: [{id: disk-free, parameters: {bytes-min: 200000000}}]
+  # This is laid over the definition's upgrade.
+  repository-upgrade:
+    title: Upgrade {system} from a repository
+    needs-package: false
+    target: $version
+    parameters: [{id: version, type: text, title: Version to install, default: latest}]
   restart:
     title: Restart {system}, one node at a time
     needs-package: false
@@ -40,6 +46,7 @@ procedures:
     parameters:
       - {id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}
       - {id: node-versions, type: text, title: Nodes that go back to another version, default: "", format: '(\S+=[0-9]\S* ?)*', example: db-2=3.4.30}
+      - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?'}
     repairs: [not-ready, not-serving, no-successor, node-error, configuration, packages, unit, same-version, peer-unreachable, backend-down]
     checks: [{id: all-nodes-ready}, {id: no-disagreements}, {id: no-foreign-work}, {id: node-conditions}]
     undo: To return to the newer version, upgrade again.
@@ -53,6 +60,7 @@ procedures:
     parameters:
       - {id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}
       - {id: node-versions, type: text, title: Nodes that go back to another version, default: "", format: '(\S+=[0-9]\S* ?)*', example: db-2=3.4.30}
+      - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?'}
     repairs: [not-ready, not-serving, partition, no-owner, no-successor, node-error, configuration, packages, unit, same-version,
               peer-unreachable, backend-down, peers]
     checks: [{id: all-nodes-ready}, {id: no-foreign-work}]
@@ -184,6 +192,7 @@ steps:
         - {for: [start], required: true, do: run, action: start-stopped, title: Start the service, expected: 2 s, limit: 5 min}
   - on-nodes:
       steps:
+        - {for: [repository-upgrade], required: true, do: run, action: download-version, title: Download the packages, expected: 10 s, limit: 60 min}
         - {for: [start], do: wait-back, title: Wait until the node is healthy, expected: 10 s, limit: 10 min}
   - on-one:
       steps:

@@ -4,20 +4,25 @@
 
 process_field() { awk -v name="$2:" '$1 == name { print $2 }' "/proc/$1/status"; }
 process_user() { id -nu "$(process_field "$1" Uid)" 2>/dev/null || process_field "$1" Uid; }
-process_cgroup() { sed -n 's/^[0-9]*:\(name=systemd\)\{0,1\}://p' "/proc/$1/cgroup" | sed '/^\/$/d; q'; }
 process_environment() { tr '\n\0' ' \n' <"/proc/$1/environ"; }
 process_variable() { process_environment "$1" | value_of "$2"; }
+
+process_cgroup() {
+  while IFS=: read -r _ q_controller q_group; do
+    case $q_controller:$q_group in :/?* | name=systemd:/?*) printf '%s\n' "$q_group"; break ;; esac
+  done <"/proc/$1/cgroup" || true
+}
 
 # Package managers rename a running program before they delete it.
 process_executable() { readlink "/proc/$1/exe" | sed 's/ (deleted)$//; s/\.dpkg-[a-z]*$//; s/;[0-9a-f]\{8\}$//; q'; }
 
-# The command line, one word a line, without an interpreter and its options.
+# PID [COUNT]. The command line, one word a line, without an interpreter, its options, and COUNT further words.
 process_command() {
-  tr '\n\0' ' \n' <"/proc/$1/cmdline" |
-    awk 'NR == 1 && /(^|[\/-])(python|perl|ruby|node|sh|bash|dash)[0-9.]*$/ { skip = 1; next } skip && /^-/ { next } { skip = 0; print }'
+  tr '\n\0' ' \n' <"/proc/$1/cmdline" | awk -v count="${2:-0}" '
+    NR == 1 && /(^|[\/-])(python|perl|ruby|node|sh|bash|dash)[0-9.]*$/ { skip = 1; next } skip && /^-/ { next } { skip = 0 } count-- <= 0'
 }
 
-process_arguments() { process_command "$1" | sed 1d; }
+process_arguments() { process_command "$1" 1; }
 
 # PID OPTION… Prints the last value of an option that has any of these spellings.
 process_option() {
@@ -40,10 +45,15 @@ process_program() (
   printf '%s\n' "$called" | head -n 1
 )
 
+process_is_in_pod() {
+  while read -r q_group; do case $q_group in *kubepods*) return 0 ;; esac; done <"/proc/$1/cgroup"
+  return 1
+}
+
 # Prints "pod", "container" or nothing.
 process_container() {
   # shellcheck disable=SC3013 # dash, bash and BusyBox have it
-  if grep -q kubepods "/proc/$1/cgroup" && ! grep -q kubepods /proc/self/cgroup; then
+  if process_is_in_pod "$1" && ! process_is_in_pod self; then
     echo pod
   elif [ -e "/proc/$1/root" ] && ! [ "/proc/$1/root" -ef / ] && ! [ "/proc/$1/ns/mnt" -ef /proc/self/ns/mnt ]; then
     echo container
@@ -59,7 +69,10 @@ process_path() {
 }
 
 # The system service whose control group contains it, which may be cron or a supervisor.
-process_service() { process_cgroup "$1" | sed -n '/\/user\.slice\//d; s/\.service\(\/.*\)\{0,1\}$//p' | sed 's|.*/||'; }
+process_service() {
+  q_group=$(process_cgroup "$1")/
+  case $q_group in */user.slice/*) ;; *.service/*) q_group=${q_group%%.service/*}; printf '%s\n' "${q_group##*/}" ;; esac
+}
 
 # The service that exists to run it, directly or through a wrapper.
 process_unit() (

@@ -8,7 +8,12 @@
 #   reverted       exists once a rollback has put the configuration back
 # shellcheck shell=sh disable=SC2154,SC2046,SC2016,SC2119,SC2120 # settings are variables; names are words
 
-secured_folder() { printf '%s\n' "$QUORATE_DIR/secured/${unit%.service}/${1#*:}"; }
+# VERSION. Its revisions all report that number, so their copies are named after the revision that replaces them.
+secured_folder() {
+  set -- "${1#*:}" "${new_revision-}"
+  case ${2#*:} in "$1"[-+~.]*) set -- "before-${2#*:}" ;; esac
+  printf '%s\n' "$QUORATE_DIR/secured/${unit%.service}/$1"
+}
 
 # Keeps the discovered settings beside the folders of the versions.
 secured_keep_findings() (
@@ -62,7 +67,8 @@ secured_possible() (
     die "$program has already been replaced."
   fi
   if [ -n "$packages" ] && [ -n "$target_version" ]; then
-    case $(secured_state "${packages%% *}") in *[\ :]"$target_version"[-\ ]*) die "The package of $target_version is already installed." ;; esac
+    wanted=${new_revision:-$target_version}
+    case $(secured_state "${packages%% *}") in *[\ :]"${wanted#*:}"[-\ ]*) die "The package of $wanted is already installed." ;; esac
   fi
   [ $# -gt 0 ] || [ -z "$packages" ] || fail_unknown "The package manager does not list $packages."
   [ $# -gt 0 ] || return 0
@@ -79,7 +85,7 @@ secured_possible() (
 # The preflight check of an upgrade.
 secured_forecast() (
   for kept in "$(secured_folder '')"*; do
-    if [ "$(cat "$kept/target" 2>/dev/null)" = "${target_version:-none}" ] && secured_is_needed "$kept"; then exit 0; fi
+    if [ "$(cat "$kept/target" 2>/dev/null)" = "${new_revision:-${target_version:-none}}" ] && secured_is_needed "$kept"; then exit 0; fi
   done
   reason=$(secured_possible $(secured_names) 2>&1) || die "The installed version cannot be secured, so this node cannot be rolled back. $reason"
 )
@@ -173,7 +179,7 @@ package_secure() (
     pip) [ -n "$names" ] && pip_python >../python && pip_installed files $names | pip_owner tar -C / -cf - --no-recursion -T - >environment.tar ;;
     *) ln -s $names . && tar -h --hard-dereference -cf ../programs.tar -- * && rm -- * && mv ../programs.tar . ;;
   esac || die "$program could not be copied. To upgrade without a way back, skip this step."
-  cd .. && echo "$names" >names && secured_state $(cat names) >state && echo "$target_version" >target || exit
+  cd .. && echo "$names" >names && secured_state $(cat names) >state && echo "${new_revision:-$target_version}" >target || exit
   staged_names | grep -vxFf names >added || true
   { configuration_places $(cat names); [ $# = 0 ] || readlink -m -- "$@"; } >places
   # An included file may include others. Each pass adds at least one place that it did not have, so the loop ends.
@@ -299,7 +305,7 @@ secured_install() (
   if [ "$installed_by" = deb ] && ! apt_files --print-uris >/dev/null 2>&1; then
     apt_keep_holds deb_force_back $(cat "$kept/added" 2>/dev/null)
   else
-    package_install
+    package_install_files
   fi
 )
 

@@ -140,6 +140,21 @@ service_enqueue() {
   systemctl "$1" --no-block -- "${2:-$unit}"
 }
 
+# Succeeds if the service runs the file that is now at $program. A script must be older than the service's start.
+service_runs_program() (
+  if [ -n "$(program_interpreter "$program")" ]; then
+    started=$(export TZ=UTC && service_property InactiveExitTimestamp | grep .) || exit
+    [ "$(stat -Lc %Z "$program")" -le "$(date -d "$started" +%s)" ]
+    exit
+  fi
+  main=$(service_pid) || exit
+  for pid in $(process_tree "$main"); do
+    # shellcheck disable=SC3013 # every shell has -ef
+    ! [ "/proc/$pid/exe" -ef "$program" ] || exit 0
+  done
+  exit 1
+)
+
 # COMMAND… Some packages restart their service and some do not. Either way, it restarts once.
 service_restart_after() (
   before=$(service_property InvocationID)
@@ -150,6 +165,12 @@ service_restart_after() (
   else
     service_check
   fi || die "The package is installed, but $unit did not start."
+  # No poll can tell two revisions apart.
+  tries_left=20
+  until [ -z "${new_revision-}" ] || service_runs_program; do
+    [ $((tries_left -= 1)) -gt 0 ] || service_failure || die "The package is installed, but $unit does not run its $program."
+    sleep 1
+  done
 )
 
 # UNIT… Prints the facts of the first that runs. If its main process is a shell script, they are those of the script's child, which

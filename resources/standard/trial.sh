@@ -16,6 +16,11 @@ trial_files() (
     find "$(secured_folder "$target_version")/files" -type f ! -name environment.tar 2>/dev/null | grep .
     exit
   fi
+  if [ -z "${package-}" ] && [ -n "${planned_updates-}" ]; then
+    [ "$(cat "$QUORATE_DIR/updates/planned" 2>/dev/null)" = "$planned_updates" ] &&
+      find "$QUORATE_DIR/updates" -name "*.$installed_by" | grep .
+    exit
+  fi
   case ${package:+staged}:$installed_by in
     staged:deb | staged:rpm) ls -d "$package_dir"/*."$installed_by" ;;
     staged:pip) ls -d "$package_dir"/*.whl ;;
@@ -71,6 +76,8 @@ with_next_program() (
   if ! files=$(trial_files); then
     ! is_occasion roll-back || not_verified "The former version cannot be tried before it is installed."
     ("$@") || exit
+    [ -z "${planned_updates-}" ] || [ -e "$QUORATE_DIR/updates/planned" ] ||
+      not_verified "The run tries the new version after its download, before any node goes offline."
     not_verified "Only the installed version was tested. The new one is not on this host yet, or cannot be unpacked."
   fi
   [ "$installed_by" != rpm ] || have cpio || have rpm2archive ||

@@ -125,8 +125,7 @@ unit_command() { unit_value ExecStart | sed 's/^[-+!]*//' | unit_words "${1-$(un
 
 # Prints the words that run a command as the service's user, with its groups and in its folder.
 unit_prefix() (
-  user=$(unit_value User) group=$(unit_value Group) folder=$(unit_value WorkingDirectory)
-  user=${user:-root}
+  { unit_values User; user=${q_last:-root}; unit_values Group; group=$q_last; unit_values WorkingDirectory; folder=$q_last; } >/dev/null
   ids=$(id -G "$user" 2>/dev/null) || die "The service $unit runs as the user $user, who does not exist."
   observe setpriv --version >/dev/null || exit
   groups=''

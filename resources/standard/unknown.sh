@@ -47,16 +47,20 @@ INPUT
   done
 )
 
+# STATUS. Returns it, unless something has been noted.
+status_unless_unknown() {
+  [ -s "$q_unknowns" ] || return "$1"
+  read -r q_first <"$q_unknowns"
+  (fail_unknown "$q_first")
+}
+
 # FILE COMMAND… Passes on the command's exit status, unless something was noted in the file meanwhile.
 watch_unknowns() (
   export q_unknowns="$1"
   shift
   set +e
   (set -e; "$@")
-  status=$?
-  [ -s "$q_unknowns" ] || exit "$status"
-  read -r first <"$q_unknowns"
-  fail_unknown "$first"
+  status_unless_unknown $?
 )
 
 # COMMAND… For an action that reads a value or decides. Do not call it in a condition, which turns "set -e" off.

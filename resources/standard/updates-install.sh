@@ -22,11 +22,17 @@ updates_arguments() {
 rpm_planned() {
   if [ "$(package_manager)" = dnf ]; then
     dnf_run --setopt=cachedir="$package_dir" --setopt=system_cachedir="$package_dir" --setopt='*.metadata_expire=-1' \
-      --setopt=install_weak_deps=0 install ${2:+--downloadonly} $(updates_arguments "$1")
+      --setopt=install_weak_deps=0 $(dnf_unlocked) install ${2:+--downloadonly} $(updates_arguments "$1")
   else
     { [ -z "${2-}" ] || zypper_run --cache-dir "$package_dir" refresh; } &&
       zypper_run --cache-dir "$package_dir" --no-refresh install --no-recommends ${2:+--download-only} $(updates_arguments "$1")
   fi
+}
+
+# UPDATES. dnf downloads nothing from a local repository, but a trial needs the files.
+rpm_link_local() {
+  have dnf || return 0
+  dnf -qC $(dnf_unlocked) repoquery --location $(updates_arguments "$1") | sed -n 's|^file://||p' | xargs -rd '\n' ln -sft .
 }
 
 # UPDATES. Installs them from $package_dir. New packages are dependencies, which autoremove may take again.
@@ -51,7 +57,7 @@ updates_download() (
     set -- apt_run download $(updates_arguments "$left")
     { "$@" || { { repository_refresh || exit; } && "$@"; }; } && chown root . && apt_files --print-uris >/dev/null
   else
-    rpm_planned "$left" yes
+    rpm_planned "$left" yes && rpm_link_local "$left"
   fi || die "The planned versions are not available, so nothing was installed on this host. If the repository has changed, create a new plan."
   echo "$planned_updates" >planned
 )

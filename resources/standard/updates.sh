@@ -36,18 +36,25 @@ packages_installed() (
   fi | package_lines | rpm_newest | LC_ALL=C sort -k 1,1 | grep . || die "The installed packages cannot be listed."
 )
 
-# The next three print "NAME ARCHITECTURE VERSION MARK". The mark is offered, security, ready (the package manager would install it) or
-# blocked. They take the names in $only, or else all but the "NAME VERSION" lines in $held, and may write to the folder $pins.
-apt_updates() (
+apt_has_index() (
+  [ -z "$(apt-get indextargets)" ] || exit 0
   [ -n "$(apt-get indextargets --no-release-info)" ] || die "This host has no package repository, so it cannot be patched."
-  [ -n "$(apt-get indextargets)" ] || die "This host has no package index. Refresh it."
+  die "This host has no package index. Refresh it."
+)
+
+# The next three print "NAME ARCHITECTURE VERSION MARK". The mark is offered, security, unclassified, blocked or ready (it would be
+# installed). They take the names in $only, or else all but the "NAME VERSION" lines in $held, and may write to the folder $pins.
+apt_updates() (
+  apt_has_index || exit
   echo "$held" | awk 'NF { print "Package: " $1 "\nPin: version " $2 "\nPin-Priority: 1001\n" }' >"$pins/list" || exit
   [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$pins/list" || exit
   if [ -n "$only" ]; then
-    plan=$(apt-get -s --no-remove --only-upgrade --ignore-hold --allow-change-held-packages install $only)
+    plan=$(apt-get -s --no-remove --only-upgrade --ignore-hold --allow-change-held-packages -o Dir::Etc::preferences="$pins/list" install $only) ||
+      die "$(echo "$plan" | tail -n 3)"
   else
     apt list --upgradable 2>/dev/null | awk '/upgradable from/ { name = $1; sub(/\/.*/, "", name)
       print name, $3, $2, $1 ~ /\/.*security/ ? "security" : "offered" }' | tee "$pins/offered"
+    apt_classify <"$pins/offered"
     plan=$(apt-get -s --with-new-pkgs -o Dir::Etc::preferences="$pins/list" upgrade)
   fi || exit
   echo "$plan" | sed -En 's/^Inst ([^ :]+)[^(]*\(([^ ]+) (.*)\[([^]]+)\]\).*/\1 \4 \2 \3/p' |
@@ -63,11 +70,15 @@ apt_updates() (
 
 # dnf has no dry run for programs. A row of its table has six columns, and wraps after a long one.
 dnf_updates() (
-  set -- dnf --cacheonly --setopt='*.skip_if_unavailable=0'
+  set -- dnf --cacheonly --setopt='*.skip_if_unavailable=0' ${q_unlocked:+$(dnf_unlocked)}
   names=$(echo "$held" | cut -d ' ' -f 1 | paste -sd ,) format='%{name} %{arch} %{evr}'
   offered=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format\n" $only) || exit
   echo "$offered" | awk -v held=",$names," 'NF == 3 && $2 != "src" { print $0, index(held, "," $1 ",") ? "offered" : "blocked" }'
   "$@" -q repoquery --upgrades --security --qf "$format security\n" $only || exit
+  if [ -n "${q_security_only-}" ] && [ -z "$only" ]; then
+    origins=$("$@" -q repoquery --upgrades --latest-limit 1 --qf "$format %{repoid}\n") || exit
+    echo "$origins" | rpm_classify
+  fi
   plan=$("$@" --assumeno --setopt=best=0 ${names:+"--exclude=$names"} upgrade $only 2>&1) ||
     case $plan in *'Operation aborted'*) ;; *) die "$plan" ;; esac
   echo "$plan" | awk '!/^ / { wanted = /^(Upgrading|Installing).*:$/; row = ""; next }
@@ -91,7 +102,10 @@ zypper_updates() (
     /<to-/ { wanted = /<to-(upgrade|install)/ }
     /<update .*kind="package"/ || (wanted && /<solvable .*(type|kind)="package"/) {
       id = field("name") " " field("arch") " " field("edition"); print id, (/<update / ? "offered" : "ready")
-      if ((field("name") in fixed) || ((field("name") "." field("arch")) in fixed)) print id, "security" }'
+      if ((field("name") in fixed) || ((field("name") "." field("arch")) in fixed)) print id, "security"
+      update = id }
+    /<source / && update { print update, field("alias") >origins; update = "" }' origins="$pins/origins"
+  [ ! -e "$pins/origins" ] || rpm_classify <"$pins/origins"
 )
 
 # ONLY HELD, as above. Prints "STATE=NAME FROM TO [security]"; the state is ready, held or blocked. A new package is from "-".
@@ -104,7 +118,9 @@ updates_pending() (
   case $(package_manager) in apt) apt_updates ;; dnf) dnf_updates ;; zypper) zypper_updates ;; esac >"$pins/marks" || exit
   package_lines <"$pins/marks" | awk 'NR == FNR { from[$1] = $2; next } { is[$1, $3] } $3 == "ready" || !($1 in to) { to[$1] = $2 }
     END { for (name in to) printf "%s=%s %s %s%s\n", ((name, "ready") in is) ? "ready" : ((name, "blocked") in is) ? "blocked" : "held",
-      name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : "" }' "$pins/installed" - | sort
+      name, (name in from) ? from[name] : "-", to[name], ((name, "security") in is) ? " security" : ""
+      for (name in to) if (asks && ((name, "unclassified") in is) && ((name, "ready") in is)) print "unclassified=" name
+    }' asks="${q_security_only-}" "$pins/installed" - | sort
 )
 
 # Prints why the host needs a reboot. Debian itself does not ask for one after a new kernel or library.
@@ -132,20 +148,20 @@ index_facts() (
   if [ "${newest#* }" = "$record" ] && [ -s "$record" ]; then printf '%s\n' "stale=$(cat "$record")"; else echo "indexed=${newest%%.*}"; fi
 )
 
-# ONLY HELD. core/domain/Updates.cpp reads this.
+# COMMAND…, which lists updates. core/domain/Updates.cpp reads this.
 updates_facts() (
   sed -n "s/^PRETTY_NAME=[\"']\{0,1\}\([^\"']*\).*/os=\1/p" /etc/os-release || true
   echo "kernel=$(uname -r)"
   echo "reboot=$(reboot_reason)"
-  package_manager >/dev/null && index_facts && updates_pending "$@" || exit
+  package_manager >/dev/null && index_facts && "$@" || exit
   packages_installed | sed 's/^/installed=/'
 )
 
 # NAME… The updates that "patch_os NAME…" installs.
-list_updates() { updates_facts '' "$(package_family "$@" "${shared_packages-}")"; }
+list_updates() { updates_facts updates_chosen "$(package_family "$@" "${shared_packages-}")"; }
 
 # NAME… The updates of these packages and their families, with what they depend on.
 list_updates_of() (
   names=$(package_family "$@" | cut -d ' ' -f 1 | grep .) || die "The package $* is not installed."
-  updates_facts "$names" ''
+  updates_facts updates_pending "$names" ''
 )

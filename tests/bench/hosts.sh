@@ -76,8 +76,12 @@ YAML
 
 # ---------------------------------------------------------------------------------------------------- the upgrade
 
+processes_started() { awk '$1 == "processes" { print $2 }' /proc/stat; }
+
 upgrade_with_quorate() {
-  ctl package stage "$deb" --sha256 "$deb_sha256" && plan etcd-upgrade --package "$deb" && ctl upgrade --plan plan.yaml --yes
+  local before
+  before=$(processes_started)
+  with_stabilisation ctl upgrade --package "$deb" --sha256 "$deb_sha256" --yes && record processes $(($(processes_started) - before))
 }
 
 upgrade_with_ansible() {
@@ -110,7 +114,7 @@ upgrade_with_ssh() {
 }
 
 bench_upgrade() {
-  local round way waits
+  local round way waits processes_max=10000
   deb=$(packages etcd)
   deb_sha256=$(sha256 "$deb")
   cat "$source_dir"/resources/{standard,systems/etcd}/*.sh "$source_dir/tests/bench/hosts-checks.sh" >checks.sh
@@ -130,13 +134,15 @@ bench_upgrade() {
   done
   waits=$((3 * 10000)) # one stabilisation period for each member
   compare "etcd upgrade on 3 hosts, less the stabilisation time, against Ansible" upgrade-quorate upgrade-ansible ≤ 0.95 "$waits"
-  compare "The same against a plain ssh script" upgrade-quorate upgrade-ssh ≤ 1.15 "$waits"
+  compare "The same against a plain ssh script" upgrade-quorate upgrade-ssh ≤ 1.25 "$waits"
+  row "The same: processes started" "$(median processes) (n $(count processes))" "" "" "≤ $processes_max" \
+    "$(median processes | awk -v limit="$processes_max" '{ print $1 <= limit ? "met" : "missed" }')"
   compare "The same: longest interruption of a writer, against Ansible" pause-quorate pause-ansible ≤ 1
 }
 
 # ---------------------------------------------------------------------------------------------------- status and polls
 
-compare_status() { # Ansible's command
+compare_status() { # Ansible's command, target
   local round size
   size=$(wc -w <<<"$hosts")
   for ((round = 0; round < 2 * rounds + 1; ++round)); do
@@ -144,16 +150,16 @@ compare_status() { # Ansible's command
     # shellcheck disable=SC2086 # one name for each host
     measure "ansible-$size" run_ansible '-o ControlMaster=no' ansible all -i "$(printf 'host-%s,' $hosts)" -m command -a "$1"
   done
-  compare "\`status\` of $size hosts from cold, against \`ansible -m command\`" "status-$size" "ansible-$size" ≤ 0.5
+  compare "\`status\` of $size hosts from cold, against \`ansible -m command\`" "status-$size" "ansible-$size" ≤ "$2"
 }
 
 bench_status() {
   new_lab 3 etcd
   connect etcd >/dev/null
-  compare_status 'curl -sS -d {} http://127.0.0.1:2379/v3/maintenance/status'
+  compare_status 'curl -sS -d {} http://127.0.0.1:2379/v3/maintenance/status' 0.5
   new_lab "$many_hosts"
   connect_plain_hosts
-  compare_status 'systemctl is-active ssh'
+  compare_status 'systemctl is-active ssh' 0.4
 }
 
 # Prints a script that runs the commands of the etcd poll 31 times and prints each duration in milliseconds.

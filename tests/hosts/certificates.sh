@@ -257,7 +257,7 @@ CONFIG
 case_patroni() {
   local host before leader files='/srv/tls /var/lib/postgresql/pg/server.*'
   start_lab 3 patroni
-  make_certificate pki/ca.{crt,key} ca
+  make_certificate pki/ca.{crt,key} ca -addext keyUsage=critical,keyCertSign # Python 3.13 insists on it
   for name in old new; do
     issue_for_members "$name" api ca "$both"
     issue_for_members "$name" sql ca serverAuth

@@ -164,21 +164,21 @@ os.system('until grep -rqs Waiting.for.python /var/lib/quorate/jobs; do sleep 1;
 }
 
 # Builds an rpm file on host-1 from the programs in a folder there, and prints its path.
-build_rpm() { # version folder
-  printf '%s\n' 'Name: etcd' "Version: $1" 'Release: 1.el9' 'Summary: etcd' 'License: Apache-2.0' 'AutoReqProv: no' %description %install \
+build_rpm() { # version folder [release]
+  printf '%s\n' 'Name: etcd' "Version: $1" "Release: ${3:-1.el9}" 'Summary: etcd' 'License: Apache-2.0' 'AutoReqProv: no' %description %install \
     "install -Dt %{buildroot}/usr/bin $2/etcd $2/etcdctl" %files '/usr/bin/*' >etcd.spec
   lab put 1 /var/tmp etcd.spec
   on 1 "rpmbuild --quiet -bb -D '_rpmdir /srv' -D '_binary_payload w0.ufdio' -D '__spec_install_post :' -D '_build_id_links none' /var/tmp/etcd.spec" >&2
-  echo "$(host_file 1 /srv)"/*/"etcd-$1"-*.rpm
+  echo "$(host_file 1 /srv)"/*/"etcd-$1-${3:-1.el9}".*.rpm
 }
 
 case_rpm() {
-  local old version
+  local old version fixes
   bin=/usr/bin tls=
   deploy_etcd
   old=$(build_rpm "$(member_version 1 etcdserver)" /usr/bin)
   for host in $hosts; do
-    lab install "$host" dnf
+    lab install "$host" dnf createrepo-c
     lab put "$host" /var/tmp "$old"
     on "$host" 'mkdir -p /etc/rpm; echo "%_dbpath /var/lib/rpm" >/etc/rpm/macros; rpm -i /var/tmp/*.rpm'
   done
@@ -191,6 +191,16 @@ case_rpm() {
   ctl upgrade --plan plan.yaml --yes
   on_each "$hosts" "rpm -q etcd-$version"
   expect_upgraded
+
+  note "a fix that changes only the release, from a repository"
+  fixes=("$(build_rpm "$version" /var/tmp/new 1.el9_9)" "$(build_rpm "$version" /var/tmp/new 1.el9_10)")
+  for host in $hosts; do lab put "$host" /srv/fixes "${fixes[@]}"; done
+  on_each "$hosts" 'createrepo_c -q /srv/fixes; mkdir -p /etc/yum.repos.d
+    printf "[fixes]\nname=Fixes\nbaseurl=file:///srv/fixes\ngpgcheck=0\n" >/etc/yum.repos.d/fixes.repo'
+  with_stabilisation ctl upgrade --to latest --yes
+  on_each "$hosts" "rpm -q etcd-$version-1.el9_10; test /proc/\$(pidof etcd)/exe -ef /usr/bin/etcd"
+  with_stabilisation ctl rollback --yes
+  on_each "$hosts" "rpm -q etcd-$version-1.el9"
   expect_unharmed
 }
 

@@ -122,7 +122,7 @@ inject() { # moment
 drive() { # arguments of quoratectl…
   local is_killed=''
   : >"$folder/driver.log"
-  ctl_start "$@"
+  ctl_start "$@" --verbose
   while [[ -z $is_killed ]] && is_running "$driver"; do
     if ((${#moments[@]} > 0)); then
       if has_reached "${moments[0]}"; then inject "${moments[0]}"; fi

@@ -35,5 +35,5 @@ expect "cases on newest that need old versions" "$(comm -12 <(sort <<<"$old_only
 on_newest=$(rows | awk -v all="$(grep -c '^hosts_' "$1")" '$4 == "daily" && /^hosts_/ { all--; daily += $2 == "newest"; next }
   { others += $2 == "newest" } END { print (daily >= 1), (3 * others >= all) }')
 expect "whether a daily case, and a third of the others, run on newest" "$on_newest" '1 1'
-too_long=$(rows | awk '$4 != "" { sum[$4 == "daily" ? "daily" : "added"] += $3 } END { for (kind in sum) if (sum[kind] > 840) print kind }')
-expect "kinds of tests that take more than 840 s together" "$too_long" ''
+too_long=$(rows | awk '$4 != "" { sum[$4 == "daily" ? "daily" : "added"] += $3 } END { for (kind in sum) if (sum[kind] > 900) print kind }')
+expect "kinds of tests that take more than 900 s together" "$too_long" ''

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The procedures of the shipped system definitions, and a planted bug for each availability rule.
+#include "core/domain/Hooks.h"
 #include "core/simulate/ModelAnswers.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
@@ -51,9 +52,10 @@ TEST(Systems, EveryShippedProcedureSucceedsWithoutBreakingARule)
 
 /// Each fault where it can matter, and a cancel at each step. `./dev sim` tries each fault on every
 /// node at every step.
-void expectSafeWithSingleFaults(int scenariosMax)
+void expectSafeWithSingleFaults(int scenariosMax,
+                                const std::vector<procedure::Plan>& plans = test::systemPlans())
 {
-    for (const procedure::Plan& plan : test::systemPlans()) {
+    for (const procedure::Plan& plan : plans) {
         const Outcome plain = Driver(plan, kAll, {}).run();
         std::vector<Scenario> scenarios = singleFaults(plan, 1, plain.records);
         std::ranges::copy(cancels(plan, 1), std::back_inserter(scenarios));
@@ -80,6 +82,65 @@ TEST(Systems, EveryShippedProcedureSurvivesASampleOfSingleFaults)
 TEST(Systems, EveryShippedProcedureSurvivesEverySingleFault)
 {
     expectSafeWithSingleFaults(INT_MAX);
+}
+
+/// The shipped procedures that would run hooks, planned for hosts that have some.
+std::vector<procedure::Plan> plansWithHooks()
+{
+    std::vector<procedure::Plan> plans;
+    test::systemPlansFor(
+        {}, [&plans](const procedure::Plan& plain, const procedure::Procedure& each,
+                     const ClusterSnapshot& snapshot, procedure::PlanOptions options) {
+            for (const NodeRecord& node : snapshot.nodes) {
+                for (const QLatin1String moment : {kBeforeNode, kAfterNode}) {
+                    options.hosts[node.id].hooks.push_back({.action = moment,
+                                                            .run = {QStringLiteral("true")},
+                                                            .variables = {{kHookFile, moment}},
+                                                            .takesNodeAway = false});
+                }
+            }
+            if (!each.needsPackage) {
+                const auto plan = procedure::makePlan(each, snapshot, std::nullopt, options);
+                ASSERT_TRUE(plan) << each.id.value.toStdString();
+                if (plan->steps.size() > plain.steps.size()) {
+                    plans.push_back(forModel(*plan));
+                }
+            }
+        });
+    return plans;
+}
+
+TEST(Systems, ProceduresWithHooksSucceedAndSurviveFaults)
+{
+    const std::vector<procedure::Plan> plans = plansWithHooks();
+    ASSERT_FALSE(plans.empty());
+    for (const procedure::Plan& plan : plans) {
+        EXPECT_EQ(Driver(plan, kAll, {}).run().phase, run::RunPhase::Succeeded)
+            << traceOf(plan, {});
+    }
+    expectSafeWithSingleFaults(15, plans);
+}
+
+TEST(Systems, ProceduresWithHooksSurviveEverySingleFault)
+{
+    expectSafeWithSingleFaults(INT_MAX, plansWithHooks());
+}
+
+TEST(Mutation, ActionRunsOnAllNodesWithoutOptingIn)
+{
+    procedure::Plan plan =
+        *std::ranges::find(test::systemPlans(), ProcedureId{QStringLiteral("etcd-upgrade")},
+                           &procedure::Plan::procedure);
+    const Millis together = Driver(plan, kAll, {}).run().duration;
+    for (procedure::PlanStep& step : plan.steps) {
+        if (commandIn(step.act) != nullptr) {
+            std::get<act::Command>(*step.act).isParallel = false;
+        }
+    }
+    const Outcome inTurn = Driver(plan, kAll, {}).run();
+    EXPECT_TRUE(inTurn.violations.empty());
+    EXPECT_GT(inTurn.duration, together);
+    EXPECT_TRUE(isFoundBySingleFaults(plan, {.inTurn = false}, "out-of-turn"));
 }
 
 TEST(Systems, SeededFaultsAndCommandsBreakNoInvariant)

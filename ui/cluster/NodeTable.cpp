@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/NodeTable.h"
 
+#include "core/domain/Components.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/domain/Workers.h"
 #include "ui/common/Format.h"
@@ -80,6 +81,7 @@ void showAnswer(const service::ClusterStatus& status, const NodeRecord& record,
         const NodeSelf& self = record.last->self;
         row.role = rolesText(record, row.leader, cluster.rules);
         row.version = self.version;
+        row.versions = versionsOfNode(self);
         row.versionDiffers = !self.version.isNull() && self.version < newest;
         row.diskFreeBytes = self.diskFreeBytes;
         row.diskLow = self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes
@@ -171,7 +173,8 @@ std::vector<NodeColumn> identityColumns()
         {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version")},
          .text =
              [](const NodeRow& row) {
-                 return row.version.isNull() ? QString() : row.version.toString();
+                 return row.version.isNull() || !row.versions.isEmpty() ? row.versions
+                                                                        : row.version.toString();
              },
          .sortValue =
              [](const NodeRow& row) {

@@ -18,6 +18,7 @@ struct NodeRow {
     QString stateDetail; ///< the verdict's sentence: the tool tip
     QString role;        ///< "voter, leader"
     Version version;
+    QString versions;            ///< with those of further components; may be empty
     bool versionDiffers = false; ///< it is behind the newest node
     QString address;
     std::optional<qint64> diskFreeBytes;

@@ -3,6 +3,8 @@
 
 #include "core/domain/HostNotes.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/product/UpdateBoard.h"
+#include "core/product/VersionOffers.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
 #include "core/service/connection/ConfirmedVoters.h"
@@ -373,8 +375,9 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
         const bool isNodeDown =
             need.kind == service::Need::Kind::Node && need.target == QLatin1String("nodes");
         if (isNodeDown || need.kind == service::Need::Kind::Access
-            || need.kind == service::Need::Kind::Quorum) {
-            continue; // reported below, per node
+            || need.kind == service::Need::Kind::Quorum
+            || need.kind == service::Need::Kind::Updates) {
+            continue; // reported elsewhere, in more detail
         }
         items.push_back({need.target, Glyph::Triangle,
                          need.severity == Severity::Error ? Tone::Bad : Tone::Warn,
@@ -384,6 +387,26 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
     for (AttentionItem& each : attentionOf(status, now)) {
         each.text = localTimes(each.text, now);
         items.push_back(std::move(each));
+    }
+    return items;
+}
+
+std::vector<AttentionItem> attentionOf(const UpdateSurvey& hosts, TimePoint now)
+{
+    std::vector<AttentionItem> items;
+    const product::PatchNews news = product::patchNews(hosts, now);
+    for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
+        if (!offer.available.isEmpty()) {
+            items.push_back({QLatin1String("plan:") + offer.component.procedure.value,
+                             Glyph::Package, Tone::Accent,
+                             Text::sentences({offer.sentence(), news.ageText(now)}).translated(),
+                             QObject::tr("Upgrade…")});
+        }
+    }
+    if (const TextList parts = news.parts(); !parts.isEmpty()) {
+        items.push_back(item("updates", {Glyph::Triangle, Tone::Warn, {}},
+                             Text::sentences(parts + TextList{news.ageText(now)}).translated(),
+                             QObject::tr("Show updates")));
     }
     return items;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/Updates.h"
 #include "core/product/Licence.h"
 #include "core/run/RunView.h"
 #include "core/service/alert/Attention.h"
@@ -42,5 +43,7 @@ namespace quorate::ui {
 [[nodiscard]] std::vector<EventItem> eventsOf(const std::vector<store::ActivityEntry>& entries,
                                               const std::vector<service::Outage>& outages,
                                               const ClusterId& cluster, TimePoint now);
+/// New versions, security updates and needed reboots.
+[[nodiscard]] std::vector<AttentionItem> attentionOf(const UpdateSurvey& hosts, TimePoint now);
 
 } // namespace quorate::ui

@@ -5,6 +5,7 @@
 #include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Products.h"
 #include "core/service/alert/ActivityFeed.h"
+#include "core/service/alert/UpdateWatch.h"
 #include "core/service/certificate/ExchangeService.h"
 #include "core/service/change/ProductChanges.h"
 #include "core/service/team/OtherRuns.h"
@@ -250,6 +251,13 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
     if (const auto& licences = m_licences.value()) {
         const auto more = attentionOf(*licences, now);
         attention.insert(attention.end(), more.begin(), more.end());
+    }
+    // During a run or an incident, nobody should be invited to upgrade.
+    if (m_context.updates != nullptr && !status.lease
+        && !m_context.runs.activeRun(status.identity.id)
+        && status.assessment.service.problems.empty() && status.assessment.unknown == 0) {
+        std::ranges::move(attentionOf(m_context.updates->of(status.identity.id), now),
+                          std::back_inserter(attention));
     }
     bool coversProducts = !cluster()->platform().offered<platform::Products>();
     if (status.lease || cluster()->activeChange()) {

@@ -22,6 +22,7 @@ class RunService;
 class SigningRequests;
 class Systems;
 class Timeline;
+class UpdateWatch;
 class UpgradeService;
 class UsageRecorder;
 struct EvidenceIdentity;
@@ -56,6 +57,7 @@ struct UiContext {
     service::SigningRequests* requests = nullptr;
     service::Systems* systems = nullptr;     ///< null: hosts cannot be connected over SSH
     service::UsageRecorder* usage = nullptr; ///< null: the usage of clusters is not recorded
+    service::UpdateWatch* updates = nullptr; ///< null: updates are read only on their own page
 };
 
 } // namespace quorate::ui

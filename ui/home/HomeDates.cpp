@@ -2,6 +2,8 @@
 #include "ui/home/HomeDates.h"
 
 #include "core/certificate/Summary.h"
+#include "core/product/UpdateBoard.h"
+#include "core/product/VersionOffers.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -90,6 +92,33 @@ DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now)
             .at = newest->createdAt,
             .tone = now - newest->createdAt > product::kBackupOldAfter ? Tone::Warn : Tone::Plain,
             .toolTip = state};
+}
+
+DateMark updatesMark(const UpdateSurvey& hosts, TimePoint now)
+{
+    const product::PatchNews news = product::patchNews(hosts, now);
+    QStringList parts;
+    if (std::ranges::any_of(product::versionOffers(hosts),
+                            [](const auto& offer) { return !offer.available.isEmpty(); })) {
+        parts.append(QObject::tr("new version"));
+    }
+    if (news.securityUpdates > 0) {
+        parts.append(QObject::tr("%1 security").arg(news.securityUpdates));
+    }
+    if (news.reboots > 0) {
+        parts.append(QObject::tr("reboot"));
+    }
+    if (hosts.empty() || news.unknownHosts > 0) {
+        parts.append(QObject::tr("unknown"));
+    }
+    if (parts.isEmpty()) {
+        parts.append(
+            QObject::tr("%1 pending").arg(sharedUpdates(product::pendingUpdates(hosts)).size()));
+    }
+    return {parts.join(QStringLiteral(", ")), news.indexedAt,
+            news.parts().isEmpty() ? Tone::Muted : Tone::Warn,
+            Text::sentences(product::updateNews(hosts, now) + TextList{news.ageText(now)})
+                .translated()};
 }
 
 } // namespace quorate::ui

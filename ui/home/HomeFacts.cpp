@@ -248,6 +248,8 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
     columns.push_back(
         {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version"), .spare = 3},
          .text = [](const Row& row) { return row.versions; }});
+    columns.push_back(dateColumn(QStringLiteral("updates"), QObject::tr("Updates"), &Row::updates));
+    columns.back().info.spare = 1;
     columns.push_back(dateColumn(QStringLiteral("certificates"), QObject::tr("Certificates expire"),
                                  &Row::certificates));
     columns.push_back(

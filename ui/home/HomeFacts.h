@@ -21,6 +21,7 @@ struct ClusterRow {
     QString versions{};
     DateMark certificates{}; ///< earliest expiry
     DateMark backup{};       ///< the last one
+    DateMark updates{};
     QString work{};
     std::optional<TimePoint> answeredAt{};
     Millis age{0}; ///< in whole seconds

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomePage.h"
 
+#include "core/service/alert/UpdateWatch.h"
 #include "ui/cluster/ActiveExchange.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
@@ -138,6 +139,9 @@ void HomePage::refresh()
                 row.work = dotted({row.work, exchange->title().translated()});
             }
             row.certificates = certificatesEnd(*board, id, now);
+            if (m_context.updates != nullptr) {
+                row.updates = updatesMark(m_context.updates->of(id), now);
+            }
             row.backup = lastBackup(m_backups.of(id), now);
             nodes += static_cast<qsizetype>(service->status()->snapshot->nodes.size());
         }

@@ -24,6 +24,7 @@ Glyph glyphOf(const service::Need& need)
     case Kind::Obligation: return Glyph::Flag;
     case Kind::Node:
     case Kind::Certificate:
+    case Kind::Updates:
     case Kind::Pool:
     case Kind::Other: break;
     }

@@ -2,6 +2,7 @@
 #include "ui/products/UpdatesPage.h"
 
 #include "core/product/UpdateBoard.h"
+#include "core/service/alert/UpdateWatch.h"
 #include "core/service/plan/UpgradeService.h"
 #include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
@@ -197,6 +198,9 @@ void UpdatesPage::showSurvey()
     m_differencesCard->setVisible(!differences.isEmpty());
     m_procedure = {};
     if (cluster() != nullptr && !hosts.empty()) {
+        if (m_context.updates != nullptr) {
+            m_context.updates->note(cluster()->status()->identity.id, hosts);
+        }
         const SystemKind system = cluster()->status()->identity.system;
         const ProcedureId id{system.id + QLatin1String("-patch-os")};
         if (std::ranges::count(m_context.upgrades.procedures(system), id, &procedure::Procedure::id)

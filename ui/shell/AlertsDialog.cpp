@@ -55,6 +55,11 @@ AlertsDialog::AlertsDialog(const UiContext& context, service::Alerts& alerts, QW
     m_resolved->setObjectName(QStringLiteral("alertResolvedCheck"));
     m_resolved->setChecked(settings.reportsResolved);
     column->addWidget(m_resolved);
+    m_updates =
+        new QCheckBox(tr("Alert on new versions, security updates and needed reboots"), this);
+    m_updates->setObjectName(QStringLiteral("alertUpdatesCheck"));
+    m_updates->setChecked(settings.reportsUpdates);
+    column->addWidget(m_updates);
     m_notice = new NoticeBar(theme, this);
     column->addWidget(m_notice);
     auto* buttons = new QHBoxLayout;
@@ -134,7 +139,8 @@ service::AlertSettings AlertsDialog::chosen() const
             .webhook = m_webhook->text().trimmed(),
             .format = static_cast<service::WebhookFormat>(m_format->currentIndex()),
             .routingKey = m_routingKey->text().trimmed(),
-            .reportsResolved = m_resolved->isChecked()};
+            .reportsResolved = m_resolved->isChecked(),
+            .reportsUpdates = m_updates->isChecked()};
 }
 
 void AlertsDialog::tryOut()

@@ -34,6 +34,7 @@ private:
     QCheckBox* m_notification = nullptr;
     QCheckBox* m_sound = nullptr;
     QCheckBox* m_resolved = nullptr;
+    QCheckBox* m_updates = nullptr;
     QLineEdit* m_command = nullptr;
     QLineEdit* m_webhook = nullptr;
     QComboBox* m_format = nullptr; ///< in the order of WebhookFormat

@@ -54,7 +54,8 @@ void Links::followLink(const QString& target)
     } else if (target.startsWith(QLatin1String("resume:"))) {
         m_window.nodeActions().setNode(target.mid(7));
         m_window.nodeActions().trigger(act::Resume{});
-    } else if (target == QLatin1String("activations") || target == QLatin1String("backups")) {
+    } else if (target == QLatin1String("activations") || target == QLatin1String("backups")
+               || target == QLatin1String("updates")) {
         const QString name = QLatin1String(target == u"backups" ? "nodesPane" : "productsPane");
         m_window.showPaneOfSome(name);
         if (auto* pane = dynamic_cast<TabbedPane*>(m_window.findChild<Pane*>(name))) {

@@ -12,6 +12,7 @@
 
 #include <QButtonGroup>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QRadioButton>
@@ -27,6 +28,26 @@ QString pathsText(const procedure::Procedure& method)
         paths.append(rangeText(path.from) + QStringLiteral("  →  ") + rangeText(path.to));
     }
     return paths.join(u'\n');
+}
+
+/// Puts the field into a list of the available versions, if there are any.
+QWidget* withVersionList(QLineEdit* edit, UpgradeController& controller)
+{
+    const QStringList versions = controller.versionOffer().available;
+    if (versions.isEmpty()) {
+        return edit;
+    }
+    const QString value = edit->text();
+    auto* list = new QComboBox(edit->parentWidget());
+    list->setAccessibleName(edit->accessibleName());
+    list->addItems(versions);
+    list->setLineEdit(edit);
+    list->setCompleter(nullptr);
+    list->setInsertPolicy(QComboBox::NoInsert);
+    list->setEditText(value);
+    QObject::connect(list, &QComboBox::textActivated, edit, &QLineEdit::textEdited);
+    QObject::connect(list, &QComboBox::textActivated, edit, &QLineEdit::editingFinished);
+    return list;
 }
 
 bool isRuledOut(const procedure::Method& method) { return !method.fits() && !method.needsInput; }
@@ -201,7 +222,8 @@ void MethodPage::showParameters(const procedure::Procedure* method)
                 [this, id = spec.id](const QString& text) { m_controller.setParameter(id, text); });
         connect(edit, &QLineEdit::editingFinished, &m_controller,
                 &UpgradeController::compareMethods);
-        form->addRow(captionOf(spec.title.translated()), edit);
+        form->addRow(captionOf(spec.title.translated()),
+                     spec.id == u"version" ? withVersionList(edit, m_controller) : edit);
     }
     m_parametersCard->add(m_parameters);
 }

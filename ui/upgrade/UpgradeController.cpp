@@ -4,6 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/service/alert/UpdateWatch.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/run/RunService.h"
@@ -166,10 +167,27 @@ void UpgradeController::chooseMethod(const ProcedureId& id)
     if (m_method != id) {
         m_method = id;
         m_parameters = proposedParameters(method(), *m_cluster.status()->snapshot);
+        if (const product::VersionOffer offer = versionOffer(); !offer.available.isEmpty()) {
+            m_parameters[QStringLiteral("version")] =
+                offer.latest().isEmpty() ? offer.beyondSeries() : offer.latest();
+        }
         m_nodes.reset();
         dropFrom(Page::Checks);
         Q_EMIT changed();
     }
+}
+
+product::VersionOffer UpgradeController::versionOffer() const
+{
+    if (m_context.updates != nullptr) {
+        for (const auto& offer :
+             product::versionOffers(m_context.updates->of(m_cluster.status()->identity.id))) {
+            if (offer.component.procedure == m_method) {
+                return offer;
+            }
+        }
+    }
+    return {};
 }
 
 std::vector<NodeId> UpgradeController::choosableNodes() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/product/VersionOffers.h"
 #include "core/service/cluster/ClusterService.h"
 #include "core/service/plan/UpgradeService.h"
 #include "ui/context/UiContext.h"
@@ -63,6 +64,8 @@ public:
     /// Those of `choosableNodes` that the run is for.
     [[nodiscard]] std::vector<NodeId> chosenNodes() const;
     void chooseNodes(const std::vector<NodeId>& nodes);
+    /// What the method can install from the hosts' repositories, as last read.
+    [[nodiscard]] product::VersionOffer versionOffer() const;
     /// Empty if the method is for the whole cluster.
     [[nodiscard]] std::vector<NodeId> choosableNodes() const;
     /// Null until the methods have been compared.

@@ -41,14 +41,7 @@ bool mayChange(Session& session, const service::Change& change, bool needsName, 
                               Text::tr("Add --yes to confirm")));
         return false;
     }
-    QTextStream in(stdin);
-    print(Text::tr("%1? Type yes to continue:").arg(change.title));
-    if (in.readLine().trimmed() == QLatin1String("yes")) {
-        return true;
-    }
-    print(Text::tr("Nothing was sent."));
-    session.end(kRefused);
-    return false;
+    return isTypedYes(session, change.title);
 }
 
 void followChange(Session& session, service::ClusterService& cluster)
@@ -75,6 +68,18 @@ void followChange(Session& session, service::ClusterService& cluster)
 }
 
 } // namespace
+
+bool isTypedYes(Session& session, const Text& title)
+{
+    QTextStream in(stdin);
+    print(Text::tr("%1? Type yes to continue:").arg(title));
+    if (in.readLine().trimmed() == QLatin1String("yes")) {
+        return true;
+    }
+    print(Text::tr("Nothing was sent."));
+    session.end(kRefused);
+    return false;
+}
 
 void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change)
 {

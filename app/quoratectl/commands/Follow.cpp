@@ -114,7 +114,9 @@ private:
         if (!json() && traitsOf(view->cluster).runsJobs
             && view->phase != run::RunPhase::Scheduled) {
             m_log.print(*view);
+            showProgress(*view);
         } else if (shown != m_shown) {
+            m_session.progress().show({});
             m_shown = shown;
             sayLine(*view);
         }
@@ -131,6 +133,21 @@ private:
             m_underWay = true;
         } else if (m_underWay && !m_session.arguments().has("--now")) {
             finish(*view, QStringLiteral("paused"), kRefused);
+        }
+    }
+
+    void showProgress(const run::RunView& view)
+    {
+        const run::StepView* step = run::currentStep(view);
+        if (view.phase == run::RunPhase::Paused || run::isEnded(view.phase)) {
+            m_session.progress().show({});
+        } else if (step != nullptr) {
+            const Text line = stepText(view, *step, {});
+            if (!std::exchange(m_hasBegun, true) && view.stepNumber == 1 && !showTransient(line)
+                && !m_session.arguments().has("--verbose")) {
+                print(line);
+            }
+            m_session.progress().show(line);
         }
     }
 
@@ -293,8 +310,9 @@ private:
     RunId m_id;
     Shown m_shown;
     TextList m_guidance;
-    JobLog m_log;
+    JobLog m_log{m_session.arguments().has("--verbose")};
     bool m_underWay = false; ///< Paused is reported only after another phase was seen
+    bool m_hasBegun = false;
     bool m_cancels = false;
     bool m_interrupted = false;
     bool m_done = false;

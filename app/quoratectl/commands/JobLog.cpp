@@ -5,7 +5,38 @@
 #include "core/base/Text.h"
 #include "core/run/InspectionText.h"
 
+#include <QRegularExpression>
+
 namespace quorate::ctl {
+namespace {
+
+/// Matches the sentences that a script prints with `echo`, and so none of a program's own.
+QRegularExpression messagesOf(const QString& script)
+{
+    static const QRegularExpression echo(QStringLiteral(R"re(\becho (["'])(.*?)\1)re"));
+    static const QRegularExpression value(QStringLiteral(R"(\$(\w+|\{[^}]*\}?|\(.*|.))"));
+    static const QRegularExpression words(QStringLiteral(R"([A-Za-z]{2}[,:]? [a-z]{2})"));
+    QStringList forms{QStringLiteral("(*FAIL)")};
+    for (const QRegularExpressionMatch& match : echo.globalMatch(script)) {
+        QStringList parts = match.captured(2).split(value);
+        if (parts.join(u'$').contains(words)) {
+            std::ranges::transform(parts, parts.begin(),
+                                   qOverload<const QString&>(QRegularExpression::escape));
+            forms.append(parts.join(QStringLiteral(".*")));
+        }
+    }
+    return QRegularExpression(QRegularExpression::anchoredPattern(forms.join(u'|')));
+}
+
+bool isRoutineStep(const run::StepView& step)
+{
+    return step.kind == procedure::StepKind::Gate ? step.state == run::StepState::Done
+           : step.state == run::StepState::Skipped
+               ? step.result == Text::tr("The node is not the leader")
+               : step.result == Text::tr("All checks passed");
+}
+
+} // namespace
 
 Text stepText(const run::RunView& view, const run::StepView& step, const Text& detail)
 {
@@ -36,7 +67,8 @@ void JobLog::print(const run::RunView& view)
 void JobLog::printInspections(const run::RunView& view)
 {
     for (const run::InspectionView& seen : view.inspections) {
-        if (m_inspections && std::ranges::count(*m_inspections, seen) == 0) {
+        if (m_inspections && std::ranges::count(*m_inspections, seen) == 0
+            && (m_isVerbose || run::linesOf(view, seen).size() > 1)) {
             printInspection(view, seen);
         }
     }
@@ -59,8 +91,10 @@ void JobLog::printSteps(const run::RunView& view)
             ctl::print(stepText(view, step, detail));
         };
         if (!step.endedAt) {
-            const bool hasBegun = step.attempts > 0 || step.state == StepState::Waiting
-                                  || step.state == StepState::Failed || !step.heldUpBy.isEmpty();
+            const bool isAtWork = step.attempts > 0 || step.state == StepState::Waiting;
+            const bool hasBegun =
+                (isAtWork && (m_isVerbose || step.kind == procedure::StepKind::Manual))
+                || step.state == StepState::Failed || !step.heldUpBy.isEmpty();
             const QString status =
                 run::toString(step.state) + withoutNumbers(step.heldUpBy.english());
             if (hasBegun && status != std::exchange(m_status, status)) {
@@ -70,7 +104,11 @@ void JobLog::printSteps(const run::RunView& view)
             return;
         }
         printOutput(step);
-        printLine(step.result);
+        const bool repeats = step.kind == procedure::StepKind::Checks
+                             && step.result == std::exchange(m_lastCheck, step.result);
+        if (m_isVerbose || !(repeats || isRoutineStep(step))) {
+            printLine(step.result);
+        }
         m_status.clear();
         m_output.clear();
     }
@@ -84,7 +122,11 @@ void JobLog::printSteps(const run::RunView& view)
 void JobLog::printOutput(const run::StepView& step)
 {
     constexpr qsizetype kLinesAtOnce = 40;
-    const bool isOver = step.endedAt || step.state == run::StepState::Failed;
+    const bool hasFailed = step.state == run::StepState::Failed;
+    const bool isOver = step.endedAt || hasFailed;
+    if (std::exchange(m_hasFailed, hasFailed) != hasFailed && !m_isVerbose) {
+        m_output.clear();
+    }
     const QString output =
         isOver ? step.output : step.output.left(step.output.lastIndexOf(u'\n') + 1);
     // Long output is a moving window, so only its end is printed, once the job is over.
@@ -95,13 +137,15 @@ void JobLog::printOutput(const run::StepView& step)
     QStringList lines =
         output.mid(continues ? m_output.size() : 0).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
     m_output = output;
-    if (step.state == run::StepState::Failed) { // the cause, which follows, quotes the last lines
+    if (!hasFailed && !m_isVerbose) {
+        lines = lines.filter(messagesOf(step.command));
+    } else if (hasFailed) { // the cause, which follows, quotes the last lines
         const QString cause = step.result.english();
         while (!lines.isEmpty() && cause.contains(lines.last().trimmed())) {
             lines.removeLast();
         }
     }
-    if (lines.size() > kLinesAtOnce || !continues) {
+    if (lines.size() > kLinesAtOnce || (!continues && !lines.isEmpty())) {
         lines = QStringList{QStringLiteral("…")}
                 + lines.mid(std::max<qsizetype>(lines.size() - kLinesAtOnce, 0));
     }

@@ -8,10 +8,14 @@ namespace quorate::ctl {
 /// "12/40 node-2 Install the package: Running (detail)"
 [[nodiscard]] Text stepText(const run::RunView& view, const run::StepView& step,
                             const Text& detail);
-/// Prints a run whose steps are jobs: what each one waits for, its output as it arrives, and how
-/// it ended. A step that is skipped is never shown as running.
+/// Prints a run whose steps are jobs: what each one waits for, its messages as they arrive, and how
+/// it ended. Unless it is verbose, it leaves out the steps that had nothing to do or to say, and
+/// prints what programs wrote only after a failure.
 class JobLog {
 public:
+    explicit JobLog(bool isVerbose)
+        : m_isVerbose(isVerbose)
+    {}
     void print(const run::RunView& view);
 
 private:
@@ -19,7 +23,10 @@ private:
     void printInspections(const run::RunView& view);
     void printOutput(const run::StepView& step);
 
+    bool m_isVerbose;
+    bool m_hasFailed = false;          ///< the current step, when its output was last printed
     std::optional<std::size_t> m_next; ///< the first step whose end has not been printed
+    Text m_lastCheck;                  ///< the result of the last cluster check
     QString m_status;                  ///< of that step, as last printed
     QString m_output;                  ///< of that step, as far as it is printed
     std::optional<std::vector<run::InspectionView>> m_inspections; ///< at the last call

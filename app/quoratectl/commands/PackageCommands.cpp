@@ -71,23 +71,30 @@ void showStaged(Session& session, const Package& package, const std::vector<Stag
 
 void stageOn(Session& session, service::ClusterService& cluster, const Package& package)
 {
-    std::vector<NodeId> nodes;
-    for (const NodeRecord& record : cluster.status()->snapshot->nodes) {
-        if (!record.address.isEmpty()) {
-            nodes.push_back(record.id);
-        }
-    }
     const auto listener =
         session.arguments().json() ? platform::StagingListener() : progressPrinter();
     session.whenReady<std::vector<StagedPackage>>(
-        session.services().upgrades().stage(cluster.status()->identity.id, package, nodes, listener,
-                                            {}),
+        stageEverywhere(session, *cluster.status(), package, listener),
         [&session, package](const std::vector<StagedPackage>& staged) {
             showStaged(session, package, staged);
         });
 }
 
 } // namespace
+
+Async<std::vector<StagedPackage>> stageEverywhere(Session& session,
+                                                  const service::ClusterStatus& status,
+                                                  const Package& package,
+                                                  const platform::StagingListener& listener)
+{
+    std::vector<NodeId> nodes;
+    for (const NodeRecord& record : status.snapshot->nodes) {
+        if (!record.address.isEmpty()) {
+            nodes.push_back(record.id);
+        }
+    }
+    return session.services().upgrades().stage(status.identity.id, package, nodes, listener, {});
+}
 
 Async<Package> inspectGiven(Session& session, const QStringList& paths,
                             const std::optional<ClusterId>& cluster)

@@ -13,41 +13,12 @@
 #include "core/service/cluster/Systems.h"
 #include "core/service/plan/SavedPlan.h"
 
-#include <QDateTime>
 #include <QJsonArray>
 
 #include <algorithm>
 
 namespace quorate::ctl {
 namespace {
-
-Result<QString> ticketOf(const Arguments& arguments, const QString& fallback = {})
-{
-    return procedure::checkedTicket(arguments.value("--ticket", fallback))
-        .map_error([](const Error& error) { return usage(error.message, error.cure); });
-}
-
-Result<int> reserveOf(const Arguments& arguments)
-{
-    bool isNumber = false;
-    const QString text = arguments.value("--reserve", QStringLiteral("0"));
-    const int reserve = text.toInt(&isNumber);
-    if (!isNumber || reserve < 0) {
-        return fail(usage(Text::tr("--reserve needs a number of voters, not \"%1\"").arg(text)));
-    }
-    return reserve;
-}
-
-std::vector<NodeId> nodesOf(const Arguments& arguments)
-{
-    std::vector<NodeId> nodes;
-    for (const QString& list : arguments.values("--nodes")) {
-        for (const QString& name : list.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
-            nodes.push_back(NodeId{name.trimmed()});
-        }
-    }
-    return nodes;
-}
 
 void writePlan(Session& session, const procedure::Plan& plan)
 {
@@ -75,49 +46,6 @@ void writePlan(Session& session, const procedure::Plan& plan)
         printError(advice);
     }
     session.end(kDone);
-}
-
-/// A time without a zone is local time.
-Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const char* option)
-{
-    if (!arguments.has(option)) {
-        return std::nullopt;
-    }
-    const QString text = arguments.value(option).trimmed();
-    const QDateTime at = QDateTime::fromString(text, Qt::ISODate);
-    if (!at.isValid() || !text.contains(u':')) {
-        return fail(usage(
-            Text::tr("%1 needs a date and a time, not \"%2\"").arg(QLatin1String(option), text),
-            Text::tr(
-                "For example, \"2027-03-31 22:00\" for local time or 2027-03-31T22:00Z for UTC")));
-    }
-    return TimePoint(Millis(at.toMSecsSinceEpoch()));
-}
-
-Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
-{
-    auto parameters = parametersOf(arguments);
-    const auto reserve = reserveOf(arguments);
-    if (!parameters || !reserve) {
-        return fail(parameters ? reserve.error() : parameters.error());
-    }
-    const auto start = windowEndOf(arguments, "--earliest-start");
-    const auto end = windowEndOf(arguments, "--latest-end");
-    if (!start || !end) {
-        return fail(start ? end.error() : start.error());
-    }
-    service::PlanRequest request;
-    request.procedure = ProcedureId{arguments.value("--procedure")};
-    request.backupFolder = arguments.value("--backup-folder");
-    request.reserve = *reserve;
-    request.parameters = *std::move(parameters);
-    request.nodes = nodesOf(arguments);
-    request.window = {*start, *end};
-    request.pausesAtNoReturn = arguments.has("--pause-at-no-return");
-    return ticketOf(arguments).map([&request](const QString& ticket) {
-        request.ticket = ticket;
-        return request;
-    });
 }
 
 void showMethods(Session& session, const std::vector<procedure::Method>& methods)
@@ -234,49 +162,11 @@ void showSummary(Session& session, const simulate::Summary& summary, bool isBloc
 
 } // namespace
 
-void withPlanRequest(Session& session, const std::function<void(const service::PlanRequest&)>& next)
-{
-    session.withCluster([&session, next](service::ClusterService& cluster) {
-        const ClusterId id = cluster.status()->identity.id;
-        const auto finish = [&session, next, id](std::optional<Package> package) {
-            auto request = planRequestOf(session.arguments());
-            if (!request) {
-                session.endWith(request.error());
-                return;
-            }
-            request->cluster = id;
-            request->package = std::move(package);
-            next(*request);
-        };
-        if (session.arguments().has("--package")) {
-            session.whenReady<Package>(
-                inspectGiven(session, session.arguments().values("--package"), id), finish);
-        } else {
-            finish(std::nullopt);
-        }
-    });
-}
-
 const procedure::CheckSpec* snapshotCheckOf(const procedure::Plan& plan)
 {
     const auto found =
         std::ranges::find(plan.checks, QLatin1String("snapshot-taken"), &procedure::CheckSpec::id);
     return found == plan.checks.end() ? nullptr : &*found;
-}
-
-Result<procedure::Plan> readPlan(const QString& path, const Arguments& arguments)
-{
-    auto plan = service::readPlan(path);
-    if (!plan) {
-        return plan;
-    }
-    const auto ticket = ticketOf(arguments, plan->ticket);
-    const auto start = windowEndOf(arguments, "--earliest-start");
-    if (!ticket || !start) {
-        return fail(ticket ? start.error() : ticket.error());
-    }
-    plan->ticket = *ticket;
-    return start->has_value() ? procedure::withStart(*plan, *start, SystemClock().now()) : plan;
 }
 
 namespace {
@@ -357,8 +247,8 @@ void listProcedures(Session& session)
 
 void makePlan(Session& session)
 {
-    if (!session.arguments().has("--procedure")) {
-        session.endWith(usage(Text::tr("plan needs --procedure ID")));
+    if (!session.arguments().has("--procedure") && !session.arguments().has("--to")) {
+        session.endWith(usage(Text::tr("plan needs --procedure ID or --to VERSION")));
         return;
     }
     withPlanRequest(session, [&session](const service::PlanRequest& request) {
@@ -400,26 +290,8 @@ void simulatePlan(Session& session)
 
 } // namespace
 
-Result<std::map<QString, QString>> parametersOf(const Arguments& arguments)
-{
-    std::map<QString, QString> parameters;
-    for (const QString& given : arguments.values("--param")) {
-        const qsizetype equals = given.indexOf(QLatin1Char('='));
-        if (equals < 1) {
-            return fail(usage(Text::tr("--param needs NAME=VALUE, not \"%1\"").arg(given)));
-        }
-        if (!parameters.try_emplace(given.left(equals), given.mid(equals + 1)).second) {
-            return fail(
-                usage(Text::tr("--param %1 is specified more than once").arg(given.left(equals))));
-        }
-    }
-    return parameters;
-}
-
 Commands planCommands()
 {
-    const OptionSpec parameterOption{"--param", "NAME=VALUE",
-                                     Text::tr("set a procedure parameter (may be repeated)")};
     return {
         {"procedures",
          "",
@@ -429,29 +301,10 @@ Commands planCommands()
         {"methods",
          "",
          Text::tr("Compare the cluster's procedures and show which ones apply"),
-         {kPackageOption, parameterOption, kSha256Option, kKeyringOption, kPackageVersionOption},
+         {kPackageOption, kParameterOption, kSha256Option, kKeyringOption, kPackageVersionOption},
          inSession(compareMethods)},
-        {"plan",
-         "",
-         Text::tr("Create a plan"),
-         {{"--procedure", "ID", Text::tr("the procedure to use (see: quoratectl procedures)")},
-          kPackageOption,
-          kOutputOption,
-          kTicketOption,
-          {"--reserve", "N",
-           Text::tr("voters that must stay ready in addition to the quorum (default 0)")},
-          {"--backup-folder", "DIR", Text::tr("the folder to download backups to")},
-          parameterOption,
-          {"--earliest-start", "TIME",
-           Text::tr("start of the maintenance window; the run waits until then")},
-          {"--latest-end", "TIME",
-           Text::tr("end of the maintenance window; no node is started that would finish later")},
-          {"--pause-at-no-return", "",
-           Text::tr("pause before the first step that cannot be rolled back")},
-          {"--nodes", "A,B", Text::tr("only these nodes (for procedures that install nothing)")},
-          kSha256Option,
-          kKeyringOption,
-          kPackageVersionOption},
+        {"plan", "", Text::tr("Create a plan"),
+         joinedOptions({{kOutputOption}, upgradeOptions(), patchOptions(), planOptions()}),
          inSession(makePlan)},
         {"change-request",
          "PLAN",

@@ -20,7 +20,11 @@ inline const OptionSpec kStartOption{
 
 void printPlanWarnings(const procedure::Plan& plan);
 
-/// Summarises the plan. With --yes, starts and follows its run; otherwise ends the session.
+/// Summarises the plan, and asks unless --yes is given. Ends the session if it returns false.
+[[nodiscard]] bool isPlanConfirmed(Session& session, const procedure::Plan& plan);
+/// Starts and follows its run.
+void startPlan(Session& session, const procedure::Plan& plan);
+/// Both of these.
 void confirmPlan(Session& session, const procedure::Plan& plan);
 
 /// The values of --param.

@@ -204,7 +204,7 @@ void sayRun(Session& session)
     printRunSteps(*view);
     if (const run::StepView* step = run::currentStep(*view);
         step != nullptr && !step->output.isEmpty()) {
-        JobLog().print(*view);
+        JobLog(true).print(*view);
     }
     for (const run::InspectionView& seen : view->inspections) {
         printInspection(*view, seen);

@@ -4,6 +4,7 @@
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/VoterCommands.h"
 #include "app/quoratectl/commands/recovery/RecoveryCommands.h"
+#include "core/domain/Components.h"
 #include "core/domain/Figures.h"
 #include "core/domain/HostNotes.h"
 #include "core/domain/Workers.h"
@@ -84,9 +85,8 @@ TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status,
     return {record.name.isEmpty() ? record.id.value : record.name,
             quorum::labelOf(record, verdict, standing).name,
             role,
-            record.last && !record.last->self.version.isNull()
-                ? record.last->self.version.toString()
-                : QStringLiteral("-"),
+            record.last && !record.last->self.version.isNull() ? versionsOfNode(record.last->self)
+                                                               : QStringLiteral("-"),
             record.address.isEmpty() ? QStringLiteral("-") : record.address,
             record.last ? toDurationText(now - record.last->observedAt) : QStringLiteral("-"),
             note};

@@ -5,7 +5,12 @@
 #include "app/quoratectl/commands/PackageOptions.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "app/quoratectl/commands/RunChoice.h"
+#include "app/quoratectl/commands/updates/DirectRuns.h"
+#include "app/quoratectl/commands/updates/UpdatesCommand.h"
+#include "core/domain/Hooks.h"
 #include "core/procedure/Duration.h"
+#include "core/procedure/NodeTargets.h"
+#include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/plan/SavedPlan.h"
@@ -37,27 +42,19 @@ void sayAdmitted(const service::Admission& admission, const QStringList& known,
     }
 }
 
-void startPlan(Session& session, const procedure::Plan& plan)
+Text planHeadline(const procedure::Plan& plan)
 {
-    if (plan.purpose == procedure::Purpose::Restore
-        && session.arguments().value("--confirm") != plan.cluster.name) {
-        session.endWith(usage(Text::tr("A restore must be confirmed with the cluster's name"),
-                              Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
-        return;
+    if (plan.installs() && plan.purpose == procedure::Purpose::Rollback) {
+        return plan.parameters.contains(procedure::kNewRevision)
+                   ? Text::tr("Rollback to the revision before %1")
+                         .arg(plan.parameters.at(procedure::kNewRevision))
+                   : Text::tr("Rollback to %1").arg(plan.targetVersion.toString());
     }
-    if (auto* cluster = session.services().clusters().service(plan.cluster.id)) {
-        cluster->setForeground(false); // the run has polls of its own
-    }
-    session.whenReady<RunId>(
-        session.services().runs().start(startRequestOf(session, plan)),
-        [&session, plan](const RunId& id) {
-            const service::RunViewPtr view = session.services().runs().view(id);
-            if (const Text notice = view ? service::rewordingNotice(plan, view->planHash) : Text();
-                !notice.isEmpty()) {
-                printError(Text::tr("Note: %1").arg(notice));
-            }
-            followRun(session, id, From::Start);
-        });
+    return plan.installs()
+               ? Text::layout("%1: %2").arg(plan.procedureTitle, plan.targetPackage.isEmpty()
+                                                                     ? plan.targetVersion.toString()
+                                                                     : plan.targetPackage)
+               : plan.procedureTitle;
 }
 
 void startAdopted(Session& session, Result<procedure::Plan> plan)
@@ -90,9 +87,22 @@ void startAdopted(Session& session, Result<procedure::Plan> plan)
 
 void startUpgrade(Session& session)
 {
-    if (!session.arguments().has("--plan") || !session.arguments().has("--yes")) {
+    if (!session.arguments().has("--plan")) {
+        upgradeDirectly(session);
+        return;
+    }
+    if (!session.arguments().has("--yes")) {
         session.endWith(usage(Text::tr("upgrade needs --plan FILE, and --yes to confirm")));
         return;
+    }
+    for (const char* option :
+         {"--to", "--component", "--sha256", "--keyring", "--package-version", "--procedure",
+          "--reserve", "--param", "--latest-end", "--pause-at-no-return", "--nodes"}) {
+        if (session.arguments().has(option)) {
+            session.endWith(
+                usage(Text::tr("%1 cannot change a saved plan").arg(QLatin1String(option))));
+            return;
+        }
     }
     const auto plan = readPlan(session.arguments().value("--plan"), session.arguments());
     if (!plan) {
@@ -135,20 +145,36 @@ void confirmRollback(Session& session, const service::PlanRequest& request,
 
 void planRollback(Session& session)
 {
+    const bool isDirect = session.arguments().command() == u"rollback";
+    if (const auto last = chosenRun(session);
+        isDirect && last && !*last && session.arguments().positionals().isEmpty()) {
+        endWithNothingToDo(session, Text::tr("This computer has no run to roll back. A colleague's "
+                                             "run must be taken over first."));
+        return;
+    }
     const auto view = chosenRunOrEnd(session);
     if (!view) {
         return;
     }
     auto request = service::rollbackRequest(session.services().runs(),
                                             session.services().upgrades(), view->id);
-    const auto given = parametersOf(session.arguments());
+    const auto given = planRequestOf(session.arguments());
+    if (!request && isDirect && request.error().code == u"nothing-to-roll-back") {
+        endWithNothingToDo(session,
+                           Text::sentences({request.error().message, request.error().cure}));
+        return;
+    }
     if (!request || !given) {
         session.endWith(given ? request.error() : given.error());
         return;
     }
-    for (const auto& [name, value] : *given) {
+    for (const auto& [name, value] : given->parameters) {
         request->parameters[name] = value;
     }
+    request->reserve = given->reserve;
+    request->window = given->window;
+    request->ticket = given->ticket.isEmpty() ? request->ticket : given->ticket;
+    session.progress().announce(Text::tr("Creating the plan"));
     const auto plan = [&session, request](std::optional<Package> package) {
         service::PlanRequest asked = *request;
         asked.package = std::move(package);
@@ -176,6 +202,30 @@ void rollBackRun(Session& session)
 
 } // namespace
 
+void startPlan(Session& session, const procedure::Plan& plan)
+{
+    if (plan.purpose == procedure::Purpose::Restore
+        && session.arguments().value("--confirm") != plan.cluster.name) {
+        session.endWith(usage(Text::tr("A restore must be confirmed with the cluster's name"),
+                              Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
+        return;
+    }
+    if (auto* cluster = session.services().clusters().service(plan.cluster.id)) {
+        cluster->setForeground(false); // the run has polls of its own
+    }
+    session.progress().announce(Text::tr("Checking the cluster and simulating the plan"));
+    session.whenReady<RunId>(
+        session.services().runs().start(startRequestOf(session, plan)),
+        [&session, plan](const RunId& id) {
+            const service::RunViewPtr view = session.services().runs().view(id);
+            if (const Text notice = view ? service::rewordingNotice(plan, view->planHash) : Text();
+                !notice.isEmpty()) {
+                printError(Text::tr("Note: %1").arg(notice));
+            }
+            followRun(session, id, From::Start);
+        });
+}
+
 void printPlanWarnings(const procedure::Plan& plan)
 {
     for (const procedure::PlanWarning& warning : plan.warnings) {
@@ -183,27 +233,49 @@ void printPlanWarnings(const procedure::Plan& plan)
                                                   : Text::tr("  warning %1: %2"))
                   .arg(warning.id, warning.text));
     }
+    QMap<QString, QStringList> hooks;
+    for (const procedure::PlanStep& step : plan.steps) {
+        if (step.node && isHook(step.act) && hookId(*commandIn(step.act)) != kAllHooks) {
+            hooks[hookId(*commandIn(step.act))].append(step.node->value);
+        }
+    }
+    for (auto hook = hooks.begin(); hook != hooks.end(); ++hook) {
+        hook->removeDuplicates();
+        print(Text::tr("  hook %1: on %2").arg(hook.key(), Text::list(*hook)));
+    }
 }
 
-void confirmPlan(Session& session, const procedure::Plan& plan)
+bool isPlanConfirmed(Session& session, const procedure::Plan& plan)
 {
+    session.progress().show({});
     if (!session.arguments().json()) {
         QStringList order;
         std::ranges::transform(plan.order, std::back_inserter(order), &NodeId::value);
-        printHead(plan.installs() && plan.purpose == procedure::Purpose::Rollback
-                      ? Text::tr("Rollback to %1").arg(plan.targetVersion.toString())
-                      : plan.procedureTitle);
+        printHead(planHeadline(plan));
         print(Text::tr("Order: %1. Estimated duration: %2.")
                   .arg(order.join(QStringLiteral(", ")),
                        toDurationText(procedure::roundedUp(plan.expectedDuration()))));
         print(plan.userImpact);
         printPlanWarnings(plan);
+        printUpdates(procedure::plannedUpdates(plan));
     }
     if (session.arguments().has("--yes")) {
+        return true;
+    }
+    // Scripts may use `run rollback` and `task run` as previews, also on a terminal.
+    if (isTerminal() && !session.arguments().json()
+        && !session.arguments().command().contains(u' ')) {
+        return isTypedYes(session, Text::tr("Start this run on %1").arg(plan.cluster.name));
+    }
+    session.endWith(
+        usage(Text::tr("Nothing was changed"), Text::tr("To start this run, add --yes")));
+    return false;
+}
+
+void confirmPlan(Session& session, const procedure::Plan& plan)
+{
+    if (isPlanConfirmed(session, plan)) {
         startPlan(session, plan);
-    } else {
-        session.endWith(
-            usage(Text::tr("Nothing was changed"), Text::tr("To start this run, add --yes")));
     }
 }
 
@@ -239,32 +311,30 @@ service::StartRequest startRequestOf(Session& session, const procedure::Plan& pl
 
 Commands upgradeCommands()
 {
+    const std::vector<OptionSpec> starting{kYesOption, kAcceptOption, kOverrideOption,
+                                           kReportOption};
+    std::vector<OptionSpec> back = joinedOptions(
+        {starting,
+         planOptions(),
+         {{"--package", "FILE",
+           Text::tr("the staged former package, if the vendor's procedure needs it")}}});
+    std::erase_if(back, [](const OptionSpec& option) { // the upgrade decides these
+        return QByteArrayList{"--procedure", "--nodes", "--backup-folder", "--pause-at-no-return"}
+            .contains(option.name);
+    });
+    const Text rollsBack = Text::tr("Roll back an upgrade that has stopped or finished");
     return {
-        {"upgrade",
-         "",
-         Text::tr("Run a plan"),
-         {{"--plan", "FILE", Text::tr("the plan file")},
-          kPackageOption,
-          kTicketOption,
-          kStartOption,
-          {"--backup-folder", "DIR", Text::tr("the folder to download backups to")},
-          kYesOption,
-          kConfirmOption,
-          kAcceptOption,
-          kOverrideOption,
-          kReportOption},
+        {"upgrade", "", Text::tr("Upgrade to a version or a package, or run a saved plan"),
+         joinedOptions({upgradeOptions(),
+                        {{"--plan", "FILE", Text::tr("the plan file")}, kConfirmOption},
+                        starting,
+                        planOptions()}),
          inSession(startUpgrade)},
-        {"run rollback",
-         "[RUN]",
-         Text::tr("Roll back an upgrade that has stopped or finished"),
-         {kYesOption,
-          {"--param", "NAME=VALUE", Text::tr("set a procedure parameter (may be repeated)")},
-          {"--package", "FILE",
-           Text::tr("the staged former package, if the vendor's procedure needs it")},
-          kAcceptOption,
-          kOverrideOption,
-          kReportOption},
-         inSession(rollBackRun)},
+        {"patch", "",
+         Text::tr("Install the hosts' operating system updates, and reboot where needed"),
+         joinedOptions({patchOptions(), starting, planOptions()}), inSession(patchHosts)},
+        {"rollback", "[RUN]", rollsBack, back, inSession(rollBackRun)},
+        {"run rollback", "[RUN]", rollsBack, back, inSession(rollBackRun)},
     };
 }
 

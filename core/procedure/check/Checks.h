@@ -49,6 +49,7 @@ struct CheckContext {
     std::vector<NodeId> doneNodes;  ///< already upgraded, so the newer version is expected
     Version targetVersion;
     quorum::Policy policy;
+    std::vector<NodeId> behindInRevision{}; ///< these need the package, whatever they report
 };
 
 /// The check ids in the catalogue, and the integer parameters that a procedure may pass to a check.

@@ -173,7 +173,8 @@ Findings checkStaged(const CheckInput& in)
     }
     const auto isNeeded = [&in](const NodeRecord& node) {
         return node.last && !in.isWorker(node) && !in.isDone(node.id) && in.isUpgraded(node.id)
-               && node.last->self.version != in.context.targetVersion;
+               && (node.last->self.version != in.context.targetVersion
+                   || std::ranges::count(in.context.behindInRevision, node.id) > 0);
     };
     const bool isAnyNeeded = std::ranges::any_of(in.snapshot.nodes, isNeeded);
     return eachNode(

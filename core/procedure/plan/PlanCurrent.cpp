@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/Hooks.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/NoReturn.h"
@@ -219,6 +220,10 @@ void takeHistory(Plan& now, const Plan& saved)
         });
     }
     takeMissingNoReturn(now, saved);
+    if (saved.targetPackage.isEmpty()) { // as in every plan up to release 0.4
+        now.targetPackage.clear();
+        now.sourcePackages.clear();
+    }
     now.procedureSha256 = saved.procedureSha256;
     now.cluster.definitionSha256 = saved.cluster.definitionSha256;
     now.definitionDigest = saved.definitionDigest;
@@ -256,6 +261,9 @@ void takeNames(Plan& now, const Plan& saved)
         if (!command->cluster.isEmpty()) {
             step.title = then.title;
             sharedCleanup.append(step.opensObligation.value_or(QString()));
+        }
+        if (isHook(step.act) && former->variables.contains(kHookCluster)) {
+            command->variables[kHookCluster] = former->variables.at(kHookCluster);
         }
         const auto here = command->variables.find(word("nodes"));
         const auto there = former->variables.find(word("nodes"));

@@ -173,6 +173,9 @@ void addScope(QJsonObject& out, const Plan& plan)
     }
     out[word("source")] = source;
     out[word("target")] = plan.targetVersion.toString();
+    if (!plan.targetPackage.isEmpty()) {
+        out[word("targetPackageVersion")] = plan.targetPackage;
+    }
     out[word("order")] = order;
     out[word("voters")] = plan.voters;
     out[word("policy")] =

@@ -24,7 +24,7 @@ const QStringList& plan()
         "speed users undo planned-at backup-folder warnings obligations checks steps "
         "earliest-start latest-end estimates values kinds unlisted-voters scripts "
         "purpose repairs rolls-back pause-at-no-return ticket reported-id connected-as "
-        "scheduled-for");
+        "scheduled-for target-package source-packages");
     return list;
 }
 const QStringList& procedure()
@@ -210,6 +210,8 @@ private:
     void scope(yaml::MapReader& in)
     {
         m_plan.targetVersion = in.version(word("target"));
+        m_plan.targetPackage = in.textOr(word("target-package"), {});
+        m_plan.sourcePackages = texts(in, word("source-packages"));
         m_plan.parameters = texts(in, word("parameters"));
         for (const auto& [node, roles] : texts(in, word("roles"))) {
             m_plan.roles[NodeId{node}] = roles.split(u',');

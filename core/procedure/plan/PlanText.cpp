@@ -237,6 +237,10 @@ void writeTexts(Writer& out, const char* key, const std::map<QString, QString>& 
 void writeScope(Writer& out, const Plan& plan, detail::PlanTextParts parts)
 {
     out.raw("target", plan.targetVersion.toString().toLatin1());
+    if (!plan.targetPackage.isEmpty()) {
+        out.raw("target-package", yaml::scalar(plan.targetPackage));
+    }
+    writeTexts(out, "source-packages", plan.sourcePackages);
     writeTexts(out, "parameters", plan.parameters);
     writeNodes(out, plan);
     std::map<QString, QString> roles;

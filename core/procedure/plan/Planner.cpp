@@ -2,16 +2,19 @@
 #include "core/procedure/plan/Planner.h"
 
 #include "core/domain/ClusterTraits.h"
+#include "core/domain/Updates.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
+#include "core/procedure/plan/HookSteps.h"
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/Notices.h"
 #include "core/procedure/plan/PlannerJudge.h"
 #include "core/procedure/plan/RecordedPlan.h"
+#include "core/procedure/plan/Revisions.h"
 #include "core/procedure/plan/Scale.h"
 #include "core/procedure/plan/Unroll.h"
 
@@ -135,14 +138,17 @@ std::vector<NodeId> orderOf(const ClusterSnapshot& snapshot, const quorum::Asses
 
 /// Removes the nodes that already run the package's version from the order, and returns them. A
 /// plan made after a run was cut short then covers only the remaining nodes. The `changed` nodes of
-/// a rollback stay, because their files may be newer than the process that reports.
-std::vector<NodeId> takeOnTarget(Plan& plan, const std::vector<NodeId>& changed)
+/// a rollback stay, because their files may be newer than the process that reports. So do
+/// those that are `behind` in the package's revision.
+std::vector<NodeId> takeOnTarget(Plan& plan, const std::vector<NodeId>& changed,
+                                 const std::vector<NodeId>& behind)
 {
     std::vector<NodeId> left;
     std::vector<NodeId> order;
     for (const NodeId& node : plan.order) {
         const Version& version = plan.sourceVersions.at(node);
-        if (std::ranges::count(changed, node) == 0 && version == targetOf(plan, node)) {
+        if (std::ranges::count(changed, node) + std::ranges::count(behind, node) == 0
+            && version == targetOf(plan, node)) {
             left.push_back(node);
         } else if (changed.empty() || std::ranges::count(changed, node) > 0) {
             order.push_back(node);
@@ -228,14 +234,16 @@ Result<void> judgePath(const Plan& plan, const Procedure& procedure, const Packa
     const bool isUnjudged =
         acceptsDownNodes(plan) && versions.size() < detail::upgradedVersions(plan).size()
         && std::ranges::all_of(versions, [&](const auto& entry) { return entry.second == target; });
-    return isUnjudged ? Result<void>() : detail::judgeVersions(procedure, package, versions);
+    return isUnjudged
+               ? Result<void>()
+               : detail::judgeVersions(procedure, package, versions, !plan.targetPackage.isEmpty());
 }
 
 /// Sets order, versions and package for a procedure that installs one. `left` receives the nodes
 /// that already run its version.
 Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
                             const Package& package, const quorum::Assessment& assessment,
-                            const ParameterValues& values, const std::vector<NodeId>& changed,
+                            const ParameterValues& values, const PlanOptions& options,
                             std::vector<NodeId>& left)
 {
     const auto assumed = assumedVersion(procedure, snapshot, values);
@@ -246,6 +254,7 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
         return fail(versions.error());
     }
     plan.sourceVersions = std::move(*versions);
+    const std::vector<NodeId> behind = setPackageVersions(plan, snapshot, package, options.hosts);
     if (auto judged = judgePath(plan, procedure, package); !judged) {
         if (!detail::isOnlyAWarning(procedure, judged.error())) {
             return judged;
@@ -275,7 +284,7 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
     std::erase_if(plan.order, [&plan](const NodeId& node) {
         return !kindOf(plan.kinds, node).isUpgraded || !plan.sourceVersions.contains(node);
     });
-    left = takeOnTarget(plan, changed);
+    left = takeOnTarget(plan, options.nodes, behind);
     return {};
 }
 
@@ -315,9 +324,17 @@ Result<void> scopeByBackup(Plan& plan, const Procedure& procedure, const Cluster
 }
 
 /// The version that a parameter pins, as a package without files. The nodes fetch it themselves.
-Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& values)
+Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& values,
+                             const HostProfiles& hosts)
 {
-    const QString& text = values.at(procedure.targetFrom);
+    // As for an rpm file, the program does not report the package's release.
+    const bool isRpm = std::ranges::any_of(hosts, [](const auto& host) {
+        const Variables& own = host.second.variables;
+        const auto kind = own.find(word("installed_by"));
+        return own.contains(kPlannedUpdates) && kind != own.end() && kind->second == u"rpm";
+    });
+    const QString& typed = values.at(procedure.targetFrom);
+    const QString text = isRpm ? upstreamOf(typed) : typed;
     const auto version = Version::parseVendor(text).and_then(
         [&](const Version& given) { // a rollback is given what the nodes reported
             return procedure.purpose == Purpose::Rollback
@@ -418,7 +435,7 @@ Result<Plan> detail::remakePlan(const Plan& recorded, const Procedure& procedure
         plan.voters =
             std::max(plan.voters, quorum::assess(snapshot, snapshot.takenAt, plan.policy).voters);
     }
-    std::vector<PlanStep> own = std::exchange(plan.steps, {});
+    std::vector<PlanStep> own = withoutHooks(std::exchange(plan.steps, {}));
     std::erase_if(own, [](const PlanStep& step) {
         return commandIn(step.act) != nullptr && !commandIn(step.act)->cluster.isEmpty();
     });
@@ -463,7 +480,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     plan.unlistedVoters = assessment.unlistedVoters;
     std::vector<NodeId> left;
     const auto toTarget = [&](const Package& target) {
-        return scopeByPackage(plan, procedure, snapshot, target, assessment, *values, options.nodes,
+        return scopeByPackage(plan, procedure, snapshot, target, assessment, *values, options,
                               left);
     };
     const auto scoped = setStabilisation(plan, procedure, *values).and_then([&] {
@@ -473,7 +490,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
         return procedure.needsPackage ? toTarget(*package)
                : procedure.targetFrom.isEmpty()
                    ? scopeByChoice(plan, procedure, snapshot, assessment, options.nodes)
-                   : pinnedTarget(procedure, *values).and_then(toTarget);
+                   : pinnedTarget(procedure, *values, options.hosts).and_then(toTarget);
     });
     copyRoles(plan, snapshot);
     if (!scoped) {

@@ -6,6 +6,7 @@
 #include "core/procedure/Paths.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/plan/NodeChoices.h"
+#include "core/procedure/plan/Revisions.h"
 #include "core/procedure/plan/Scale.h"
 #include "core/procedure/yaml/YamlReader.h"
 
@@ -161,10 +162,10 @@ Text routeAdvice(const Procedure& procedure, const Version& from, const Version&
 }
 
 Result<void> judgeDirection(const Procedure& procedure, const Version& target,
-                            const std::map<NodeId, Version>& versions)
+                            const std::map<NodeId, Version>& versions, bool isNewRevision)
 {
     QStringList beyond;
-    bool isAnyToDo = false;
+    bool isAnyToDo = isNewRevision;
     for (const auto& [node, version] : versions) {
         isAnyToDo = isAnyToDo || version != target;
         if (procedure.isDowngrade ? version < target : version > target) {
@@ -216,10 +217,10 @@ Result<void> judgeInput(const Procedure& procedure, const ClusterSnapshot& snaps
 }
 
 Result<void> judgeVersions(const Procedure& procedure, const Package& package,
-                           const std::map<NodeId, Version>& versions)
+                           const std::map<NodeId, Version>& versions, bool isNewRevision)
 {
     const Version target = package.manifest.version;
-    if (auto direction = judgeDirection(procedure, target, versions); !direction) {
+    if (auto direction = judgeDirection(procedure, target, versions, isNewRevision); !direction) {
         return direction;
     }
     QStringList unsupported;
@@ -339,6 +340,7 @@ Result<void> judgePackage(const std::vector<Procedure>& procedures, const Cluste
         return judged;
     }
     std::map<NodeId, Version> versions;
+    const bool isNewRevision = !nodesBehind(package, snapshot).empty();
     for (const NodeRecord& node : snapshot.nodes) {
         if (node.last && !node.last->self.version.isNull()) {
             versions[node.id] = node.last->self.version;
@@ -353,7 +355,7 @@ Result<void> judgePackage(const std::vector<Procedure>& procedures, const Cluste
             || procedure.system != snapshot.identity.system) {
             continue;
         }
-        const auto judged = detail::judgeVersions(procedure, package, versions);
+        const auto judged = detail::judgeVersions(procedure, package, versions, isNewRevision);
         if (judged || detail::isOnlyAWarning(procedure, judged.error())) {
             return {};
         }

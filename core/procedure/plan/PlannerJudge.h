@@ -13,9 +13,10 @@ tl::unexpected<Error> refuse(const char* code, const Text& message, const Text& 
 [[nodiscard]] Result<void> judgeInput(const Procedure& procedure, const ClusterSnapshot& snapshot,
                                       const std::optional<Package>& package,
                                       const PlanOptions& options);
-/// May every node go to the package's version?
+/// May every node go to the package's version? With `isNewRevision`, all may have it already.
 [[nodiscard]] Result<void> judgeVersions(const Procedure& procedure, const Package& package,
-                                         const std::map<NodeId, Version>& versions);
+                                         const std::map<NodeId, Version>& versions,
+                                         bool isNewRevision);
 /// Whether the procedure turns this error of judgeVersions into a warning.
 [[nodiscard]] bool isOnlyAWarning(const Procedure& procedure, const Error& refusal);
 /// For plans that install nothing: each affected node must run a version that the procedure was

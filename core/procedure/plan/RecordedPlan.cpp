@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/RecordedPlan.h"
 
+#include "core/domain/PackageVersion.h"
+#include "core/procedure/NodeTargets.h"
 #include "core/procedure/plan/PlanFields.h"
 #include "core/procedure/plan/PlannerJudge.h"
+#include "core/procedure/plan/Revisions.h"
 #include "core/procedure/plan/Unroll.h"
 
 #include <QRegularExpression>
@@ -110,7 +113,8 @@ void compareParameters(const Plan& recorded, const Procedure& procedure,
         const QString value = recorded.parameters.contains(spec.id)
                                   ? recorded.parameters.at(spec.id)
                                   : spec.defaultValue;
-        const bool isVersion = spec.id == procedure.targetFrom || spec.id == procedure.sourceFrom;
+        const bool isVersion = spec.id == procedure.targetFrom || spec.id == procedure.sourceFrom
+                               || spec.id == kVersionParameter || spec.id == kNewRevision;
         const bool isExecuted = std::ranges::any_of(recorded.steps, [&spec](const PlanStep& step) {
             const act::Command* command = commandIn(step.act);
             return command != nullptr && command->variables.contains(variableName(spec.id));
@@ -143,7 +147,8 @@ bool isWellFormed(const Plan& plan, const ClusterSnapshot& snapshot)
             return false;
         }
     }
-    return !plan.order.empty() && std::ranges::all_of(plan.order, isPlanned)
+    return (plan.targetPackage.isEmpty() || isPackageVersion(plan.targetPackage))
+           && !plan.order.empty() && std::ranges::all_of(plan.order, isPlanned)
            && std::ranges::all_of(
                plan.sourceVersions,
                [&snapshot](const auto& entry) { return snapshot.node(entry.first) != nullptr; })

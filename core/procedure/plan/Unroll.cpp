@@ -6,6 +6,7 @@
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/Duties.h"
+#include "core/procedure/plan/HookSteps.h"
 #include "core/procedure/plan/ManualText.h"
 #include "core/procedure/plan/NodeChoices.h"
 #include "core/procedure/plan/PlannedUpdates.h"
@@ -122,7 +123,7 @@ private:
         }
         m_inEach = false;
         const bool getsDuties = std::ranges::any_of(m_plan.steps, [this](const PlanStep& step) {
-            return needsDuties(step, m_input.hosts);
+            return needsDuties(step, m_input.hosts) || needsHooks(step, m_input.hosts);
         });
         if (getsDuties || !m_plan.kinds.empty()
             || std::ranges::any_of(m_procedure.blocks, isSelective)) {
@@ -321,7 +322,9 @@ private:
         step.phase = filled(from.phase, node);
         step.isProof = isProof;
         step.node = from.kind == StepKind::WaitAllReady ? std::nullopt : node;
-        step.when = from.when;
+        step.when = from.when == When::NotOnTarget && node && changesOnlyRevision(m_plan, *node)
+                        ? When::Always
+                        : from.when;
         step.round = round;
         step.expected = m_scale.expected(from.expected);
         step.warnAfter = m_scale.warnAfter(from.warnAfter);
@@ -437,6 +440,9 @@ private:
         all[QStringLiteral("node")] = node.value_or(NodeId{}).value;
         all.try_emplace(QStringLiteral("first_node"), firstNode().value);
         all.try_emplace(QStringLiteral("target_version"), targetText(node));
+        if (node && changesOnlyRevision(m_plan, *node)) {
+            all[variableName(kNewRevision)] = m_plan.targetPackage;
+        }
         if (const auto source = m_plan.sourceVersions.find(node.value_or(firstNode()));
             source != m_plan.sourceVersions.end()) {
             all.try_emplace(QStringLiteral("source_version"), source->second.toString());
@@ -586,6 +592,7 @@ Result<void> unroll(Plan& plan, const Procedure& procedure, const UnrollInput& i
         return allowed;
     }
     addDuties(plan, input.hosts);
+    addHooks(plan, input.hosts);
     int number = 0;
     for (PlanStep& step : plan.steps) {
         step.id = StepId{QStringLiteral("%1").arg(++number, 4, 10, QLatin1Char('0'))};

@@ -162,10 +162,11 @@ bool Commands::obey(const event::Commanded& commanded)
         letGo();
         break;
     case RunCommand::Override: {
-        const bool isOfHost = m_state.stage == Stage::Preflight || m_state.stage == Stage::Compare;
-        m_state.watch.overrides.push_back(
-            {*commanded.value, isOfHost ? std::optional(m_state.watch.asked) : std::nullopt,
-             commanded.by, m_flow.now()});
+        const std::optional<NodeId> node = nodeOfOverride(m_plan, m_state);
+        m_state.watch.overrides.push_back({*commanded.value, node, commanded.by, m_flow.now()});
+        if (isAtFailedHook(m_plan, m_state)) {
+            m_state.stage = Stage::Look;
+        }
         resumeCommanded();
         break;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Conditions.h"
 
+#include "core/domain/Hooks.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/run/detail/Captured.h"
 #include "core/run/detail/Timing.h"
@@ -134,6 +135,13 @@ bool Conditions::areMet()
         if (found != m_state.obligations.end() && !found->openedAt) {
             return skip(Text::tr("No cleanup is needed"));
         }
+    }
+    if (isHook(m_step.act)
+        && isHookSkipped(*commandIn(m_step.act), overridesFor(m_state, m_step.node))) {
+        m_flow.openObligation();
+        m_flow.progress().result = Text::tr("Overridden");
+        m_flow.closeObligation(StepState::Skipped);
+        return false;
     }
     if (m_step.isProof
         && m_state.steps[static_cast<std::size_t>(m_state.current) - 1].state != StepState::Done) {

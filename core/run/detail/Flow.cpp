@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Flow.h"
 
+#include "core/domain/Hooks.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/run/detail/Cancelling.h"
@@ -17,6 +18,23 @@
 namespace quorate::run::detail {
 
 using procedure::StepKind;
+
+namespace {
+
+/// Whether a cancelled run has passed over an after-node hook directly before the current one.
+bool hasFailedHook(const procedure::Plan& plan, const RunState& state)
+{
+    const auto& task = stepAt(plan, state.current).closesObligation;
+    for (int index = state.current - 1; index >= 0 && stepAt(plan, index).closesObligation == task;
+         --index) {
+        if (progressAt(state, index).state == StepState::Failed) {
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace
 
 Flow::Flow(const Guards& guards, const procedure::Plan& made, RunState& state, TimePoint at)
     : m_guards(guards)
@@ -212,7 +230,8 @@ void Flow::nextStep()
             finishStep(StepState::Skipped, Text::tr("The run was cancelled"));
             continue;
         }
-        if (m_state.pauseWished && !m_state.nodeOut && m_state.phase != RunPhase::Cancelling) {
+        if (m_state.pauseWished && !m_state.nodeOut && m_state.phase != RunPhase::Cancelling
+            && !isBetweenHooks(m_plan, m_state, index)) {
             m_state.stage = Stage::Between;
             pause(QStringLiteral("paused"),
                   Text::tr("the next step is \"%1\"").arg(stepAt(m_plan, index).title));
@@ -463,6 +482,11 @@ void Flow::failOperation(const Error& error)
     }
     const bool isLost = error.code == QLatin1String("job-lost");
     pause(isLost ? error.code : QStringLiteral("operation-failed"), error.message, error);
+    if (isHook(failed.act)) {
+        procedure::CheckResult hook;
+        hook.id = hookId(*commandIn(failed.act));
+        offerOverrides({hook});
+    }
 }
 
 void Flow::capture(const QString& output)
@@ -512,20 +536,24 @@ void Flow::openObligation()
     }
 }
 
-/// Finishes the step and closes its obligation, if any, unless a proof follows.
-void Flow::closeObligation()
+/// Finishes the step and closes its obligation, if any, unless a proof or another hook follows.
+void Flow::closeObligation(StepState outcome)
 {
+    const auto continues = [this](const procedure::PlanStep& next) {
+        return next.isProof
+               || (isHook(next.act) && next.closesObligation == step().closesObligation);
+    };
     const int next = m_state.current + 1;
-    if (step().closesObligation
-        && (next == std::ssize(m_plan.steps) || !stepAt(m_plan, next).isProof)) {
+    const bool followsFailedHook = isHook(step().act) && hasFailedHook(m_plan, m_state);
+    if (step().closesObligation && !followsFailedHook
+        && (next == std::ssize(m_plan.steps) || !continues(stepAt(m_plan, next)))) {
         const auto found =
             std::ranges::find(m_state.obligations, *step().closesObligation, &ObligationView::id);
         if (found != m_state.obligations.end() && found->openedAt) {
             found->closedAt = m_at;
         }
     }
-    finishStep(StepState::Done,
-               progress().result.isEmpty() ? Text::tr("Completed") : progress().result);
+    finishStep(outcome, progress().result.isEmpty() ? Text::tr("Completed") : progress().result);
     nextStep();
 }
 

@@ -48,7 +48,7 @@ public:
     void capture(const QString& output);
     void operationSucceeded(const Text& text);
     void openObligation();
-    void closeObligation();
+    void closeObligation(StepState outcome = StepState::Done);
 
     void request(Effect effect) { m_effects.push_back(std::move(effect)); }
     std::vector<Effect> takeEffects() { return std::move(m_effects); }

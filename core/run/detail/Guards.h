@@ -28,6 +28,7 @@ struct Guards {
     bool service = true;      ///< a node that is ready must also serve
     bool preflight = true;    ///< a node is disturbed only if it can come back
     bool whole = true;        ///< the next node waits until nothing is missing on this one
+    bool inTurn = true;       ///< only an action that allows it starts before its step is reached
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

@@ -69,9 +69,26 @@ void excuseStopped(const std::vector<Act>& done, std::vector<CheckResult>& resul
     }
 }
 
+/// Whether the new version reaches the hosts only during the run, so that the checks before its
+/// start could not try it.
+bool downloadsVersion(const procedure::Plan& plan)
+{
+    return !plan.package && !plan.targetPackage.isEmpty();
+}
+
+bool hasDisturbedAny(const procedure::Plan& plan, const RunState& state)
+{
+    for (int index = 0; index <= state.current; ++index) {
+        if (progressAt(state, index).attempts > 0 && !disturbedBy(plan, index).empty()) {
+            return true;
+        }
+    }
+    return false;
+}
+
 } // namespace
 
-/// An outage begins only if all of its nodes can come back.
+/// An outage, or an upgrade from a repository, begins only if all of its nodes can come back.
 std::vector<NodeId> Inspector::nodesAtStake() const
 {
     const int last = beginsOutage(m_plan, m_state, m_state.current)
@@ -80,6 +97,9 @@ std::vector<NodeId> Inspector::nodesAtStake() const
     std::vector<NodeId> nodes;
     for (int index = m_state.current; index <= last; ++index) {
         std::ranges::move(disturbedBy(m_plan, index), std::back_inserter(nodes));
+    }
+    if (!nodes.empty() && downloadsVersion(m_plan) && !hasDisturbedAny(m_plan, m_state)) {
+        nodes.insert(nodes.begin(), m_plan.order.rbegin(), m_plan.order.rend());
     }
     return nodes;
 }
@@ -109,6 +129,8 @@ void Inspector::noteSent()
         if (std::ranges::count(disturbedBy(m_plan, m_state.current), node) > 0) {
             host.disturbedAt = host.disturbedAt < 0 ? m_state.current : host.disturbedAt;
             host.isDeferred = false;
+        } else if (host.disturbedAt < 0 && downloadsVersion(m_plan)) {
+            host.clearedAt = -1; // it is checked again at its own turn
         }
     }
 }

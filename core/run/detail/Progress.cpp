@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Progress.h"
 
+#include "core/domain/Hooks.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Spans.h"
@@ -33,6 +34,21 @@ QStringList overridesFor(const RunState& state, const std::optional<NodeId>& nod
     return checks;
 }
 
+bool isAtFailedHook(const Plan& plan, const RunState& state)
+{
+    return state.current >= 0 && state.stage != Stage::Preflight && !isBetweenSteps(state.stage)
+           && isHook(stepAt(plan, state.current).act)
+           && progressAt(state, state.current).state == StepState::Failed;
+}
+
+std::optional<NodeId> nodeOfOverride(const Plan& plan, const RunState& state)
+{
+    if (state.stage == Stage::Preflight || state.stage == Stage::Compare) {
+        return state.watch.asked;
+    }
+    return isAtFailedHook(plan, state) ? stepAt(plan, state.current).node : std::nullopt;
+}
+
 bool isWorkOver(const Plan& plan, const RunState& state)
 {
     return state.phase != RunPhase::Cancelling
@@ -59,6 +75,18 @@ std::vector<int> stepsOfHold(const Plan& plan, const RunState& state, const Node
         steps.push_back(index);
     }
     return steps;
+}
+
+bool isBetweenHooks(const Plan& plan, const RunState& state, int index)
+{
+    const PlanStep& step = stepAt(plan, index);
+    while (step.group != 0 && --index >= 0 && stepAt(plan, index).node == step.node
+           && stepAt(plan, index).group == step.group) {
+        if (isHook(stepAt(plan, index).act) && progressAt(state, index).attempts > 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool isBetweenSteps(Stage stage)

@@ -29,11 +29,17 @@ const StepProgress& progressAt(const RunState& state, int index);
 bool repairsNodes(const procedure::Plan& plan);
 /// The checks that the operator has overridden for this node, or for all nodes.
 QStringList overridesFor(const RunState& state, const std::optional<NodeId>& node = {});
+bool isAtFailedHook(const procedure::Plan& plan, const RunState& state);
+/// The node to which an override would apply now; nullopt: all.
+std::optional<NodeId> nodeOfOverride(const procedure::Plan& plan, const RunState& state);
 /// Whether nothing but checks and waits is left, so that every repair must have taken effect.
 bool isWorkOver(const procedure::Plan& plan, const RunState& state);
 /// The steps that have concerned the node since it was last back, the current one first.
 std::vector<int> stepsOfHold(const procedure::Plan& plan, const RunState& state,
                              const NodeId& node);
+/// Whether a hook has begun the turn that this step belongs to. It may have taken the node out of
+/// a load balancer, so the turn is finished before anything else.
+bool isBetweenHooks(const procedure::Plan& plan, const RunState& state, int index);
 /// Whether the current step has ended and the next one has not begun.
 bool isBetweenSteps(Stage stage);
 /// True if this step is a drain, or a gate after which only a drain takes the node away (up to the

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Spans.h"
 
+#include "core/domain/Hooks.h"
 #include "core/run/detail/Progress.h"
 
 #include <algorithm>
@@ -77,7 +78,7 @@ std::vector<NodeId> disturbedBy(const Plan& plan, int index)
     if (command == nullptr || !step.node || step.closesObligation) {
         return {};
     }
-    bool prepares = effects.handsOver;
+    bool prepares = effects.handsOver || (step.span == Span::None && isHook(step.act));
     if (!command->cluster.isEmpty() || (step.opensObligation && step.span == Span::None)) {
         const std::span<const PlanStep> rest(plan.steps.begin() + index,
                                              plan.steps.begin() + endOfWork(plan, index) + 1);

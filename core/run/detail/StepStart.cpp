@@ -13,6 +13,7 @@
 #include "core/run/detail/Conditions.h"
 #include "core/run/detail/Inspector.h"
 #include "core/run/detail/Order.h"
+#include "core/run/detail/Parallel.h"
 #include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 #include "core/run/detail/Waits.h"
@@ -217,7 +218,7 @@ bool StepStart::fitsWindow()
 {
     const std::optional<TimePoint>& end = m_plan.window.latestEnd;
     if (!end || m_state.nodeOut || m_state.current <= m_state.windowWaivedUntil
-        || !m_flow.guards().window) {
+        || !m_flow.guards().window || isBetweenHooks(m_plan, m_state, m_state.current)) {
         return true;
     }
     const Millis needed = timeToEndOfWork(m_plan, m_state.current);
@@ -361,6 +362,7 @@ bool StepStart::mayLeave(Text* sentence)
     request.outageAccepted = m_plan.voters == 1; // the plan and its forecast announced the outage
     // Reordering does not help a node that is already out.
     if (m_flow.guards().leaderLast && m_state.nodeOut != leaving && m_flow.step().span == Span::None
+        && !isBetweenHooks(m_plan, m_state, m_state.current)
         && std::ranges::find(m_state.postponed, leaving) == m_state.postponed.end()) {
         request.stillToLeave = stillToLeave(m_plan, m_state, leaving);
     }
@@ -525,6 +527,7 @@ void StepStart::send()
     m_flow.enterStage(Stage::Sent);
     m_flow.request(effect::Perform{m_flow.target(), actWithValues(m_plan, m_state),
                                    keyOf(m_state, sending), m_state.serial});
+    startOnOtherNodes(m_flow);
 }
 
 } // namespace quorate::run::detail

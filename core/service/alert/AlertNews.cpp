@@ -31,6 +31,7 @@ bool isAlert(const Need& need)
     case Need::Kind::Quorum:
     case Need::Kind::Node:
     case Need::Kind::Certificate:
+    case Need::Kind::Updates:
     case Need::Kind::Pool: return true;
     case Need::Kind::Access:
         return need.target == QLatin1String("edit-connection"); // a state is unknown

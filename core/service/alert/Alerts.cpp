@@ -78,7 +78,8 @@ AlertSettings storedSettings(store::Store& store)
             .sound = read("alerts/sound", "no") == QLatin1String("yes"),
             .command = read("alerts/command", ""),
             .format = webhookFormatFrom(read("alerts/format", "")),
-            .reportsResolved = read("alerts/resolved", "no") == QLatin1String("yes")};
+            .reportsResolved = read("alerts/resolved", "no") == QLatin1String("yes"),
+            .reportsUpdates = read("alerts/updates", "no") == QLatin1String("yes")};
 }
 
 AlertNews::Told readTold(store::Store& store)
@@ -251,6 +252,7 @@ Result<void> Alerts::setSettings(const AlertSettings& settings)
          {std::pair{QStringLiteral("alerts/notification"), word(settings.notification)},
           std::pair{QStringLiteral("alerts/sound"), word(settings.sound)},
           std::pair{QStringLiteral("alerts/resolved"), word(settings.reportsResolved)},
+          std::pair{QStringLiteral("alerts/updates"), word(settings.reportsUpdates)},
           std::pair{QStringLiteral("alerts/command"), settings.command},
           std::pair{QStringLiteral("alerts/format"), toString(settings.format)}}) {
         if (auto kept = m_store.setSetting(key, value); !kept) {

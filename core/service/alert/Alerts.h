@@ -26,6 +26,7 @@ struct AlertSettings {
     /// The command and a generic webhook also learn that an alert is resolved. The other formats
     /// always do.
     bool reportsResolved = false;
+    bool reportsUpdates = false; ///< new versions, security updates and needed reboots are alerts
     bool operator==(const AlertSettings&) const = default;
 };
 
@@ -53,6 +54,12 @@ public:
     void followUp(const OpenAlerts::IsOver& isOver);
     /// From now on, behaves as if `reportsResolved` were set.
     void reportResolved() { m_reportsResolved = true; }
+    /// Likewise for `reportsUpdates`.
+    void reportUpdates() { m_reportsUpdates = true; }
+    [[nodiscard]] bool reportsUpdates() const
+    {
+        return m_reportsUpdates || m_settings.reportsUpdates;
+    }
     /// For RunService::runDriven: announces a run's start, stops and end. With an Attention, which
     /// reports every stop, that is only done for scheduled runs.
     void announce(const RunViewPtr& before, const RunViewPtr& now);
@@ -104,6 +111,7 @@ private:
     TimePoint m_followedUpAt{};
     bool m_isStandingBy = false;
     bool m_reportsResolved = false;
+    bool m_reportsUpdates = false;
     std::optional<Error> m_problem; ///< nullopt: the latest alert was delivered
     Text m_problemTitle;
     std::unique_ptr<net::HttpClient> m_http; ///< created on the first webhook call

@@ -20,7 +20,8 @@ struct Need {
         Pool,
         Other,
         RunStarted,
-        RunEnded
+        RunEnded,
+        Updates
     };
     QString id{}; ///< stable for as long as the need lasts
     Kind kind = Kind::Other;

@@ -2,6 +2,7 @@
 #include "core/service/alert/Metrics.h"
 
 #include "core/product/UpdateBoard.h"
+#include "core/product/VersionOffers.h"
 #include "core/quorum/Service.h"
 
 #include <algorithm>
@@ -94,6 +95,18 @@ void measureUpdates(Gauges& gauges, const QByteArray& cluster, const UpdateSurve
         gauges.set("pending_security_updates", "Those of them that fix security problems.", labels,
                    isKnown ? double(std::ranges::count_if(host.updates, &PackageUpdate::isSecurity))
                            : kNotANumber);
+        gauges.set("reboot_needed", "1 if the host needs a reboot.", labels,
+                   host.rebootReason ? double(host.needsReboot()) : kNotANumber);
+        gauges.set("package_index_age_seconds",
+                   "The time since the host refreshed its package index.", labels,
+                   host.indexedAt ? inSeconds(now - *host.indexedAt) : kNotANumber);
+    }
+    for (const product::VersionOffer& offer : product::versionOffers(survey)) {
+        const bool isKnown = offer.problem.isEmpty() && product::doubtsAbout(survey, now).isEmpty();
+        gauges.set("available_versions",
+                   "The newer versions of the component that all hosts can get.",
+                   {cluster, metricLabel("component", offer.component.id)},
+                   isKnown ? double(offer.available.size()) : kNotANumber);
     }
 }
 

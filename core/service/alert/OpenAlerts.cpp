@@ -24,7 +24,8 @@ const QMap<Need::Kind, QString>& lastingKinds()
                                                  {Need::Kind::Node, u"node"_qs},
                                                  {Need::Kind::Access, u"access"_qs},
                                                  {Need::Kind::Certificate, u"certificate"_qs},
-                                                 {Need::Kind::Pool, u"pool"_qs}};
+                                                 {Need::Kind::Pool, u"pool"_qs},
+                                                 {Need::Kind::Updates, u"updates"_qs}};
     return kinds;
 }
 
@@ -156,6 +157,7 @@ bool hasRecovered(const Need& need, const ClusterStatus& status)
     case Need::Kind::Run:
     case Need::Kind::Obligation:
     case Need::Kind::Certificate:
+    case Need::Kind::Updates:
     case Need::Kind::Pool:
     case Need::Kind::Other:
     case Need::Kind::RunStarted:

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/ActChecks.h"
 
+#include "core/domain/Hooks.h"
 #include "core/platform/feature/Inspections.h"
 #include "core/procedure/plan/Duties.h"
 #include "core/quorum/Service.h"
 #include "core/run/HostChecks.h"
 #include "core/service/change/ActWords.h"
+#include "core/service/change/HostHooks.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/shared/SharedChecks.h"
 #include "core/service/shared/Sharers.h"
@@ -32,6 +34,7 @@ InspectionRequest requestForAct(ClusterService& cluster, const NodeId& node, con
             }
         }
     }
+    std::ranges::copy(hooksOf(*cluster.status(), node), std::back_inserter(request.acts));
     request.acts.push_back(act);
     return request;
 }
@@ -125,6 +128,15 @@ Async<CheckResults> checksBeforeAct(Context& context, ClusterService& cluster, c
                          "%1 leads the cluster %2, so Quorate first hands over to another node")
                          .arg(node.value, duty.clusterName),
                      {}});
+            }
+            for (const act::Command& hook : hooksOf(*service->status(), node)) {
+                results.push_back({hookId(hook),
+                                   hookTitle(hook),
+                                   Severity::Info,
+                                   procedure::CheckOutcome::Failed,
+                                   node,
+                                   hookTitle(hook),
+                                   {}});
             }
             return results;
         });

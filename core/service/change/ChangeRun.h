@@ -52,7 +52,7 @@ public:
     void stop();
     [[nodiscard]] const ChangeProgress& progress() const { return m_progress; }
     [[nodiscard]] const ChangeStep& step() const; ///< the current step, or the last one
-    [[nodiscard]] const ChangeStep& lastStep() const { return m_change.steps.back(); }
+    [[nodiscard]] const std::vector<ChangeStep>& steps() const { return m_change.steps; }
     [[nodiscard]] TimePoint startedAt() const { return m_startedAt; }
 
 Q_SIGNALS:

@@ -7,6 +7,7 @@
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/CommandChecks.h"
 #include "core/service/change/CommandStep.h"
+#include "core/service/change/HostHooks.h"
 #include "core/service/cluster/CheckVerdict.h"
 
 #include <QPointer>
@@ -240,6 +241,59 @@ struct HostStepWriter {
     }
 };
 
+void addMemberSteps(Change& change, const MemberWish& wish, ClusterService& cluster,
+                    const std::function<std::optional<Error>(const ClusterStatus&)>& refusal)
+{
+    HostStepWriter steps{change, wish, cluster, cluster.platform().capabilities(), refusal};
+    const StatusPtr status = cluster.status();
+    const NodeId leaving = wish.leaving.value_or(NodeId{});
+    change.title = titleWithOverrides(change.title, wish.overrides);
+    // Data is at stake here, so even a note is a risk.
+    const CheckFindings found = checkFindings(wish.checks, Severity::Info);
+    change.risks += found.risks;
+    change.consequence = Text::sentences(TextList{change.consequence} + found.notices);
+    if (wish.staysMember) {
+        steps.add(kReinitialise, leaving, change.title);
+        return;
+    }
+    const auto& actions = steps.able.definition->actions;
+    const auto handover =
+        std::ranges::find_if(actions, [](const auto& each) { return each.second.handsOver; });
+    // A damaged leader cannot tell which successor is sound, so the others elect one.
+    if (leaving == status->assessment.leader && handover != actions.end()
+        && std::ranges::count(status->assessment.service.problems, leaving, &quorum::Problem::node)
+               == 0) {
+        steps.add(handover->first, leaving, Text::tr("Hand over from %1").arg(leaving.value));
+    }
+    if (wish.leaving) {
+        steps.add(kRemoveMember, wish.via,
+                  Text::tr("Remove %1 from the cluster").arg(leaving.value));
+    }
+    const Text retiring = Text::tr("Stop the service on %1").arg(leaving.value);
+    if (wish.reinitialises()) {
+        steps.add(kRetireMember, leaving, retiring);
+    }
+    if (wish.newcomer) {
+        const QString name = wish.newcomer->name;
+        steps.add(kAddMember, wish.via, Text::tr("Add %1 to the cluster").arg(name));
+        steps.add(kJoinCluster, wish.newcomer->id,
+                  Text::tr("Start %1 and copy the data").arg(name));
+        steps.add(kPromoteMember, wish.via, Text::tr("Make %1 a voter").arg(name));
+    }
+    if (wish.reinitialises()) {
+        return;
+    }
+    change.steps.push_back(hostListStep(wish, cluster));
+    // Last, so that nothing depends on the old host.
+    if (const NodeRecord* old = status->snapshot->node(leaving);
+        old != nullptr && old->isReachable()) {
+        steps.remedy =
+            Text::tr("The members have been changed. Stop and disable the service on %1 yourself")
+                .arg(leaving.value);
+        steps.add(kRetireMember, leaving, retiring);
+    }
+}
+
 } // namespace
 
 MemberOffers hostMemberOffers(ClusterService& cluster)
@@ -303,53 +357,11 @@ Async<MemberWish> prepareHostWish(ClusterService& cluster, MemberWish wish)
 void addHostSteps(Change& change, const MemberWish& wish, ClusterService& cluster,
                   const std::function<std::optional<Error>(const ClusterStatus&)>& refusal)
 {
-    HostStepWriter steps{change, wish, cluster, cluster.platform().capabilities(), refusal};
-    const StatusPtr status = cluster.status();
-    const NodeId leaving = wish.leaving.value_or(NodeId{});
-    change.title = titleWithOverrides(change.title, wish.overrides);
-    // Data is at stake here, so even a note is a risk.
-    const CheckFindings found = checkFindings(wish.checks, Severity::Info);
-    change.risks += found.risks;
-    change.consequence = Text::sentences(TextList{change.consequence} + found.notices);
-    if (wish.staysMember) {
-        steps.add(kReinitialise, leaving, change.title);
-        return;
-    }
-    const auto& actions = steps.able.definition->actions;
-    const auto handover =
-        std::ranges::find_if(actions, [](const auto& each) { return each.second.handsOver; });
-    // A damaged leader cannot tell which successor is sound, so the others elect one.
-    if (leaving == status->assessment.leader && handover != actions.end()
-        && std::ranges::count(status->assessment.service.problems, leaving, &quorum::Problem::node)
-               == 0) {
-        steps.add(handover->first, leaving, Text::tr("Hand over from %1").arg(leaving.value));
-    }
+    addMemberSteps(change, wish, cluster, refusal);
     if (wish.leaving) {
-        steps.add(kRemoveMember, wish.via,
-                  Text::tr("Remove %1 from the cluster").arg(leaving.value));
-    }
-    const Text retiring = Text::tr("Stop the service on %1").arg(leaving.value);
-    if (wish.reinitialises()) {
-        steps.add(kRetireMember, leaving, retiring);
-    }
-    if (wish.newcomer) {
-        const QString name = wish.newcomer->name;
-        steps.add(kAddMember, wish.via, Text::tr("Add %1 to the cluster").arg(name));
-        steps.add(kJoinCluster, wish.newcomer->id,
-                  Text::tr("Start %1 and copy the data").arg(name));
-        steps.add(kPromoteMember, wish.via, Text::tr("Make %1 a voter").arg(name));
-    }
-    if (wish.reinitialises()) {
-        return;
-    }
-    change.steps.push_back(hostListStep(wish, cluster));
-    // Last, so that nothing depends on the old host.
-    if (const NodeRecord* old = status->snapshot->node(leaving);
-        old != nullptr && old->isReachable()) {
-        steps.remedy =
-            Text::tr("The members have been changed. Stop and disable the service on %1 yourself")
-                .arg(leaving.value);
-        steps.add(kRetireMember, leaving, retiring);
+        addHookSteps(change.steps, cluster,
+                     {*wish.leaving, wish.reinitialises() ? kReinitialise : kRemoveMember, true,
+                      wish.reinitialises(), wish.overrides});
     }
 }
 

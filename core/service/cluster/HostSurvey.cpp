@@ -148,6 +148,9 @@ Async<HostSurvey> surveyHost(const Systems& systems, const HostList& list, QObje
             survey.unchecked[entry.id] = entry.definition.error();
             continue;
         }
+        if (std::ranges::any_of(definition->settings, &systems::Setting::isRequired)) {
+            continue; // only the operator can say what to look for
+        }
         if (definition->discover.jq.isEmpty() || definition->isUnfinished
             || (isSought && !isSought(*definition))) {
             continue;

@@ -10,6 +10,7 @@
 #include "core/service/change/ActWords.h"
 #include "core/service/change/ChangeErrors.h"
 #include "core/service/change/ChangeRun.h"
+#include "core/service/change/HostHooks.h"
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/Environments.h"
 #include "core/service/cluster/StatusWords.h"
@@ -48,10 +49,13 @@ ActProgress progressOf(const ChangeRun& run)
 {
     const ChangeStep& step = run.step();
     const ChangeProgress& now = run.progress();
+    // The handovers before it and the hooks around it are part of it.
+    const auto own = std::find_if(run.steps().rbegin(), run.steps().rend(),
+                                  [](const ChangeStep& each) { return each.act.has_value(); });
     return {.node = step.target.node.value_or(NodeId{}),
-            .act = *run.lastStep().act, // the handovers before it are part of it
+            .act = *own->act,
             .progress = now.progress,
-            .message = DutyRouter::isRouted(*step.act) ? step.title : now.message,
+            .message = &step != &*own && !now.ended ? step.title : now.message,
             .ended = now.ended,
             .error = now.error,
             .startedAt = run.startedAt(),
@@ -205,7 +209,7 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
         return refusal;
     }
     if (takesVoterAway(act) && std::ranges::any_of(m_acts, [](const ChangeRun* other) {
-            return other->step().leaving.has_value();
+            return other->steps().front().leaving.has_value();
         })) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
                          Text::tr("Another node is being taken out of service"),
@@ -266,9 +270,14 @@ Async<OperationStatus> ClusterActs::performPrepared(const NodeId& node, const Ac
     step.limit = step.byHand ? kByHandLimit : timesOf(act).limit;
     addHostChecks(m_context, m_service, overrides, step);
     step.title = titleWithOverrides(step.title, overrides);
-    ChangeRun* work = newRun(
-        QStringLiteral("act"),
-        {.title = step.title, .steps = afterHandovers(m_context, m_service, step)}, overrides);
+    std::vector<ChangeStep> steps = afterHandovers(m_context, m_service, step);
+    const bool returns = std::holds_alternative<act::Reboot>(act)
+                         || std::holds_alternative<act::StartService>(act)
+                         || std::holds_alternative<act::Resume>(act);
+    addHookSteps(steps, m_service,
+                 {node, actName(act), step.leaving.has_value(), returns, overrides});
+    ChangeRun* work =
+        newRun(QStringLiteral("act"), {.title = step.title, .steps = steps}, overrides);
     m_acts.push_back(work);
     connect(work, &ChangeRun::changed, this,
             [this, work] { Q_EMIT m_service.actChanged(progressOf(*work)); });

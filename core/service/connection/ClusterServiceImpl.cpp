@@ -231,7 +231,8 @@ SnapshotPtr ClusterServiceImpl::makeSnapshot(TimePoint now) const
     auto snapshot = std::make_shared<ClusterSnapshot>();
     snapshot->identity = identityOf(m_link.profile());
     if (const systems::DefinitionPtr definition = m_link.platform().definition()) {
-        snapshot->identity.rules = definition->rules;
+        snapshot->identity.rules = systems::rulesWith(*definition, m_link.profile().file.settings)
+                                       .value_or(definition->rules);
         snapshot->identity.definitionSha256 = definition->sha256;
     }
     snapshot->nodes = m_link.polls()->records();

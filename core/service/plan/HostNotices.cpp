@@ -19,7 +19,7 @@ std::map<NodeId, procedure::InspectionRequest> noticeRequests(const procedure::P
             continue;
         }
         if (command->action == u"secure-version"
-            && plan.sourceVersions.at(*step.node) != plan.targetVersion) {
+            && std::ranges::count(plan.order, *step.node) > 0) {
             requests[*step.node].acts.emplace_back(*command);
             requests[*step.node].variables = command->variables;
         } else if (effectsOf(step).takesAway && plan.purpose == procedure::Purpose::Maintenance) {

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/plan/Patching.h"
 
-#include "core/platform/feature/Inspections.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/product/UpdateBoard.h"
-#include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/shared/Sharers.h"
 
@@ -13,46 +11,9 @@
 namespace quorate::service {
 namespace {
 
-using UpdateActions = std::map<NodeId, QString>;
-
 constexpr qsizetype kPlannedUpdatesMax =
     120'000;                                 ///< characters; Linux allows 128 KiB for a variable
 constexpr qsizetype kUpdatesNamedMax = 1000; ///< characters in a notice
-
-/// Never succeeds once the cluster is gone.
-Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluster,
-                                  const UpdateActions& actions, bool refreshesIndex)
-{
-    HostProfiles hosts = cluster.platform().capabilities().hosts;
-    addSharers(hosts, sharersOf(context, cluster));
-    std::vector<Async<HostUpdates>> asked;
-    asked.reserve(actions.size());
-    for (const auto& entry : actions) {
-        Variables& variables = hosts[entry.first].variables;
-        variables[QStringLiteral("refresh_index")] = QLatin1String(refreshesIndex ? "yes" : "");
-        asked.push_back(platform::askOffered<platform::Inspections>(
-            cluster.platform(), [&](platform::Inspections& of) {
-                return of.updates(entry.first, entry.second, variables);
-            }));
-    }
-    return all<HostUpdates>(std::move(asked))
-        .then([status = cluster.status()](
-                  const std::vector<Result<HostUpdates>>& answers) -> Result<UpdateSurvey> {
-            UpdateSurvey survey;
-            for (const Result<HostUpdates>& answer : answers) {
-                if (!answer) {
-                    return fail(answer.error());
-                }
-                HostUpdates& host = survey.emplace_back(*answer);
-                const NodeRecord* node = status->snapshot->node(host.node);
-                if (host.product.isEmpty() && node != nullptr && node->isReachable()
-                    && !node->last->self.version.isNull()) {
-                    host.product = node->last->self.version.toString();
-                }
-            }
-            return survey;
-        });
-}
 
 /// Whether the host would be taken out of service for nothing.
 bool hasNothingToPatch(const procedure::Plan& plan, const HostUpdates& host)
@@ -80,12 +41,13 @@ Text firstUpdates(TextList items)
     return Text::join(items, ", ");
 }
 
-TextList updatesInState(const UpdateSurvey& hosts, PackageUpdate::State state)
+TextList updatesInState(const UpdateSurvey& hosts, PackageUpdate::State state,
+                        bool securityOnly = false)
 {
     TextList names;
     for (const HostUpdates& host : hosts) {
         for (const PackageUpdate& update : host.withState(state)) {
-            if (!names.contains(Text(update.name))) {
+            if (!names.contains(Text(update.name)) && (update.isSecurity || !securityOnly)) {
                 names.append(update.name);
             }
         }
@@ -111,6 +73,28 @@ TextList unevenUpdates(UpdateSurvey hosts)
     return texts;
 }
 
+TextList unclassifiedUpdates(const UpdateSurvey& hosts)
+{
+    QStringList names;
+    for (const HostUpdates& host : hosts) {
+        names += host.unclassified;
+    }
+    names.removeDuplicates();
+    return verbatim(names);
+}
+
+bool choosesUpdates(const PlanRequest& request)
+{
+    return request.securityOnly || !request.excluded.isEmpty();
+}
+
+Error cannotChooseUpdates(const procedure::Plan& plan)
+{
+    return makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                     Text::tr("\"%1\" cannot leave out updates").arg(plan.procedureTitle),
+                     Text::tr("Plan again without choosing among them"));
+}
+
 /// What a plan leaves undone. `idle` are the hosts that need nothing.
 std::vector<procedure::PlanWarning> updateNotices(const UpdateSurvey& hosts, const TextList& idle)
 {
@@ -130,10 +114,61 @@ std::vector<procedure::PlanWarning> updateNotices(const UpdateSurvey& hosts, con
         updatesInState(hosts, PackageUpdate::State::Blocked));
     add("updates-held", Severity::Info, Text::tr("These updates are held back: %1."),
         updatesInState(hosts, PackageUpdate::State::Held));
+    add("security-held", Severity::Info,
+        Text::tr("These security fixes are held back: %1. Upgrade the product to install its own."),
+        updatesInState(hosts, PackageUpdate::State::Held, /*securityOnly=*/true));
+    add(kUnclassified.data(), Severity::Info,
+        Text::tr("These updates may be security fixes, but their repository does not say, so they "
+                 "stay pending: %1. Install all updates, or exclude these."),
+        unclassifiedUpdates(hosts));
     add("up-to-date", Severity::Info,
         Text::tr("These hosts have nothing to install and are left out: %1."), idle);
     return notices;
 }
+
+Result<procedure::Plan> planForUpdates(const Context& context, const ProcedureLibrary& library,
+                                       ClusterService& cluster, PlanRequest request,
+                                       const procedure::Plan& draft, const UpdateSurvey& hosts)
+{
+    const auto updates = installableUpdates(hosts, context.clock->now());
+    if (!updates) {
+        return fail(updates.error());
+    }
+    if (choosesUpdates(request) && !std::ranges::all_of(hosts, &HostUpdates::isFiltered)) {
+        return fail(cannotChooseUpdates(draft));
+    }
+    std::vector<NodeId> needy = draft.order;
+    TextList idle;
+    for (const HostUpdates& host : hosts) {
+        if (hasNothingToPatch(draft, host)) {
+            std::erase(needy, host.node);
+            idle.append(host.node.value);
+            request.nodes = needy;
+        }
+    }
+    if (needy.empty()) {
+        TextList parts{Text::tr("There is nothing to install on %1").arg(Text::list(idle))};
+        std::ranges::transform(updateNotices(hosts, {}), std::back_inserter(parts),
+                               &procedure::PlanWarning::text);
+        return fail(ErrorKind::Precondition,
+                    unclassifiedUpdates(hosts).isEmpty() ? QLatin1String("up-to-date")
+                                                         : kUnclassified,
+                    Text::sentences(parts));
+    }
+    request.updates = *updates;
+    auto plan = planNow(context, library, cluster, request);
+    if (plan) {
+        std::ranges::move(updateNotices(hosts, idle), std::back_inserter(plan->warnings));
+    }
+    if (plan && cluster.status()->readOnly) {
+        plan->warnings.push_back({QStringLiteral("index-not-refreshed"), Severity::Info,
+                                  Text::tr("The cluster is read-only, so the package indexes were "
+                                           "not refreshed. Newer updates may exist.")});
+    }
+    return plan;
+}
+
+} // namespace
 
 Result<UpdatesByNode> installableUpdates(const UpdateSurvey& hosts, TimePoint now)
 {
@@ -156,69 +191,6 @@ Result<UpdatesByNode> installableUpdates(const UpdateSurvey& hosts, TimePoint no
     return updates;
 }
 
-Result<procedure::Plan> planForUpdates(const Context& context, const ProcedureLibrary& library,
-                                       ClusterService& cluster, PlanRequest request,
-                                       const procedure::Plan& draft, const UpdateSurvey& hosts)
-{
-    const auto updates = installableUpdates(hosts, context.clock->now());
-    if (!updates) {
-        return fail(updates.error());
-    }
-    std::vector<NodeId> needy = draft.order;
-    TextList idle;
-    for (const HostUpdates& host : hosts) {
-        if (hasNothingToPatch(draft, host)) {
-            std::erase(needy, host.node);
-            idle.append(host.node.value);
-            request.nodes = needy;
-        }
-    }
-    if (needy.empty()) {
-        TextList parts{Text::tr("There is nothing to install on %1").arg(Text::list(idle))};
-        std::ranges::transform(updateNotices(hosts, {}), std::back_inserter(parts),
-                               &procedure::PlanWarning::text);
-        return fail(ErrorKind::Precondition, QStringLiteral("up-to-date"), Text::sentences(parts));
-    }
-    request.updates = *updates;
-    auto plan = planNow(context, library, cluster, request);
-    if (plan) {
-        std::ranges::move(updateNotices(hosts, idle), std::back_inserter(plan->warnings));
-    }
-    if (plan && cluster.status()->readOnly) {
-        plan->warnings.push_back({QStringLiteral("index-not-refreshed"), Severity::Info,
-                                  Text::tr("The cluster is read-only, so the package indexes were "
-                                           "not refreshed. Newer updates may exist.")});
-    }
-    return plan;
-}
-
-} // namespace
-
-Async<UpdateSurvey> surveyUpdates(const Context& context, ClusterService& cluster,
-                                  bool refreshesIndex)
-{
-    if (refreshesIndex && cluster.status()->readOnly) {
-        return ready<UpdateSurvey>(fail(readOnlyError()));
-    }
-    const auto fresh = andThen(cluster.platform().prepare({}), [&context, &cluster](bool) {
-        return refreshSharers(context, cluster);
-    });
-    return andThen(fresh, [&context, &cluster, refreshesIndex](const StatusPtr&) {
-        if (!listsUpdates(cluster.platform().capabilities())) {
-            return ready<UpdateSurvey>(fail(
-                ErrorKind::Validation, QStringLiteral("not-offered"),
-                Text::tr(
-                    "Updates can be listed only for hosts that are managed through an SSH shell"),
-                Text::tr("Use the product's own console")));
-        }
-        UpdateActions actions;
-        for (const ClusterFileNode& node : cluster.clusterFile().nodes) {
-            actions[node.id] = QStringLiteral("patch-os");
-        }
-        return askForUpdates(context, cluster, actions, refreshesIndex);
-    });
-}
-
 Async<procedure::Plan> withUpdates(const Context& context, const ProcedureLibrary& library,
                                    ClusterService& cluster, const PlanRequest& request,
                                    const procedure::Plan& draft)
@@ -231,10 +203,18 @@ Async<procedure::Plan> withUpdates(const Context& context, const ProcedureLibrar
             actions.try_emplace(*step.node, commandIn(step.act)->action);
         }
     }
-    if (actions.empty()) {
-        return ready<procedure::Plan>(draft);
+    if (actions.empty() || !request.updates.empty()) {
+        return ready<procedure::Plan>(choosesUpdates(request) ? fail(cannotChooseUpdates(draft))
+                                                              : Result<procedure::Plan>(draft));
     }
-    return andThen(askForUpdates(context, cluster, actions, !cluster.status()->readOnly),
+    Variables choice{
+        {QStringLiteral("q_security_only"), QLatin1String(request.securityOnly ? "yes" : "")},
+        {QStringLiteral("q_excluded"), request.excluded.join(u' ')}};
+    if (!request.to.isEmpty()) { // it was looked up in fresh indexes
+        choice[QStringLiteral("version")] = request.to;
+    }
+    return andThen(askForUpdates(context, cluster, actions,
+                                 !cluster.status()->readOnly && request.to.isEmpty(), choice),
                    [=, &context, &cluster](const UpdateSurvey& hosts) {
                        // The status has aged while the indexes were refreshed.
                        return andThen(refreshSharers(context, cluster), [=, &context, &cluster](

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/plan/UpgradeServiceImpl.h"
+#include "core/service/plan/UpdateQueries.h"
 
 namespace quorate::service {
 
-/// Implements UpgradeService::updates.
-[[nodiscard]] Async<UpdateSurvey> surveyUpdates(const Context& context, ClusterService& cluster,
-                                                bool refreshesIndex);
+/// The notice, or the error if nothing else is to do, about updates that `securityOnly` leaves out
+/// although they may fix security problems.
+inline constexpr QLatin1String kUnclassified("updates-unclassified");
+
+/// The updates that are ready on each host. Errors: "updates-unknown", "updates-too-many".
+[[nodiscard]] Result<UpdatesByNode> installableUpdates(const UpdateSurvey& hosts, TimePoint now);
 
 /// If `draft` installs updates, asks its hosts for them and plans again with exactly those, leaving
 /// out the hosts that need nothing. Errors: "updates-unknown", "updates-too-many", "up-to-date".

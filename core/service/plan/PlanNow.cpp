@@ -4,6 +4,7 @@
 #include "core/procedure/plan/NoReturn.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/service/change/BackupChanges.h"
+#include "core/service/change/HostHooks.h"
 #include "core/service/cluster/StatusWords.h"
 #include "core/service/plan/Estimates.h"
 #include "core/service/plan/SavedPlan.h"
@@ -30,6 +31,9 @@ procedure::PlanOptions optionsOf(const Context& context, ClusterService& service
     options.variables = able.variables;
     options.hosts = able.hosts;
     addSharers(options.hosts, sharersOf(context, service));
+    for (auto& [node, host] : options.hosts) {
+        host.hooks = hooksOf(*service.status(), node);
+    }
     options.lacksLease = able.definition && !able.lease;
     options.definitionDigest = able.definition ? able.definition->digest : QByteArray();
     return options;

@@ -4,8 +4,10 @@
 #include "core/platform/feature/Inspections.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/load/LoaderChecks.h"
+#include "core/procedure/plan/Revisions.h"
 #include "core/run/HostChecks.h"
 #include "core/service/plan/PlanNow.h"
+#include "core/service/plan/RepositoryUpgrade.h"
 
 #include <algorithm>
 
@@ -38,6 +40,7 @@ CheckResults clusterChecks(const procedure::Procedure& procedure, const PlanRequ
         context.packageSha256 = request.package->sha256;
         context.packageBytes = request.package->sizeBytes;
         context.targetVersion = request.package->manifest.version;
+        context.behindInRevision = procedure::nodesBehind(*request.package, *status.snapshot);
     }
     return procedure::runChecks(procedure.checks, *status.snapshot, context);
 }
@@ -48,6 +51,17 @@ procedure::CheckResult unplanned(const procedure::Procedure& procedure, const Er
             Text::tr("The hosts are ready for \"%1\"").arg(procedure.title),
             Severity::Info,
             procedure::CheckOutcome::NotVerified,
+            std::nullopt,
+            why.message,
+            why.cure};
+}
+
+procedure::CheckResult unavailableVersion(const Error& why)
+{
+    return {QStringLiteral("version-available"),
+            Text::tr("Every host can get the new version"),
+            Severity::Error,
+            procedure::CheckOutcome::Failed,
             std::nullopt,
             why.message,
             why.cure};
@@ -102,14 +116,9 @@ Async<CheckResults> routinePreflight(Context& context, const ProcedureLibrary& l
     return inspectAll(context, cluster, hosts, results);
 }
 
-} // namespace
-
-Async<CheckResults> preflight(Context& context, const ProcedureLibrary& library,
-                              ClusterService& cluster, const PlanRequest& request)
+Async<CheckResults> procedurePreflight(Context& context, const ProcedureLibrary& library,
+                                       ClusterService& cluster, const PlanRequest& request)
 {
-    if (request.procedure.isEmpty()) {
-        return routinePreflight(context, library, cluster, request);
-    }
     const auto usable =
         library.usable(fittedRequest(request, library, *cluster.status()->snapshot).procedure);
     if (!usable) {
@@ -125,6 +134,30 @@ Async<CheckResults> preflight(Context& context, const ProcedureLibrary& library,
         results.push_back(unplanned(**usable, plan.error()));
     }
     return ready<CheckResults>(results);
+}
+
+} // namespace
+
+Async<CheckResults> preflight(Context& context, const ProcedureLibrary& library,
+                              ClusterService& cluster, const PlanRequest& request)
+{
+    if (request.procedure.isEmpty()) {
+        return routinePreflight(context, library, cluster, request);
+    }
+    const Resolver<CheckResults> out;
+    deliver(resolveVersion(context, library, cluster, request), &cluster,
+            [=, &context, &cluster](const Result<ResolvedRequest>& resolved) {
+                deliver(procedurePreflight(context, library, cluster,
+                                           resolved ? resolved->request : request),
+                        &cluster, [out, resolved](Result<CheckResults> results) {
+                            if (results && !resolved) {
+                                results->insert(results->begin(),
+                                                unavailableVersion(resolved.error()));
+                            }
+                            out.resolve(results);
+                        });
+            });
+    return out.future();
 }
 
 } // namespace quorate::service

@@ -30,6 +30,12 @@ struct PlanRequest {
     QString ticket{};
     /// Planning returns this plan if it still fits the cluster, and never a new one.
     std::optional<procedure::Plan> saved{};
+    /// A version in the hosts' repositories, or "latest". It chooses the procedure if none is
+    /// given.
+    QString to{};
+    QString component{};       ///< that `to` is for; empty: the main one
+    bool securityOnly = false; ///< these two choose among the updates of an OS patch
+    QStringList excluded{};    ///< shell patterns for package names
 };
 
 /// The files of one package, and what the operator knows about them. For a package in our own

@@ -11,6 +11,7 @@
 #include "core/service/plan/Patching.h"
 #include "core/service/plan/PlanNow.h"
 #include "core/service/plan/Preflight.h"
+#include "core/service/plan/RepositoryUpgrade.h"
 #include "core/service/plan/VendorPackages.h"
 #include "core/service/shared/Sharers.h"
 #include "core/system/Folders.h"
@@ -62,6 +63,20 @@ Async<Package> inspectOnPool(Pool& pool, const Context& context,
         return package::inspectPackage(path, trust, *clock, report, std::move(token));
     };
     return pool.run<Package>(std::move(work), std::move(stop));
+}
+
+Async<procedure::Plan> planResolved(Context& context, const ProcedureLibrary& library,
+                                    ClusterService& cluster, const ResolvedRequest& resolved)
+{
+    const auto draft = planNow(context, library, cluster, resolved.request);
+    if (!draft || resolved.request.saved) {
+        return ready<procedure::Plan>(draft);
+    }
+    return andThen(withUpdates(context, library, cluster, resolved.request, *draft),
+                   [&context, &cluster, notices = resolved.notices](procedure::Plan whole) {
+                       std::ranges::copy(notices, std::back_inserter(whole.warnings));
+                       return withHostNotices(context, cluster, whole);
+                   });
 }
 
 } // namespace
@@ -307,19 +322,14 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
         ClusterService* service = m_registry.service(request.cluster);
         if (!status || !service) {
             out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));
-        } else if (const auto plan = planNow(m_context, libraryFor(*service, request.procedure),
-                                             *service, request);
-                   !plan || request.saved) {
-            out.resolve(plan);
-        } else {
-            const auto pinned = withUpdates(m_context, libraryFor(*service, request.procedure),
-                                            *service, request, *plan);
-            deliver(andThen(pinned,
-                            [this, service](const procedure::Plan& whole) {
-                                return withHostNotices(m_context, *service, whole);
-                            }),
-                    this, [out](const Result<procedure::Plan>& noted) { out.resolve(noted); });
+            return;
         }
+        const ProcedureLibrary& known = libraryFor(*service, request.procedure);
+        deliver(andThen(resolveVersion(m_context, known, *service, request),
+                        [this, service, known](const ResolvedRequest& resolved) {
+                            return planResolved(m_context, known, *service, resolved);
+                        }),
+                this, [out](const Result<procedure::Plan>& plan) { out.resolve(plan); });
     });
     return out.future();
 }

@@ -30,7 +30,9 @@ public:
     [[nodiscard]] Result<Package> make(CheckedFiles files) const
     {
         putMainFileFirst(files);
-        const auto version = versionOf(files.front().file);
+        const auto version = checkComponent(files.front().file).and_then([&] {
+            return versionOf(files.front().file);
+        });
         if (!version) {
             return fail(version.error());
         }
@@ -106,6 +108,23 @@ private:
         }
         std::ranges::sort(files.begin() + 1, files.end(), {},
                           [](const package::CheckedFile& each) { return each.file.name; });
+    }
+
+    /// The version of another component must not be compared with that of the main one.
+    [[nodiscard]] Result<void> checkComponent(const VendorFile& file) const
+    {
+        const Components& all = m_definition->components;
+        const auto found = std::ranges::find_if(
+            all, [&file](const Component& one) { return file.name.startsWith(one.id); });
+        if (found == all.end() || found == all.begin() || !m_givenVersion.isEmpty()
+            || !recall(file, "version").isEmpty()) {
+            return {};
+        }
+        return fail(ErrorKind::Precondition, QStringLiteral("other-component"),
+                    Text::tr("%1 belongs to the component %2, which Quorate upgrades only from the "
+                             "hosts' repositories")
+                        .arg(file.name, found->id),
+                    found->otherSeries);
     }
 
     [[nodiscard]] Result<Version> versionOf(const VendorFile& file) const

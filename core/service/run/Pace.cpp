@@ -55,7 +55,11 @@ TimePoint nextPollAt(const procedure::Plan& made, const run::RunState& state,
     }
     const TimePoint stableAt = *greenSince + std::max(plan.stabilisation, plan.greenInterval);
     const bool isAwaited = run::stepAt(plan, state.current).node.value_or(node.id) == node.id;
-    return isAwaited && askedAt < stableAt ? std::min(usual, stableAt) : usual;
+    if (askedAt >= stableAt) {
+        return usual;
+    }
+    // The other nodes are polled afresh before the next one leaves.
+    return isAwaited ? std::min(usual, stableAt) : std::max(usual, answeredAt + kUndisturbedPause);
 }
 
 bool needsFreshPoll(const procedure::Plan& made, const run::RunState& state, const NodeId& node)

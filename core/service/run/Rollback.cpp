@@ -74,7 +74,7 @@ Result<std::vector<NodeId>> nodesToRollBack(const RunService& runs, const proced
     std::vector<NodeId> nodes = nodesChangedBy(plan, view);
     for (const auto& [node, version] : plan.sourceVersions) { // an earlier attempt upgraded these
         if (plan.installs() && version == plan.targetVersion && kindOf(plan.kinds, node).isUpgraded
-            && std::ranges::count(nodes, node) == 0) {
+            && !changesOnlyRevision(plan, node) && std::ranges::count(nodes, node) == 0) {
             nodes.push_back(node);
         }
     }
@@ -140,9 +140,14 @@ std::map<QString, QString> rollbackParameters(const procedure::Procedure& rollba
     QStringList others;
     for (const NodeId& node : nodes) {
         const Version& source = plan.sourceVersions.at(node);
-        if (!source.isNull() && source != former && source != plan.targetVersion) {
+        if (!source.isNull() && source != former
+            && (source != plan.targetVersion || changesOnlyRevision(plan, node))) {
             others.append(node.value + u'=' + source.toString());
         }
+    }
+    if (std::ranges::any_of(
+            plan.order, [&plan](const NodeId& node) { return changesOnlyRevision(plan, node); })) {
+        values[procedure::kNewRevision] = plan.targetPackage;
     }
     if (!others.isEmpty()) {
         values[procedure::kNodeVersions] = others.join(u' ');

@@ -5,6 +5,7 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/check/Checks.h"
 #include "core/procedure/plan/Planner.h"
+#include "core/procedure/plan/Revisions.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/Inspect.h"
 #include "core/service/cluster/CheckVerdict.h"
@@ -102,8 +103,14 @@ Async<RunId> RunAdmission::start(StartRequest request)
         return ready<RunId>(fail(std::move(judged).error()));
     }
     const Resolver<RunId> out;
-    deliver(examine(request), this, [this, request, out](const Result<Examined>& found) mutable {
+    // The model cluster needs nothing from the hosts, so it runs while they are checked.
+    std::stop_source unneeded;
+    const auto simulated = m_pool.run<Admission>(
+        [plan = request.plan](const std::stop_token& stop) { return admit(plan, {}, stop); },
+        unneeded.get_token());
+    deliver(examine(request), this, [=, this](const Result<Examined>& found) mutable {
         if (!found) {
+            unneeded.request_stop();
             out.resolve(fail(found.error()));
             return;
         }
@@ -112,6 +119,7 @@ Async<RunId> RunAdmission::start(StartRequest request)
         }
         const Admission known = admissionOf(found->plan, found->checks);
         if (!known.blockers.empty()) {
+            unneeded.request_stop();
             out.resolve(fail(known.blockers.front()));
             return;
         }
@@ -121,7 +129,11 @@ Async<RunId> RunAdmission::start(StartRequest request)
                 request.knownWarnings.append(consent.id);
             }
         }
-        simulateAndBegin(request, found->package, found->checks, out);
+        const auto admitted =
+            andThen(simulated, [found](const Admission& alone) -> Result<Admission> {
+                return admissionOf(found->plan, found->checks, alone.simulation);
+            });
+        beginIfAdmitted(request, found->package, admitted, out);
     });
     return out.future();
 }
@@ -205,6 +217,8 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     context.package = package->id();
                     context.packageSha256 = package->sha256;
                     context.packageBytes = package->sizeBytes;
+                    context.behindInRevision =
+                        procedure::nodesBehind(*package, *(*status)->snapshot);
                 }
                 auto checks =
                     procedure::runChecks(request.plan.checks, *(*status)->snapshot, context);
@@ -232,38 +246,32 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
             });
 }
 
-void RunAdmission::simulateAndBegin(const StartRequest& request,
-                                    const std::optional<Package>& package,
-                                    std::vector<procedure::CheckResult> checks,
-                                    const Resolver<RunId>& out)
+void RunAdmission::beginIfAdmitted(const StartRequest& request,
+                                   const std::optional<Package>& package,
+                                   const Async<Admission>& admitted, const Resolver<RunId>& out)
 {
-    auto work = [plan = request.plan, checks = std::move(checks)](const std::stop_token& stop) {
-        return admit(plan, checks, stop);
-    };
-    deliver(
-        m_pool.run<Admission>(std::move(work), {}), this,
-        [this, request, package, out](const Result<Admission>& admission) {
-            const auto allowed = admission.and_then([&](const Admission& found) {
-                return found.allows(request.acceptedWarnings, request.consented);
-            });
-            if (!allowed) {
-                out.resolve(fail(allowed.error()));
-                return;
-            }
-            const auto begin = [this, request, package, admission] {
-                if (request.onAdmitted) {
-                    request.onAdmitted(*admission);
-                }
-                return m_begin(request, package);
-            };
-            deliver(
-                endRunReplacedBy(m_book, request.plan, m_end), this,
-                [this, out, begin, cluster = request.plan.cluster.id](const Result<bool>& ended) {
-                    // All this took time.
-                    out.resolve(ended.and_then([&](bool) { return checkNoneActive(cluster); })
-                                    .and_then(begin));
-                });
+    deliver(admitted, this, [this, request, package, out](const Result<Admission>& admission) {
+        const auto allowed = admission.and_then([&](const Admission& found) {
+            return found.allows(request.acceptedWarnings, request.consented);
         });
+        if (!allowed) {
+            out.resolve(fail(allowed.error()));
+            return;
+        }
+        const auto begin = [this, request, package, admission] {
+            if (request.onAdmitted) {
+                request.onAdmitted(*admission);
+            }
+            return m_begin(request, package);
+        };
+        deliver(
+            endRunReplacedBy(m_book, request.plan, m_end), this,
+            [this, out, begin, cluster = request.plan.cluster.id](const Result<bool>& ended) {
+                // All this took time.
+                out.resolve(
+                    ended.and_then([&](bool) { return checkNoneActive(cluster); }).and_then(begin));
+            });
+    });
 }
 
 } // namespace quorate::service

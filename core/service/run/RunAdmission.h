@@ -42,8 +42,8 @@ private:
     void verifyPackage(const StartRequest& request, const Resolver<Examined>& out);
     void runChecks(const StartRequest& request, std::optional<Package> package,
                    const Resolver<Examined>& out);
-    void simulateAndBegin(const StartRequest& request, const std::optional<Package>& package,
-                          std::vector<procedure::CheckResult> checks, const Resolver<RunId>& out);
+    void beginIfAdmitted(const StartRequest& request, const std::optional<Package>& package,
+                         const Async<Admission>& admitted, const Resolver<RunId>& out);
 
     Context& m_context;
     ClusterRegistryImpl& m_registry;

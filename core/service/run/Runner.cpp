@@ -409,7 +409,8 @@ void Runner::onPublished(const Result<bool>& written)
 void Runner::start(const run::effect::Perform& effect)
 {
     const auto* command = std::get_if<act::Command>(&effect.act);
-    if (!m_publisher->isOffered() || (command != nullptr && command->run.isEmpty())) {
+    if (!m_publisher->isOffered() || effect.serial == run::effect::Perform::kAhead
+        || (command != nullptr && command->run.isEmpty())) {
         send(effect);
         return;
     }

@@ -55,13 +55,25 @@ void readHost(const Reading& file, yaml::MapReader& in, act::Command& out)
     }
 }
 
+void readParallel(yaml::MapReader& in, act::Command& out)
+{
+    out.isParallel = in.flagOr(word("parallel"), false);
+    if (out.isParallel
+        && (!out.isJob || !out.repeatable || out.takesNodeAway || out.installs || out.handsOver
+            || !(out.host + out.backup).isEmpty())) {
+        in.reject(
+            word("parallel"),
+            Text::tr("is only for a repeatable shell script that leaves the node in service"));
+    }
+}
+
 act::Command action(const Reading& file, const yaml::Entry& entry)
 {
     yaml::MapReader in(
         file.report, entry.value, word("actions.") + entry.key,
         file.known({"run", "request", "requests", "check", "check-timeout", "takes-node-away",
                     "repeatable", "restarts", "installs", "hands-over", "backup"},
-                   {"title", "destroys", "host", "updates", "repairs"}));
+                   {"title", "destroys", "host", "updates", "repairs", "parallel"}));
     // The slots of the standard procedures imply their flags.
     const auto isSlot = [&](const char* names) {
         return file.isFormat2() && matches(names, entry.key);
@@ -116,6 +128,7 @@ act::Command action(const Reading& file, const yaml::Entry& entry)
         file.out.updates[entry.key] = {script(file, in, "updates")};
     }
     readHost(file, in, out);
+    readParallel(in, out);
     return out;
 }
 

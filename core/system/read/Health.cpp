@@ -69,7 +69,19 @@ QString role(yaml::MapReader& in, const char* key)
     return text;
 }
 
-AvailabilityRule rule(yaml::MapReader& in)
+/// A number, or 1 in place of the variable of a setting.
+int ruleCount(const Reading& file, yaml::MapReader& in)
+{
+    const QString text = in.text(word("at-least"));
+    const QString setting = text.mid(1).replace(u'_', u'-');
+    if (!text.startsWith(u'$') || !file.out.settingIds.contains(setting)) {
+        return int(in.integer(word("at-least"), 1, kCountMax));
+    }
+    file.out.ruleSettings[file.out.rules.size()] = setting;
+    return 1;
+}
+
+AvailabilityRule rule(const Reading& file, yaml::MapReader& in)
 {
     using Kind = AvailabilityRule::Kind;
     const bool hasRole = in.has(word("role"));
@@ -87,8 +99,7 @@ AvailabilityRule rule(yaml::MapReader& in)
     if (in.has(word("exactly-one"))) {
         return {Kind::ExactlyOne, role(in, "exactly-one")};
     }
-    return {Kind::AtLeast, hasRole ? role(in, "role") : QString(),
-            int(in.integer(word("at-least"), 1, kCountMax))};
+    return {Kind::AtLeast, hasRole ? role(in, "role") : QString(), ruleCount(file, in)};
 }
 
 void readRules(const Reading& file, yaml::MapReader& in)
@@ -100,7 +111,7 @@ void readRules(const Reading& file, yaml::MapReader& in)
         if (one.has(word("exactly-one")) && ownerRule(file.out.rules) != nullptr) {
             one.reject(word("exactly-one"), Text::tr("can appear only once"));
         }
-        file.out.rules.push_back(rule(one));
+        file.out.rules.push_back(rule(file, one));
         file.out.rules.back().hostsMin = int(one.integerOr(word("min-hosts"), 0, 1, kCountMax));
         for (const QString& kind : oneOrMore(one, "kinds")) {
             if (const auto known = checkKind(file.out, kind); !known) {

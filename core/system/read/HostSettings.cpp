@@ -27,7 +27,9 @@ Setting readSetting(const Reading& file, yaml::MapReader& in, bool hasHttps)
     Setting setting{.id = in.idText(word("id")),
                     .defaultValue = in.textOr(word("default"), {}),
                     .isSecret = in.flagOr(word("secret"), false),
-                    .isHost = in.flagOr(word("names-host"), false)};
+                    .isHost = in.flagOr(word("names-host"), false),
+                    .isRequired =
+                        in.flagOr(word("required"), false) && !in.flagOr(word("secret"), false)};
     if (setting.isSecret && !file.isFormat2() && (in.has(word("default")) || !hasHttps)) {
         in.reject(word("secret"),
                   Text::tr("requires the field \"https\", and cannot have a default"));
@@ -90,7 +92,7 @@ void readSettings(const Reading& file, yaml::MapReader& in)
         yaml::MapReader one(file.report, item,
                             QStringLiteral("settings[%1]").arg(file.out.settings.size()),
                             file.known({"id", "title", "default", "secret"},
-                                       {"env", "optional", "send-to", "names-host"}));
+                                       {"env", "optional", "send-to", "names-host", "required"}));
         const QString id = one.idText(word("id"));
         if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
             one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(id));
@@ -98,7 +100,7 @@ void readSettings(const Reading& file, yaml::MapReader& in)
         taken.append(id);
         Setting& setting =
             file.out.settings.emplace_back(readSetting(file, one, in.has(word("https"))));
-        if (id == word("unit") && in.has(word("service"))) {
+        if (id == word("unit") && in.has(word("service")) && !setting.isRequired) {
             setting.defaultValue = unitName(in);
         }
         if (!setting.isSecret) {

@@ -18,6 +18,8 @@ void readPackage(const Reading& file, yaml::MapReader& parent);
 void readHealth(const Reading& file, yaml::MapReader& in);
 // What a run does to them (Actions.cpp).
 void readActions(const Reading& file, yaml::MapReader& in);
+// Which of their programs have versions of their own (Components.cpp).
+void readComponents(const Reading& file, yaml::MapReader& parent);
 // What is checked around a change, and what helps in an outage (Safeguards.cpp).
 void readSafeguards(const Reading& file, yaml::MapReader& parent);
 // What the other tabs show (Panes.cpp).

@@ -6,6 +6,8 @@ title: etcd
 ssh: {sudo: true}
 service: etcd
 package: {kind: [deb, rpm, tarball]}
+components:
+  etcd: {title: etcd, procedure: etcd-upgrade-apt}
 
 settings:
   - {id: endpoint, title: Client URL of the local member on each node, default: "http://127.0.0.1:2379"}
@@ -255,6 +257,7 @@ actions:
   roll-back: {check: is_healthy}
   restart: {title: Restart etcd, check: is_healthy}
 
+  # An operator's own procedure may name these two.
   download-with-apt:
     title: Download the package
     run: repository_download "$version" $packages
@@ -360,13 +363,8 @@ procedures:
         Once every member runs the new minor version, etcd raises the cluster version and the old program no longer starts. Two ways
         remain: etcd's own downgrade (3.6 to 3.5, or 3.5 to 3.4.32 or later), or restoring the snapshot that this run took.
     use: {finish: cluster-version-raised}
-  upgrade-apt:
-    like: upgrade
-    title: Upgrade etcd from a repository
-    needs-package: false
-    target: $version
-    parameters: [{id: version, type: text, title: "Version of the etcd package to install, such as 3.5.16-4"}]
-    use: {prepare: download-with-apt, install: install-with-apt}
+  repository-upgrade: ~
+  upgrade-apt: {like: repository-upgrade}
   restart: {title: "Restart etcd, one member at a time", repairs: [database-full], use: {prepare: same-version-on-disk, finish: disarm}}
   move-role: {title: Move the leadership of etcd, users: {impact: Writes pause briefly when the leader changes. No member restarts.}}
   patch-os: {use: {prepare: same-version-on-disk}}

@@ -6,6 +6,8 @@ title: MariaDB Galera Cluster
 ssh: {sudo: true}
 service: mariadb
 package: {kind: [deb, rpm]}
+components:
+  mariadb: {title: MariaDB}
 
 settings:
   - {id: password, title: Password of MariaDB's root user, secret: true, env: MYSQL_PWD, optional: true}

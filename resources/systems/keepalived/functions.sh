@@ -111,10 +111,24 @@ vrrp_start() (
   systemctl start -- "$keepalived_unit" || service_failure "$keepalived_unit"
 )
 
-# keepalived's test also fails for warnings. Those with which it is running now do not count.
+vrrp_program() {
+  service_property ExecStart "$keepalived_unit" | sed -n 's/^{ path=\([^ ]*\/keepalived\) .*/\1/p' | grep . || command -v keepalived || true
+}
+
+vrrp_is_current() (unit=$keepalived_unit program=$(vrrp_program) && service_runs_program)
+vrrp_validate_next() { vrrp_validate "$program"; }
+
+# COMMAND… The mask keeps an update of keepalived from starting it.
+vrrp_masked() (
+  trap 'systemctl unmask --runtime -- "$keepalived_unit"' EXIT
+  systemctl mask --runtime -- "$keepalived_unit"
+  "$@"
+)
+
+# [PROGRAM]. keepalived's test also fails for warnings. Those with which it is running now do not count.
 vrrp_validate() (
   [ -s "$config_file" ] || die "$config_file is missing or empty."
-  path=$(service_property ExecStart "$keepalived_unit" | sed -n 's/^{ path=\([^ ]*\/keepalived\) .*/\1/p')
+  path=${1:-$(vrrp_program)}
   identity=$(pid=$(service_pid "$keepalived_unit") && process_option "$pid" -i --config-id) || true
   help=$(run_trusted "${path:=keepalived}" --help 2>&1) || true
   case $help in *--use-file*) ;; *) fail_unknown "$path does not run. $help" ;; esac
@@ -238,13 +252,15 @@ proxy_facts() (
   if [ "$name" = nginx ]; then nginx_certificates; else haproxy_certificates; haproxy_routes | awk '$3 == "stats" { print "stats=" $2 }'; fi
 )
 
-# PROGRAM. A deb file's revision counts, because security updates change nothing else. Only HAProxy reports it.
+# PROGRAM. A deb file's revision counts, because security updates change nothing else. The program may not know all of it.
 proxy_version() (
   version=$(run_trusted "$1" -v 2>&1 | sed -n 's/^HA-\{0,1\}Proxy version \([^ ]*\).*/\1/p; s/^nginx version: [^/]*\/\([^ ]*\).*/\1/p')
-  case ${installed_by:-deb}:${program##*/} in
-    deb:nginx*)
-      [ "$(stat -Lc %d:%i "$1")" != "$(stat -Lc %d:%i "$program")" ] ||
-        version=$(dpkg-query --show --showformat '${Version}' -- "${packages%% *}") ;;
+  case ${installed_by:-deb}:${packages-} in
+    deb:?*)
+      # shellcheck disable=SC3013 # every shell has -ef
+      if [ "$1" -ef "$program" ] && packaged=$(dpkg-query --show --showformat '${Version}' -- "${packages%% *}"); then
+        case ${packaged#*:} in "${version:-none}"*) version=$packaged ;; esac
+      fi ;;
     deb:*) ;;
     *) version=${version%%-*} ;;
   esac

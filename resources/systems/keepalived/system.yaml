@@ -6,6 +6,9 @@ title: HAProxy or nginx with keepalived
 ssh: {sudo: true}
 service: haproxy
 package: {kind: [deb, rpm], running-version: ~}
+components:
+  proxy: {}
+  keepalived: {package: 'package_of "$(vrrp_program)"', procedure: keepalived-update-keepalived}
 
 settings:
   - {id: port, title: Port on which the proxy responds (one for all virtual addresses or one for each), default: "80"}
@@ -126,6 +129,7 @@ poll:
                   ($asked[] | select($owned != [] and .state == "declines")
                    | "Whether \(.address) serves is not verified: the proxy accepts only certain requests. Give the setting http-host or http-path.")],
        version: (.proxy.text | scan("\\S+") // null),
+       components: {keepalived: (.vrrp.text | scan("Keepalived v(\\S+)")[0] // null)},
        leader: $owner,
        owns: ($owned | sort),
        cluster: $all[0].address,
@@ -231,7 +235,7 @@ actions:
       [ "$running" = "$installed" ] || die "A restart would change $unit from $running to $installed. Use keepalived-upgrade."
     check-timeout: 5 s
 
-  secure-version: {run: secure_proxy, takes-node-away: false, repeatable: true}
+  secure-version: {run: secure_proxy, takes-node-away: false, repeatable: true, parallel: true}
 
   # On an owner, this hands the addresses over. On a standby, it keeps them away during the work.
   stop-keepalived:
@@ -272,12 +276,20 @@ actions:
 
   replace-certificates: {run: certificates_replace proxy_reload proxy_serves}
 
-  # The mask keeps an update of keepalived from starting it.
-  patch-os:
-    run: |
-      trap 'systemctl unmask --runtime -- "$keepalived_unit"' EXIT
-      systemctl mask --runtime -- "$keepalived_unit"
-      patch_os $packages
+  patch-os: {run: vrrp_masked patch_os $packages}
+
+  download-keepalived:
+    run: updates_download; try_downloaded "$(vrrp_program)" vrrp_validate_next
+    takes-node-away: false
+    repeatable: true
+    parallel: true
+  update-keepalived:
+    updates: |
+      vrrp_is_current || echo restart=yes
+      list_changes_to "$version" "$(package_of "$(vrrp_program)")"
+    run: vrrp_masked updates_install
+    repeatable: true
+  keepalived-is-current: {check: 'vrrp_is_current || die "keepalived does not run the installed program."', check-timeout: 10 s}
 
 procedures:
   all:
@@ -295,6 +307,7 @@ procedures:
   upgrade:
     title: Upgrade the proxy on the keepalived hosts
     undo: The proxy keeps no data. The upgrade can be rolled back at any time.
+  repository-upgrade: {title: Upgrade the proxy from a repository}
   restart: {title: "Restart the proxy and keepalived, one node at a time", use: {prepare: same-version-on-disk}}
   patch-os: {title: Patch the operating system of the keepalived hosts and reboot, use: {prepare: same-version-on-disk}}
   move-role:

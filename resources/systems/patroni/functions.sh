@@ -759,14 +759,28 @@ postgres_is_current() (
   echo "PostgreSQL $running is running."
 )
 
-postgres_updates() (
-  { [ "$installed_by" != container ] && patroni_read && origin=$(package_owner "$bin/postgres"); } ||
+postgres_package() (
+  { [ "$installed_by" != container ] && patroni_read && package_of "$bin/postgres"; } ||
     die "PostgreSQL was not installed from a deb or rpm package on this host."
+)
+
+# With -C, the server reads its configuration and exits.
+postgres_try_next() (
+  patroni_read || die "$config_file names no data folder that contains a database."
+  settings_folder=$folder
+  try_downloaded "$bin/postgres" postgres_reads_settings
+)
+
+postgres_reads_settings() (cd / && run_as "$owner" "$program" -D "$settings_folder" -C port)
+
+postgres_updates() (
+  server=$(postgres_package) && patroni_read || exit
   postgres_is_current >/dev/null 2>&1 || echo restart=yes
-  facts=$(list_updates_of "${origin#* }") || { printf '%s\n' "$facts" | grep '^stale='; exit 1; }
+  [ -z "${version-}" ] || { list_changes_to "$version" "$server"; exit; }
+  facts=$(list_updates_of "$server") || { printf '%s\n' "$facts" | grep '^stale='; exit 1; }
   printf '%s\n' "$facts"
   # On Red Hat's systems, the package has the same name in every major version.
-  next=$(printf '%s\n' "$facts" | awk -v name="ready=${origin#* }" '$1 == name { sub(/.*:/, "", $3); print $3 }')
+  next=$(printf '%s\n' "$facts" | awk -v name="ready=$server" '$1 == name { sub(/.*:/, "", $3); print $3 }')
   case $next in '' | "$(cat "$data/PG_VERSION")".*) ;; *) die "The repository offers PostgreSQL $next, which is another major version." ;; esac
 )
 

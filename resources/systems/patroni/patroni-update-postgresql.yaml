@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 format: 1
 id: patroni-update-postgresql
-title: Update PostgreSQL to its latest minor release
+title: Update PostgreSQL to a newer minor release
 system: patroni
 source: {document: PostgreSQL documentation, section: "Log-Shipping Standby Servers, Planning"}
 needs-package: false
@@ -13,6 +13,7 @@ users:
 undo: A minor release keeps the format of the data. To go back, install the former versions that the report lists.
 stabilisation: $stabilisation
 parameters:
+  - {id: version, type: text, title: Version to install (empty for the one that each host prefers), default: ""}
   - {id: stabilisation, type: duration, title: How long a node must stay healthy before the next one starts (at least 10 s), default: 1 min}
   - {id: wait-for-transactions, type: flag, title: Wait for long transactions instead of aborting them, default: false}
   - {id: update-extensions, type: flag, title: Update the extensions in every database afterwards, default: false}
@@ -20,7 +21,7 @@ steps:
   - on-nodes:
       kinds: [member, database, delayed, delayed-database]
       steps:
-        - {do: run, action: download-updates, title: Download the updates, expected: 30 s, limit: 60 min}
+        - {do: run, action: download-postgresql, title: Download and try the new version, expected: 30 s, limit: 60 min}
   - each:
       kinds: [member, database, delayed, delayed-database]
       steps:

@@ -6,6 +6,16 @@ title: PostgreSQL with Patroni
 ssh: {sudo: true}
 service: patroni
 package: {kind: [deb, rpm, pip]}
+components:
+  patroni: {title: Patroni, procedure: patroni-upgrade-repository}
+  postgresql:
+    title: PostgreSQL
+    package: postgres_package
+    procedure: patroni-update-postgresql
+    series: major
+    other-series: >-
+      Quorate does not change PostgreSQL's major version, because a replica cannot follow a primary of another one. Use pg_upgrade
+      or logical replication
 
 settings:
   - {id: endpoint, title: URL of Patroni's REST API on each node, default: "http://127.0.0.1:8008"}
@@ -184,6 +194,7 @@ poll:
        figures: [{title: "Connections", value: $sql.Clients, of: $sql.Limit},
                  {title: "Replication lag", value: (if $leader.name and $status.state == "running" and ($strayed | not) then $lag else null end), unit: "bytes"}],
        version: $status.patroni.version,
+       components: {postgresql: (($status.server_version | numbers | select(. >= 100000) | "\(. / 10000 | floor).\(. % 10000)") // null)},
        leader: ($leads or $orphan),
        kind: (if $leads | not then null elif $hasEtcd then "member" else "database" end),
        roles: [(select($database == null and $status.role == "replica" and ($delayed | not)) | "replica in sync"), (select($health == "true") | "etcd member")],
@@ -522,6 +533,11 @@ actions:
     run: patch_os $(patroni_packages)
 
   no-long-transactions: {check: patroni_read && postgres_no_long_transactions, check-timeout: 5 min}
+  download-postgresql:
+    run: updates_download; postgres_try_next
+    takes-node-away: false
+    repeatable: true
+    parallel: true
   update-postgresql:
     updates: postgres_updates
     run: |
@@ -540,6 +556,7 @@ actions:
     takes-node-away: false
     repeatable: true
 
+  # An operator's own procedure may name these two.
   download-from-repository:
     title: Download the package
     run: repository_download "$version" $packages
@@ -574,13 +591,8 @@ procedures:
       - {from: ">=3.0.0 <4.0.0", to: ">=3.0.0 <4.0.0"}
       - {from: ">=3.1.0 <5.0.0", to: ">=4.0.0 <5.0.0"}
     undo: PostgreSQL's version and data do not change, so the upgrade can be rolled back at any time.
-  upgrade-repository:
-    like: upgrade
-    title: Upgrade Patroni from a repository
-    needs-package: false
-    target: $version
-    parameters: [{id: version, type: text, title: "Version of the Patroni package to install, such as 4.0.7-3"}]
-    use: {prepare: download-from-repository, install: install-from-repository}
+  repository-upgrade: ~
+  upgrade-repository: {like: repository-upgrade, title: Upgrade Patroni from a repository}
   restart:
     title: Restart Patroni and PostgreSQL, one node at a time
     kinds: [member, database, delayed, delayed-database]

@@ -3,14 +3,10 @@
 
 #include "core/base/PlainFile.h"
 #include "core/service/alert/Metrics.h"
+#include "core/service/alert/UpdateWatch.h"
 #include "core/service/cluster/KnownClusters.h"
 
 namespace quorate::ctl {
-namespace {
-
-constexpr Millis kUpdatesInterval = std::chrono::hours(1); ///< docs/limits.md
-
-} // namespace
 
 MetricsFile::MetricsFile(service::Services& services, QString path, QObject* parent)
     : QObject(parent)
@@ -18,21 +14,6 @@ MetricsFile::MetricsFile(service::Services& services, QString path, QObject* par
     , m_path(std::move(path))
     , m_backups(services.clusters(), services.clock(), services.home())
 {}
-
-const UpdateSurvey& MetricsFile::updatesOf(const service::ClusterStatus& status)
-{
-    const TimePoint now = m_services.clock().now();
-    Updates& known = m_updates[status.identity.id];
-    if (now >= known.dueAt && status.connection == service::ConnectionState::Connected
-        && !m_services.runs().activeRun(status.identity.id)) {
-        known.dueAt = now + kUpdatesInterval;
-        deliver(m_services.upgrades().updates(status.identity.id, false), this,
-                [&known](const Result<UpdateSurvey>& survey) {
-                    known.survey = survey.value_or(UpdateSurvey());
-                });
-    }
-    return known.survey;
-}
 
 Result<void> MetricsFile::write()
 {
@@ -43,7 +24,7 @@ Result<void> MetricsFile::write()
         const service::StatusPtr status = registry.service(id)->status();
         const auto* backups = m_backups.of(id);
         clusters.push_back({service::distinctName(registry, status->identity), status,
-                            updatesOf(*status),
+                            m_services.updates().of(id),
                             backups != nullptr ? *backups : std::vector<product::Backup>()});
     }
     return savePlainFile(m_path, service::metricsText(clusters, *m_services.certificates().board(),

@@ -14,16 +14,9 @@ public:
     [[nodiscard]] Result<void> write();
 
 private:
-    struct Updates {
-        UpdateSurvey survey{};
-        TimePoint dueAt{};
-    };
-    const UpdateSurvey& updatesOf(const service::ClusterStatus& status);
-
     service::Services& m_services;
     QString m_path;
     service::LastBackups m_backups;
-    std::map<ClusterId, Updates> m_updates;
 };
 
 } // namespace quorate::ctl

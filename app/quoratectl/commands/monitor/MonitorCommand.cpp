@@ -70,6 +70,9 @@ void monitor(Session& session)
     services.setPrompter({}); // nobody is there to answer
     service::Alerts& alerts = services.alerts();
     alerts.reportResolved();
+    if (session.arguments().has("--alert-updates")) {
+        alerts.reportUpdates();
+    }
     const auto started = setUpAlerts(session, alerts).and_then([&session] {
         return session.arguments().has("--metrics") ? keepWritingMetrics(session) : Result<void>();
     });
@@ -98,6 +101,8 @@ Commands monitorCommands()
              "",
              Text::tr("Watch all connected clusters and send alerts until stopped"),
              {{"--metrics", "FILE", Text::tr("keep writing Prometheus metrics to this file")},
+              {"--alert-updates", "",
+               Text::tr("also alert on new versions, security updates and needed reboots")},
               kDatabaseOption},
              inSession(monitor)}};
 }

@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Commands.h"
 #include "core/product/UpdateBoard.h"
+#include "core/product/VersionOffers.h"
 
 #include <algorithm>
 
@@ -29,6 +30,49 @@ QJsonObject hostUpdatesJson(const HostUpdates& host, TimePoint now)
             {QStringLiteral("problem"), product::doubtAbout(host, now).english()}};
 }
 
+QJsonArray componentsJson(const UpdateSurvey& survey)
+{
+    QJsonArray list;
+    for (const product::VersionOffer& offer : product::versionOffers(survey)) {
+        list.append(QJsonObject{
+            {QStringLiteral("id"), offer.component.id},
+            {QStringLiteral("package"), offer.package},
+            {QStringLiteral("installed"), QJsonArray::fromStringList(offer.installed)},
+            {QStringLiteral("available"),
+             offer.problem.isEmpty() ? QJsonValue(QJsonArray::fromStringList(offer.available))
+                                     : QJsonValue()},
+            {QStringLiteral("latest"),
+             offer.latest().isEmpty() ? QJsonValue() : QJsonValue(offer.latest())},
+            {QStringLiteral("problem"), offer.problem.english()}});
+    }
+    return list;
+}
+
+void printVersionOffers(const UpdateSurvey& survey)
+{
+    std::vector<TextList> rows;
+    TextList notes;
+    for (const product::VersionOffer& offer : product::versionOffers(survey)) {
+        const Text none = offer.problem.isEmpty() ? Text::tr("None") : Text::tr("Unknown");
+        rows.push_back(
+            {offer.component.id, offer.package, offer.installed.join(QStringLiteral(", ")),
+             offer.available.isEmpty() ? none : Text(offer.available.join(QStringLiteral(", ")))});
+        notes.append(offer.problem);
+        for (const auto& [version, nodes] : offer.lacking) {
+            notes.append(Text::tr("The repositories of %1 do not offer %2 %3")
+                             .arg(Text::list(nodes), offer.package, version));
+        }
+    }
+    notes.removeAll(Text());
+    if (!rows.empty()) {
+        print({});
+        printTable({Text::tr("COMPONENT"), Text::tr("PACKAGE"), Text::tr("INSTALLED"),
+                    Text::tr("AVAILABLE")},
+                   rows);
+        std::ranges::for_each(notes, print);
+    }
+}
+
 QJsonObject updateSurveyJson(const UpdateSurvey& survey, TimePoint now)
 {
     QJsonArray hosts;
@@ -46,6 +90,7 @@ QJsonObject updateSurveyJson(const UpdateSurvey& survey, TimePoint now)
     }
     return {{QStringLiteral("sentence"), product::updatesSentence(survey, now).english()},
             {QStringLiteral("hosts"), hosts},
+            {QStringLiteral("components"), componentsJson(survey)},
             {QStringLiteral("updates"), updatesJson(product::pendingUpdates(survey))},
             {QStringLiteral("differences"), differences}};
 }
@@ -62,6 +107,10 @@ void printUpdateSurvey(const UpdateSurvey& survey, TimePoint now)
             print(Text::tr("%1 needs a reboot. %2").arg(host.node.value, *host.rebootReason));
         }
     }
+    if (const Text age = product::patchNews(survey, now).ageText(now); !age.isEmpty()) {
+        print(Text::sentences({age}));
+    }
+    printVersionOffers(survey);
     print({});
     printTable({Text::tr("HOST"), Text::tr("PRODUCT"), Text::tr("OPERATING SYSTEM"),
                 Text::tr("UPDATES"), Text::tr("REBOOT")},
@@ -113,7 +162,8 @@ Commands updatesCommands()
     return {
         {"updates",
          "",
-         Text::tr("List each host's pending updates, and the differences between hosts"),
+         Text::tr(
+             "List the available versions, each host's pending updates, and their differences"),
          {{"--refresh", "",
            Text::tr("refresh the package indexes first (exit code 3 if that fails on a host)")}},
          inSession(listUpdates)}};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/host/Answers.h"
 
+#include "core/base/ShellQuote.h"
 #include "core/domain/HostNotes.h"
 #include "core/system/Jq.h"
 
@@ -96,6 +97,11 @@ QJsonObject Answer::toJson() const
             {QStringLiteral("json"), systems::losslessJson(text)}};
 }
 
+QByteArray answerStage(const QByteArray& marker, const QByteArray& name, const QString& script)
+{
+    return " | q_answer " + marker + ' ' + name + ' ' + shellQuote(script) + " | q_errors";
+}
+
 PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
 {
     PollOutput poll;
@@ -124,6 +130,10 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
             poll.pulse = body;
         } else if (name == QLatin1String(".runs")) {
             poll.runs = body;
+        } else if (name == QLatin1String(".hooks")) {
+            poll.hooks = QString::fromUtf8(body).trimmed();
+        } else if (name == QLatin1String(".package")) {
+            poll.packageVersion = QString::fromUtf8(body).section(u'\n', 0, 0);
         } else if (name == QLatin1String(".cost")) {
             poll.cost = processorTime(body);
         } else if (name == QLatin1String(".disk")) {

@@ -32,8 +32,13 @@ struct PollOutput {
     Millis cost{0};     ///< processor time on the host
     QByteArray runs{};  ///< the output of q_runs
     std::vector<Condition> notes{};
+    QString hooks{};          ///< as in kHooksFact
+    QString packageVersion{}; ///< as in kPackageVersionFact
 };
 
+/// Continues a pipeline of answers.
+[[nodiscard]] QByteArray answerStage(const QByteArray& marker, const QByteArray& name,
+                                     const QString& script);
 /// Splits the output of q_answer and q_facts (resources/node/session.sh).
 [[nodiscard]] PollOutput parsePoll(const QByteArray& output, const QByteArray& marker);
 

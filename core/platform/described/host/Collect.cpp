@@ -36,8 +36,7 @@ Async<PollOutput> askShell(Hosts& hosts, const NodeId& node, const Questions& qu
     for (const auto& [name, answer] : questions) {
         if (!answer.isRequest) {
             commands.append(systems::unlinked(answer.text).first.trimmed());
-            script +=
-                " | q_answer " + marker + ' ' + name.toLatin1() + ' ' + shellQuote(answer.text);
+            script += answerStage(marker, name.toLatin1(), answer.text);
         }
     }
     if (!pulse.isEmpty()) {

@@ -61,7 +61,12 @@ Hosts::Hosts(const PlatformRequest& request, Connections& connections)
                 return own;
             }
         }
-        return systems::settingVariables(*definition, file().settings);
+        return systems::settingVariables(*definition, file().settings)
+            .and_then([&](const Variables& all) {
+                return systems::rulesWith(*definition, file().settings).map([&all](const auto&) {
+                    return all;
+                });
+            });
     });
     m_definition = variables ? *request.definition : m_definition;
     m_discoverer = std::make_unique<Discoverer>(*this, m_request);

@@ -2,7 +2,9 @@
 #include "core/platform/described/poll/Poller.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/domain/Hooks.h"
 #include "core/domain/HostName.h"
+#include "core/domain/PackageVersion.h"
 #include "core/platform/described/host/Collect.h"
 #include "core/platform/described/host/Discoverer.h"
 #include "core/platform/described/host/Secrets.h"
@@ -23,6 +25,21 @@ Trial withHostName(Trial trial, const QString& name)
         }
     }
     return trial;
+}
+
+void addHostFacts(Observation& seen, const PollOutput& poll)
+{
+    auto& facts = seen.self.facts;
+    if (!poll.facts.bootId.isEmpty()) {
+        facts[kMachineFact.toString()] =
+            QStringList{poll.machine, poll.facts.hostName, poll.facts.bootId}.join(u' ');
+    }
+    if (!poll.hooks.isEmpty()) {
+        facts[kHooksFact] = poll.hooks;
+    }
+    if (isPackageVersion(poll.packageVersion) && kindOf(seen.cluster.kinds, seen.node).isUpgraded) {
+        facts[kPackageVersionFact] = poll.packageVersion;
+    }
 }
 
 LifeSigns lifeSignsIn(const QByteArray& output)
@@ -166,10 +183,7 @@ Async<Trial> Poller::poll(const NodeId& node)
                             })};
                 if (trial.observation) {
                     trial.observation->observedAt = at;
-                    if (!facts.bootId.isEmpty()) {
-                        trial.observation->self.facts[kMachineFact.toString()] =
-                            QStringList{poll.machine, facts.hostName, facts.bootId}.join(u' ');
-                    }
+                    addHostFacts(*trial.observation, poll);
                     trial.observation->cluster.proofMissing = m_observer.proofMissing();
                     m_observer.restoreTexts(*trial.observation);
                     std::ranges::copy(poll.notes,

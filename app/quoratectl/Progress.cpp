@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Progress.h"
+
+#include "app/quoratectl/Output.h"
+#include "core/base/Time.h"
+
+namespace quorate::ctl {
+namespace {
+
+constexpr Millis kProgressTick{200};
+constexpr Millis kQuietMax{1200}; ///< leaves room below the promised two seconds
+
+} // namespace
+
+Progress::Progress(bool isSilent)
+    : m_isSilent(isSilent)
+{
+    m_timer.callOnTimeout([this] { tick(); });
+}
+
+void Progress::announce(const Text& work)
+{
+    show(work);
+    m_fillsSilence = true;
+    if (!m_isSilent && !showTransient(work)) {
+        printError(Text::layout("%1…").arg(work));
+    }
+}
+
+void Progress::show(const Text& work)
+{
+    m_fillsSilence = false;
+    if (m_isSilent || work == std::exchange(m_work, work)) {
+        return;
+    }
+    m_elapsed.start();
+    showTransient(work);
+    work.isEmpty() ? m_timer.stop() : m_timer.start(kProgressTick);
+}
+
+void Progress::tick()
+{
+    const auto waited = std::chrono::ceil<Seconds>(Millis(m_elapsed.elapsed()));
+    const Text line = Text::layout("%1 (%2)").arg(m_work, toDurationText(waited));
+    if (!showTransient(line) && m_fillsSilence && timeSinceOutput() >= kQuietMax) {
+        printError(line);
+    }
+}
+
+} // namespace quorate::ctl

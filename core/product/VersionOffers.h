@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Result.h"
+#include "core/domain/Updates.h"
+
+namespace quorate::product {
+
+inline constexpr QLatin1String kLatest("latest");
+
+/// What the hosts' repositories offer for one component. All versions are those of its package.
+struct VersionOffer {
+    Component component{};
+    QString package{};
+    PackageFormat format = PackageFormat::Deb;
+    QStringList installed{}; ///< oldest first, as in the other lists
+    QStringList available{}; ///< every host can get them; they upgrade one, and downgrade none
+    std::map<QString, QStringList>
+        lacking{};  ///< newer versions, and the hosts that cannot get them
+    Text problem{}; ///< why nothing is known; empty: the lists hold
+
+    /// The newest available version of the installed series; may be empty.
+    [[nodiscard]] QString latest() const;
+    /// The newest available version, if it belongs to another series; may be empty.
+    [[nodiscard]] QString beyondSeries() const;
+    /// "etcd 3.5.16-4 is available"; empty if nothing is.
+    [[nodiscard]] Text sentence() const;
+};
+
+/// In the order of the components.
+[[nodiscard]] std::vector<VersionOffer> versionOffers(const UpdateSurvey& hosts);
+
+/// The package version that `wanted` stands for, which may be the installed one. Errors:
+/// "updates-unknown", "other-series", "package-not-newer", "version-not-available".
+[[nodiscard]] Result<QString> chooseVersion(const VersionOffer& offer, const QString& wanted);
+
+} // namespace quorate::product

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/plan/RepositoryUpgrade.h"
+
+#include "core/procedure/plan/Revisions.h"
+#include "core/product/VersionOffers.h"
+#include "core/service/plan/Patching.h"
+#include "core/service/shared/Sharers.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+using procedure::kVersionParameter;
+
+constexpr QLatin1String kDownloadVersion("download-version"); // resources/standard/package.yaml
+
+Text otherComponentsAdvice(const Components& components, const QString& chosen)
+{
+    QStringList ids;
+    std::ranges::transform(components, std::back_inserter(ids), &Component::id);
+    ids.removeAll(chosen);
+    return ids.isEmpty() ? Text()
+                         : Text::tr("You can choose these components: %1",
+                                    "You can choose the component %1", ids.size())
+                               .arg(Text::list(ids));
+}
+
+Result<ProcedureId> procedureForComponent(const Components& components, const QString& name,
+                                          const ProcedureLibrary& library, ClusterService& cluster)
+{
+    const bool isMain =
+        name.isEmpty()
+        || std::ranges::any_of(cluster.platform().capabilities().hosts, [&name](const auto& host) {
+               const auto unit = host.second.variables.find(QStringLiteral("unit"));
+               return unit != host.second.variables.end() && unit->second == name;
+           });
+    auto found = std::ranges::find(components, name.toLower(), &Component::id);
+    found = found == components.end() && isMain ? components.begin() : found;
+    if (found == components.end() && !components.empty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("component-unknown"),
+                    Text::tr("This system has no component \"%1\"").arg(name),
+                    otherComponentsAdvice(components, {}));
+    }
+    if (found == components.end()
+        || (library.find(found->procedure) == nullptr
+            && !library.invalid.contains(found->procedure))) {
+        return fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                    Text::tr("This system cannot be upgraded from a repository"),
+                    Text::tr("Upgrade it from a package file"));
+    }
+    return found->procedure;
+}
+
+/// The index of the component that the procedure upgrades from a repository.
+std::optional<std::size_t> componentUpgradedBy(const procedure::Procedure& procedure,
+                                               const Components& components)
+{
+    for (const procedure::Block& block : procedure.blocks) {
+        for (const procedure::StepTemplate& step : block.steps) {
+            if (commandIn(step.act) != nullptr && commandIn(step.act)->action == kDownloadVersion
+                && !components.empty()) {
+                return 0;
+            }
+        }
+    }
+    const auto found = std::ranges::find(components, procedure.id, &Component::procedure);
+    return found == components.end() || found == components.begin()
+               ? std::nullopt
+               : std::optional(std::size_t(found - components.begin()));
+}
+
+QString versionAskedFor(const PlanRequest& request, const procedure::Procedure& procedure)
+{
+    if (!request.to.isEmpty()) {
+        return request.to;
+    }
+    if (request.parameters.contains(kVersionParameter)) {
+        return request.parameters.at(kVersionParameter);
+    }
+    const auto spec =
+        std::ranges::find(procedure.parameters, kVersionParameter, &procedure::ParameterSpec::id);
+    return spec == procedure.parameters.end() ? QString() : spec->defaultValue;
+}
+
+/// Pins the packages of the hosts that do not run the version yet.
+Result<ResolvedRequest> withPinnedPackages(ResolvedRequest resolved, const UpdateSurvey& hosts,
+                                           const QString& idleCode, TimePoint now)
+{
+    auto updates = installableUpdates(hosts, now);
+    if (!updates) {
+        updates.error().cure = Text::tr("Correct this, or upgrade from a package file");
+        return fail(updates.error());
+    }
+    for (const HostUpdates& host : hosts) {
+        if (!updates->at(host.node).empty() || host.needsRestart) {
+            resolved.request.updates[host.node] = updates->at(host.node);
+        }
+    }
+    if (!resolved.request.updates.empty()) {
+        return resolved;
+    }
+    TextList parts{Text::tr("Every node already runs %1").arg(resolved.request.to)};
+    std::ranges::transform(resolved.notices, std::back_inserter(parts),
+                           &procedure::PlanWarning::text);
+    return fail(ErrorKind::Precondition, idleCode, Text::sentences(parts));
+}
+
+struct VersionLookup {
+    const Context& context;
+    ClusterService& cluster;
+    PlanRequest request;
+    Components components;
+    std::size_t component = 0;
+    QString wanted;
+
+    [[nodiscard]] Result<ResolvedRequest> choose(const UpdateSurvey& hosts) const
+    {
+        const std::vector<product::VersionOffer> offers = product::versionOffers(hosts);
+        if (offers.size() <= component) {
+            return fail(ErrorKind::Precondition, QStringLiteral("nodes-unknown"),
+                        Text::tr("No nodes are known in this cluster"));
+        }
+        const product::VersionOffer& offer = offers[component];
+        auto version = product::chooseVersion(offer, wanted);
+        if (!version) {
+            if (version.error().code == u"version-not-available" && component == 0) {
+                version.error().cure = Text::join(
+                    {version.error().cure, otherComponentsAdvice(components, offer.component.id)},
+                    ". ");
+            }
+            return fail(version.error());
+        }
+        ResolvedRequest resolved{request};
+        resolved.request.to = resolved.request.parameters[kVersionParameter] = *version;
+        if (wanted == product::kLatest && !offer.beyondSeries().isEmpty()) {
+            resolved.notices.push_back({QStringLiteral("newer-series"), Severity::Info,
+                                        Text::tr("%1 is available too, but belongs to a newer "
+                                                 "series. To install it, ask for it by its number.")
+                                            .arg(offer.beyondSeries())});
+        }
+        return resolved;
+    }
+
+    [[nodiscard]] Async<ResolvedRequest> resolve(const UpdateSurvey& hosts) const
+    {
+        const Result<ResolvedRequest> chosen = choose(hosts);
+        if (!chosen || component > 0) {
+            return ready<ResolvedRequest>(chosen);
+        }
+        UpdateActions actions;
+        for (const HostUpdates& host : hosts) {
+            actions[host.node] = kDownloadVersion;
+        }
+        // Released scripts know the first code.
+        const QLatin1String idleCode(request.to.isEmpty() ? "package-not-newer" : "up-to-date");
+        return andThen(askForUpdates(context, cluster, actions, false,
+                                     {{kVersionParameter, chosen->request.to}}),
+                       [chosen, idleCode, clock = context.clock](const UpdateSurvey& changes) {
+                           return withPinnedPackages(*chosen, changes, idleCode, clock->now());
+                       });
+    }
+};
+
+} // namespace
+
+Async<ResolvedRequest> resolveVersion(const Context& context, const ProcedureLibrary& library,
+                                      ClusterService& cluster, PlanRequest request)
+{
+    const systems::DefinitionPtr definition = cluster.platform().definition();
+    const Components components = definition ? definition->components : Components();
+    if (!request.to.isEmpty() && request.procedure.isEmpty()) {
+        const auto id = procedureForComponent(components, request.component, library, cluster);
+        if (!id) {
+            return ready<ResolvedRequest>(fail(id.error()));
+        }
+        request.procedure = *id;
+    }
+    const procedure::Procedure* procedure = library.find(request.procedure);
+    if (procedure == nullptr || request.saved) {
+        return ready<ResolvedRequest>(ResolvedRequest{request});
+    }
+    const auto component = componentUpgradedBy(*procedure, components);
+    const QString wanted = versionAskedFor(request, *procedure).trimmed();
+    if (!component || wanted.isEmpty()) {
+        if (!request.to.isEmpty()) { // planning refuses it if the procedure has no such parameter
+            request.parameters[procedure->targetFrom.isEmpty() ? kVersionParameter
+                                                               : procedure->targetFrom] =
+                std::exchange(request.to, {});
+        }
+        return ready<ResolvedRequest>(ResolvedRequest{request});
+    }
+    const VersionLookup lookup{context, cluster, request, components, *component, wanted};
+    const auto resolved =
+        andThen(askForVersions(context, cluster, !cluster.status()->readOnly),
+                [lookup](const UpdateSurvey& hosts) { return lookup.resolve(hosts); });
+    return andThen(resolved, [&context, &cluster](const ResolvedRequest& whole) {
+        // The status has aged while the indexes were refreshed.
+        return andThen(refreshSharers(context, cluster),
+                       [whole](const StatusPtr&) { return Result<ResolvedRequest>(whole); });
+    });
+}
+
+} // namespace quorate::service

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/plan/UpgradeServiceImpl.h"
+
+namespace quorate::service {
+
+using UpdateActions = std::map<NodeId, QString>;
+
+/// Runs the `updates` script of an action on each host, with these further variables. Never
+/// succeeds once the cluster is gone.
+[[nodiscard]] Async<UpdateSurvey> askForUpdates(const Context& context, ClusterService& cluster,
+                                                const UpdateActions& actions, bool refreshesIndex,
+                                                const Variables& more = {});
+/// The packages of every component, on each host that is upgraded.
+[[nodiscard]] Async<UpdateSurvey> askForVersions(const Context& context, ClusterService& cluster,
+                                                 bool refreshesIndex);
+/// Implements UpgradeService::updates.
+[[nodiscard]] Async<UpdateSurvey> surveyUpdates(const Context& context, ClusterService& cluster,
+                                                bool refreshesIndex);
+
+} // namespace quorate::service

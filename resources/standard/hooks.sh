@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Running the operator's hooks (docs/guide/hooks.md). q_hooks in resources/node/session.sh lists them.
+# shellcheck shell=sh disable=SC2154 # core/service/change/HostHooks.cpp sets the variables
+
+# PATH…
+hooks_are_protected() (
+  [ "$(id -u)" = 0 ] || die "Hooks run as root, but this system definition does not use sudo."
+  for path; do
+    owner=$(path_owner "$path") || exit
+    [ "$owner" = 0 ] || die "The user $(id -nu "$owner" 2>/dev/null || echo "$owner") can change $path. Make it writable only by root."
+    # Anyone could add a file to a folder with the sticky bit.
+    [ -z "$(find -H "${path%/*}" -prune -perm -002)" ] || die "Several users can change ${path%/*}. Make it writable only by root."
+  done
+)
+
+check_hooks() (
+  set +f
+  for file in /etc/quorate/hooks/before-node.d/* /etc/quorate/hooks/after-node.d/*; do
+    [ ! -f "$file" ] || [ ! -x "$file" ] || hooks_are_protected "$file" || exit
+  done
+)
+
+# Runs $q_hook, without Quorate's variables and secrets. $q_hook_task asks for a cleanup task until $q_hook_last has run.
+hook_run() (
+  hook_seconds=300 grace_seconds=10
+  due=$QUORATE_DIR/after-node-due file=/etc/quorate/hooks/$q_hook status=0
+  case $q_hook in
+    '') check_hooks ;;
+    *) hooks_are_protected "$file" ;;
+  esac || exit
+  case ${q_hook_task-}:$q_hook_last in yes:after-*)
+    : >"$due"
+    cleanup_task "$due" "The after-node hooks have not run. Run them when the node is healthy, then delete $due" ;;
+  esac
+  [ -n "$q_hook" ] || exit 0
+  env -i PATH="$PATH" HOME="$HOME" LANG=C.UTF-8 QUORATE_NODE="$node" QUORATE_CLUSTER="$q_hook_cluster" \
+    QUORATE_ACTION="$q_hook_action" timeout -k "$grace_seconds" "$hook_seconds" "$file" || status=$?
+  case $status in
+    0) [ "$q_hook" != "$q_hook_last" ] || rm -f "$due" ;;
+    124 | 137) die "$file did not finish within $hook_seconds s." ;;
+    *) exit "$status" ;;
+  esac
+)
