@@ -1500,6 +1500,30 @@
         <source>%1 (not monitored for %2)</source>
         <translation>%1 (%2 lang nicht überwacht)</translation>
     </message>
+    <message>
+        <source>Show updates</source>
+        <translation>Updates anzeigen</translation>
+    </message>
+    <message>
+        <source>new version</source>
+        <translation>neue Version</translation>
+    </message>
+    <message>
+        <source>%1 security</source>
+        <translation>%1 Sicherheit</translation>
+    </message>
+    <message>
+        <source>reboot</source>
+        <translation>Neustart</translation>
+    </message>
+    <message>
+        <source>%1 pending</source>
+        <translation>%1 ausstehend</translation>
+    </message>
+    <message>
+        <source>Updates</source>
+        <translation>Updates</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -12623,10 +12647,6 @@
         <translation>keine Farben verwenden</translation>
     </message>
     <message>
-        <source>log more detail, and copy the log to standard error</source>
-        <translation>ausführlicher protokollieren und das Protokoll auch auf die Standardfehlerausgabe schreiben</translation>
-    </message>
-    <message>
         <source>show help</source>
         <translation>Hilfe anzeigen</translation>
     </message>
@@ -13813,10 +13833,6 @@
         <translation>TITEL</translation>
     </message>
     <message>
-        <source>plan needs --procedure ID</source>
-        <translation>plan benötigt --procedure ID</translation>
-    </message>
-    <message>
         <source>--runs and --seed must be whole numbers, and --runs must be at least 1</source>
         <translation>--runs und --seed müssen ganze Zahlen sein, --runs mindestens 1</translation>
     </message>
@@ -14587,10 +14603,6 @@
     <message>
         <source>Create a plan for this cluster</source>
         <translation>Erstellen Sie einen Plan für diesen Cluster</translation>
-    </message>
-    <message>
-        <source>Run a plan</source>
-        <translation>Einen Plan ausführen</translation>
     </message>
     <message>
         <source>the plan file</source>
@@ -19060,14 +19072,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Learner</translation>
     </message>
     <message>
-        <source>Upgrade etcd from a repository</source>
-        <translation>Upgrade von etcd aus einem Repository</translation>
-    </message>
-    <message>
-        <source>Version of the etcd package to install, such as 3.5.16-4</source>
-        <translation>Zu installierende Version des etcd-Pakets, etwa 3.5.16-4</translation>
-    </message>
-    <message>
         <source>Password of MariaDB&apos;s root user</source>
         <translation>Passwort des MariaDB-Benutzers root</translation>
     </message>
@@ -23001,10 +23005,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>HOSTS</translation>
     </message>
     <message>
-        <source>List each host&apos;s pending updates, and the differences between hosts</source>
-        <translation>Ausstehende Updates jedes Hosts und Unterschiede zwischen den Hosts auflisten</translation>
-    </message>
-    <message>
         <source>refresh the package indexes first (exit code 3 if that fails on a host)</source>
         <translation>zuerst die Paketindizes aktualisieren (Exit-Code 3, wenn das auf einem Host fehlschlägt)</translation>
     </message>
@@ -24503,14 +24503,6 @@ worker.ajp13_worker.secret=changeit</translation>
     <message>
         <source>Upgrade Patroni from a repository</source>
         <translation>Patroni aus einer Paketquelle aktualisieren</translation>
-    </message>
-    <message>
-        <source>Version of the Patroni package to install, such as 4.0.7-3</source>
-        <translation>Zu installierende Version des Patroni-Pakets, etwa 4.0.7-3</translation>
-    </message>
-    <message>
-        <source>Update PostgreSQL to its latest minor release</source>
-        <translation>PostgreSQL auf die neueste Minor-Version aktualisieren</translation>
     </message>
     <message>
         <source>A minor release keeps the format of the data. To go back, install the former versions that the report lists.</source>
@@ -26560,6 +26552,378 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>It does not start, and Patroni keeps trying, by default for 5 minutes. Its log says why. To fail over at once, run &quot;systemctl stop {detail}&quot; there; writes that no replica has are lost.</source>
         <translation>Es startet nicht, und Patroni versucht es weiter, standardmäßig 5 Minuten lang. Das Protokoll nennt den Grund. Für ein sofortiges Failover führen Sie dort „systemctl stop {detail}“ aus; Schreibvorgänge, die kein Replikat hat, gehen verloren.</translation>
     </message>
+    <message>
+        <source>Check the hooks</source>
+        <translation>Hooks prüfen</translation>
+    </message>
+    <message>
+        <source>Run the hook %1</source>
+        <translation>Hook %1 ausführen</translation>
+    </message>
+    <message>
+        <source>The after-node hooks have not run on %1</source>
+        <translation>Die after-node-Hooks wurden auf %1 nicht ausgeführt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n security updates are pending</source>
+        <comment>%n security update is pending</comment>
+        <translation>
+            <numerusform>%n Sicherheitsupdate steht aus</numerusform>
+            <numerusform>%n Sicherheitsupdates stehen aus</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The package index is %1 old</source>
+        <translation>Alter des Paketindex: %1</translation>
+    </message>
+    <message>
+        <source>No version above %1 is available on all hosts. Check their repositories</source>
+        <translation>Keine Version über %1 ist auf allen Hosts verfügbar. Prüfen Sie deren Paketquellen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %2 are available</source>
+        <comment>%1 %2 is available</comment>
+        <translation>
+            <numerusform>%1 %2 ist verfügbar</numerusform>
+            <numerusform>%1 %2 sind verfügbar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct this, or upgrade from a package file</source>
+        <translation>Beheben Sie dies, oder verwenden Sie eine Paketdatei</translation>
+    </message>
+    <message>
+        <source>The repositories of %1 do not offer %2 %3</source>
+        <translation>Die Paketquellen von %1 bieten %2 %3 nicht an</translation>
+    </message>
+    <message>
+        <source>%1 is older than the installed version, %2</source>
+        <translation>%1 ist älter als die installierte Version %2</translation>
+    </message>
+    <message>
+        <source>No host&apos;s repositories offer %1 %2</source>
+        <translation>Die Paketquellen keines Hosts bieten %1 %2 an</translation>
+    </message>
+    <message>
+        <source>Overridden</source>
+        <translation>Übergangen</translation>
+    </message>
+    <message>
+        <source>Show updates</source>
+        <translation>Updates anzeigen</translation>
+    </message>
+    <message>
+        <source>New version</source>
+        <translation>Neue Version</translation>
+    </message>
+    <message>
+        <source>Security updates</source>
+        <translation>Sicherheitsupdates</translation>
+    </message>
+    <message>
+        <source>Reboot needed</source>
+        <translation>Neustart erforderlich</translation>
+    </message>
+    <message>
+        <source>Updates unknown</source>
+        <translation>Updates unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 is not healthy, so its after-node hooks have not run</source>
+        <translation>%1 ist nicht in Ordnung, daher wurden seine after-node-Hooks nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>Correct the hook and try again, or override %1</source>
+        <translation>Korrigieren Sie den Hook und versuchen Sie es erneut, oder übergehen Sie %1</translation>
+    </message>
+    <message>
+        <source>Correct the hook, and run it on the host</source>
+        <translation>Korrigieren Sie den Hook, und führen Sie ihn auf dem Host aus</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot leave out updates</source>
+        <translation>„%1“ kann keine Updates auslassen</translation>
+    </message>
+    <message>
+        <source>Plan again without choosing among them</source>
+        <translation>Planen Sie erneut, ohne eine Auswahl zu treffen</translation>
+    </message>
+    <message>
+        <source>These security fixes are held back: %1. Upgrade the product to install its own.</source>
+        <translation>Diese Sicherheitsupdates werden zurückgehalten: %1. Die des Produkts installieren Sie mit einem Upgrade.</translation>
+    </message>
+    <message>
+        <source>These updates may be security fixes, but their repository does not say, so they stay pending: %1. Install all updates, or exclude these.</source>
+        <translation>Diese Updates könnten Sicherheitsupdates sein, aber ihre Paketquelle gibt das nicht an. Sie stehen daher weiter aus: %1. Installieren Sie alle Updates, oder schließen Sie diese aus.</translation>
+    </message>
+    <message>
+        <source>Every host can get the new version</source>
+        <translation>Jeder Host kann die neue Version beziehen</translation>
+    </message>
+    <message numerus="yes">
+        <source>You can choose these components: %1</source>
+        <comment>You can choose the component %1</comment>
+        <translation>
+            <numerusform>Sie können diese Komponente wählen: %1</numerusform>
+            <numerusform>Sie können diese Komponenten wählen: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This system has no component &quot;%1&quot;</source>
+        <translation>Dieses System hat keine Komponente „%1“</translation>
+    </message>
+    <message>
+        <source>This system cannot be upgraded from a repository</source>
+        <translation>Für dieses System ist kein Upgrade aus einer Paketquelle möglich</translation>
+    </message>
+    <message>
+        <source>Upgrade it from a package file</source>
+        <translation>Verwenden Sie eine Paketdatei</translation>
+    </message>
+    <message>
+        <source>%1 is available too, but belongs to a newer series. To install it, ask for it by its number.</source>
+        <translation>%1 ist ebenfalls verfügbar, gehört aber zu einer neueren Versionsreihe. Geben Sie die Nummer an, um sie zu installieren.</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the component %2, which Quorate upgrades only from the hosts&apos; repositories</source>
+        <translation>%1 gehört zur Komponente %2, die Quorate nur aus den Paketquellen der Hosts aktualisiert</translation>
+    </message>
+    <message>
+        <source>The run would start an action before its step is reached</source>
+        <translation>Der Lauf würde eine Aktion starten, bevor ihr Schritt erreicht ist</translation>
+    </message>
+    <message>
+        <source>Only root can change the hooks</source>
+        <translation>Nur root kann die Hooks ändern</translation>
+    </message>
+    <message>
+        <source>Correct the owner and the permissions</source>
+        <translation>Korrigieren Sie den Eigentümer und die Berechtigungen</translation>
+    </message>
+    <message>
+        <source>is only for a repeatable shell script that leaves the node in service</source>
+        <translation>gilt nur für ein wiederholbares Shell-Skript, das den Knoten in Betrieb lässt</translation>
+    </message>
+    <message>
+        <source>These settings are required: %1</source>
+        <translation>Diese Einstellungen sind erforderlich: %1</translation>
+    </message>
+    <message>
+        <source>Give them when you connect</source>
+        <translation>Geben Sie sie beim Verbinden an</translation>
+    </message>
+    <message>
+        <source>The setting &quot;%1&quot; must be a number of nodes, and at least 1</source>
+        <translation>Die Einstellung „%1“ muss eine Anzahl von Knoten und mindestens 1 sein</translation>
+    </message>
+    <message>
+        <source>requires the standard steps, deb or rpm packages, and an action &quot;install&quot; that calls package_install</source>
+        <translation>erfordert die Standardschritte, deb- oder rpm-Pakete und eine Aktion „install“, die package_install aufruft</translation>
+    </message>
+    <message>
+        <source>show every step and all output of programs; copy a detailed log to standard error</source>
+        <translation>jeden Schritt und alle Programmausgaben zeigen; ein ausführliches Protokoll auf die Standardfehlerausgabe kopieren</translation>
+    </message>
+    <message>
+        <source>also alert on new versions, security updates and needed reboots</source>
+        <translation>auch neue Versionen, Sicherheitsupdates und nötige Neustarts melden</translation>
+    </message>
+    <message>
+        <source>plan needs --procedure ID or --to VERSION</source>
+        <translation>plan benötigt --procedure ID oder --to VERSION</translation>
+    </message>
+    <message>
+        <source>Staging the package</source>
+        <translation>Paket wird bereitgestellt</translation>
+    </message>
+    <message>
+        <source>This system has no standard procedure for that</source>
+        <translation>Dieses System hat dafür kein Standardverfahren</translation>
+    </message>
+    <message>
+        <source>Choose one with --procedure ID. To compare them, use quoratectl methods</source>
+        <translation>Wählen Sie eines mit --procedure ID. Zum Vergleichen dient quoratectl methods</translation>
+    </message>
+    <message>
+        <source>Nothing to do</source>
+        <translation>Nichts zu tun</translation>
+    </message>
+    <message>
+        <source>upgrade needs --plan FILE, --to VERSION or --package FILE</source>
+        <translation>upgrade benötigt --plan FILE, --to VERSION oder --package FILE</translation>
+    </message>
+    <message>
+        <source>Refreshing the package indexes and creating the plan</source>
+        <translation>Paketindizes werden aktualisiert, und der Plan wird erstellt</translation>
+    </message>
+    <message>
+        <source>Creating the plan</source>
+        <translation>Plan wird erstellt</translation>
+    </message>
+    <message>
+        <source>--exclude needs one package name or pattern, not &quot;%1&quot;</source>
+        <translation>--exclude benötigt einen Paketnamen oder ein Muster, nicht „%1“</translation>
+    </message>
+    <message>
+        <source>--to needs a version or &quot;latest&quot;, and cannot be combined with --package</source>
+        <translation>--to benötigt eine Version oder „latest“ und lässt sich nicht mit --package kombinieren</translation>
+    </message>
+    <message>
+        <source>--component needs --to, and cannot be combined with --procedure</source>
+        <translation>--component benötigt --to und lässt sich nicht mit --procedure kombinieren</translation>
+    </message>
+    <message>
+        <source>a version in the hosts&apos; repositories, or latest for the newest of the installed series</source>
+        <translation>eine Version aus den Paketquellen der Hosts, oder latest für die neueste der installierten Versionsreihe</translation>
+    </message>
+    <message>
+        <source>the component that --to is for (see: quoratectl updates)</source>
+        <translation>die Komponente, für die --to gilt (siehe: quoratectl updates)</translation>
+    </message>
+    <message>
+        <source>only security updates (exit code 3 if a repository does not mark them)</source>
+        <translation>nur Sicherheitsupdates (Exit-Code 3, wenn eine Paketquelle sie nicht kennzeichnet)</translation>
+    </message>
+    <message>
+        <source>hold back the packages with such names (may be repeated)</source>
+        <translation>Pakete mit solchen Namen zurückhalten (mehrfach möglich)</translation>
+    </message>
+    <message>
+        <source>COMPONENT</source>
+        <translation>KOMPONENTE</translation>
+    </message>
+    <message>
+        <source>AVAILABLE</source>
+        <translation>VERFÜGBAR</translation>
+    </message>
+    <message>
+        <source>List the available versions, each host&apos;s pending updates, and their differences</source>
+        <translation>Verfügbare Versionen, ausstehende Updates jedes Hosts und deren Unterschiede auflisten</translation>
+    </message>
+    <message>
+        <source>Rollback to the revision before %1</source>
+        <translation>Rollback auf die Revision vor %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot change a saved plan</source>
+        <translation>%1 kann einen gespeicherten Plan nicht ändern</translation>
+    </message>
+    <message>
+        <source>This computer has no run to roll back. A colleague&apos;s run must be taken over first.</source>
+        <translation>Auf diesem Computer gibt es keinen Lauf zum Zurückrollen. Ein fremder Lauf muss zuerst übernommen werden.</translation>
+    </message>
+    <message>
+        <source>Checking the cluster and simulating the plan</source>
+        <translation>Cluster wird geprüft, und der Plan wird simuliert</translation>
+    </message>
+    <message>
+        <source>  hook %1: on %2</source>
+        <translation>  Hook %1: auf %2</translation>
+    </message>
+    <message>
+        <source>Start this run on %1</source>
+        <translation>Diesen Lauf auf %1 starten</translation>
+    </message>
+    <message>
+        <source>Upgrade to a version or a package, or run a saved plan</source>
+        <translation>Upgrade auf eine Version oder ein Paket durchführen oder einen gespeicherten Plan ausführen</translation>
+    </message>
+    <message>
+        <source>Install the hosts&apos; operating system updates, and reboot where needed</source>
+        <translation>Betriebssystem-Updates der Hosts installieren und bei Bedarf neu starten</translation>
+    </message>
+    <message>
+        <source>Upgrade {system} from a repository</source>
+        <translation>Upgrade von {system} aus einer Paketquelle</translation>
+    </message>
+    <message>
+        <source>Version to install</source>
+        <translation>Zu installierende Version</translation>
+    </message>
+    <message>
+        <source>Package version to revert, if only its revision was new</source>
+        <translation>Zurückzunehmende Paketversion, falls nur ihre Revision neu war</translation>
+    </message>
+    <message>
+        <source>Download the packages</source>
+        <translation>Pakete herunterladen</translation>
+    </message>
+    <message>
+        <source>etcd</source>
+        <translation>etcd</translation>
+    </message>
+    <message>
+        <source>MariaDB</source>
+        <translation>MariaDB</translation>
+    </message>
+    <message>
+        <source>Upgrade the proxy from a repository</source>
+        <translation>Upgrade des Proxys aus einer Paketquelle</translation>
+    </message>
+    <message>
+        <source>Upgrade keepalived itself from a repository</source>
+        <translation>Upgrade von keepalived selbst aus einer Paketquelle</translation>
+    </message>
+    <message>
+        <source>To go back, install the former versions that the report lists.</source>
+        <translation>Um zurückzukehren, installieren Sie die im Bericht genannten früheren Versionen.</translation>
+    </message>
+    <message>
+        <source>Download and try the new version</source>
+        <translation>Neue Version herunterladen und testen</translation>
+    </message>
+    <message>
+        <source>Check that the new program runs</source>
+        <translation>Prüfen, ob das neue Programm läuft</translation>
+    </message>
+    <message>
+        <source>Patroni</source>
+        <translation>Patroni</translation>
+    </message>
+    <message>
+        <source>PostgreSQL</source>
+        <translation>PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Update PostgreSQL to a newer minor release</source>
+        <translation>PostgreSQL auf eine neuere Unterversion aktualisieren</translation>
+    </message>
+    <message>
+        <source>Version to install (empty for the one that each host prefers)</source>
+        <translation>Zu installierende Version (leer für die vom jeweiligen Host bevorzugte)</translation>
+    </message>
+    <message>
+        <source>Command that succeeds only while the node is healthy</source>
+        <translation>Befehl, der nur gelingt, solange der Knoten in Ordnung ist</translation>
+    </message>
+    <message>
+        <source>Number of nodes that must stay up</source>
+        <translation>Anzahl der Knoten, die in Betrieb bleiben müssen</translation>
+    </message>
+    <message>
+        <source>Upgrade the service from a package file</source>
+        <translation>Upgrade des Dienstes aus einer Paketdatei</translation>
+    </message>
+    <message>
+        <source>Upgrade the service from a repository</source>
+        <translation>Upgrade des Dienstes aus einer Paketquelle</translation>
+    </message>
+    <message>
+        <source>Roll back the service</source>
+        <translation>Rollback des Dienstes</translation>
+    </message>
+    <message>
+        <source>Roll back the service with all nodes stopped</source>
+        <translation>Rollback des Dienstes, während alle Knoten gestoppt sind</translation>
+    </message>
+    <message>
+        <source>Restart the service, one node at a time</source>
+        <translation>Dienst Knoten für Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>Patch the operating system of the hosts and reboot</source>
+        <translation>Betriebssystem der Hosts patchen und neu starten</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -26933,6 +27297,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Also report resolved alerts to the command and a generic webhook</source>
         <translation>Behobene Alarme auch an den Befehl und einen allgemeinen Webhook melden</translation>
+    </message>
+    <message>
+        <source>Alert on new versions, security updates and needed reboots</source>
+        <translation>Neue Versionen, Sicherheitsupdates und nötige Neustarts melden</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 #include "app/quoratectl/Output.h"
 
 #include "app/quoratectl/Json.h"
+#include "core/base/Clock.h"
 #include "core/base/Log.h"
 #include "core/base/VisibleText.h"
 #include "core/log/Streams.h"
@@ -21,12 +22,12 @@ bool colorsAllowed = true; ///< process-wide; set once from the arguments
 const bool isOutputTerminal = os::isTerminal(stdout);
 
 qsizetype transientWidth = 0;
-auto lastOutputAt = std::chrono::steady_clock::now();
+auto lastOutputAt = SystemClock().now();
 
 void write(FILE* file, const QByteArray& line)
 {
     showTransient({});
-    lastOutputAt = std::chrono::steady_clock::now();
+    lastOutputAt = SystemClock().now();
     log::writeStream(file, line + '\n');
 }
 
@@ -162,8 +163,7 @@ bool showTransient(const Text& text)
 
 std::chrono::milliseconds timeSinceOutput()
 {
-    return std::chrono::floor<std::chrono::milliseconds>(std::chrono::steady_clock::now()
-                                                         - lastOutputAt);
+    return std::chrono::floor<std::chrono::milliseconds>(SystemClock().now() - lastOutputAt);
 }
 
 bool hasOutputFailed() { return log::outputError() != 0; }

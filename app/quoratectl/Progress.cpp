@@ -2,7 +2,7 @@
 #include "app/quoratectl/Progress.h"
 
 #include "app/quoratectl/Output.h"
-#include "core/base/Time.h"
+#include "core/base/Clock.h"
 
 namespace quorate::ctl {
 namespace {
@@ -33,14 +33,14 @@ void Progress::show(const Text& work)
     if (m_isSilent || work == std::exchange(m_work, work)) {
         return;
     }
-    m_elapsed.start();
+    m_since = SystemClock().now();
     showTransient(work);
     work.isEmpty() ? m_timer.stop() : m_timer.start(kProgressTick);
 }
 
 void Progress::tick()
 {
-    const auto waited = std::chrono::ceil<Seconds>(Millis(m_elapsed.elapsed()));
+    const auto waited = std::chrono::ceil<Seconds>(SystemClock().now() - m_since);
     const Text line = Text::layout("%1 (%2)").arg(m_work, toDurationText(waited));
     if (!showTransient(line) && m_fillsSilence && timeSinceOutput() >= kQuietMax) {
         printError(line);

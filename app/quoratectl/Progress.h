@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/base/Text.h"
+#include "core/base/Time.h"
 
-#include <QElapsedTimer>
 #include <QTimer>
 
 namespace quorate::ctl {
@@ -22,7 +22,7 @@ private:
     void tick();
 
     QTimer m_timer;
-    QElapsedTimer m_elapsed;
+    TimePoint m_since;
     Text m_work;
     bool m_isSilent;
     bool m_fillsSilence = false;

@@ -46,7 +46,7 @@ procedures:
     parameters:
       - {id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}
       - {id: node-versions, type: text, title: Nodes that go back to another version, default: "", format: '(\S+=[0-9]\S* ?)*', example: db-2=3.4.30}
-      - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?'}
+      - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?', example: 1.2.3-4}
     repairs: [not-ready, not-serving, no-successor, node-error, configuration, packages, unit, same-version, peer-unreachable, backend-down]
     checks: [{id: all-nodes-ready}, {id: no-disagreements}, {id: no-foreign-work}, {id: node-conditions}]
     undo: To return to the newer version, upgrade again.
@@ -60,7 +60,7 @@ procedures:
     parameters:
       - {id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}
       - {id: node-versions, type: text, title: Nodes that go back to another version, default: "", format: '(\S+=[0-9]\S* ?)*', example: db-2=3.4.30}
-      - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?'}
+      - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?', example: 1.2.3-4}
     repairs: [not-ready, not-serving, partition, no-owner, no-successor, node-error, configuration, packages, unit, same-version,
               peer-unreachable, backend-down, peers]
     checks: [{id: all-nodes-ready}, {id: no-foreign-work}]

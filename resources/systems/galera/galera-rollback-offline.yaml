@@ -19,7 +19,7 @@ checks: [all-nodes-ready]
 parameters:
   - {id: version, type: text, title: "Version to go back to, as the nodes reported it before the upgrade"}
   - {id: node-versions, type: text, title: Nodes that go back to another version, default: "", format: '(\S+=[0-9]\S* ?)*', example: db-2=10.11.18}
-  - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?'}
+  - {id: new-revision, type: text, title: "Package version to revert, if only its revision was new", default: "", format: '([0-9][\w.+:~^-]*)?', example: 1.2.3-4}
 values:
   - {id: position, title: Position in the cluster's history, format: 'none|[-0-9a-f]{36}:[0-9]+( recovered)?'}
   - {id: formed, title: History and cache of the new cluster, format: 'none|[-0-9a-f]{36}:-?[0-9]+:-?[0-9]+'}

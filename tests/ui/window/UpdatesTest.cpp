@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
+#include "core/service/alert/UpdateWatch.h"
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "ui/common/table/TableView.h"
 #include "ui/products/ProductsPane.h"
@@ -39,6 +40,36 @@ TEST_F(UpdatesWindow, ProposesTheHostsAndRebootsThatAreNeeded)
     EXPECT_EQ(upgrades.asked.back().nodes, (std::vector{NodeId{u"kv-1"_qs}, NodeId{u"kv-2"_qs}}));
     EXPECT_EQ(upgrades.asked.back().parameters.at(u"reboot-if-needed"_qs), u"true");
     EXPECT_TRUE(shows(u"Reboot only the hosts that need it: yes"_qs));
+}
+
+TEST_F(UpdatesWindow, OverviewLeadsFromAnAvailableVersionToItsUpgrade)
+{
+    const ProcedureId procedure{u"etcd-upgrade-apt"_qs};
+    for (HostUpdates& host : upgrades.survey) {
+        host.packages = {{.component = {u"etcd"_qs, u"etcd"_qs, procedure},
+                          .name = u"etcd-server"_qs,
+                          .installed = u"3.5.16-3"_qs,
+                          .offered = {u"3.5.16-4"_qs, u"3.6.1-1"_qs}}};
+    }
+    service::UpdateWatch watch(*clusters, upgrades, runs, clock);
+    const ClusterId cluster = clusters->clusters().front();
+    watch.note(cluster, upgrades.survey);
+    context->updates = &watch;
+    window = std::make_unique<MainWindow>(*context);
+    const auto closing = qScopeGuard([this] { window.reset(); });
+    window->showCluster(cluster);
+    window->showPane(u"overviewPane"_qs);
+    window->show();
+    ASSERT_TRUE(
+        test::waitUntil([&] { return shows(u"etcd 3.5.16-4 and 3.6.1-1 are available"_qs); }));
+    EXPECT_TRUE(shows(u"1 security update is pending"_qs));
+    const auto buttons = find<QWidget>("overviewPane")->findChildren<QAbstractButton*>();
+    const auto link = std::ranges::find(buttons, u"Upgrade…"_qs, &QAbstractButton::text);
+    ASSERT_NE(link, buttons.end());
+    (*link)->click();
+    ASSERT_TRUE(next());
+    EXPECT_EQ(upgrades.asked.back().procedure, procedure);
+    EXPECT_EQ(upgrades.asked.back().parameters.at(u"version"_qs), u"3.5.16-4");
 }
 
 TEST_F(UpdatesWindow, ChoosingNoHostDoesNotMeanAll)

@@ -23,6 +23,14 @@ Answer answerOf(const QByteArray& section, const QByteArray& marker)
     return {.ok = status == 0, .status = status, .text = section.left(end)};
 }
 
+QString withoutFinalNewlines(QByteArray text)
+{
+    while (text.endsWith('\n')) {
+        text.chop(1);
+    }
+    return QString::fromUtf8(text);
+}
+
 void readDisk(const QByteArray& table, HostFacts& facts)
 {
     constexpr qint64 kBlock = 1024;
@@ -112,7 +120,7 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
         const QByteArray section = output.mid(start, at < 0 ? -1 : at - start);
         const qsizetype lineEnd = section.contains('\n') ? section.indexOf('\n') : section.size();
         const QString name = QString::fromLatin1(section.left(lineEnd));
-        const QByteArray body = section.mid(lineEnd + 1);
+        const QByteArray body = section.mid(lineEnd + 1).replace('\0', ""); // as a shell would
         if (name == QLatin1String(".boot")) {
             poll.facts.bootId = systems::polledText(QString::fromUtf8(body));
         } else if (name == QLatin1String(".host")) {
@@ -144,7 +152,7 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
             readNotes(body, poll.notes);
         } else if (name.endsWith(QLatin1String(".error"))) {
             Text& error = poll.answers[name.section(u'.', 0, 0)].error;
-            error = Text::join({error, QString::fromUtf8(body)}, "");
+            error = Text::join({error, withoutFinalNewlines(body)}, "");
         } else {
             poll.answers[name] = answerOf(body, marker);
         }
