@@ -26924,6 +26924,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Patch the operating system of the hosts and reboot</source>
         <translation>Betriebssystem der Hosts patchen und neu starten</translation>
     </message>
+    <message>
+        <source>Hooks that will not run</source>
+        <translation>Hooks, die nicht ausgeführt werden</translation>
+    </message>
+    <message>
+        <source>Make them executable, or remove them</source>
+        <translation>Machen Sie sie ausführbar, oder entfernen Sie sie</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

@@ -15,6 +15,9 @@ inline constexpr QLatin1String kHooksFact("host:hooks");
 /// The check of their permissions. To override it is to skip all hooks.
 inline constexpr QLatin1String kAllHooks("hooks");
 
+/// With a node's ID, the cleanup task that is open between its hooks.
+inline constexpr QLatin1String kHookTaskPrefix("after-node/");
+
 // The variables of a hook's command.
 inline constexpr QLatin1String kHookFile("q_hook");
 inline constexpr QLatin1String kHookCluster("q_hook_cluster");

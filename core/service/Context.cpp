@@ -3,6 +3,7 @@
 
 #include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/service/cluster/Account.h"
 #include "core/service/cluster/Systems.h"
 
 #include <algorithm>
@@ -60,7 +61,8 @@ void usePlatforms(Context& context, QObject* root)
         }
         const auto keyOf = [file = request.file](const ClusterFileNode& host) {
             return QStringLiteral("system/%1/found/%2/%3")
-                .arg(file.system.id, addressText(host.address), file.sshConfig);
+                .arg(clusterKindOf(file.system.id, file.settings), addressText(host.address),
+                     file.sshConfig);
         };
         request.loadFindings = [&context, keyOf](const ClusterFileNode& host) {
             return context.store.setting(keyOf(host), {}).value_or(QString()).toUtf8();

@@ -128,7 +128,7 @@ HostCheck standardNote(const char* id, const char* before, const char* script, c
     return note;
 }
 
-/// What can change a host without anyone asking for it.
+/// What could surprise the operator.
 std::vector<HostCheck> standardNotes()
 {
     return {standardNote("permanent-firewall", "reboot", "check_permanent_firewall",
@@ -137,6 +137,9 @@ std::vector<HostCheck> standardNotes()
             standardNote("permanent-selinux", "reboot", "check_permanent_selinux",
                          Text::tr("SELinux settings that end at a reboot"),
                          Text::tr("Use setsebool -P, or correct /etc/selinux/config")),
+            standardNote("ignored-hooks", "restart", "check_ignored_hooks",
+                         Text::tr("Hooks that will not run"),
+                         Text::tr("Make them executable, or remove them")),
             standardNote("automatic-updates", "restart", "check_automatic_updates",
                          Text::tr("Automatic updates that may restart a member"),
                          Text::tr("Stop that timer on every host for the maintenance"))};

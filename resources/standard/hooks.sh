@@ -20,6 +20,15 @@ check_hooks() (
   done
 )
 
+check_ignored_hooks() {
+  set +f
+  for q_file in /etc/quorate/hooks/before-node.d/* /etc/quorate/hooks/after-node.d/*; do
+    [ ! -f "$q_file" ] || [ -x "$q_file" ] || set -- "$@" "$q_file"
+  done
+  [ $# != 0 ] || not_applicable
+  die "These hooks are not executable, and will not run: $*."
+}
+
 # Runs $q_hook, without Quorate's variables and secrets. $q_hook_task asks for a cleanup task until $q_hook_last has run.
 hook_run() (
   hook_seconds=300 grace_seconds=10

@@ -114,8 +114,9 @@ host_inventory() (
   ports=$(host_ports) && mounts=$(host_mounts) || exit
   if [ $# = 0 ]; then units=$(host_units "$ports"); else units=$(running_units | grep -v '\.target$'); fi ||
     fail_unknown "systemd did not list its units."
-  printf '%s\n' "$units" "$ports" | awk -v own="${unit-}" '
+  printf '%s\n' "$units" "$ports" | awk -v own="${unit-}" -v compares="${compare_own_ports-}" '
     BEGIN { sub(/\.service$/, "", own); seen[own ".socket"] = 1 } # the service may open its ports itself instead
+    $2 == own ".service" && compares == "false" { next }
     $2 == "demand" { passing[$1]; next } NF && !($2 in passing) && !seen[$1]++ { print $1 }'
   echo "$mounts" | cut -d ' ' -f 2-
 )

@@ -23,6 +23,12 @@ preflight:
     cure: You can still upgrade. To be able to roll back, correct this first.
     before: [secure-version]
     severity: info
+  held-packages:
+    title: Held packages that the upgrade replaces
+    run: check_holds
+    cure: If the hold is meant to prevent this upgrade, do not start it.
+    before: [secure-version]
+    severity: info
   secured-version:
     title: The former version is on the node
     run: secured_present

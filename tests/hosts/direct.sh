@@ -215,7 +215,7 @@ case_service() {
   local new host settings=(--setting unit=nats-server --setting 'health=curl -fsS 127.0.0.1:8222/healthz')
   start_lab 2
   for host in $hosts; do lab install "$host" nats-server; done
-  on_each "$hosts" 'printf "%s\n" "http: 8222" "cluster { name: lab, port: 6222, routes: [nats://10.78.0.11:6222, nats://10.78.0.12:6222] }" \
+  on_each "$hosts" 'printf "%s\n" "http: 8222" "prof_port: 6060" "cluster { name: lab, port: 6222, routes: [nats://10.78.0.11:6222, nats://10.78.0.12:6222] }" \
     >/etc/nats-server.conf; systemctl enable nats-server; systemctl restart nats-server'
   new=$(next_revision_of nats-server)
   lab repository "$new"
@@ -226,10 +226,17 @@ case_service() {
   ctl cluster edit --setting min-up=2
   refused gate-refused node reboot host-1 --yes
   ctl cluster edit --setting min-up=1
+  on 1 'ss -lnt | grep :6060; sed -i /prof_port/d /etc/nats-server.conf' # like a port that only the leader has
+  on 2 'apt-mark hold nats-server; install -D -m 644 /dev/null /etc/quorate/hooks/after-node.d/idle'
   direct upgrade --to latest
+  expect_output 'note held-packages: .*nats-server'
+  expect_output 'note ignored-hooks: .*after-node.d/idle'
   expect_package nats-server "$(version_of "$new")" nats-server
   on 1 'systemctl stop nats-server'
   exits 1 ctl status
+  ctl connect --system service --ssh-config lab/ssh_config --setting unit=nats --setting health=true --setting min-up=1 host-1 host-2
+  expect_no_match "the findings of another unit are used" 'packages.*nats-server' "$output"
+  expect_equal "the clusters" "$(ctl_json clusters | jq '.clusters | length')" 2
 }
 
 run_case "$@"

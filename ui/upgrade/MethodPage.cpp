@@ -30,24 +30,22 @@ QString pathsText(const procedure::Procedure& method)
     return paths.join(u'\n');
 }
 
-/// Puts the field into a list of the available versions, if there are any.
-QWidget* withVersionList(QLineEdit* edit, UpgradeController& controller)
+/// A field for a text, and the widget that shows it: a list, if there are values to choose from.
+std::pair<QLineEdit*, QWidget*> textFieldWith(const QStringList& choices, QWidget* parent)
 {
-    const QStringList versions = controller.versionOffer().available;
-    if (versions.isEmpty()) {
-        return edit;
+    if (choices.isEmpty()) {
+        auto* edit = new QLineEdit(parent);
+        return {edit, edit};
     }
-    const QString value = edit->text();
-    auto* list = new QComboBox(edit->parentWidget());
-    list->setAccessibleName(edit->accessibleName());
-    list->addItems(versions);
-    list->setLineEdit(edit);
+    auto* list = new QComboBox(parent);
+    list->setEditable(true);
+    list->addItems(choices);
     list->setCompleter(nullptr);
     list->setInsertPolicy(QComboBox::NoInsert);
-    list->setEditText(value);
-    QObject::connect(list, &QComboBox::textActivated, edit, &QLineEdit::textEdited);
-    QObject::connect(list, &QComboBox::textActivated, edit, &QLineEdit::editingFinished);
-    return list;
+    QObject::connect(list, &QComboBox::textActivated, list->lineEdit(), &QLineEdit::textEdited);
+    QObject::connect(list, &QComboBox::textActivated, list->lineEdit(),
+                     &QLineEdit::editingFinished);
+    return {list->lineEdit(), list};
 }
 
 bool isRuledOut(const procedure::Method& method) { return !method.fits() && !method.needsInput; }
@@ -214,16 +212,18 @@ void MethodPage::showParameters(const procedure::Procedure* method)
             form->addRow(QString(), check);
             continue;
         }
-        auto* edit = new QLineEdit(value, m_parameters);
+        const auto [edit, field] = textFieldWith(
+            spec.id == u"version" ? m_controller.versionOffer().available : QStringList(),
+            m_parameters);
+        edit->setText(value);
         edit->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
         edit->setPlaceholderText(spec.example);
-        edit->setAccessibleName(visibleText(spec.title.translated()));
+        field->setAccessibleName(visibleText(spec.title.translated()));
         connect(edit, &QLineEdit::textEdited, this,
                 [this, id = spec.id](const QString& text) { m_controller.setParameter(id, text); });
         connect(edit, &QLineEdit::editingFinished, &m_controller,
                 &UpgradeController::compareMethods);
-        form->addRow(captionOf(spec.title.translated()),
-                     spec.id == u"version" ? withVersionList(edit, m_controller) : edit);
+        form->addRow(captionOf(spec.title.translated()), field);
     }
     m_parametersCard->add(m_parameters);
 }

@@ -142,7 +142,7 @@ private:
         if (view.phase == run::RunPhase::Paused || run::isEnded(view.phase)) {
             m_session.progress().show({});
         } else if (step != nullptr) {
-            const Text line = stepText(view, *step, {});
+            const Text line = step->endedAt ? view.sentence : stepText(view, *step, {});
             if (!std::exchange(m_hasBegun, true) && view.stepNumber == 1 && !showTransient(line)
                 && !m_session.arguments().has("--verbose")) {
                 print(line);

@@ -32,7 +32,7 @@ struct HookWriter {
     void addHooksOf(const NodeId& node, QLatin1String moment, const PlanStep& beside)
     {
         const std::vector<act::Command>& hooks = hosts.at(node).hooks;
-        const QString task = QLatin1String("after-node/") + node.value;
+        const QString task = kHookTaskPrefix + node.value;
         const bool hasTask = hooks.back().action == kAfterNode;
         if (hasTask && std::ranges::count(plan.obligations, task, &ObligationSpec::id) == 0) {
             plan.obligations.push_back(

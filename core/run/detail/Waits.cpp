@@ -2,6 +2,8 @@
 #include "core/run/detail/Waits.h"
 
 #include "core/domain/ClusterTraits.h"
+#include "core/domain/Components.h"
+#include "core/domain/Hooks.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/quorum/Service.h"
 #include "core/run/detail/Timing.h"
@@ -11,6 +13,23 @@
 namespace quorate::run::detail {
 
 namespace {
+
+/// Such a node may be drained. Hooks do not count, because they wait for a node that serves.
+bool awaitsCleanup(const RunState& state, const NodeId& node)
+{
+    return std::ranges::any_of(state.obligations, [&node](const ObligationView& task) {
+        return task.node == node && task.isOpen() && !task.id.startsWith(kHookTaskPrefix);
+    });
+}
+
+/// Two revisions report the same version, and an operator may have marked a failed step as done.
+bool keptItsPackage(const procedure::Plan& plan, const NodeRecord& node)
+{
+    const auto source = plan.sourcePackages.find(node.id.value);
+    return changesOnlyRevision(plan, node.id) && source != plan.sourcePackages.end()
+           && source->second != plan.targetPackage && node.last
+           && source->second == factOf(node.last->self, kPackageVersionFact);
+}
 
 /// Whether a node may still run its old version although its install step is done. That is so
 /// unless a job on the node has proved the installation.
@@ -158,9 +177,12 @@ void Waits::releaseNode()
 void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
 {
     const Version& found = record.last->self.version;
-    const Text what = (hasRestarted ? Text::tr("it restarted on %1 instead of %2")
-                                    : Text::tr("it is running %1 instead of %2"))
-                          .arg(found.toString(), targetOf(m_plan, record.id).toString());
+    const bool isRevision = keptItsPackage(m_plan, record);
+    const Text what =
+        (hasRestarted ? Text::tr("it restarted on %1 instead of %2")
+                      : Text::tr("it is running %1 instead of %2"))
+            .arg(isRevision ? factOf(record.last->self, kPackageVersionFact) : found.toString(),
+                 isRevision ? m_plan.targetPackage : targetOf(m_plan, record.id).toString());
     m_flow.pause(QStringLiteral("wrong-version"),
                  found.isNull() ? m_state.live.memory.missing : what);
     if (m_flow.step().span == procedure::Span::None && isAnswered(m_state, record.id)) {
@@ -183,10 +205,7 @@ void Waits::judgeWaitBack()
     const NodeId node = *m_flow.step().node;
     quorum::BackCriteria criteria;
     criteria.node = node;
-    criteria.mustServe =
-        std::ranges::none_of(m_state.obligations, [&node](const ObligationView& task) {
-            return task.node == node && task.isOpen();
-        });
+    criteria.mustServe = !awaitsCleanup(m_state, node);
     criteria.version = expectedVersion(m_plan, m_state, node);
     criteria.stabilisation = m_plan.stabilisation;
     criteria.greenInterval = m_plan.greenInterval;
@@ -220,7 +239,8 @@ void Waits::judgeWaitBack()
         const bool restarted = answered
                                && (criteria.bootIdBefore.isEmpty()
                                    || record->last->self.bootId != criteria.bootIdBefore);
-        if (back.wrongVersion && restarted
+        if (restarted
+            && (back.wrongVersion || (m_state.installedInHold && keptItsPackage(m_plan, *record)))
             && (!criteria.bootIdBefore.isEmpty() || !mayStillInstall(m_plan, m_flow.step()))) {
             pauseForVersion(*record, !criteria.bootIdBefore.isEmpty());
             return;

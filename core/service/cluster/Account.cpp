@@ -40,7 +40,7 @@ ClusterId clusterIdOf(const ClusterFile& file)
     }
     std::ranges::sort(addresses);
     QCryptographicHash hash(QCryptographicHash::Sha256);
-    hash.addData(toString(file.system).toUtf8());
+    hash.addData(clusterKindOf(toString(file.system), file.settings).toUtf8());
     for (const QByteArray& address : addresses) {
         hash.addData('\n' + address);
     }

@@ -7,6 +7,18 @@
 
 namespace quorate::service {
 
+/// Tells clusters on the same hosts apart: the system, or the unit if the system is "any service".
+[[nodiscard]] inline QString clusterKindOf(const QString& system,
+                                           const std::map<QString, QString>& settings)
+{
+    const auto unit = settings.find(QStringLiteral("unit"));
+    if (system != u"service" || unit == settings.end()) {
+        return system;
+    }
+    return unit->second.endsWith(u".service") ? unit->second
+                                              : unit->second + QLatin1String(".service");
+}
+
 /// The credentials to sign in with. Without a password the operator must be asked; `reason` says
 /// why it is missing, if known.
 struct Account {

@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/service/cluster/Account.h"
 #include "core/system/Findings.h"
 
 #include <QDir>
@@ -227,7 +228,8 @@ Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const 
         return fail(authorities.error());
     }
     const QString name = list.name.trimmed().isEmpty()
-                             ? definition.id + u'@' + nodes->first()[QLatin1String("id")].toString()
+                             ? clusterKindOf(definition.id, list.settings) + u'@'
+                                   + nodes->first()[QLatin1String("id")].toString()
                              : list.name;
     const QString platform = *std::ranges::find_if(
         platformNames(), [](const QString& each) { return factsOf(each).usesSsh; });

@@ -7,8 +7,10 @@
 namespace quorate::service {
 namespace {
 
-constexpr QLatin1String kWayBack("way-back");                   // resources/standard/package.yaml
-constexpr QLatin1String kAutomaticUpdates("automatic-updates"); // core/system/HostChecks.cpp
+// From resources/standard/package.yaml and core/system/HostChecks.cpp.
+const QStringList kNoticeChecks{QStringLiteral("way-back"), QStringLiteral("held-packages"),
+                                QStringLiteral("automatic-updates"),
+                                QStringLiteral("ignored-hooks")};
 
 std::map<NodeId, procedure::InspectionRequest> noticeRequests(const procedure::Plan& plan)
 {
@@ -29,7 +31,7 @@ std::map<NodeId, procedure::InspectionRequest> noticeRequests(const procedure::P
     }
     for (auto& [node, request] : requests) {
         request.node = node;
-        request.only = QStringList{kWayBack, kAutomaticUpdates}.join(u' ');
+        request.only = kNoticeChecks.join(u' ');
     }
     return requests;
 }

@@ -96,6 +96,7 @@ QStringList providedTo(const Script& script)
     if (script.field.startsWith(word("actions.")) && action != definition.actions.end()) {
         names += action->second.backup.isEmpty() ? QString() : word("backup");
         names += parametersIn(definition.source);
+        names += definition.components.empty() ? QString() : word("version"); // of their upgrades
         for (const TaskSpec& task : definition.tasks) {
             if (QStringList{task.action, task.checkBefore, task.checkAfter, task.proof}.contains(
                     action->first)) {

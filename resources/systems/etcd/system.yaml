@@ -260,13 +260,13 @@ actions:
   # An operator's own procedure may name these two.
   download-with-apt:
     title: Download the package
-    run: repository_download "${version:?}" $packages
+    run: repository_download "$version" $packages
     takes-node-away: false
     repeatable: true
 
   install-with-apt:
     title: Install the package and restart etcd
-    run: service_restart_after repository_install "${version:?}" $packages
+    run: service_restart_after repository_install "$version" $packages
     check: is_healthy
     installs: true
     restarts: service

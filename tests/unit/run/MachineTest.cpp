@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/domain/Components.h"
 #include "core/run/detail/Progress.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
@@ -238,6 +239,43 @@ TEST(Machine, ANodeOnTheOldVersionIsNeverBack)
     bench.lookOn();
     EXPECT_EQ(bench.attention(), QStringLiteral("wrong-version"));
     EXPECT_EQ(bench.state.nodeOut, NodeId{QStringLiteral("node-3")});
+}
+
+TEST(Machine, ANodeOnTheOldRevisionIsNeverBack)
+{
+    RunBench bench(cmPlan(3));
+    bench.start();
+    bench.stepTo(QStringLiteral("Wait"));
+    const NodeId node{QStringLiteral("node-3")};
+    bench.plan.sourceVersions[node] = bench.plan.targetVersion;
+    bench.plan.sourcePackages[node.value] = QStringLiteral("14.2-1");
+    bench.plan.targetPackage = QStringLiteral("14.2-2");
+    for (const auto& [installed, code] : {std::pair("14.2-2", ""), {"14.2-1", "wrong-version"}}) {
+        bench.wait(Seconds(1));
+        auto polled = std::make_shared<ClusterSnapshot>(*bench.snapshot());
+        std::ranges::find(polled->nodes, node, &NodeRecord::id)
+            ->last->self.facts[kPackageVersionFact] = QLatin1String(installed);
+        bench.feed(event::Observed{polled});
+        EXPECT_EQ(bench.attention(), QLatin1String(code));
+    }
+}
+
+TEST(Machine, UnlikeADrainPendingHooksDoNotExcuseANodeFromServing)
+{
+    for (const auto& [id, isExcused] : {std::pair("drained", true), {"after-node/node-3", false}}) {
+        RunBench bench(test::primaryPlan(3));
+        bench.start();
+        bench.stepTo(QStringLiteral("Wait"));
+        ObligationView& task = bench.state.obligations.emplace_back();
+        task.id = QLatin1String(id);
+        task.node = bench.current().node;
+        task.openedAt = bench.now;
+        auto polled = std::make_shared<ClusterSnapshot>(*bench.snapshot());
+        std::ranges::find(polled->nodes, *task.node, &NodeRecord::id)->last->self.service.serving =
+            false;
+        bench.feed(event::Observed{polled});
+        EXPECT_EQ(bench.state.live.memory.back.greenSince.has_value(), isExcused) << id;
+    }
 }
 
 TEST(Machine, CancelSpeaksOfMixedVersionsAndRestartsOnlyWhereTheyAre)
