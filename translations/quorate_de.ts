@@ -26932,6 +26932,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Make them executable, or remove them</source>
         <translation>Machen Sie sie ausführbar, oder entfernen Sie sie</translation>
     </message>
+    <message>
+        <source>Held packages that the upgrade replaces</source>
+        <translation>Zurückgehaltene Pakete, die das Upgrade ersetzt</translation>
+    </message>
+    <message>
+        <source>If the hold is meant to prevent this upgrade, do not start it.</source>
+        <translation>Falls die Sperre dieses Upgrade verhindern soll, starten Sie es nicht.</translation>
+    </message>
+    <message>
+        <source>Whether the service must reopen all its ports (true or false)</source>
+        <translation>Ob der Dienst alle seine Ports wieder öffnen muss (true oder false)</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

@@ -22,7 +22,7 @@ case_order_and_failures() {
   start_lab 3 etcd
   trace restart systemctl 'restart*etcd'
   trace reboot systemctl reboot
-  cat >1 <<'HOOK'
+  cat >./1 <<'HOOK'
 #!/bin/sh
 moment=${0%-node.d/*}
 event=${moment##*/}${0##*/}

@@ -33,15 +33,15 @@ poll:
         ActiveState=active
         FreezerState=running
         SubState=running
-        ActiveEnterTimestamp=Fri 2027-01-01 03:42:52 UTC
-        InvocationID=c812e843918e4831a1a297d62f4d5023
+        ActiveEnterTimestamp=Fri 2027-01-01 04:41:34 UTC
+        InvocationID=d00188275ff94406adbd9c692e72ad8a
     version:
       text: |
         2.9.10-1+b3
   expect:
-    instance: c812e843918e4831a1a297d62f4d5023
+    instance: d00188275ff94406adbd9c692e72ad8a
     rebootNeeded: false
     services:
-      - {id: nats-server, restarts: "0", running: true, since: "Fri 2027-01-01 03:42:52 UTC", version: "2.9.10-1+b3"}
+      - {id: nats-server, restarts: "0", running: true, since: "Fri 2027-01-01 04:41:34 UTC", version: "2.9.10-1+b3"}
     verdict: ready
     version: "2.9.10-1+b3"
