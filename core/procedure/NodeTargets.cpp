@@ -13,6 +13,19 @@ bool changesOnlyRevision(const Plan& plan, const NodeId& node)
            && source->second == plan.targetVersion && std::ranges::count(plan.order, node) > 0;
 }
 
+QString replacedRevision(const Plan& plan, const NodeId& node)
+{
+    if (const auto reverted = plan.parameters.find(kNewRevision);
+        plan.purpose == Purpose::Rollback && reverted != plan.parameters.end()) {
+        return reverted->second;
+    }
+    const auto source = plan.sourcePackages.find(node.value);
+    return changesOnlyRevision(plan, node) && source != plan.sourcePackages.end()
+                   && source->second != plan.targetPackage
+               ? source->second
+               : QString();
+}
+
 Version targetOf(const Plan& plan, const NodeId& node)
 {
     const auto listed = plan.parameters.find(kNodeVersions);

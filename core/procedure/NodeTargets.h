@@ -15,6 +15,8 @@ inline constexpr QLatin1String kNewRevision("new-revision");
 
 /// Whether the plan upgrades this node although it reports the target version already.
 [[nodiscard]] bool changesOnlyRevision(const Plan& plan, const NodeId& node);
+/// The package version that the plan replaces, if the node's version cannot show the change.
+[[nodiscard]] QString replacedRevision(const Plan& plan, const NodeId& node);
 /// The version on which the plan leaves this node, if it installs one.
 [[nodiscard]] Version targetOf(const Plan& plan, const NodeId& node);
 /// The targets of the nodes that the plan covers: "3.4.23", or "3.4.23, 3.4.30". It includes the

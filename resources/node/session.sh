@@ -97,13 +97,7 @@ q_probe_take() { # NAME [last]
   [ $# = 1 ] || rm -rf "$q_dir"
 }
 
-# Editors and package managers leave copies, which are no hooks.
-q_hooks() {
-  for q_file in /etc/quorate/hooks/before-node.d/* /etc/quorate/hooks/after-node.d/*; do
-    case $q_file in *~ | *.dpkg-* | *.rpmnew | *.rpmsave | *.rpmorig) continue ;; esac
-    [ ! -f "$q_file" ] || [ ! -x "$q_file" ] || printf '%s\n' "${q_file#/etc/quorate/hooks/}"
-  done
-}
+q_hook_name() { [ ! -x "$1" ] || printf '%s\n' "${1#/etc/quorate/hooks/}"; }
 
 q_package_version() {
   # shellcheck disable=SC2016
@@ -117,7 +111,7 @@ q_facts() { # MARKER SYSTEM
   printf '\n%s:.runs\n' "$1"
   q_runs
   printf '\n%s:.hooks\n' "$1"
-  q_hooks
+  each_hook q_hook_name
   printf '\n%s:.package\n' "$1"
   q_package_version
   printf '\n%s:.machine\n%s' "$1" "${q_machine-}"

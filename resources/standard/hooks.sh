@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Running the operator's hooks (docs/guide/hooks.md). q_hooks in resources/node/session.sh lists them.
+# Running the operator's hooks (docs/guide/hooks.md). Each held shell also has these functions, to list them.
 # shellcheck shell=sh disable=SC2154 # core/service/change/HostHooks.cpp sets the variables
 
 # PATH…
@@ -13,20 +13,24 @@ hooks_are_protected() (
   done
 )
 
-check_hooks() (
-  set +f
-  for file in /etc/quorate/hooks/before-node.d/* /etc/quorate/hooks/after-node.d/*; do
-    [ ! -f "$file" ] || [ ! -x "$file" ] || hooks_are_protected "$file" || exit
-  done
-)
-
-check_ignored_hooks() {
+# FUNCTION. Calls it with each file until it fails. Editors and package managers leave copies, which are no hooks.
+each_hook() {
   set +f
   for q_file in /etc/quorate/hooks/before-node.d/* /etc/quorate/hooks/after-node.d/*; do
-    [ ! -f "$q_file" ] || [ -x "$q_file" ] || set -- "$@" "$q_file"
+    case $q_file in *~ | *.dpkg-* | *.rpmnew | *.rpmsave | *.rpmorig) continue ;; esac
+    [ ! -f "$q_file" ] || "$1" "$q_file" || return
   done
-  [ $# != 0 ] || not_applicable
-  die "These hooks are not executable, and will not run: $*."
+}
+
+hook_is_harmless() { [ ! -x "$1" ] || hooks_are_protected "$1"; }
+check_hooks() ( each_hook hook_is_harmless )
+
+hook_note_if_ignored() { [ -x "$1" ] || q_ignored="$q_ignored $1"; }
+check_ignored_hooks() {
+  q_ignored=''
+  each_hook hook_note_if_ignored
+  [ -n "$q_ignored" ] || not_applicable
+  die "These hooks are not executable, and will not run:$q_ignored."
 }
 
 # Runs $q_hook, without Quorate's variables and secrets. $q_hook_task asks for a cleanup task until $q_hook_last has run.

@@ -25,10 +25,9 @@ bool awaitsCleanup(const RunState& state, const NodeId& node)
 /// Two revisions report the same version, and an operator may have marked a failed step as done.
 bool keptItsPackage(const procedure::Plan& plan, const NodeRecord& node)
 {
-    const auto source = plan.sourcePackages.find(node.id.value);
-    return changesOnlyRevision(plan, node.id) && source != plan.sourcePackages.end()
-           && source->second != plan.targetPackage && node.last
-           && source->second == factOf(node.last->self, kPackageVersionFact);
+    const QString replaced = replacedRevision(plan, node.id);
+    return !replaced.isEmpty() && node.last
+           && replaced == factOf(node.last->self, kPackageVersionFact);
 }
 
 /// Whether a node may still run its old version although its install step is done. That is so
@@ -177,12 +176,12 @@ void Waits::releaseNode()
 void Waits::pauseForVersion(const NodeRecord& record, bool hasRestarted)
 {
     const Version& found = record.last->self.version;
-    const bool isRevision = keptItsPackage(m_plan, record);
-    const Text what =
-        (hasRestarted ? Text::tr("it restarted on %1 instead of %2")
-                      : Text::tr("it is running %1 instead of %2"))
-            .arg(isRevision ? factOf(record.last->self, kPackageVersionFact) : found.toString(),
-                 isRevision ? m_plan.targetPackage : targetOf(m_plan, record.id).toString());
+    const Text what = keptItsPackage(m_plan, record)
+                          ? Text::tr("it still has the package version %1")
+                                .arg(replacedRevision(m_plan, record.id))
+                          : (hasRestarted ? Text::tr("it restarted on %1 instead of %2")
+                                          : Text::tr("it is running %1 instead of %2"))
+                                .arg(found.toString(), targetOf(m_plan, record.id).toString());
     m_flow.pause(QStringLiteral("wrong-version"),
                  found.isNull() ? m_state.live.memory.missing : what);
     if (m_flow.step().span == procedure::Span::None && isAnswered(m_state, record.id)) {

@@ -243,20 +243,28 @@ TEST(Machine, ANodeOnTheOldVersionIsNeverBack)
 
 TEST(Machine, ANodeOnTheOldRevisionIsNeverBack)
 {
-    RunBench bench(cmPlan(3));
-    bench.start();
-    bench.stepTo(QStringLiteral("Wait"));
-    const NodeId node{QStringLiteral("node-3")};
-    bench.plan.sourceVersions[node] = bench.plan.targetVersion;
-    bench.plan.sourcePackages[node.value] = QStringLiteral("14.2-1");
-    bench.plan.targetPackage = QStringLiteral("14.2-2");
-    for (const auto& [installed, code] : {std::pair("14.2-2", ""), {"14.2-1", "wrong-version"}}) {
-        bench.wait(Seconds(1));
-        auto polled = std::make_shared<ClusterSnapshot>(*bench.snapshot());
-        std::ranges::find(polled->nodes, node, &NodeRecord::id)
-            ->last->self.facts[kPackageVersionFact] = QLatin1String(installed);
-        bench.feed(event::Observed{polled});
-        EXPECT_EQ(bench.attention(), QLatin1String(code));
+    for (const bool isRollback : {false, true}) {
+        RunBench bench(cmPlan(3));
+        bench.start();
+        bench.stepTo(QStringLiteral("Wait"));
+        const NodeId node{QStringLiteral("node-3")};
+        bench.plan.sourceVersions[node] = bench.plan.targetVersion;
+        if (isRollback) {
+            bench.plan.purpose = procedure::Purpose::Rollback;
+            bench.plan.parameters[QStringLiteral("new-revision")] = QStringLiteral("14.2-1");
+        } else {
+            bench.plan.sourcePackages[node.value] = QStringLiteral("14.2-1");
+            bench.plan.targetPackage = QStringLiteral("14.2-2");
+        }
+        for (const auto& [installed, code] :
+             {std::pair("14.2-2", ""), {"14.2-1", "wrong-version"}}) {
+            bench.wait(Seconds(1));
+            auto polled = std::make_shared<ClusterSnapshot>(*bench.snapshot());
+            std::ranges::find(polled->nodes, node, &NodeRecord::id)
+                ->last->self.facts[kPackageVersionFact] = QLatin1String(installed);
+            bench.feed(event::Observed{polled});
+            EXPECT_EQ(bench.attention(), QLatin1String(code));
+        }
     }
 }
 

@@ -41,8 +41,9 @@ std::shared_ptr<ssh::Shell> Connections::shell(const ssh::Login& login)
     std::weak_ptr<ssh::Shell>& known = m_shells[login.key()];
     std::shared_ptr<ssh::Shell> shell = known.lock();
     if (!shell) {
-        shell = std::make_shared<ssh::Shell>(login, nodeScript() + nodeScript("record.sh"),
-                                             m_prompts, clock(), nullptr);
+        shell = std::make_shared<ssh::Shell>(
+            login, nodeScript() + nodeScript("record.sh") + nodeScript("../standard/hooks.sh"),
+            m_prompts, clock(), nullptr);
         known = shell;
     }
     shell->retryLogin();
