@@ -30991,7 +30991,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
-    <name>quorate::ui::RecoveryCard</name>
+    <name>quorate::ui::IncidentCard</name>
     <message>
         <source>What to do</source>
         <translation>Maßnahmen</translation>

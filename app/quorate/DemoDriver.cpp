@@ -119,11 +119,7 @@ bool DemoDriver::advance()
         }
         window().showPane(QStringLiteral("upgradePane"));
         return startOver();
-    case Stage::Package:
-    case Stage::Method:
-    case Stage::Checks:
-    case Stage::Plan:
-    case Stage::Staging: return driveWizard();
+    case Stage::Wizard: return driveWizard();
     case Stage::Run: return watchRun();
     case Stage::Report: saveReport(); return false;
     }
@@ -156,7 +152,7 @@ bool DemoDriver::isThere()
         end(2, QStringLiteral("demo: this is not a practice cluster; no changes were made"));
         return false;
     }
-    say(status->assessment.sentence.text());
+    say(service::headlineOf(*status).text());
     window().showPane(QStringLiteral("overviewPane"));
     return true;
 }
@@ -175,12 +171,16 @@ bool DemoDriver::startOver()
     say(QStringLiteral("the window offers to resume the run: step %1 of %2")
             .arg(view->stepNumber)
             .arg(view->steps.size()));
-    m_stage = Stage::Staging; // the next stage is the run
+    m_stage = Stage::Wizard; // the next stage is the run
     return true;
 }
 
 bool DemoDriver::openWizard()
 {
+    if (m_options.packageFile.isEmpty()) {
+        picture(QStringLiteral("upgrade"));
+        return press(QStringLiteral("installPracticeButton"));
+    }
     window().upgradePane().startWizard();
     if (!m_options.sha256.isEmpty()) {
         auto* wizard = window().upgradePane().wizard();
@@ -188,11 +188,8 @@ bool DemoDriver::openWizard()
             return false;
         }
         // The methods that take files come first.
-        return press(
-            QStringLiteral("method-%1").arg(wizard->controller().methods().front().id.value));
-    }
-    if (m_options.packageFile.isEmpty()) {
-        return press(QStringLiteral("practicePackageButton"));
+        wizard->controller().beginWithMethod(wizard->controller().methods().front().id);
+        return true;
     }
     if (auto* edit = window().findChild<QLineEdit*>(QStringLiteral("packageEdit"))) {
         edit->setText(m_options.packageFile);
@@ -224,7 +221,7 @@ bool DemoDriver::driveWizard()
 {
     auto* wizard = window().upgradePane().wizard();
     if (wizard == nullptr) {
-        return m_stage == Stage::Staging; // the run has started
+        return true; // the run has started
     }
     auto& controller = wizard->controller();
     if (controller.problem()) {
@@ -232,10 +229,10 @@ bool DemoDriver::driveWizard()
         end(1, Text::layout("demo: %1").arg(describe(*controller.problem())));
         return false;
     }
-    if (controller.takesVendorFiles()) {
+    if (controller.takesVendorFiles() && controller.page() < ui::UpgradeController::Page::Plan) {
         fillVendorPages(controller);
     }
-    if (m_stage == Stage::Plan) {
+    if (controller.plan()) {
         for (const auto& warning : controller.warnings()) {
             if (auto* check =
                     window().findChild<QCheckBox*>(QStringLiteral("accept-%1").arg(warning.id))) {
@@ -246,7 +243,7 @@ bool DemoDriver::driveWizard()
             consent->setText(controller.consentWord());
         }
     }
-    if (m_stage == Stage::Staging && !controller.isStaged()) {
+    if (controller.page() == ui::UpgradeController::Page::Staging && !controller.isStaged()) {
         if (!controller.isStaging() && press(QStringLiteral("stagingButton"))) {
             say(QStringLiteral("staging the package on every node"));
         } else if (controller.isStaging() && m_picturedStep == 0) {
@@ -258,12 +255,13 @@ bool DemoDriver::driveWizard()
     if (!controller.canGoOn()) {
         return false;
     }
-    static const QStringList names{QStringLiteral("package"), QStringLiteral("method"),
-                                   QStringLiteral("checks"), QStringLiteral("plan"),
-                                   QStringLiteral("staged")};
+    static const QStringList names{QStringLiteral("method"), QStringLiteral("package"),
+                                   QStringLiteral("plan"), QStringLiteral("staged")};
     picture(names.at(static_cast<int>(controller.page())));
     m_picturedStep = 0;
-    return press(QStringLiteral("wizardNextButton"));
+    m_stageClock.restart();
+    press(QStringLiteral("wizardNextButton"));
+    return false;
 }
 
 bool DemoDriver::watchRun()

@@ -41,11 +41,7 @@ private:
         Overview,
         Nodes,
         Metering, ///< shown only for a practice cluster that the window has started
-        Package,  ///< over SSH the wizard has these two pages in the other order
-        Method,
-        Checks,
-        Plan,
-        Staging,
+        Wizard,
         Run,
         Report
     };

@@ -207,7 +207,7 @@ QWidget* maintenance(std::unique_ptr<Stage>& stage, ui::Theme& theme, Page page)
         QCoreApplication::processEvents(); // scenes have no event loop of their own
         controller.goOn();
     }
-    QCoreApplication::processEvents(); // the last answers arrive
+    settleWizard(*stage);
     return stage->window.get();
 }
 

@@ -190,13 +190,37 @@ QWidget* pendingUpdates(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
+QWidget* availableUpdates(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    stage = std::make_unique<Stage>(theme, fleet(fixtures::runningEtcd()));
+    fixtures::offerUpdates(stage->clusters.at(0), stage->upgrades);
+    stage->updates = std::make_unique<service::UpdateWatch>(stage->clusters, stage->upgrades,
+                                                            stage->runs, stage->clock);
+    stage->updates->note(fixtures::runningEtcd().identity.id, stage->upgrades.survey);
+    stage->context.updates = stage->updates.get();
+    stage->window->showPane(QStringLiteral("upgradePane"));
+    return stage->window.get();
+}
+
 QWidget* patchPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
-    QWidget* window = pendingUpdates(stage, theme);
-    for (const char* button : {"patchHostsButton", "wizardNextButton", "wizardNextButton"}) {
-        window->findChild<QPushButton*>(QLatin1String(button))->click();
-        QCoreApplication::processEvents(); // the checks or the plan arrive
-    }
+    availableUpdates(stage, theme)
+        ->findChild<QPushButton*>(QStringLiteral("install-etcd-patch-os"))
+        ->click();
+    settleWizard(*stage);
+    return stage->window.get();
+}
+
+QWidget* blockedPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* window = availableUpdates(stage, theme);
+    stage->upgrades.nextChecks = {
+        {QStringLiteral("enabled"), Text::tr("Every running service starts at boot"),
+         Severity::Error, procedure::CheckOutcome::Failed, NodeId{QStringLiteral("kv-2")},
+         QStringLiteral("pgbouncer.service (disabled)"),
+         Text::tr("Enable each service with systemctl enable, or stop it if it is not needed")}};
+    window->findChild<QPushButton*>(QStringLiteral("install-etcd-patch-os"))->click();
+    settleWizard(*stage);
     return window;
 }
 
@@ -416,6 +440,8 @@ std::vector<Scene> productScenes()
             {QStringLiteral("replication"), replication},
             {QStringLiteral("updates"), pendingUpdates},
             {QStringLiteral("updates-plan"), patchPlan},
+            {QStringLiteral("upgrade-available"), availableUpdates},
+            {QStringLiteral("wizard-blocked"), blockedPlan},
             {QStringLiteral("service-log"), serviceLog},
             {QStringLiteral("members"), members},
             {QStringLiteral("members-replace"), replaceMember},

@@ -144,6 +144,9 @@ void walkTo(Stage& stage, Page page)
     auto& controller = stage.window->upgradePane().wizard()->controller();
     controller.choosePackage(samplePackage().path);
     QCoreApplication::sendPostedEvents();
+    if (page == Page::Method) {
+        controller.showOptions();
+    }
     for (int guard = 0; controller.page() < page && guard < 200; ++guard) {
         QCoreApplication::processEvents(); // scenes have no event loop of their own
         for (const auto& warning : controller.warnings()) {
@@ -157,7 +160,7 @@ void walkTo(Stage& stage, Page page)
         }
         controller.goOn();
     }
-    QCoreApplication::processEvents(); // the last answers arrive
+    settleWizard(stage);
 }
 
 std::vector<platform::StagingProgress> stagingScript()
@@ -423,6 +426,15 @@ Stage::Stage(ui::Theme& shown, std::vector<service::ClusterStatus> statuses)
     }
 }
 
+void settleWizard(Stage& stage)
+{
+    constexpr int kRoundsMax = 20;
+    const ui::UpgradeController& wizard = stage.window->upgradePane().wizard()->controller();
+    for (int round = 0; round < kRoundsMax && !wizard.simulation(); ++round) {
+        QCoreApplication::processEvents();
+    }
+}
+
 std::vector<Scene> catalogue()
 {
     std::vector<Scene> scenes{
@@ -433,11 +445,10 @@ std::vector<Scene> catalogue()
         paneScene("nodes", "nodesPane", gatewayProd),
         paneScene("upgrade-start", "upgradePane", gatewayProd),
         paneScene("activity", "activityPane", gatewayProd),
-        wizardScene("wizard-1-package", Page::Package),
-        wizardScene("wizard-2-method", Page::Method),
-        wizardScene("wizard-3-checks", Page::Checks),
-        wizardScene("wizard-4-plan", Page::Plan),
-        wizardScene("wizard-5-staging", Page::Staging),
+        wizardScene("wizard-package", Page::Package),
+        wizardScene("wizard-method", Page::Method),
+        wizardScene("wizard-plan", Page::Plan),
+        wizardScene("wizard-staging", Page::Staging),
     };
     scenes.push_back(
         {QStringLiteral("home"), [](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {

@@ -5,6 +5,7 @@
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/alert/Alerts.h"
 #include "core/service/alert/Timeline.h"
+#include "core/service/alert/UpdateWatch.h"
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
@@ -36,6 +37,7 @@ struct Stage {
     std::unique_ptr<secret::SecretStore> keychain = secret::makeMemoryStore();
     std::unique_ptr<service::Alerts> alerts;
     std::unique_ptr<service::Services> services; ///< for scenes that need system definitions
+    std::unique_ptr<service::UpdateWatch> updates;
     std::unique_ptr<ui::MainWindow> window;
 
     Stage(ui::Theme& shown, std::vector<service::ClusterStatus> statuses);
@@ -52,6 +54,9 @@ struct Scene {
 [[nodiscard]] std::vector<Scene> troubleScenes();     ///< part of catalogue()
 [[nodiscard]] std::vector<Scene> meteringScenes();    ///< part of catalogue()
 [[nodiscard]] std::vector<Scene> productScenes();     ///< part of catalogue()
+
+/// Lets the answers for the open wizard arrive; scenes have no event loop of their own.
+void settleWizard(Stage& stage);
 
 /// Returns `first`, followed by the other clusters that every screenshot shows.
 std::vector<service::ClusterStatus> fleet(service::ClusterStatus first);

@@ -216,8 +216,9 @@ QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
                   {{*view.startedAt, fixtures::sceneTime(), true, NodeId{u"kv-3"_qs}}}};
     run::StepView& failed = view.steps.at(std::size_t(view.stepNumber) - 1);
     failed.result = Text::tr("The command exited with status %1").arg(1);
+    view.attention->error = makeError(ErrorKind::Server, u"command-failed"_qs, failed.result);
     failed.output = u"Setting up etcd-server (3.5.16-4) ...\n"
-                    "It reported: listen tcp :2381: address already in use\n"
+                    "It reported: flag provided but not defined: -debug\n"
                     "The package is installed, but etcd did not start.\n"_qs;
     view.offers = {{run::RunCommand::RetryStep, Text::tr("Retry on %1").arg(failed.node->value),
                     Text::tr("The action runs again from the start")}};
@@ -234,10 +235,7 @@ QWidget* failedUpgrade(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 QWidget* rollbackPlan(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     failedUpgrade(stage, theme)->findChild<QAbstractButton*>(u"rollBackRunButton"_qs)->click();
-    const ui::UpgradeController& wizard = stage->window->upgradePane().wizard()->controller();
-    while (!wizard.simulation() && !wizard.problem()) {
-        QCoreApplication::processEvents();
-    }
+    settleWizard(*stage);
     return stage->window.get();
 }
 

@@ -22,13 +22,6 @@ QString amountText(double value, Figure::Unit unit)
     return number;
 }
 
-Text figureText(const Figure& figure)
-{
-    const QString value = amountText(figure.value, figure.unit);
-    return figure.total ? Text::tr("%1 of %2").arg(value, amountText(*figure.total, figure.unit))
-                        : Text(value);
-}
-
 /// Like a map's operator[], but keeps the order of insertion.
 template <typename Key, typename Value>
 Value& entryFor(std::vector<std::pair<Key, Value>>& entries, const Key& key)
@@ -38,6 +31,13 @@ Value& entryFor(std::vector<std::pair<Key, Value>>& entries, const Key& key)
 }
 
 } // namespace
+
+Text figureText(const Figure& figure)
+{
+    const QString value = amountText(figure.value, figure.unit);
+    return figure.total ? Text::tr("%1 of %2").arg(value, amountText(*figure.total, figure.unit))
+                        : Text(value);
+}
 
 std::vector<FigureLine> figureLines(const ClusterSnapshot& snapshot)
 {

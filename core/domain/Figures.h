@@ -13,6 +13,8 @@ struct FigureLine {
 /// One line for each title, from the nodes that responded to the last poll.
 [[nodiscard]] std::vector<FigureLine> figureLines(const ClusterSnapshot& snapshot);
 
+[[nodiscard]] Text figureText(const Figure& figure); ///< "20 kB of 2.1 GB"
+
 /// "count", "bytes", "seconds"
 [[nodiscard]] QString toString(Figure::Unit unit);
 

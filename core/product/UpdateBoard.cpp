@@ -92,10 +92,12 @@ TextList PatchNews::parts() const
 
 Text PatchNews::ageText(TimePoint now) const
 {
-    const auto age = std::chrono::ceil<std::chrono::minutes>(now - indexedAt.value_or(now));
-    return indexedAt ? Text::tr("The package index is %1 old")
-                           .arg(toDurationText(std::max<Millis>(age, std::chrono::minutes(1))))
-                     : Text();
+    if (!indexedAt) {
+        return {};
+    }
+    const auto age = std::chrono::floor<std::chrono::minutes>(now - *indexedAt);
+    return age.count() < 2 ? Text::tr("The package index is fresh")
+                           : Text::tr("The package index is %1 old").arg(toDurationText(age));
 }
 
 PatchNews patchNews(const UpdateSurvey& hosts, TimePoint now)

@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/plan/NoReturn.h"
+#include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/PlanParts.h"
@@ -34,29 +35,12 @@ QString countOf(qsizetype count, const QString& noun)
     return (count == 1 ? u"%1 %2"_qs : u"%1 %2s"_qs).arg(QString::number(count), noun);
 }
 
-QString versionChange(const Plan& plan)
-{
-    if (!plan.installs()) {
-        return {};
-    }
-    QStringList from;
-    for (const auto& [node, version] : plan.sourceVersions) {
-        if (!version.isNull() && std::ranges::count(plan.order, node) > 0) {
-            from.append(version.toString());
-        }
-    }
-    from.removeDuplicates();
-    return u"%1 from %2 to %3."_qs.arg(plan.purpose == procedure::Purpose::Rollback ? u"Rollback"_qs
-                                       : plan.isDowngrade() ? u"Downgrade"_qs
-                                                            : u"Upgrade"_qs,
-                                       from.isEmpty() ? u"an unknown version"_qs
-                                                      : Text::list(from).english(),
-                                       plan.targetVersion.toString());
-}
-
 QString whatChanges(const Plan& plan)
 {
-    QStringList lines{Text::sentences({plan.procedureTitle}).english(), versionChange(plan)};
+    QStringList lines{Text::sentences({plan.procedureTitle}).english(),
+                      plan.installs()
+                          ? Text::sentences({procedure::summarise(plan).title}).english()
+                          : QString()};
     if (plan.package) {
         const procedure::PlanPackage& package = *plan.package;
         QStringList files;

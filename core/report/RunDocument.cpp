@@ -5,6 +5,7 @@
 #include "core/report/ReportText.h"
 #include "core/run/Availability.h"
 #include "core/run/InspectionText.h"
+#include "core/run/StopCause.h"
 
 #include <algorithm>
 
@@ -288,10 +289,10 @@ doc::Document runDocument(const run::RunView& view, const procedure::Plan& plan,
     out.add(doc::Heading{view.title.english(), doc::Heading::Level::Title},
             resultBanner(view, plan, history, now), runFacts(view, plan, now));
     if (const auto& attention = view.attention) {
-        out.add(
-            doc::Heading{u"Action required"_qs},
-            doc::Paragraph{Text::sentences({attention->title, attention->unharmed, attention->next})
-                               .english()});
+        out.add(doc::Heading{u"Action required"_qs},
+                doc::Paragraph{Text::sentences({run::stopCauseOf(view).text(), attention->unharmed,
+                                                attention->next})
+                                   .english()});
     }
     if (history.incidents.size() > kIncidentsInSummary) {
         doc::Bullets all;

@@ -32,9 +32,9 @@ Text verdictOn(const ProbeRecord& probe, bool hasGaps)
     const Millis longest = probe.longestInterruption();
     Text verdict = (!probe.spans.back().isServed   ? Text::tr("%1 were failing when last tested")
                     : longest > kBriefInterruption ? Text::tr("%1 were interrupted")
-                    : !hasGaps                     ? Text::tr("%1 were served throughout")
                     : longest > Millis(0)          ? Text::tr("%1 were served")
-                                          : Text::tr("%1 were served whenever they were tested"))
+                    : !hasGaps                     ? Text::tr("%1 were served throughout")
+                               : Text::tr("%1 were served whenever they were tested"))
                        .arg(subjectOf(probe));
     if (longest == Millis(0)) {
         return verdict;

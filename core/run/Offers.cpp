@@ -64,7 +64,9 @@ Text skipConsequence(const Plan& plan, const RunState& state, const PlanStep& st
         return Text::tr(
             "The run will continue although some nodes are not ready. Quorum checks still apply");
     }
-    return Text::tr("\"%1\" will be skipped on %2").arg(step.title, node);
+    return Text::tr("The run continues without this step on %1. Later steps that need it may fail, "
+                    "and quorum checks still apply")
+        .arg(node);
 }
 
 CommandOffer skipOffer(const Plan& plan, const RunState& state, const PlanStep& step)

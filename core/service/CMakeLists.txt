@@ -12,6 +12,7 @@ quorate_library(NAME service
     cluster/ConnectionEdit.cpp cluster/HostList.cpp cluster/HostReport.cpp cluster/HostSurvey.cpp cluster/InputLogs.cpp cluster/SecretSettings.cpp cluster/SshAliases.cpp
     certificate/AddedAuthorities.cpp certificate/HostExchange.cpp shared/DutyRouter.cpp shared/SharedChecks.cpp shared/Sharers.cpp
     recovery/Advice.cpp recovery/BackupFiles.cpp recovery/Causes.cpp recovery/Recovery.cpp recovery/Remedies.cpp
+    recovery/Trouble.cpp run/Headline.cpp run/StopAdvice.cpp
     task/ClusterTasks.cpp task/TaskGuide.cpp task/TaskInput.cpp team/OtherRuns.cpp team/OtherRunWatch.cpp run/DueRun.cpp alert/RunAlert.cpp alert/OpenAlerts.cpp alert/WatchLock.cpp alert/Metrics.cpp cluster/LostSight.cpp plan/SavedPlan.cpp
     plan/RepositoryUpgrade.cpp plan/UpdateQueries.cpp change/HostHooks.cpp alert/UpdateWatch.cpp run/Salvage.cpp run/TakeOverOffer.cpp run/TakeOvers.cpp run/RunActivity.cpp
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product

@@ -4,6 +4,7 @@
 #include "core/base/Json.h"
 #include "core/base/VisibleText.h"
 #include "core/domain/Figures.h"
+#include "core/domain/OwnWords.h"
 #include "core/domain/Symptoms.h"
 #include "core/procedure/Paths.h"
 
@@ -283,7 +284,7 @@ const QStringList& pollFields()
         QStringLiteral("instance,cluster,member,ready,reason,version,leader,roles,voters,services,"
                        "warnings,errors,rebootNeeded,updatesAvailable,facts,unknown,kind,members,"
                        "votersReady,owns,serving,servingReason,canTakeOver,takeOverReason,peers,"
-                       "agree,needsOwner,problems,figures,symptoms,components")
+                       "agree,needsOwner,problems,figures,symptoms,components,words")
             .split(u',');
     return fields;
 }
@@ -311,6 +312,7 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     readFacts(in, self, "facts", {});
     readFacts(in, self, "symptoms", kSymptomPrefix);
     readFacts(in, self, "components", kComponentPrefix);
+    readFacts(in, self, "words", kWordPrefix);
     readLists(in, self);
     self.service = readServiceReport(in);
     self.figures = readFigures(in, output.value(u"figures"));

@@ -107,7 +107,8 @@ QByteArray dataTexts()
     for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/none"))) {
         const systems::DefinitionPtr definition = systems::readDefinition(folder).value();
         texts += definition->certificateSteps;
-        const QRegularExpression figure(test::text(R"re(\{title: "([^"]+)", value:)re"));
+        const QRegularExpression figure(
+            test::text(R"re((?|\{title: "([^"]+)", value:|\{serving: "([^"]+)"))re"));
         for (const auto& match : figure.globalMatch(definition->jq)) {
             texts << Text::fromData(match.captured(1));
         }

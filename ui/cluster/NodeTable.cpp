@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/NodeTable.h"
 
+#include "core/base/VisibleText.h"
 #include "core/domain/Components.h"
+#include "core/domain/Figures.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/domain/Workers.h"
+#include "core/system/Definition.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -81,7 +84,6 @@ void showAnswer(const service::ClusterStatus& status, const NodeRecord& record,
         const NodeSelf& self = record.last->self;
         row.role = rolesText(record, row.leader, cluster.rules);
         row.version = self.version;
-        row.versions = versionsOfNode(self);
         row.versionDiffers = !self.version.isNull() && self.version < newest;
         row.diskFreeBytes = self.diskFreeBytes;
         row.diskLow = self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes
@@ -152,6 +154,33 @@ void showWorker(const PeerView& view, const Observation& by, WorkerWords& words,
 
 using NodeColumn = Column<NodeRow>;
 
+constexpr int kOwnColumns = 4; ///< Overview's details have all figures
+
+QString ownColumnId(int at) { return QStringLiteral("own-%1").arg(at + 1); }
+
+/// Adds the titles that are new to `titles`, and returns the values in their order.
+QStringList ownValues(const NodeRecord& node, const Components& components, QStringList& titles)
+{
+    QStringList values;
+    const auto put = [&](const Text& title, const QString& value) {
+        if (!titles.contains(title.translated())) {
+            titles.append(title.translated());
+        }
+        values.resize(titles.size());
+        values[titles.indexOf(title.translated())] = value;
+    };
+    for (const Component& component : components) {
+        if (const QString version = factOf(node.last->self, kComponentPrefix + component.id);
+            !version.isEmpty()) {
+            put(component.title.isEmpty() ? Text(component.id) : component.title, version);
+        }
+    }
+    for (const Figure& figure : node.last->self.figures) {
+        put(Text::fromData(figure.title), figureText(figure).translated());
+    }
+    return values;
+}
+
 std::vector<NodeColumn> identityColumns()
 {
     std::vector<NodeColumn> columns;
@@ -173,8 +202,7 @@ std::vector<NodeColumn> identityColumns()
         {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version")},
          .text =
              [](const NodeRow& row) {
-                 return row.version.isNull() || !row.versions.isEmpty() ? row.versions
-                                                                        : row.version.toString();
+                 return row.version.isNull() ? QString() : row.version.toString();
              },
          .sortValue =
              [](const NodeRow& row) {
@@ -186,10 +214,14 @@ std::vector<NodeColumn> identityColumns()
              [](const NodeRow& row) {
                  return row.versionDiffers ? Glyph::Triangle : Glyph::None;
              }});
+    for (int at = 0; at < kOwnColumns; ++at) {
+        columns.push_back({.info = {.id = ownColumnId(at), .spare = at, .isOptional = true},
+                           .text = [at](const NodeRow& row) { return row.own.value(at); }});
+    }
     columns.push_back({.info = {.id = QStringLiteral("address"),
                                 .title = QObject::tr("Address"),
                                 .style = TextStyle::Fixed,
-                                .spare = 2},
+                                .shownAtFirst = false},
                        .text = [](const NodeRow& row) { return row.address; }});
     return columns;
 }
@@ -212,12 +244,14 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
         {.info = {.id = QStringLiteral("load"),
                   .title = QObject::tr("Load"),
                   .numeric = true,
-                  .spare = 4},
+                  .shownAtFirst = false},
          .text =
              [](const NodeRow& row) { return row.load ? decimalText(*row.load, 2) : QString(); },
          .sortValue = [](const NodeRow& row) { return QVariant(row.load.value_or(-1)); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("peers"), .title = QObject::tr("Seen by peers"), .spare = 3},
+        {.info = {.id = QStringLiteral("peers"),
+                  .title = QObject::tr("Seen by peers"),
+                  .shownAtFirst = false},
          .text =
              [](const NodeRow& row) {
                  return row.peers.asked == 0
@@ -302,6 +336,28 @@ std::vector<NodeRow> withLastKnown(std::vector<NodeRow> rows, const service::Clu
         row.version = Version::parseVendor(last->version).value_or(Version{});
     }
     return rows;
+}
+
+void showNodes(NodeTableModel& model, service::ClusterService& cluster,
+               const service::Timeline& timeline, TimePoint now)
+{
+    const service::StatusPtr status = cluster.status();
+    const auto definition = cluster.platform().definition();
+    const Components components = definition ? definition->components : Components();
+    std::vector<NodeRow> rows = withLastKnown(nodeRows(*status, now), *status, timeline, now);
+    QStringList titles;
+    for (size_t at = 0; at < rows.size(); ++at) {
+        if (const NodeRecord& node = status->snapshot->nodes[at]; node.isReachable()) {
+            rows[at].own = ownValues(node, components, titles);
+        }
+    }
+    for (int at = 0; at < kOwnColumns; ++at) {
+        model.setTitle(ownColumnId(at), visibleText(titles.value(at)));
+    }
+    const Text product = components.size() > 1 ? components.front().title : Text();
+    model.setTitle(QStringLiteral("version"),
+                   product.isEmpty() ? QObject::tr("Version") : visibleText(product.translated()));
+    model.setRows(std::move(rows));
 }
 
 NodeTableModel* makeNodeTableModel(QObject* parent)

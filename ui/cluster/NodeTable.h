@@ -18,7 +18,8 @@ struct NodeRow {
     QString stateDetail; ///< the verdict's sentence: the tool tip
     QString role;        ///< "voter, leader"
     Version version;
-    QString versions;            ///< with those of further components; may be empty
+    QStringList
+        own; ///< what only this system reports: the versions of further components, and figures
     bool versionDiffers = false; ///< it is behind the newest node
     QString address;
     std::optional<qint64> diskFreeBytes;
@@ -44,5 +45,8 @@ inline constexpr qint64 kDiskLowBytes = 12'000'000'000;
 using NodeTableModel = SnapshotTableModel<NodeRow>;
 /// Creates the model with the default columns, plus some that are initially hidden.
 [[nodiscard]] NodeTableModel* makeNodeTableModel(QObject* parent);
+/// Sets the rows, and the titles of the system's own columns.
+void showNodes(NodeTableModel& model, service::ClusterService& cluster,
+               const service::Timeline& timeline, TimePoint now);
 
 } // namespace quorate::ui

@@ -106,8 +106,11 @@ std::vector<KeyValueItem> factsOf(const service::ClusterStatus& status, const No
                                                        ? NodesPane::tr("unknown")
                                                        : self.version.toString()});
     }
-    if (!self.roles.isEmpty() && record.isReachable()) {
-        items.push_back({NodesPane::tr("Roles"), self.roles.join(QStringLiteral(", "))});
+    QStringList roles =
+        (self.leader ? QStringList(leaderWord(status.identity.rules)) : QStringList()) + self.roles;
+    roles.removeDuplicates();
+    if (!roles.isEmpty() && record.isReachable()) {
+        items.push_back({NodesPane::tr("Roles"), roles.join(QStringLiteral(", "))});
     }
     if (self.startedAt) {
         items.push_back({NodesPane::tr("Started"), dateTimeText(*self.startedAt)});
@@ -221,14 +224,6 @@ std::vector<KeyValueItem> peersOf(const service::ClusterStatus& status, const No
     return items;
 }
 
-/// Columns that the detail panel also shows. The column chooser can unhide them.
-const QStringList& columnsInDetail()
-{
-    static const QStringList ids{QStringLiteral("address"), QStringLiteral("load"),
-                                 QStringLiteral("peers")};
-    return ids;
-}
-
 } // namespace
 
 NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* parent)
@@ -251,11 +246,6 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
     m_table->setObjectName(QStringLiteral("nodeTable"));
     m_table->setAccessibleName(tr("Nodes"));
     m_table->setTable(m_model);
-    for (size_t index = 0; index < m_model->columns().size(); ++index) {
-        if (columnsInDetail().contains(m_model->columns()[index].id)) {
-            m_table->setColumnHidden(static_cast<int>(index), true);
-        }
-    }
     m_table->rememberLayout(context.settings, QStringLiteral("nodes"));
     m_table->setEmptyText(tr("No nodes match the filter."),
                           tr("Clear the filter to see all nodes."));
@@ -332,7 +322,7 @@ void NodesPane::refresh()
     m_choice->changeRows([this, isFirst] {
         const auto status = cluster()->status();
         const TimePoint now = m_context.clock.now();
-        m_model->setRows(withLastKnown(nodeRows(*status, now), *status, m_context.timeline, now));
+        showNodes(*m_model, *cluster(), m_context.timeline, now);
         if (isFirst && m_model->rowCount() > 0 && m_table->selectedIds().isEmpty()) {
             m_table->selectId(m_model->idAt(0));
         }

@@ -4,7 +4,6 @@
 #include "core/domain/HostNotes.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/product/UpdateBoard.h"
-#include "core/product/VersionOffers.h"
 #include "core/quorum/Service.h"
 #include "core/service/change/StepEntries.h"
 #include "core/service/connection/ConfirmedVoters.h"
@@ -318,6 +317,13 @@ QString leaseText(const service::ClusterStatus& status, TimePoint now)
     return dotted(parts);
 }
 
+std::optional<AttentionItem> accessProblem(const service::ClusterStatus& status)
+{
+    std::vector<AttentionItem> items;
+    addConnection(items, status);
+    return items.empty() ? std::nullopt : std::optional(items.front());
+}
+
 std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status, TimePoint)
 {
     std::vector<AttentionItem> items;
@@ -393,22 +399,16 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
 
 std::vector<AttentionItem> attentionOf(const UpdateSurvey& hosts, TimePoint now)
 {
-    std::vector<AttentionItem> items;
-    const product::PatchNews news = product::patchNews(hosts, now);
-    for (const product::VersionOffer& offer : product::versionOffers(hosts)) {
-        if (!offer.available.isEmpty()) {
-            items.push_back({QLatin1String("plan:") + offer.component.procedure.value,
-                             Glyph::Package, Tone::Accent,
-                             Text::sentences({offer.sentence(), news.ageText(now)}).translated(),
-                             QObject::tr("Upgrade…")});
-        }
+    const TextList news = product::updateNews(hosts, now);
+    if (news.isEmpty()) {
+        return {};
     }
-    if (const TextList parts = news.parts(); !parts.isEmpty()) {
-        items.push_back(item("updates", {Glyph::Triangle, Tone::Warn, {}},
-                             Text::sentences(parts + TextList{news.ageText(now)}).translated(),
-                             QObject::tr("Show updates")));
-    }
-    return items;
+    const product::PatchNews patches = product::patchNews(hosts, now);
+    return {item("upgrade",
+                 patches.parts().isEmpty() ? StateMark{Glyph::Package, Tone::Accent, {}}
+                                           : StateMark{Glyph::Triangle, Tone::Warn, {}},
+                 Text::sentences(news + TextList{patches.ageText(now)}).translated(),
+                 QObject::tr("Review updates"))};
 }
 
 std::vector<AttentionItem> attentionOf(const product::LicenceList& list, TimePoint now)

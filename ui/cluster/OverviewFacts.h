@@ -29,6 +29,8 @@ namespace quorate::ui {
 /// Who holds the maintenance lease, for how long, and where it is stored: "ops1@host, for 4 min ·
 /// namespace ops". Empty if nobody holds it and it has only one possible location.
 [[nodiscard]] QString leaseText(const service::ClusterStatus& status, TimePoint now);
+/// What keeps Quorate itself from the cluster.
+[[nodiscard]] std::optional<AttentionItem> accessProblem(const service::ClusterStatus& status);
 /// Everything that a person should look at, worst first. Ids are link targets of the panes.
 [[nodiscard]] std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
                                                      TimePoint now);

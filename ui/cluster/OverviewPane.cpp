@@ -10,13 +10,15 @@
 #include "core/service/change/ProductChanges.h"
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/ActiveExchange.h"
+#include "ui/cluster/IncidentCard.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
-#include "ui/cluster/RecoveryCard.h"
+#include "ui/cluster/Practice.h"
 #include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"
 
@@ -91,14 +93,14 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
     })
 {
     auto* column = new QVBoxLayout(this);
-    const int gap = context.theme.px(14);
+    const int gap = context.theme.px(12);
     column->setContentsMargins(context.theme.px(20), context.theme.px(16), context.theme.px(20),
                                context.theme.px(16));
     column->setSpacing(gap);
-    m_recovery = new RecoveryCard(context, this);
-    connect(m_recovery, &RecoveryCard::linkChosen, this, &Pane::linkChosen);
-    column->addWidget(m_recovery);
-    column->addWidget(makeTopRow());
+    m_incident = new IncidentCard(context, this);
+    connect(m_incident, &IncidentCard::linkChosen, this, &Pane::linkChosen);
+    column->addWidget(m_incident);
+    addFindings(*column);
 
     auto* tableCard = new Card(context.theme, {}, this, Card::Padding::Flush);
     m_model = makeNodeTableModel(this);
@@ -111,13 +113,8 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
                           tr("Quorate is contacting the nodes in the cluster file."));
     tableCard->add(m_table, 1);
     column->addWidget(tableCard);
-    m_figuresCard = new Card(context.theme, {}, this);
-    m_figures = new KeyValueList(context.theme, m_figuresCard);
-    m_figures->setObjectName(QStringLiteral("figureList"));
-    m_figuresCard->add(m_figures);
-    m_figuresCard->hide();
-    column->addWidget(m_figuresCard);
-    column->addWidget(makeBottomRow(), 1);
+    column->addWidget(makeBottomRow());
+    column->addStretch(1);
 
     m_choice = new NodeChoice(*m_table, actions);
     connect(&actions, &NodeActions::nodeChanged, m_ring,
@@ -141,56 +138,61 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
             [this] { Q_EMIT linkChosen(QStringLiteral("nodes")); });
 }
 
-QWidget* OverviewPane::makeTopRow()
+void OverviewPane::addFindings(QLayout& column)
 {
     const Theme& theme = m_context.theme;
-    auto* row = new AdaptiveRow(theme, 720, this);
-    m_ringCard = new Card(theme, tr("Quorum"), row);
-    m_ring = new QuorumRing(theme, m_ringCard);
-    m_ring->setObjectName(QStringLiteral("quorumRing"));
-    m_ringCaption = new TextLabel(theme, TextStyle::Body, {}, m_ringCard, Tone::Muted);
-    m_ringCaption->setWordWrap(true);
-    m_ringCard->add(m_ring, 1);
-    m_ringCard->add(m_ringCaption);
-    row->add(m_ringCard, 23);
-
-    m_historyCard = new Card(theme, tr("Voters ready"), row);
-    m_history = new StepChart(theme, m_historyCard);
-    m_historyCaption = new TextLabel(theme, TextStyle::Body, {}, m_historyCard, Tone::Muted);
-    m_historyCaption->setWordWrap(true);
-    m_versions = new TextLabel(theme, TextStyle::Body, {}, m_historyCard);
-    m_versions->setObjectName(QStringLiteral("versionsLabel"));
-    m_versions->setWordWrap(true);
-    m_versions->setTextFormat(Qt::RichText);
-    m_historyCard->add(m_history, 1);
-    m_historyCard->add(m_historyCaption);
-    m_historyCard->add(m_versions);
-    row->add(m_historyCard, 38);
-
-    auto* attentionCard = new Card(theme, tr("Needs attention"), row);
-    m_attention = new AttentionList(theme, attentionCard);
+    m_attentionCard = new Card(theme, {}, this);
+    m_findings = new Fold(theme, m_context.settings, "findingsFold", {}, m_attentionCard);
+    m_attention = new AttentionList(theme, m_findings);
     m_attention->setObjectName(QStringLiteral("attentionList"));
-    attentionCard->add(m_attention);
-    attentionCard->content()->addStretch(1);
-    row->add(attentionCard, 38);
-    return row;
+    m_findings->add(m_attention);
+    m_attentionCard->add(m_findings);
+    m_workCard = new Card(theme, {}, this);
+    m_work = new KeyValueList(theme, m_workCard);
+    m_work->setObjectName(QStringLiteral("workList"));
+    m_workCard->add(m_work);
+    for (Card* card : {m_attentionCard, m_workCard}) {
+        column.addWidget(card);
+        card->hide();
+    }
+}
+
+QWidget* OverviewPane::makeAvailability()
+{
+    const Theme& theme = m_context.theme;
+    Card* card = m_availabilityCard = new Card(theme, {}, this);
+    m_availability =
+        new Fold(theme, m_context.settings, "availabilityFold", tr("Availability"), card);
+    auto* row = new AdaptiveRow(theme, 380, card);
+    m_ring = new QuorumRing(theme, row);
+    m_ring->setObjectName(QStringLiteral("quorumRing"));
+    m_history = new StepChart(theme, row);
+    row->add(m_ring, 2);
+    row->add(m_history, 3);
+    m_availability->add(row);
+    m_historyCaption = new TextLabel(theme, TextStyle::Body, {}, card, Tone::Muted);
+    m_historyCaption->setWordWrap(true);
+    m_availability->add(m_historyCaption);
+    card->add(m_availability);
+    auto* details = new Fold(theme, m_context.settings, "rulesFold", tr("Rules and details"), card);
+    m_details = new KeyValueList(theme, details);
+    m_details->setObjectName(QStringLiteral("overviewDetails"));
+    details->add(m_details);
+    card->add(details);
+    card->content()->addStretch(1);
+    return card;
 }
 
 QWidget* OverviewPane::makeBottomRow()
 {
     const Theme& theme = m_context.theme;
-    auto* row = new AdaptiveRow(theme, 600, this);
-    auto* workCard = new Card(theme, tr("Current work"), row);
-    m_work = new KeyValueList(theme, workCard);
-    m_work->setObjectName(QStringLiteral("workList"));
-    workCard->add(m_work);
-    workCard->content()->addStretch(1);
+    auto* row = new AdaptiveRow(theme, 720, this);
     auto* eventCard = new Card(theme, tr("Events"), row);
     m_events = new EventList(theme, eventCard);
     m_events->setEmptyText(tr("No events have been recorded yet."));
     eventCard->add(m_events, 1);
-    row->add(workCard, 2);
-    row->add(eventCard, 3);
+    row->add(makeAvailability(), 1);
+    row->add(eventCard, 1);
     return row;
 }
 
@@ -212,29 +214,24 @@ void OverviewPane::onOtherCluster()
 
 void OverviewPane::refresh()
 {
-    m_recovery->showCluster(cluster());
+    m_incident->showCluster(cluster());
     if (cluster() == nullptr) {
         m_model->setRows({});
         return;
     }
     const auto status = cluster()->status();
     const TimePoint now = m_context.clock.now();
-    m_choice->changeRows([&] {
-        m_model->setRows(withLastKnown(nodeRows(*status, now), *status, m_context.timeline, now));
-    });
+    m_choice->changeRows([&] { showNodes(*m_model, *cluster(), m_context.timeline, now); });
     m_ring->setData(ringOf(*status, m_actions.node()));
-    m_ringCaption->setText(ringCaption(*status));
-    const bool hasVoters = countsVoters(status->identity.rules);
-    m_ringCard->setTitle(hasVoters ? tr("Quorum") : tr("Availability"));
-    m_historyCard->setTitle(hasVoters ? tr("Voters ready") : tr("Nodes ready"));
-    m_historyCard->setCaption(
-        (hasVoters ? tr("quorum needs %1") : tr("%1 needed")).arg(status->assessment.majority));
+    const bool isCalm = m_incident->isHidden();
+    m_findings->setPinned(isCalm);
+    m_availability->setPinned(isCalm);
+    m_availabilityCard->setTitle(isCalm ? tr("Availability") : QString());
+    m_availabilityCard->setCaption(isCalm ? tr("Nodes ready") : QString());
     m_history->setData(historyOf(*status, now));
     m_historyCaption->setText(historyCaption(*status, now));
-    m_versions->setText(
-        tr("<b>Version</b>&nbsp; %1").arg(versionsText(*status->snapshot).toHtmlEscaped()));
     refreshAttention(*status);
-    refreshFigures(*status->snapshot);
+    refreshDetails(*status);
     m_table->fitHeight(
         std::clamp(static_cast<int>(status->snapshot->nodes.size()), 1, kTableRowsShown));
     refreshEvents();
@@ -253,10 +250,11 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
         attention.insert(attention.end(), more.begin(), more.end());
     }
     // During a run or an incident, nobody should be invited to upgrade.
-    if (m_context.updates != nullptr && !status.lease
-        && !m_context.runs.activeRun(status.identity.id)
+    if (!status.lease && !m_context.runs.activeRun(status.identity.id)
         && status.assessment.service.problems.empty() && status.assessment.unknown == 0) {
-        std::ranges::move(attentionOf(m_context.updates->of(status.identity.id), now),
+        std::ranges::move(status.practice || m_context.updates == nullptr
+                              ? practiceSuggestions(m_context, *cluster())
+                              : attentionOf(m_context.updates->of(status.identity.id), now),
                           std::back_inserter(attention));
     }
     bool coversProducts = !cluster()->platform().offered<platform::Products>();
@@ -270,25 +268,29 @@ void OverviewPane::refreshAttention(const service::ClusterStatus& status)
         addDifferences(attention, parity);
         coversProducts = parity.unseen.isEmpty();
     }
-    m_attention->setEmptyText(
-        status.assessment.state == quorum::ClusterState::Unknown
-            ? tr("Unknown until the nodes respond.")
-        : coversProducts
-            ? tr("No problems found on the nodes. This list does not cover services.")
-            : tr("No problems found on the nodes. This list does not cover services or products."));
+    m_scope = coversProducts ? tr("Services") : tr("Services and products");
     m_attention->setItems(attention);
+    m_findings->setTitle(tr("All findings (%1)").arg(attention.size()));
+    m_attentionCard->setVisible(!attention.empty());
 }
 
-void OverviewPane::refreshFigures(const ClusterSnapshot& snapshot)
+void OverviewPane::refreshDetails(const service::ClusterStatus& status)
 {
-    std::vector<KeyValueItem> items;
-    for (const FigureLine& line : figureLines(snapshot)) {
+    const TimePoint now = m_context.clock.now();
+    std::vector<KeyValueItem> items{
+        {tr("Status"), localTimes(status.assessment.sentence.text().translated(), now)},
+        {tr("Rules"), ringCaption(status)},
+        {tr("Version"), versionsText(*status.snapshot)}};
+    for (const FigureLine& line : figureLines(*status.snapshot)) {
         items.push_back({line.title.translated(), line.values.translated()});
     }
-    if (m_figures->items() != items) {
-        m_figures->setItems(items);
+    if (const QString lease = leaseText(status, now); !lease.isEmpty()) {
+        items.push_back({tr("Maintenance lease"), lease});
     }
-    m_figuresCard->setVisible(!items.empty());
+    items.push_back({tr("Not checked here"), m_scope});
+    if (m_details->items() != items) {
+        m_details->setItems(items);
+    }
 }
 
 void OverviewPane::refreshEvents()
@@ -307,11 +309,10 @@ void OverviewPane::refreshWork()
     }
     std::vector<KeyValueItem> items;
     const auto status = cluster()->status();
-    if (const auto active = m_context.runs.activeRun(status->identity.id)) {
-        const auto view = m_context.runs.view(*active);
+    const service::RunViewPtr view = service::activeRunOf(m_context.runs, *status);
+    if (view && (!view->attention || m_incident->isHidden())) {
         items.push_back(
             {tr("Run"), view->title.translated(), TextStyle::Body, Tone::Accent, Glyph::Turning});
-        items.push_back({tr("Step"), tr("%1 of %2").arg(view->stepNumber).arg(view->steps.size())});
         items.push_back({tr("Status"), view->sentence.translated()});
     }
     if (const service::OtherRunPtr other = service::otherRunOf(*status)) {
@@ -332,25 +333,16 @@ void OverviewPane::refreshWork()
     if (const auto* exchange = activeExchange(m_context, status->identity.id)) {
         addExchange(items, *exchange);
     }
-    if (items.empty() && status->lease) { // for example, quoratectl is making a change
+    if (items.empty() && !view && status->lease) { // for example, quoratectl is making a change
         items.push_back(
             {tr("Status"), dotted({tr("Locked for maintenance"), status->lease->note})});
-    } else if (items.empty()) {
-        items.push_back({tr("Status"), tr("Idle"), TextStyle::Body, Tone::Muted});
     }
     if (const QString later =
             scheduledWork(m_context.runs, status->identity.id, m_context.clock.now());
         !later.isEmpty()) {
         items.push_back({tr("Next run"), later, TextStyle::Body, Tone::Accent, Glyph::Ring});
     }
-    for (const Text& title : service::openObligations(m_context.runs.runs(), status->identity.id)) {
-        items.push_back(
-            {tr("Pending cleanup"), title.translated(), TextStyle::Body, Tone::Warn, Glyph::Flag});
-    }
-    if (const QString lease = leaseText(*status, m_context.clock.now()); !lease.isEmpty()) {
-        items.push_back({tr("Maintenance lease"), lease, TextStyle::Body,
-                         status->lease ? Tone::Plain : Tone::Muted});
-    }
+    m_workCard->setVisible(!items.empty());
     if (m_work->items() != items) {
         m_work->setItems(items);
     }

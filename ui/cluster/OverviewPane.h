@@ -12,14 +12,15 @@ class QMenu;
 namespace quorate::ui {
 
 class Card;
+class Fold;
 class KeyValueList;
 class NodeActions;
 class NodeChoice;
-class RecoveryCard;
+class IncidentCard;
 class TableView;
 class TextLabel;
 
-/// The cluster at a glance: ring, history, items that need attention, nodes, work, events.
+/// The cluster at a glance: the one problem or what is waiting, the nodes, availability and events.
 class OverviewPane final : public Pane {
     Q_OBJECT
 
@@ -33,26 +34,28 @@ protected:
 
 private:
     void refreshAttention(const service::ClusterStatus& status);
-    void refreshFigures(const ClusterSnapshot& snapshot);
+    void refreshDetails(const service::ClusterStatus& status);
     void refreshWork();
     void refreshEvents();
-    QWidget* makeTopRow();
+    QWidget* makeAvailability();
     QWidget* makeBottomRow();
+    void addFindings(QLayout& column);
 
     const UiContext& m_context;
     NodeActions& m_actions;
     Reading<product::LicenceList> m_licences;
     Reading<std::vector<product::NodeProducts>> m_products;
-    RecoveryCard* m_recovery = nullptr;
+    IncidentCard* m_incident = nullptr;
+    Card* m_attentionCard = nullptr;
+    Fold* m_findings = nullptr;
+    Card* m_workCard = nullptr;
+    Card* m_availabilityCard = nullptr;
+    Fold* m_availability = nullptr;
     QuorumRing* m_ring = nullptr;
-    TextLabel* m_ringCaption = nullptr;
-    Card* m_ringCard = nullptr;
-    Card* m_historyCard = nullptr;
     StepChart* m_history = nullptr;
     TextLabel* m_historyCaption = nullptr;
-    TextLabel* m_versions = nullptr;
-    Card* m_figuresCard = nullptr;
-    KeyValueList* m_figures = nullptr;
+    KeyValueList* m_details = nullptr;
+    QString m_scope; ///< what the findings do not cover
     AttentionList* m_attention = nullptr;
     TableView* m_table = nullptr;
     NodeTableModel* m_model = nullptr;

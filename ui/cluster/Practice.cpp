@@ -2,6 +2,9 @@
 #include "ui/cluster/Practice.h"
 
 #include "core/base/Async.h"
+#include "core/procedure/Paths.h"
+#include "core/service/plan/UpgradeService.h"
+#include "core/service/run/RunService.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -107,6 +110,47 @@ Async<QString> makePracticeActivation(const service::ClusterService& cluster, QO
                         QStringLiteral("host_access_for_the_cloud"), QStringLiteral("--version"),
                         *version, QStringLiteral("-o"), folder},
                        context);
+}
+
+QString practiceVersionOffered(const UiContext& context, const service::ClusterService& cluster)
+{
+    const auto next = nextPracticeVersion(cluster);
+    if (!next || practiceFolderOf(cluster).isEmpty() || !hasPracticeProgram()) {
+        return {};
+    }
+    const Version to = Version::parse(*next).value_or(Version());
+    const auto leadsThere = [&to](const procedure::Procedure& method) {
+        return procedure::supportsPath(method.paths, {.major = to.major, .minor = to.minor - 1},
+                                       to);
+    };
+    return std::ranges::any_of(context.upgrades.procedures(cluster.status()->identity.system),
+                               leadsThere)
+               ? *next
+               : QString();
+}
+
+std::vector<AttentionItem> practiceSuggestions(const UiContext& context,
+                                               const service::ClusterService& cluster)
+{
+    const service::StatusPtr status = cluster.status();
+    if (!status->practice || !status->assessment.leader || practiceFolderOf(cluster).isEmpty()) {
+        return {};
+    }
+    const bool hasUpgraded = std::ranges::any_of(context.runs.runs(), [&status](const auto& each) {
+        return each->cluster.id == status->identity.id && each->phase == run::RunPhase::Succeeded;
+    });
+    if (const QString version = hasUpgraded ? QString() : practiceVersionOffered(context, cluster);
+        !version.isEmpty()) {
+        return {{QStringLiteral("upgrade"), Glyph::Package, Tone::Accent,
+                 QObject::tr("Version %1 is available. Start here: upgrade these simulated nodes, "
+                             "one at a time.")
+                     .arg(version),
+                 QObject::tr("Review updates")}};
+    }
+    const QString& leader = status->assessment.leader->value;
+    return {{QLatin1String("power:off:") + leader, Glyph::Info, Tone::Accent,
+             QObject::tr("Next, try a failure. Cluster > Practice clusters has more of them."),
+             QObject::tr("Power off %1").arg(leader)}};
 }
 
 } // namespace quorate::ui

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "core/service/cluster/ClusterService.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/context/UiContext.h"
 
 namespace quorate::ui {
 
@@ -18,5 +20,12 @@ namespace quorate::ui {
                                                  QObject* context);
 [[nodiscard]] Async<QString> makePracticeActivation(const service::ClusterService& cluster,
                                                     QObject* context);
+
+/// The version that makePracticePackage would make; empty unless a procedure leads to it.
+[[nodiscard]] QString practiceVersionOffered(const UiContext& context,
+                                             const service::ClusterService& cluster);
+/// What to try on a healthy practice cluster: an upgrade first, then a failure.
+[[nodiscard]] std::vector<AttentionItem>
+practiceSuggestions(const UiContext& context, const service::ClusterService& cluster);
 
 } // namespace quorate::ui

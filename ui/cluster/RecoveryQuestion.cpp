@@ -3,6 +3,7 @@
 
 #include "core/service/cluster/CheckVerdict.h"
 #include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/cluster/Environments.h"
 #include "ui/cluster/CheckFindings.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/Notices.h"
@@ -96,7 +97,10 @@ void askRecovery(const UiContext& context, NoticeBar& progress, const RecoveryQu
     }
     RecoveryQuestion confirmed = question;
     confirmed.request.typedName =
-        shown->needsTypedName ? cluster->status()->identity.name : QString();
+        shown->needsTypedName
+                || service::countsAsProduction(cluster->status()->identity.environment)
+            ? cluster->status()->identity.name
+            : QString();
     context.dialogs.confirm({.title = shown->title.translated(),
                              .action = question.action,
                              .consequence = shown->consequence.translated(),

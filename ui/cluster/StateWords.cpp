@@ -5,6 +5,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/quorum/Service.h"
 #include "core/service/cluster/KnownClusters.h"
+#include "core/system/Definition.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -21,10 +22,27 @@ QString clusterName(service::ClusterRegistry& clusters, const ClusterIdentity& i
     return service::distinctName(clusters, identity);
 }
 
+QString systemTitle(service::ClusterService& cluster)
+{
+    const service::StatusPtr status = cluster.status();
+    const char* const platform = quorate::factsOf(status->identity.platform).title;
+    if (const systems::DefinitionPtr definition = cluster.platform().definition()) {
+        return definition->title;
+    }
+    return status->identity.system == SystemKind::Generic && *platform != '\0'
+               ? QString::fromUtf8(platform)
+               : displayName(status->identity.system).translated();
+}
+
 StateMark markOf(const quorum::Assessment& assessment)
 {
-    const QString word = verdictWord(assessment).translated();
-    switch (overallState(assessment)) {
+    return markOf(service::Headline{overallState(assessment), verdictWord(assessment)});
+}
+
+StateMark markOf(const service::Headline& headline)
+{
+    const QString word = headline.head.translated();
+    switch (headline.state) {
     case quorum::ClusterState::Quorate: return {Glyph::Dot, Tone::Ok, word};
     case quorum::ClusterState::AtRisk: return {Glyph::Triangle, Tone::Warn, word};
     case quorum::ClusterState::Lost: return {Glyph::Cross, Tone::Bad, word};
@@ -144,14 +162,16 @@ bool isWatched(const ClusterSnapshot& snapshot, TimePoint now)
               });
 }
 
-QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
+QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now,
+                          const service::RunViewPtr& active)
 {
-    const StateMark mark = markOf(status.assessment);
+    const service::Headline headline = service::headlineOf(status, active);
+    const StateMark mark = markOf(headline);
     QuorumBannerText text;
     text.tone = mark.tone;
     text.glyph = mark.glyph;
-    text.head = Text::sentences({status.assessment.sentence.head}).translated();
-    text.rest = u' ' + localTimes(status.assessment.sentence.rest.translated(), now);
+    text.head = Text::sentences({headline.head}).translated();
+    text.rest = u' ' + localTimes(headline.rest.translated(), now);
     const auto answered = status.snapshot->oldestAnswer();
     const auto known = answered ? answered : status.snapshot->newestAnswer();
     if (answered && now - *answered <= kFreshFor) {

@@ -4,6 +4,7 @@
 #include "core/quorum/NodeLabel.h"
 #include "core/service/cluster/ClusterRegistry.h"
 #include "core/service/cluster/ClusterService.h"
+#include "core/service/run/Headline.h"
 #include "ui/common/theme/Glyph.h"
 #include "ui/common/theme/Tokens.h"
 #include "ui/common/widget/QuorumBanner.h"
@@ -40,7 +41,11 @@ struct StateMark {
 /// "tolerates 1", "4 min old", "no quorum", "sign in": the right-hand caption of the cluster list.
 [[nodiscard]] QString captionOf(const service::ClusterStatus& status, TimePoint now);
 /// The quorum sentence with its glyph and age.
-[[nodiscard]] QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now);
+[[nodiscard]] QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now,
+                                        const service::RunViewPtr& active = {});
+[[nodiscard]] StateMark markOf(const service::Headline& headline);
+/// "PostgreSQL with Patroni"
+[[nodiscard]] QString systemTitle(service::ClusterService& cluster);
 /// How many of the reachable other nodes see a node as alive: "2 of 2".
 struct PeerCount {
     int seeing = 0;

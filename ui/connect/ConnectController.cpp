@@ -3,6 +3,7 @@
 
 #include "core/domain/PlatformFacts.h"
 #include "ui/common/Format.h"
+#include "ui/connect/HostLines.h"
 
 #include <algorithm>
 
@@ -203,6 +204,19 @@ void ConnectController::showSurvey(const Result<service::HostSurvey>& survey)
     }
 }
 
+bool ConnectController::offerOtherSystems()
+{
+    const auto isConnected = [this](const service::FoundSystem& found) {
+        return found.definition->id == m_request.file.system.id;
+    };
+    if (std::erase_if(m_survey.found, isConnected) == 0 || m_survey.found.empty()) {
+        return false;
+    }
+    begin();
+    setState(State::Found);
+    return true;
+}
+
 void ConnectController::edit(service::ClusterService& cluster)
 {
     m_edited = cluster.status()->identity.id;
@@ -387,9 +401,7 @@ void ConnectController::onOutcome(Result<service::ConnectOutcome> outcome)
     }
     ++m_testRound;
     m_tests = m_outcome.hosts;
-    const bool hasProblems = std::ranges::any_of(m_tests, [](const service::HostReport& report) {
-        return !*report.result || !service::hostProblems(report.findings).isEmpty();
-    });
+    const bool hasProblems = std::ranges::any_of(m_tests, hasHostProblems);
     if (m_definition && (hasProblems || (isEditing() && m_outcome.reason))) {
         setState(State::Problems);
     } else {
@@ -410,7 +422,7 @@ void ConnectController::acceptProblems()
 void ConnectController::end()
 {
     setState(State::Connected);
-    Q_EMIT connected(*m_outcome.cluster);
+    Q_EMIT connected(ClusterId(*m_outcome.cluster)); // a receiver may start another attempt
 }
 
 void ConnectController::giveEnvironment(std::optional<Environment> environment)

@@ -93,6 +93,8 @@ public:
     void edit(service::ClusterService& cluster);
     void acceptProblems(); ///< in state Problems
     /// Enters state Hosts, and discards the last test.
+    /// After connecting: returns to the other systems that the host runs, if there are any.
+    [[nodiscard]] bool offerOtherSystems();
     void chooseHosts();
     /// Polls each host once and returns to state Hosts. Nothing is stored.
     void testHosts(const QString& system, const service::HostList& list);

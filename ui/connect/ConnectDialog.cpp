@@ -101,7 +101,10 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     connect(m_controller, &ConnectController::changed, this, &ConnectDialog::refresh);
     connect(m_controller, &ConnectController::connected, this, [this](const ClusterId& id) {
         Q_EMIT connected(id);
-        accept();
+        m_connected = m_controller->clusterName();
+        if (!m_controller->offerOtherSystems()) {
+            accept();
+        }
     });
     refresh();
     m_start->setFocus();
@@ -331,7 +334,9 @@ void ConnectDialog::refresh()
     m_back->setVisible(m_controller->canGoBack());
     m_test->setVisible(state == State::Hosts);
     m_cancel->setVisible(state != State::Problems);
-    m_cancel->setText(state == State::Environment ? tr("Decide later") : tr("Cancel"));
+    m_cancel->setText(state == State::Environment ? tr("Decide later")
+                      : m_connected.isEmpty()     ? tr("Cancel")
+                                                  : tr("Close"));
     if (m_controller->problem()) {
         m_notice->setError(*m_controller->problem());
     } else {
@@ -403,7 +408,9 @@ void ConnectDialog::showFound()
 {
     const service::HostSurvey& survey = m_controller->survey();
     m_title->setText(
-        survey.found.size() == 1
+        !m_connected.isEmpty() ? tr("Connected to %1. Do you want to connect what else runs on %2?")
+                                     .arg(m_connected, survey.host.name)
+        : survey.found.size() == 1
             ? tr("%1 runs %2").arg(survey.host.name, survey.found.front().definition->title)
             : tr("%1 runs several systems. Which one do you want to connect?")
                   .arg(survey.host.name));

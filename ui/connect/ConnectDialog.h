@@ -73,6 +73,7 @@ private:
     PageStack* m_pages = nullptr;
     SourcePage* m_start = nullptr;
     FoundPage* m_found = nullptr;
+    QString m_connected; ///< the cluster that this dialog connected last
     KeyValueList* m_problems = nullptr;
     FingerprintPage* m_trust = nullptr;
     QLineEdit* m_user = nullptr;

@@ -36,4 +36,9 @@ std::vector<KeyValueItem> hostLines(const systems::Definition& definition,
     return items;
 }
 
+bool hasHostProblems(const service::HostReport& report)
+{
+    return report.result && (!*report.result || !service::hostProblems(report.findings).isEmpty());
+}
+
 } // namespace quorate::ui

@@ -10,4 +10,7 @@ namespace quorate::ui {
 [[nodiscard]] std::vector<KeyValueItem> hostLines(const systems::Definition& definition,
                                                   const std::vector<service::HostReport>& reports);
 
+/// False while the host is still being tested.
+[[nodiscard]] bool hasHostProblems(const service::HostReport& report);
+
 } // namespace quorate::ui

@@ -4,6 +4,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
 #include "ui/common/widget/CodeView.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
@@ -229,8 +230,13 @@ void HostsPage::showSystem(const service::HostList& given)
     if (const systems::DefinitionPtr chosen = definition()) {
         addFields(*chosen);
         m_settings = new SettingsForm(m_context.theme, chosen, given, this);
-        m_settingsForm->addRow(m_settings);
-        m_settings->setVisible(!chosen->settings.empty());
+        auto* fold =
+            new Fold(m_context.theme, m_context.settings, "settingsFold", tr("Settings"), this);
+        fold->add(m_settings);
+        fold->setPinned(!given.before.empty() || chosen->discover.jq.isEmpty()
+                        || std::ranges::any_of(chosen->settings, &systems::Setting::isRequired));
+        fold->setVisible(!chosen->settings.empty());
+        m_settingsForm->addRow(fold);
         connect(m_settings, &SettingsForm::changed, this, &HostsPage::changed);
         if (chosen->isTestedOnStandIns && given.before.empty()) {
             m_invalid->setNotice(
@@ -257,6 +263,9 @@ void HostsPage::showTests(const std::vector<service::HostReport>& tests)
     const auto items = chosen ? hostLines(*chosen, tests) : std::vector<KeyValueItem>();
     if (m_settings) {
         m_settings->showFindings(tests);
+        if (std::ranges::any_of(tests, hasHostProblems)) {
+            findChild<Fold*>()->open();
+        }
     }
     m_tests->setItems(items);
     m_tests->setVisible(!items.empty());

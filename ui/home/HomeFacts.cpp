@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::chrono::hours kSpan{24};
 
-/// The cluster's state in brief: "Healthy (tolerates 1 failure)", "At risk", "Quorum lost".
+/// The cluster's state in brief: "Survives 1 failure", "At risk", "Quorum lost".
 StateMark standing(const service::ClusterStatus& status)
 {
     StateMark mark = markOf(status.assessment);
@@ -29,11 +29,8 @@ StateMark standing(const service::ClusterStatus& status)
         if (!service::otherWorkWarning(status).isEmpty()) {
             return {Glyph::Triangle, Tone::Warn, QObject::tr("In maintenance")};
         }
-        mark.word = status.assessment.voters == 1
-                        ? QObject::tr("Healthy (single node)")
-                        : Text::tr("Healthy (tolerates %n failures)",
-                                   "Healthy (tolerates %n failure)", margin)
-                              .translated();
+        mark.word = status.assessment.voters == 1 ? QObject::tr("Healthy (single node)")
+                                                  : service::survivalText(margin).translated();
         return mark;
     case quorum::ClusterState::AtRisk:
         if (margin > 0 && status.assessment.service.headline.isEmpty()) {
@@ -44,6 +41,9 @@ StateMark standing(const service::ClusterStatus& status)
         return mark;
     case quorum::ClusterState::Lost: return mark;
     case quorum::ClusterState::Unknown: break;
+    }
+    if (service::headlineOf(status).state == quorum::ClusterState::Lost) {
+        return {Glyph::Cross, Tone::Bad, QObject::tr("Appears to be down")};
     }
     if (usesSsh(status.identity) && status.connectionError
         && needsReconnect(*status.connectionError)) {
@@ -121,26 +121,43 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
     return acts.join(QStringLiteral(", "));
 }
 
-/// `hasRules`: some clusters have other rules than a majority of voters.
-Text clustersSummary(int down, int lost, int unknown, bool hasRules)
-{
-    if (down > lost) {
-        return Text::tr("%n clusters are not serving users", "%n cluster is not serving users",
-                        down);
+/// Clusters of which the same is said, the worst first.
+struct ClusterGroups {
+    QStringList down;
+    QStringList seemDown;
+    QStringList unknown;
+    QStringList atRisk;
+    QStringList healthy;
+
+    [[nodiscard]] QStringList& of(const service::ClusterStatus& status)
+    {
+        switch (service::headlineOf(status).state) {
+        case quorum::ClusterState::Quorate: return healthy;
+        case quorum::ClusterState::AtRisk: return atRisk;
+        case quorum::ClusterState::Lost:
+            return overallState(status.assessment) == quorum::ClusterState::Lost ? down : seemDown;
+        case quorum::ClusterState::Unknown: break;
+        }
+        return unknown;
     }
-    if (lost > 0) {
-        return hasRules
-                   ? Text::tr("%n clusters violate an availability rule",
-                              "%n cluster violates an availability rule", lost)
-                   : Text::tr("%n clusters have lost quorum", "%n cluster has lost quorum", lost);
+    [[nodiscard]] TextList troubles() const
+    {
+        constexpr qsizetype kNamedMax = 3;
+        TextList all;
+        const auto add = [&all](const QStringList& names, const Text& text) {
+            if (!names.isEmpty()) {
+                all.append(text.arg(names.size() > kNamedMax
+                                        ? Text::tr("%n clusters", "%n cluster", names.size())
+                                        : Text::list(names)));
+            }
+        };
+        add(down, Text::tr("%1 have an outage", "%1 has an outage", down.size()));
+        add(seemDown, Text::tr("%1 appear to be down", "%1 appears to be down", seemDown.size()));
+        add(atRisk, Text::tr("%1 are up, but at risk", "%1 is up, but at risk", atRisk.size()));
+        add(unknown, Text::tr("The state of %1 is unknown"));
+        return all;
     }
-    if (unknown > 0) {
-        return Text::tr("The state of %n clusters is unknown", "The state of %n cluster is unknown",
-                        unknown);
-    }
-    return hasRules ? Text::tr("All availability rules are met")
-                    : Text::tr("All clusters have quorum");
-}
+};
 
 using Row = ClusterRow;
 
@@ -149,9 +166,11 @@ void addStateColumns(std::vector<Column<Row>>& columns)
     columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& row) { return row.name; }});
     columns.push_back(
+        {.info = {.id = QStringLiteral("system"), .title = QObject::tr("System"), .spare = 4},
+         .text = [](const Row& row) { return row.system; }});
+    columns.push_back(
         {.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment"), .spare = 2},
-         .text = [](const Row& row) { return row.environment.word; },
-         .tone = [](const Row& row) { return row.environment.tone; }});
+         .text = [](const Row& row) { return row.environment.word; }});
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
                        .text = [](const Row& row) { return row.state.word; },
                        .sortValue = [](const Row& row) { return QVariant(int(row.state.tone)); },
@@ -164,6 +183,7 @@ Column<Row> dateColumn(const QString& id, const QString& title, DateMark Row::*m
     Column<Row> column;
     column.info.id = id;
     column.info.title = title;
+    column.info.isOptional = true;
     column.text = [mark](const Row& row) { return (row.*mark).text; };
     column.sortValue = [mark](const Row& row) { // unknown dates sort last
         const auto at = (row.*mark).at.value_or(TimePoint::max());
@@ -242,9 +262,10 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns;
     addStateColumns(columns);
-    columns.push_back(
-        {.info = {.id = QStringLiteral("voters"), .title = QObject::tr("Ready"), .spare = 4},
-         .text = [](const Row& row) { return row.voters; }});
+    columns.push_back({.info = {.id = QStringLiteral("voters"),
+                                .title = QObject::tr("Ready"),
+                                .shownAtFirst = false},
+                       .text = [](const Row& row) { return row.voters; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version"), .spare = 3},
          .text = [](const Row& row) { return row.versions; }});
@@ -255,14 +276,13 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
     columns.push_back(
         dateColumn(QStringLiteral("backup"), QObject::tr("Last backup"), &Row::backup));
     columns.back().info.spare = 1;
-    columns.push_back(
-        {.info = {.id = QStringLiteral("work"), .title = QObject::tr("Work"), .stretch = true},
-         .text =
-             [](const Row& row) {
-                 return row.work.isEmpty() ? QObject::tr("none", "work") : row.work;
-             },
-         .tone = [](const Row& row) { return row.work.isEmpty() ? Tone::Muted : Tone::Accent; },
-         .toolTip = [](const Row& row) { return row.work; }});
+    columns.push_back({.info = {.id = QStringLiteral("work"),
+                                .title = QObject::tr("Work"),
+                                .stretch = true,
+                                .isOptional = true},
+                       .text = [](const Row& row) { return row.work; },
+                       .tone = [](const Row&) { return Tone::Accent; },
+                       .toolTip = [](const Row& row) { return row.work; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("age"),
                   .title = QObject::tr("Age"),
@@ -286,49 +306,37 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
 QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                             service::ClusterRegistry& clusters, TimePoint now)
 {
-    int lost = 0;
-    int down = 0;
-    int unknown = 0;
+    ClusterGroups groups;
     std::optional<TimePoint> oldest;
-    int weakened = 0;
-    bool hasRules = false;
     for (const ClusterId& id : clusters.clusters()) {
         const auto* service = clusters.service(id);
         if (service == nullptr) {
             continue;
         }
         const auto status = service->status();
-        const quorum::ClusterState state = overallState(status->assessment);
-        lost += hasLostQuorum(status->assessment) ? 1 : 0;
-        down += state == quorum::ClusterState::Lost ? 1 : 0;
-        unknown += state == quorum::ClusterState::Unknown ? 1 : 0;
-        weakened += state == quorum::ClusterState::AtRisk ? 1 : 0;
-        hasRules = hasRules || !countsVoters(status->identity.rules);
+        groups.of(*status).append(clusterName(clusters, status->identity));
         const auto answered = statusTime(*status->snapshot);
         oldest = oldest && answered ? std::min(oldest, answered) : oldest ? oldest : answered;
     }
+    TextList facts = groups.troubles();
+    const bool isDown = !groups.down.isEmpty() || !groups.seemDown.isEmpty();
+    const bool warns = !needs.empty() || !facts.isEmpty();
     QuorumBannerText text;
-    const bool warns = !needs.empty() || weakened + unknown > 0;
-    text.tone = down > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
-    text.glyph = down > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
-    TextList facts;
-    if (!needs.empty()) {
-        facts.append(Text::tr("%n items need attention", "%n item needs attention", needs.size()));
-    }
-    if (weakened > 0) {
-        facts.append(Text::tr("%n clusters are at risk", "%n cluster is at risk", weakened));
-    }
+    text.tone = isDown ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
+    text.glyph = isDown ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
     if (facts.isEmpty()) {
-        facts.append(warns ? Text::tr("No actions are pending")
-                           : Text::tr("Nothing needs attention"));
+        facts = {needs.empty()
+                     ? Text::tr("Nothing needs attention")
+                     : Text::tr("%n items need attention", "%n item needs attention", needs.size()),
+                 Text::tr("All clusters are up"),
+                 needs.empty() ? Text::tr("This page does not cover products or services")
+                               : Text()};
+    } else if (!groups.healthy.isEmpty()) {
+        facts.append(Text::tr("%n other clusters are healthy", "%n other cluster is healthy",
+                              groups.healthy.size()));
     }
     text.head = Text::sentences({facts.takeFirst()}).translated();
-    const Text scope =
-        text.tone == Tone::Ok ? Text::tr("This page does not cover products or services") : Text();
-    text.rest =
-        u' '
-        + Text::sentences(facts + TextList{clustersSummary(down, lost, unknown, hasRules), scope})
-              .translated();
+    text.rest = u' ' + Text::sentences(facts).translated();
     if (oldest) {
         text.age = QObject::tr("oldest status: %1").arg(durationText(now - *oldest));
     }

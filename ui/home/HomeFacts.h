@@ -15,6 +15,7 @@ namespace quorate::ui {
 struct ClusterRow {
     QString id{};
     QString name{};
+    QString system{};
     StateMark environment{};
     StateMark state{};
     QString voters{}; ///< "3 of 3"; "last 3 of 3" if the cluster is unreachable
@@ -34,7 +35,7 @@ struct ClusterRow {
                                     const service::RunService& runs, TimePoint now);
 [[nodiscard]] SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent);
 
-/// "2 items need attention. No cluster has lost quorum."
+/// "shop has an outage. The other 3 clusters are healthy."
 [[nodiscard]] QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                                           service::ClusterRegistry& clusters, TimePoint now);
 

@@ -7,10 +7,11 @@
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/PageScroll.h"
+#include "ui/common/widget/ProblemCard.h"
 #include "ui/common/widget/QuorumBanner.h"
-#include "ui/home/NeedList.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -32,17 +33,28 @@ HomePage::HomePage(const UiContext& context, QWidget* parent)
     auto* page = new QWidget(this);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
-    column->setSpacing(theme.px(14));
-    m_needsCard = new Card(theme, tr("Needs attention"), page);
-    m_needs = new NeedList(theme, m_needsCard);
-    m_needs->setObjectName(QStringLiteral("needList"));
-    m_needsCard->add(m_needs);
+    column->setSpacing(theme.px(12));
+    m_first = new ProblemCard(theme, "firstNeed", page);
+    column->addWidget(m_first);
+    m_needsCard = new Card(theme, {}, page);
+    m_othersFold = new Fold(theme, context.settings, "needsFold", {}, m_needsCard);
+    m_others = new AttentionList(theme, m_othersFold);
+    m_others->setObjectName(QStringLiteral("needList"));
+    m_othersFold->add(m_others);
+    m_needsCard->add(m_othersFold);
     column->addWidget(m_needsCard);
     column->addWidget(makeClusters());
-    column->addWidget(makeHappened(), 1);
+    column->addWidget(makeHappened());
+    column->addStretch(1);
     outer->addWidget(new PageScroll(page, this), 1);
 
-    connect(m_needs, &NeedList::chosen, this, &HomePage::needChosen);
+    connect(m_others, &AttentionList::actionChosen, this, [this](const QString& id) {
+        const std::vector<service::Need> needs = m_context.attention.needs();
+        if (const auto need = std::ranges::find(needs, id, &service::Need::id);
+            need != needs.end()) {
+            Q_EMIT needChosen(*need);
+        }
+    });
     connect(m_table, &TableView::idActivated, this,
             [this](const QString& id) { Q_EMIT clusterChosen(ClusterId{id}); });
     connect(m_which, &QComboBox::currentIndexChanged, this, &HomePage::refresh);
@@ -97,22 +109,23 @@ QWidget* HomePage::makeHappened()
 {
     const Theme& theme = m_context.theme;
     auto* card = new Card(theme, tr("Events in the last 24 hours"), this);
-    auto* row = new QHBoxLayout;
+    auto* timeline =
+        new Fold(theme, m_context.settings, "homeTimelineFold", tr("Timeline and filter"), card);
     m_which = new QComboBox(card);
     m_which->setObjectName(QStringLiteral("happenedCombo"));
     m_which->setAccessibleName(tr("Events to show"));
     m_which->addItems({tr("Planned"), tr("Unplanned"), tr("All events")}); // order of Happened
     m_which->setCurrentIndex(static_cast<int>(Happened::NotPlanned));
-    row->addWidget(m_which);
-    row->addStretch(1);
-    card->content()->addLayout(row);
+    m_which->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    timeline->add(m_which);
     m_happened = new HappenedChart(theme, card);
     m_happened->setObjectName(QStringLiteral("happenedChart"));
-    card->add(m_happened);
+    timeline->add(m_happened);
     m_events = new EventList(theme, card);
     m_events->setObjectName(QStringLiteral("happenedEvents"));
     m_events->setEmptyText(tr("No such events have been recorded."));
     card->add(m_events, 1);
+    card->add(timeline);
     return card;
 }
 
@@ -120,6 +133,41 @@ void HomePage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     refresh();
+}
+
+void HomePage::showNeeds(const std::vector<service::Need>& needs)
+{
+    const TimePoint now = m_context.clock.now();
+    std::vector<AttentionItem> others;
+    for (const service::Need& need : needs) {
+        const bool isError = need.severity == Severity::Error;
+        const Glyph glyph = isError ? Glyph::Cross : Glyph::Triangle;
+        const Tone tone = isError ? Tone::Bad : Tone::Warn;
+        const QString title = Text::join({need.clusterName, need.title}, ": ").translated();
+        // Only a run records when its trouble began. Anything else may have begun unobserved.
+        const QString since =
+            need.kind == service::Need::Kind::Run ? tr("Since %1") : tr("Detected %1");
+        const QString text =
+            sentences({localTimes(need.text.translated(), now),
+                       need.since ? since.arg(sensibleTimeText(*need.since, now)) : QString()});
+        if (&need == &needs.front()) {
+            m_first->setContent(
+                {glyph, tone, title, {}, {}, text},
+                {{QLatin1String("need-") + need.id, need.action.translated(),
+                  [this, need] { Q_EMIT needChosen(need); }, BarAction::Rank::Primary, title}});
+        } else {
+            others.push_back(
+                {need.id, glyph, tone, sentences({title, text}), need.action.translated()});
+        }
+    }
+    if (needs.empty()) {
+        m_first->setContent({});
+    }
+    m_others->setItems(others);
+    m_othersFold->setTitle(
+        Text::tr("%n more issues need attention", "%n more issue needs attention", others.size())
+            .translated());
+    m_needsCard->setVisible(!others.empty());
 }
 
 void HomePage::refresh()
@@ -132,12 +180,13 @@ void HomePage::refresh()
     std::vector<ClusterRow> rows;
     qsizetype nodes = 0;
     for (const ClusterId& id : m_context.clusters.clusters()) {
-        if (const auto* service = m_context.clusters.service(id)) {
+        if (auto* service = m_context.clusters.service(id)) {
             ClusterRow& row =
                 rows.emplace_back(clusterRow(m_context.clusters, *service, m_context.runs, now));
             if (const auto* exchange = activeExchange(m_context, id)) {
                 row.work = dotted({row.work, exchange->title().translated()});
             }
+            row.system = systemTitle(*service);
             row.certificates = certificatesEnd(*board, id, now);
             if (m_context.updates != nullptr) {
                 row.updates = updatesMark(m_context.updates->of(id), now);
@@ -162,8 +211,7 @@ void HomePage::refresh()
             need.since = ongoing->start; // the need itself is new after a sleep or restart
         }
     }
-    m_needs->setNeeds(needs, now);
-    m_needsCard->setVisible(!m_context.attention.needs().empty());
+    showNeeds(needs);
     m_table->fitHeight(std::max(static_cast<int>(rows.size()), 1));
     m_model->setRows(std::move(rows));
     const auto shown = chosen(outages, static_cast<Happened>(m_which->currentIndex()));

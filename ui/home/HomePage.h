@@ -12,7 +12,8 @@ class QComboBox;
 namespace quorate::ui {
 
 class Card;
-class NeedList;
+class Fold;
+class ProblemCard;
 class QuorumBanner;
 class TableView;
 class TextLabel;
@@ -36,13 +37,16 @@ private:
     QWidget* makeHead();
     QWidget* makeClusters();
     QWidget* makeHappened();
+    void showNeeds(const std::vector<service::Need>& needs);
 
     const UiContext& m_context;
     service::LastBackups m_backups;
     TextLabel* m_counts = nullptr;
     QuorumBanner* m_banner = nullptr;
     Card* m_needsCard = nullptr;
-    NeedList* m_needs = nullptr;
+    ProblemCard* m_first = nullptr;
+    Fold* m_othersFold = nullptr;
+    AttentionList* m_others = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<ClusterRow>* m_model = nullptr;
     QComboBox* m_which = nullptr;

@@ -117,8 +117,8 @@ UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& 
         const QString when = QLocale().toString(wallClock(facts.peakAt, zone),
                                                 QObject::tr("dddd d MMMM yyyy, HH:mm"));
         parts.append(facts.available > 0
-                         ? Text::tr("Usage peaked at %1 of %n licences on %2",
-                                    "Usage peaked at %1 of %n licence on %2", facts.available)
+                         ? Text::tr("Usage peaked at %1 of %n on %2",
+                                    "Usage peaked at %1 of %n on %2", facts.available)
                                .arg(numberText(facts.peak), when)
                                .translated()
                          : Text::tr("Usage peaked at %1 on %2")

@@ -7,6 +7,7 @@
 #include "core/service/cluster/CheckVerdict.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/cluster/CheckFindings.h"
+#include "ui/cluster/StateWords.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -35,13 +36,14 @@ MemberColumn memberColumn(const char* id, const QString& title, QString MemberRo
     return column;
 }
 
-MemberRow rowOf(const quorum::VoterVerdict& voter, bool isLeader)
+MemberRow rowOf(const quorum::VoterVerdict& voter, bool isLeader, const AvailabilityRules& rules)
 {
     MemberRow row{.id = voter.node.value,
                   .name = voter.name.isEmpty() ? voter.node.value : voter.name,
-                  .role = isLeader          ? MembersPage::tr("Leader")
-                          : voter.isCounted ? MembersPage::tr("Voter")
-                                            : MembersPage::tr("Non-voter"),
+                  .role = isLeader ? Text(leaderWord(rules)).capitalized().translated()
+                          : ownerRule(rules) != nullptr ? MembersPage::tr("Member")
+                          : voter.isCounted             ? MembersPage::tr("Voter")
+                                                        : MembersPage::tr("Non-voter"),
                   .note = voter.text.translated(),
                   .isMember = true};
     switch (voter.state) {
@@ -265,8 +267,9 @@ void MembersPage::showMembers()
     if (cluster() != nullptr) {
         const service::StatusPtr status = cluster()->status();
         for (const quorum::VoterVerdict& voter : status->assessment.verdicts) {
-            add(withProblem(rowOf(voter, voter.node == status->assessment.leader),
-                            status->assessment));
+            add(withProblem(
+                rowOf(voter, voter.node == status->assessment.leader, status->identity.rules),
+                status->assessment));
             m_seenAsVoters[status->identity.id].insert(voter.node);
         }
         for (const auto& learner : quorum::learnersOf(*status->snapshot, status->assessment)) {

@@ -3,6 +3,7 @@
 
 #include "core/product/UpdateBoard.h"
 #include "core/service/alert/UpdateWatch.h"
+#include "core/service/plan/Patching.h"
 #include "core/service/plan/UpgradeService.h"
 #include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
@@ -202,7 +203,7 @@ void UpdatesPage::showSurvey()
             m_context.updates->note(cluster()->status()->identity.id, hosts);
         }
         const SystemKind system = cluster()->status()->identity.system;
-        const ProcedureId id{system.id + QLatin1String("-patch-os")};
+        const ProcedureId id = service::patchProcedureOf(system);
         if (std::ranges::count(m_context.upgrades.procedures(system), id, &procedure::Procedure::id)
             > 0) {
             m_procedure = id;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/ClusterHeader.h"
 
-#include "core/domain/PlatformFacts.h"
 #include "core/service/team/OtherRuns.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
@@ -13,77 +12,9 @@
 #include <QTabBar>
 #include <QVBoxLayout>
 
-#include <iterator>
 #include <utility>
 
 namespace quorate::ui {
-namespace {
-
-service::RunViewPtr runOfCluster(const service::RunService& runs,
-                                 const service::ClusterStatus& status)
-{
-    const auto active = runs.activeRun(status.identity.id);
-    return active ? runs.view(*active) : nullptr;
-}
-
-void withdrawAllClear(quorum::Assessment& state, const Text& warning)
-{
-    const bool isWell = state.state == quorum::ClusterState::Quorate;
-    state.sentence.rest = Text::sentences(
-        {warning, isWell && state.ready == state.voters ? Text() : state.sentence.rest});
-    state.state = isWell ? quorum::ClusterState::AtRisk : state.state;
-}
-
-QuorumBannerText bannerWithRun(const service::RunService& runs, service::ClusterStatus status,
-                               TimePoint now)
-{
-    const service::RunViewPtr view = runOfCluster(runs, status);
-    if (const Text warning = service::otherWorkWarning(status); !warning.isEmpty()) {
-        withdrawAllClear(status.assessment, warning);
-    }
-    if (view == nullptr) {
-        return bannerOf(status, now);
-    }
-    const bool hasStopped = view->phase == run::RunPhase::Paused;
-    std::vector<NodeId> planned = view->nodesDown;
-    if (view->nodeOut) {
-        planned.push_back(*view->nodeOut);
-    }
-    quorum::Assessment& state = status.assessment;
-    if (!hasStopped && !view->isNodeOverdue && view->nodesSilent.empty() && !planned.empty()
-        && state.ready < state.voters) {
-        state.sentence = quorum::assess(*status.snapshot, status.assessedAt, {}, planned).sentence;
-    }
-    if (const auto taken = voterTakenByRun(runs, status);
-        taken && state.verdictOf(*taken)->state == quorum::VoterState::Ready) {
-        const Text note = hasStopped
-                              ? Text::tr("A run has stopped on %1. Keep the other nodes in service")
-                              : Text::tr("A run is working on %1, which may go offline at any "
-                                         "time. Keep the other nodes in service");
-        withdrawAllClear(state, note.arg(state.verdictOf(*taken)->name));
-    }
-    return bannerOf(status, now);
-}
-
-} // namespace
-
-std::optional<NodeId> voterTakenByRun(const service::RunService& runs,
-                                      const service::ClusterStatus& status)
-{
-    const service::RunViewPtr view = runOfCluster(runs, status);
-    if (view == nullptr || status.assessment.voters < 2) {
-        return std::nullopt;
-    }
-    std::optional<NodeId> node = view->nodeOut;
-    if (const run::StepView* step = run::currentStep(*view);
-        !node && step != nullptr && view->stepNumber > 1 && view->phase == run::RunPhase::Running) {
-        const run::StepView& before = *std::prev(step);
-        const bool hasPassed =
-            before.kind == procedure::StepKind::Gate && before.state == run::StepState::Done;
-        node = hasPassed ? before.node : std::nullopt;
-    }
-    return node && status.assessment.verdictOf(*node) != nullptr ? node : std::nullopt;
-}
 
 ClusterHeader::ClusterHeader(const UiContext& context, QWidget* parent)
     : QWidget(parent)
@@ -154,22 +85,15 @@ void ClusterHeader::refresh()
     const StateMark tag = markOf(status->identity.environment);
     m_tag->setTag(tag.word.toUpper(), tag.tone);
     m_tag->setVisible(!tag.word.isEmpty());
-    const char* const platform = factsOf(status->identity.platform).title;
-    const systems::DefinitionPtr definition = factsOf(status->identity.platform).hasDefinitions
-                                                  ? m_cluster->platform().capabilities().definition
-                                                  : nullptr;
     m_where->setText(
-        dotted({definition ? definition->title
-                : status->identity.system == SystemKind::Generic && *platform != '\0'
-                    ? QString::fromUtf8(platform)
-                    : displayName(status->identity.system).translated(),
-                status->identity.address,
+        dotted({systemTitle(*m_cluster), status->identity.address,
                 status->practice ? tr("simulated, %1× speed").arg(status->speed) : QString()}));
     if (m_context.runs.activeRun(status->identity.id)
         || service::otherRunUnderWay(*status)) { // the room is kept when the run ends
         m_banner->reserveSecondLine(true);
     }
-    m_banner->setText(bannerWithRun(m_context.runs, *status, m_context.clock.now()));
+    m_banner->setText(
+        bannerOf(*status, m_context.clock.now(), service::activeRunOf(m_context.runs, *status)));
     refreshNotice(*status);
 }
 

@@ -16,11 +16,6 @@ class NoticeBar;
 class QuorumBanner;
 class TagLabel;
 
-/// The voter that the cluster's run has taken, from its quorum check until it is verified to be
-/// back. It may still be ready, or its last status may say so.
-[[nodiscard]] std::optional<NodeId> voterTakenByRun(const service::RunService& runs,
-                                                    const service::ClusterStatus& status);
-
 /// Over every pane: name, environment, system and address; the quorum sentence with its age; the
 /// tabs. Also maintains the notice about open obligations and read-only mode.
 class ClusterHeader final : public QWidget {

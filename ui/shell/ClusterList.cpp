@@ -201,9 +201,10 @@ void ClusterList::refreshItem(QListWidgetItem& item)
         return;
     }
     const auto status = service->status();
-    const bool isInUse = overallState(status->assessment) == quorum::ClusterState::Quorate
-                         && (voterTakenByRun(m_context.runs, *status)
-                             || !service::otherWorkWarning(*status).isEmpty());
+    const bool isInUse =
+        overallState(status->assessment) == quorum::ClusterState::Quorate
+        && (service::voterTakenBy(service::activeRunOf(m_context.runs, *status), *status)
+            || !service::otherWorkWarning(*status).isEmpty());
     const StateMark mark =
         isInUse ? StateMark{Glyph::Triangle, Tone::Warn, markOf(status->assessment).word}
                 : markOf(status->assessment);

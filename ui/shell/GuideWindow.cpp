@@ -10,11 +10,13 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QRegularExpression>
 #include <QSplitter>
 #include <QTextBlock>
 #include <QTextBrowser>
 #include <QTextTable>
 #include <QTimer>
+#include <QToolTip>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -118,9 +120,7 @@ GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
             showPage(item->data(Qt::UserRole).toInt());
         }
     });
-    connect(m_text, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
-        openPage(link.fileName().section(QLatin1Char('.'), 0, 0)); // the guide's own pages only
-    });
+    connect(m_text, &QTextBrowser::anchorClicked, this, &GuideWindow::followLink);
     showList();
     m_search->installEventFilter(this);
     m_search->setFocus();
@@ -165,6 +165,32 @@ void GuideWindow::openPage(const QString& name)
         }
         m_list->setCurrentRow(static_cast<int>(page - m_pages.begin()));
     }
+}
+
+bool GuideWindow::followLink(const QUrl& link)
+{
+    static const QRegularExpression punctuation(QStringLiteral(R"([^\w -])"));
+    if (const QString name = link.fileName().section(u'.', 0, 0);
+        !link.path().isEmpty() || !link.isRelative()) {
+        if (!link.isRelative() || std::ranges::count(m_pages, name, &Page::name) == 0) {
+            QToolTip::showText(QCursor::pos(),
+                               tr("This is not part of the guide: %1").arg(link.toString()),
+                               m_text);
+            return false;
+        }
+        openPage(name);
+    }
+    for (QTextBlock block = m_text->document()->begin(); block.isValid(); block = block.next()) {
+        if (block.blockFormat().headingLevel() > 0
+            && (!link.hasFragment()
+                || block.text().toLower().remove(punctuation).replace(u' ', u'-')
+                       == link.fragment())) {
+            m_text->moveCursor(QTextCursor::End); // coming from below puts the heading at the top
+            m_text->setTextCursor(QTextCursor(block));
+            return true;
+        }
+    }
+    return false;
 }
 
 void GuideWindow::showList()

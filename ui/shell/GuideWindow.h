@@ -20,6 +20,7 @@ public:
     GuideWindow(const Theme& theme, QWidget* parent);
     void search(const QString& words);
     void openPage(const QString& name); ///< "upgrade"
+    bool followLink(const QUrl& link);  ///< false if the guide has no such page or section
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

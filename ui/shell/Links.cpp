@@ -3,6 +3,7 @@
 
 #include "core/service/plan/SavedPlan.h"
 #include "ui/certificates/JudgeDialog.h"
+#include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/products/LogDialog.h"
 #include "ui/products/TabbedPane.h"
@@ -54,20 +55,24 @@ void Links::followLink(const QString& target)
     } else if (target.startsWith(QLatin1String("resume:"))) {
         m_window.nodeActions().setNode(target.mid(7));
         m_window.nodeActions().trigger(act::Resume{});
-    } else if (target == QLatin1String("activations") || target == QLatin1String("backups")
-               || target == QLatin1String("updates")) {
-        const QString name = QLatin1String(target == u"backups" ? "nodesPane" : "productsPane");
+    } else if (const bool isOfNodes = target == u"backups" || target == u"members";
+               isOfNodes || target == u"activations" || target == u"updates") {
+        const QString name = QLatin1String(isOfNodes ? "nodesPane" : "productsPane");
         m_window.showPaneOfSome(name);
         if (auto* pane = dynamic_cast<TabbedPane*>(m_window.findChild<Pane*>(name))) {
             pane->showPage(target + QLatin1String("Page"));
         }
+    } else if (target.startsWith(QLatin1String("logs:"))) {
+        showLogs(NodeId{target.section(u':', 1)});
+    } else if (target.startsWith(QLatin1String("power:"))) {
+        switchPracticeNode(target.section(u':', 1, 1), target.section(u':', 2));
     } else if (target.startsWith(QLatin1String("task:"))) {
         openTask(target.section(u':', 1, 1), target.section(u':', 2));
     } else if (target.startsWith(QLatin1String("plan:"))) {
         m_window.showPaneOfSome(QStringLiteral("upgradePane"));
         m_window.upgradePane().startWizard();
         if (UpgradeWizard* wizard = m_window.upgradePane().wizard()) {
-            wizard->controller().chooseMethod(ProcedureId{target.section(u':', 1, 1)});
+            wizard->controller().beginWithMethod(ProcedureId{target.section(u':', 1, 1)});
             std::vector<NodeId> nodes; // plan:ID:NODE,NODE
             std::ranges::transform(target.section(u':', 2).split(u',', Qt::SkipEmptyParts),
                                    std::back_inserter(nodes),
@@ -82,6 +87,18 @@ void Links::followLink(const QString& target)
         if (auto* pane = m_window.findChild<Pane*>(name)) {
             pane->showMainPage();
         }
+    }
+}
+
+void Links::switchPracticeNode(const QString& state, const QString& node)
+{
+    if (const service::ClusterService* cluster = m_actions.cluster()) {
+        deliver(runPractice(practiceFolderOf(*cluster),
+                            {QStringLiteral("power"), state, QStringLiteral("--node"), node}, this),
+                this, [this](const Result<QString>& done) {
+                    done ? followLink(QStringLiteral("refresh"))
+                         : m_context.dialogs.showError(done.error(), [] {});
+                });
     }
 }
 

@@ -26,6 +26,7 @@ Q_SIGNALS:
     void alertsChosen();
 
 private:
+    void switchPracticeNode(const QString& state, const QString& node); ///< "on" or "off"
     void openPlan(const QString& path);
     void openTask(const QString& id, const QString& subject);
     void openRuns();

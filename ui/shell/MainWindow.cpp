@@ -361,6 +361,9 @@ bool MainWindow::isShown(const service::Need& need)
     if (need.cluster != m_current) {
         return false;
     }
+    if (m_stack->currentIndex() == m_stack->indexOfName(QStringLiteral("overviewPane"))) {
+        return true;
+    }
     if (need.kind == service::Need::Kind::Certificate) {
         const auto* pane = qobject_cast<CertificatesPane*>(m_stack->shownPane());
         return pane != nullptr && pane->isListShown();
@@ -398,7 +401,7 @@ void MainWindow::showPaneOfSome(const QString& name)
     const QWidget* focused = focusWidget();
     showPane(name);
     auto* table = m_stack->shownPane()->findChild<TableView*>();
-    if (table != nullptr && (focused == nullptr || !focused->isVisible())) {
+    if (table != nullptr && (focused == nullptr || !m_stack->shownPane()->isAncestorOf(focused))) {
         table->setFocus(Qt::OtherFocusReason); // keep the focus in the pane
         if (auto* scroll = qobject_cast<QScrollArea*>(m_stack->currentWidget())) {
             scroll->verticalScrollBar()->setValue(0); // what needs attention is above the table

@@ -14,8 +14,8 @@ namespace {
 /// Sixty times as fast, so that an upgrade takes minutes. An existing cluster keeps its settings.
 QStringList startArguments()
 {
-    return {QStringLiteral("up"), QStringLiteral("--system=mss"), QStringLiteral("--nodes=3"),
-            QStringLiteral("--spare=1"), QStringLiteral("--speed=60")};
+    return {QStringLiteral("up"), QStringLiteral("--nodes=3"), QStringLiteral("--spare=1"),
+            QStringLiteral("--speed=60")};
 }
 
 std::vector<std::pair<const char*, QString>> practiceFaults()
@@ -55,6 +55,9 @@ void PracticeMenu::fill()
     clear();
     addAction(tr("&New practice cluster"), this, &PracticeMenu::startNew)
         ->setObjectName(QStringLiteral("newPracticeAction"));
+    addAction(tr("New practice cluster of &MSS appliances"), this, [this] {
+        startSystem(QStringLiteral("mss"));
+    })->setObjectName(QStringLiteral("newMssPracticeAction"));
     for (const ClusterId& id : m_context.clusters.clusters()) {
         const auto& cluster = *m_context.clusters.service(id);
         const QString folder = practiceFolderOf(cluster);
@@ -111,14 +114,14 @@ void PracticeMenu::addNode(const ClusterId& id, const QString& folder, const QSt
 }
 
 /// May return the folder of a forgotten cluster, which is then restarted.
-QString PracticeMenu::newFolder() const
+QString PracticeMenu::newFolder(const QString& system) const
 {
     QStringList taken;
     for (const ClusterId& id : m_context.clusters.clusters()) {
         taken.append(practiceFolderOf(*m_context.clusters.service(id)));
     }
     const QString first =
-        QFileInfo(m_context.home + QStringLiteral("/practice")).absoluteFilePath();
+        QFileInfo(m_context.home + QStringLiteral("/practice-") + system).absoluteFilePath();
     QString folder = first;
     for (int number = 2; taken.contains(folder); ++number) {
         folder = QStringLiteral("%1-%2").arg(first).arg(number);
@@ -126,9 +129,12 @@ QString PracticeMenu::newFolder() const
     return folder;
 }
 
-void PracticeMenu::startNew()
+/// Unlike MSS, this system serves its users during an upgrade.
+void PracticeMenu::startNew() { startSystem(QStringLiteral("cm")); }
+
+void PracticeMenu::startSystem(const QString& system)
 {
-    run({}, newFolder(), startArguments(),
+    run({}, newFolder(system), startArguments() << QLatin1String("--system=") + system,
         tr("Starting a practice cluster with three nodes and a spare. This takes a few seconds."));
 }
 

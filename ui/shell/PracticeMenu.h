@@ -31,7 +31,8 @@ private:
     /// `id` is empty for a new cluster.
     void run(const ClusterId& id, const QString& folder, const QStringList& arguments,
              const QString& what);
-    [[nodiscard]] QString newFolder() const;
+    void startSystem(const QString& system);
+    [[nodiscard]] QString newFolder(const QString& system) const;
 
     const UiContext& m_context;
     QString m_busyWith;

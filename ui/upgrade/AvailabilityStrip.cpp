@@ -9,7 +9,7 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kStripHeight = 12;
+constexpr int kStripHeight = 16;
 
 } // namespace
 
@@ -22,7 +22,7 @@ AvailabilityStrip::AvailabilityStrip(const Theme& theme, QWidget* parent)
     m_sentence->setObjectName(QStringLiteral("runAvailability"));
     m_sentence->setWordWrap(true);
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, theme.px(kStripHeight + 2), 0, 0);
+    column->setContentsMargins(0, theme.px(kStripHeight + 4), 0, 0);
     column->addWidget(m_sentence);
     hide();
 }
@@ -45,9 +45,15 @@ void AvailabilityStrip::paintEvent(QPaintEvent* /*event*/)
         const QRectF area(bar.left * width(), (full - height) / 2, bar.width * width(), height);
         painter.fillRect(visual(area, rect()), theme().color(tone));
     };
+    QRegion ticks; // a solid bar would look like progress
+    for (int left = 0; left < width(); left += theme().px(6)) {
+        ticks += QRect(left, 0, theme().px(3), height());
+    }
+    painter.setClipRegion(ticks);
     fill({.width = 1}, 1, Tone::Muted);
     for (const run::AvailabilityBar& bar : m_bars) {
-        fill(bar, bar.isServed ? full / 2 : full, bar.isServed ? Tone::Ok : Tone::Bad);
+        painter.setClipRegion(bar.isServed ? ticks : QRegion(rect()));
+        fill(bar, bar.isServed ? full * 3 / 4 : full, bar.isServed ? Tone::Ok : Tone::Bad);
     }
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/Format.h"
-#include "ui/upgrade/PhaseBoard.h"
+#include "ui/upgrade/PhaseGroups.h"
 
 #include <QCoreApplication>
 

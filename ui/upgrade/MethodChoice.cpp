@@ -3,6 +3,7 @@
 
 #include "core/domain/FindStaged.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
 #include "core/service/certificate/HostExchange.h"
 #include "core/service/recovery/Remedies.h"
@@ -137,6 +138,11 @@ void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimeP
     }
 }
 
+bool disconnectsUsers(const procedure::Plan& plan)
+{
+    return plan.cutsUsersOff || plan.purpose == procedure::Purpose::Restore;
+}
+
 bool holdsPackage(UpgradeController& wizard, const NodeId& node)
 {
     const std::optional<Package>& package = wizard.package();
@@ -162,6 +168,13 @@ QString whatMethodLacks(const UpgradeController& wizard, TimePoint now)
         std::ranges::find(chosen->parameters, chosen->targetFrom, &procedure::ParameterSpec::id);
     if (target != chosen->parameters.end() && wizard.parameter(*target).trimmed().isEmpty()) {
         return UpgradeController::tr("Enter the version to install.");
+    }
+    for (const procedure::ParameterSpec& spec : chosen->parameters) {
+        if (const Text problem =
+                procedure::parameterProblem(spec, wizard.parameter(spec).trimmed());
+            spec.type == procedure::ParameterType::Duration && !problem.isEmpty()) {
+            return Text::sentences({Text::join({spec.title, problem}, ": ")}).translated();
+        }
     }
     if (wizard.window().latestEnd
         && *wizard.window().latestEnd

@@ -24,6 +24,7 @@ onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);
 void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimePoint now);
 /// Whether the node has reported a verified copy of the wizard's package.
 [[nodiscard]] bool holdsPackage(UpgradeController& wizard, const NodeId& node);
+[[nodiscard]] bool disconnectsUsers(const procedure::Plan& plan);
 /// Presses Next until the plan is shown, a page needs input, or the user changes the page.
 void advanceToPlan(UpgradeController& wizard);
 

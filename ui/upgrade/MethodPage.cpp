@@ -5,6 +5,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/MethodChoice.h"
@@ -82,34 +83,7 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
     : WizardPage(context, controller, parent)
 {
     setObjectName(QStringLiteral("methodPage"));
-    m_group = new QButtonGroup(this);
-    auto* card = new Card(theme(), tr("Methods for this system"), this);
-    for (const auto& method : controller.methods()) {
-        auto* button = new QRadioButton(captionOf(method.title.translated()), card);
-        button->setObjectName(QStringLiteral("method-%1").arg(method.id.value));
-        m_group->addButton(button);
-        card->add(button);
-        if (controller.method() != nullptr
-            && isOutgrown(method, *controller.cluster().status()->snapshot)) {
-            button->hide();
-        }
-        auto* traits = new TextLabel(theme(), TextStyle::Body, {}, card, Tone::Muted);
-        traits->setObjectName(QStringLiteral("traits-%1").arg(method.id.value));
-        traits->setWordWrap(true);
-        traits->setContentsMargins(theme().px(24), 0, 0, theme().px(4));
-        card->add(traits);
-        m_rows[method.id] = {button, traits};
-        connect(button, &QRadioButton::clicked, this,
-                [this, id = method.id] { m_controller.chooseMethod(id); });
-    }
-    if (controller.methods().empty()) {
-        auto* empty = new EmptyState(theme(), card);
-        empty->setText(tr("No procedure is available for this system."),
-                       tr("Add a procedure to the procedures folder in Quorate's home folder, then "
-                          "restart Quorate."));
-        card->add(empty);
-    }
-    m_column->addWidget(card);
+    m_column->addWidget(makeMethods());
     for (const Error& error : context.upgrades.procedureErrors()) {
         const ErrorText text = errorText(error);
         auto* leftOut = new NoticeBar(theme(), this);
@@ -119,10 +93,6 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
             tr("A custom procedure cannot be used. %1 %2").arg(text.happened, text.next));
         m_column->addWidget(leftOut);
     }
-    auto* factsCard = new Card(theme(), tr("Method details"), this);
-    m_facts = new KeyValueList(theme(), factsCard);
-    factsCard->add(m_facts);
-    m_column->addWidget(factsCard);
     m_nodesCard = new Card(theme(), tr("Nodes"), this);
     m_nodesRow = new FlowLayout(theme().px(16));
     m_nodesCard->content()->addLayout(m_nodesRow);
@@ -143,6 +113,51 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
                  &procedure::Window::latestEnd);
     m_column->addWidget(windowCard);
     m_column->addStretch(1);
+}
+
+QWidget* MethodPage::makeMethods()
+{
+    m_group = new QButtonGroup(this);
+    auto* card = new Card(theme(), {}, this);
+    m_title = new TextLabel(theme(), TextStyle::SentenceStrong, {}, card);
+    m_title->setWordWrap(true);
+    card->add(m_title);
+    m_methodsFold = new Fold(theme(), nullptr, "methodsFold", tr("All methods"), card);
+    m_methodsFold->setVisible(!m_controller.methods().empty());
+    card->add(m_methodsFold);
+    for (const auto& method : m_controller.methods()) {
+        auto* button = new QRadioButton(captionOf(method.title.translated()), card);
+        button->setObjectName(QStringLiteral("method-%1").arg(method.id.value));
+        m_group->addButton(button);
+        m_methodsFold->add(button);
+        if (m_controller.method() != nullptr
+            && isOutgrown(method, *m_controller.cluster().status()->snapshot)) {
+            button->hide();
+        }
+        auto* traits = new TextLabel(theme(), TextStyle::Body, {}, card, Tone::Muted);
+        traits->setObjectName(QStringLiteral("traits-%1").arg(method.id.value));
+        traits->setWordWrap(true);
+        traits->setContentsMargins(theme().px(24), 0, 0, theme().px(4));
+        m_methodsFold->add(traits);
+        m_rows[method.id] = {button, traits};
+        connect(button, &QRadioButton::clicked, this, [this, id = method.id] {
+            m_isChoosing = m_isChoosing || m_controller.method() == nullptr;
+            m_controller.chooseMethod(id);
+        });
+    }
+    if (m_controller.methods().empty()) {
+        auto* empty = new EmptyState(theme(), card);
+        empty->setText(tr("No procedure is available for this system."),
+                       tr("Add a procedure to the procedures folder in Quorate's home folder, then "
+                          "restart Quorate."));
+        card->add(empty);
+    }
+    auto* details =
+        new Fold(theme(), m_context.settings, "methodDetailsFold", tr("Method details"), card);
+    m_facts = new KeyValueList(theme(), details);
+    details->add(m_facts);
+    card->add(details);
+    return card;
 }
 
 void MethodPage::showNodes()
@@ -223,6 +238,7 @@ void MethodPage::showParameters(const procedure::Procedure* method)
                 [this, id = spec.id](const QString& text) { m_controller.setParameter(id, text); });
         connect(edit, &QLineEdit::editingFinished, &m_controller,
                 &UpgradeController::compareMethods);
+        connect(edit, &QLineEdit::returnPressed, &m_controller, &UpgradeController::goOn);
         form->addRow(captionOf(spec.title.translated()), field);
     }
     m_parametersCard->add(m_parameters);
@@ -231,6 +247,8 @@ void MethodPage::showParameters(const procedure::Procedure* method)
 void MethodPage::refresh()
 {
     const procedure::Procedure* method = m_controller.method();
+    m_title->setText(method != nullptr ? method->title.translated() : tr("Choose a method"));
+    m_methodsFold->setPinned(method == nullptr || m_isChoosing);
     showNodes();
     showParameters(method);
     for (const auto& [id, row] : m_rows) {
@@ -271,6 +289,11 @@ void MethodPage::refresh()
 QWidget* MethodPage::toDo()
 {
     QAbstractButton* chosen = m_group->checkedButton();
+    if (chosen != nullptr && !chosen->isVisible()) {
+        auto* field = m_parametersCard->findChild<QLineEdit*>();
+        return field != nullptr ? static_cast<QWidget*>(field)
+                                : m_methodsFold->findChild<QAbstractButton*>();
+    }
     const auto buttons = m_group->buttons();
     return chosen != nullptr   ? chosen
            : buttons.isEmpty() ? static_cast<QWidget*>(this)

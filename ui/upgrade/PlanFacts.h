@@ -12,6 +12,8 @@ namespace quorate::ui {
 
 struct PhaseGroup;
 
+inline constexpr int kHashDigitsShown = 16;
+
 /// Display data for plans, checks and runs, computed without widgets.
 struct StepRow {
     QString id;

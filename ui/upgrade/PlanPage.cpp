@@ -1,37 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/upgrade/PlanPage.h"
+
 #include "core/base/PlainFile.h"
-#include "core/base/VisibleText.h"
-#include "core/procedure/Duration.h"
 #include "core/procedure/plan/NoReturn.h"
-#include "core/procedure/plan/PlannedUpdates.h"
+#include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/report/ChangeRequest.h"
+#include "core/service/cluster/CheckVerdict.h"
 #include "core/service/plan/SavedPlan.h"
-#include "ui/cluster/UpdatesCard.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
-#include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
-#include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
-#include "ui/upgrade/WizardPages.h"
+#include "ui/common/widget/ProblemCard.h"
+#include "ui/upgrade/MethodChoice.h"
+#include "ui/upgrade/PlanDetails.h"
 
+#include <QBoxLayout>
 #include <QCheckBox>
-#include <QDir>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMouseEvent>
 #include <QPointer>
-#include <QPushButton>
-#include <QSignalBlocker>
-#include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
-
-constexpr int kRowsShown = 10; ///< rows of the plan; the page scrolls
-constexpr int kCommandLines = 12;
 
 /// A wrapping label for a check box. Clicking it toggles the box, like the built-in label.
 class TickLabel final : public TextLabel {
@@ -55,35 +48,6 @@ private:
     QCheckBox* m_box;
 };
 
-/// What the operator needs to know before agreeing to a plan.
-QString planSummary(const procedure::Plan& plan, TimePoint now)
-{
-    const QString duration = durationText(procedure::roundedUp(plan.expectedDuration()));
-    QStringList parts;
-    if (plan.installs()) {
-        parts.append((plan.purpose == procedure::Purpose::Rollback
-                          ? PlanPage::tr("This plan rolls back to %1.")
-                      : plan.isDowngrade() ? PlanPage::tr("This plan downgrades to %1.")
-                                           : PlanPage::tr("This plan upgrades to %1."))
-                         .arg(plan.targetVersion.toString()));
-    }
-    parts.append(
-        (plan.estimates.empty()
-             ? PlanPage::tr("The estimated duration is %1.")
-             : PlanPage::tr("The estimated duration is %1, based on earlier runs on this cluster."))
-            .arg(duration));
-    if (plan.hasOutage()) {
-        parts.append(PlanPage::tr("It includes a planned outage."));
-    }
-    if (const auto& start = plan.window.earliestStart) {
-        parts.append(PlanPage::tr("The earliest start is %1.").arg(sensibleTimeText(*start, now)));
-    }
-    if (const auto& end = plan.window.latestEnd) {
-        parts.append(PlanPage::tr("The latest end is %1.").arg(sensibleTimeText(*end, now)));
-    }
-    return parts.join(u' ');
-}
-
 /// One line for each check box, and for each value that the operator has changed.
 QString optionsText(const UpgradeController& wizard)
 {
@@ -94,11 +58,70 @@ QString optionsText(const UpgradeController& wizard)
         if (spec.type == procedure::ParameterType::Flag) {
             value = value == u"true" ? PlanPage::tr("yes") : PlanPage::tr("no");
         }
-        if (!value.isEmpty() && value != spec.defaultValue.trimmed()) {
+        if (!value.isEmpty() && value != spec.defaultValue.trimmed() && spec.id != u"version") {
             lines.append(QStringLiteral("%1: %2").arg(spec.title.translated(), value));
         }
     }
     return lines.join(u'\n');
+}
+
+/// The results that count on this page.
+std::vector<procedure::CheckResult> openChecks(const UpgradeController& wizard)
+{
+    auto results = service::withExcused(wizard.checks(), wizard.overrides());
+    std::erase_if(results, &UpgradeController::isSettledByStaging);
+    return results;
+}
+
+KeyValueItem checksFact(const UpgradeController& wizard)
+{
+    const QString key = PlanPage::tr("Checks");
+    if (!wizard.isChecked()) {
+        return {key, PlanPage::tr("Checking every node…"), TextStyle::Body, Tone::Accent,
+                Glyph::Turning};
+    }
+    const qsizetype overridden = wizard.overrides().size();
+    return {key,
+            Text::sentences({service::checksSummary(openChecks(wizard)),
+                             overridden == 0 ? Text()
+                                             : Text::tr("%n checks are overridden",
+                                                        "%n check is overridden", overridden)})
+                .translated(),
+            TextStyle::Body, overridden == 0 ? Tone::Plain : Tone::Warn,
+            overridden == 0 ? Glyph::Check : Glyph::Triangle};
+}
+
+std::vector<KeyValueItem> planFacts(const UpgradeController& wizard, const procedure::Plan& plan,
+                                    const procedure::PlanSummary& summary, TimePoint now)
+{
+    const auto timeText = [now](const std::optional<TimePoint>& at) {
+        return at ? sensibleTimeText(*at, now) : QString();
+    };
+    const bool hurts = disconnectsUsers(plan) || plan.hasOutage();
+    std::vector<KeyValueItem> facts{
+        {PlanPage::tr("Order"), summary.order.translated()},
+        {PlanPage::tr("Users"), summary.users.translated(), TextStyle::Body,
+         hurts ? Tone::Warn : Tone::Plain, hurts ? Glyph::Triangle : Glyph::None},
+        {PlanPage::tr("If it fails"), summary.ifItFails.translated()},
+        checksFact(wizard),
+        {PlanPage::tr("Risk"), translated(summary.risks + wizard.admission().risks).join(u'\n'),
+         TextStyle::Body, Tone::Warn, Glyph::Triangle},
+        {PlanPage::tr("Options"), plan.rollsBack.isEmpty() ? optionsText(wizard) : QString()},
+        {PlanPage::tr("Earliest start"), timeText(plan.window.earliestStart)},
+        {PlanPage::tr("Latest end"), timeText(plan.window.latestEnd)}};
+    if (const auto& saved = wizard.savedPlan()) {
+        facts.push_back({PlanPage::tr("Plan hash"),
+                         procedure::planHash(plan).left(kHashDigitsShown), TextStyle::Fixed});
+        facts.push_back(
+            {PlanPage::tr("Saved plan"),
+             sentences(
+                 {PlanPage::tr("Created on %1 for %2. It still fits this cluster.")
+                      .arg(dateTimeText(plan.plannedAt),
+                           plan.plannedFor.value_or(plan.cluster).name),
+                  service::rewordingNotice(*saved, procedure::planHash(plan)).translated()})});
+    }
+    std::erase_if(facts, [](const KeyValueItem& fact) { return fact.value.isEmpty(); });
+    return facts;
 }
 
 } // namespace
@@ -107,86 +130,30 @@ PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWid
     : WizardPage(context, controller, parent)
 {
     setObjectName(QStringLiteral("planPage"));
-    m_summary = new TextLabel(theme(), TextStyle::Sentence, {}, this);
+    m_blocker = new ProblemCard(theme(), "planBlocker", this);
+    m_blocker->setFocusPolicy(Qt::ClickFocus);
+    m_column->addWidget(m_blocker);
+    m_column->addWidget(makeSummary());
+    auto* card = new Card(theme(), {}, this);
+    m_details = new PlanDetails(context, controller, card);
+    card->add(m_details);
+    m_column->addWidget(card);
+    m_column->addStretch(1);
+}
+
+QWidget* PlanPage::makeSummary()
+{
+    Card* card = m_summaryCard = new Card(theme(), {}, this);
+    m_summary = new TextLabel(theme(), TextStyle::SentenceStrong, {}, card);
     m_summary->setObjectName(QStringLiteral("planSummary"));
     m_summary->setWordWrap(true);
     m_summary->setFocusPolicy(Qt::ClickFocus);
-    m_column->addWidget(m_summary);
-    m_column->addWidget(makeFacts());
-    m_column->addWidget(makeDecisions());
-    m_updates = new UpdatesCard(theme(), tr("Updates to install"), this);
-    m_updates->setObjectName(QStringLiteral("planUpdates"));
-    m_column->addWidget(m_updates);
-    auto* lanesCard = new Card(theme(), tr("Forecast"), this);
-    m_lanes = new LaneChart(theme(), lanesCard);
-    m_lanes->setObjectName(QStringLiteral("planLanes"));
-    lanesCard->add(m_lanes, 1);
-    m_column->addWidget(lanesCard, 4);
-    auto* tableCard = new Card(theme(), {}, this, Card::Padding::Flush);
-    m_model = makePlanTableModel(this);
-    m_table = new TableView(theme(), tableCard);
-    m_table->setObjectName(QStringLiteral("planTable"));
-    m_table->setAccessibleName(tr("Plan steps"));
-    m_table->setTable(m_model);
-    m_table->setSortingEnabled(false);
-    m_table->setRowsLeast(kRowsShown);
-    m_table->setEmptyText(tr("No plan has been created."),
-                          tr("The plan is based on the current status of the nodes."));
-    tableCard->add(m_table, 1);
-    m_column->addWidget(tableCard, 5);
-    m_commandsCard = new Card(theme(), tr("Commands"), this);
-    m_commandsCard->setCaption(tr("Select a step to see only its commands"));
-    m_commands = new CodeView(theme(), CodeView::Mode::Text, kCommandLines, m_commandsCard);
-    m_commands->setObjectName(QStringLiteral("planCommands"));
-    m_commands->setAccessibleName(tr("Commands"));
-    m_commandsCard->add(m_commands, 1);
-    m_column->addWidget(m_commandsCard, 4);
-    connect(m_table, &TableView::selectedIdsChanged, this, &PlanPage::refreshCommands);
-}
-
-QWidget* PlanPage::makeDecisions()
-{
-    m_decisions = new Card(theme(), tr("Before you start"), this);
-    auto* warnings = new QWidget(m_decisions);
-    m_warnings = new QVBoxLayout(warnings);
-    m_warnings->setContentsMargins(0, 0, 0, 0);
-    m_decisions->add(warnings);
-    m_consentLabel = new TextLabel(theme(), TextStyle::Body, {}, m_decisions);
-    m_consentLabel->setWordWrap(true);
-    m_consentLabel->setTextFormat(Qt::RichText);
-    m_consent = new QLineEdit(m_decisions);
-    m_consent->setObjectName(QStringLiteral("consentEdit"));
-    m_decisions->add(m_consentLabel);
-    m_decisions->add(m_consent);
-    connect(m_consent, &QLineEdit::textChanged, &m_controller, &UpgradeController::typeConsent);
-    connect(m_consent, &QLineEdit::returnPressed, this, [this] {
-        if (m_controller.nextPage()) { // Enter never starts a run
-            m_controller.goOn();
-        }
-    });
-    return m_decisions;
-}
-
-QWidget* PlanPage::toDo()
-{
-    if (!m_controller.startRefusal().isEmpty()) {
-        return m_start;
-    }
-    for (const auto& warning : m_shownWarnings) {
-        if (!m_controller.isAccepted(warning.id)) {
-            return m_decisions->findChild<QCheckBox*>(QStringLiteral("accept-%1").arg(warning.id));
-        }
-    }
-    // The page scrolls to the focus, which must not hide the summary without need.
-    return m_controller.hasConsent() ? static_cast<QWidget*>(m_summary) : m_consent;
-}
-
-QWidget* PlanPage::makeFacts()
-{
-    auto* card = new Card(theme(), tr("Summary"), this);
+    card->add(m_summary);
     m_facts = new KeyValueList(theme(), card);
     m_facts->setObjectName(QStringLiteral("planFacts"));
     card->add(m_facts);
+    m_warnings = new QVBoxLayout;
+    card->content()->addLayout(m_warnings);
     m_pause = new QCheckBox(tr("Pause before the point of no return"), card);
     m_pause->setObjectName(QStringLiteral("pauseAtNoReturnCheck"));
     m_pause->setToolTip(tr("The run waits there until you resume it, so that you can test first"));
@@ -197,42 +164,28 @@ QWidget* PlanPage::makeFacts()
                                &procedure::Window::earliestStart);
         m_start->setToolTip(tr("In this computer's time zone. The plan hash stays the same"));
     }
-    m_simulation = new TextLabel(theme(), TextStyle::Body, {}, card);
-    m_simulation->setObjectName(QStringLiteral("simulationLabel"));
-    m_simulation->setWordWrap(true);
-    card->add(m_simulation);
     card->content()->addLayout(makePapers(card));
     return card;
 }
 
 QLayout* PlanPage::makePapers(QWidget* parent)
 {
-    auto* field = new QWidget(parent);
-    auto* ticket = new QLineEdit(m_controller.ticket(), field);
-    ticket->setObjectName(QStringLiteral("ticketEdit"));
-    ticket->setAccessibleName(tr("Ticket"));
-    ticket->setPlaceholderText(tr("Optional"));
-    ticket->setMaxLength(procedure::kTicketMax);
-    connect(ticket, &QLineEdit::textChanged, &m_controller, &UpgradeController::setTicket);
-    auto* labelled = new QHBoxLayout(field);
-    labelled->setContentsMargins(0, 0, 0, 0);
-    labelled->addWidget(new TextLabel(theme(), TextStyle::Body, tr("Ticket"), field, Tone::Muted));
-    labelled->addWidget(ticket);
-    auto* save = new QPushButton(tr("Save plan…"), parent);
-    save->setObjectName(QStringLiteral("savePlanButton"));
-    connect(save, &QPushButton::clicked, this, [this] {
+    using enum BarAction::Rank;
+    m_ticket = new QLineEdit(parent);
+    m_ticket->setObjectName(QStringLiteral("ticketEdit"));
+    m_ticket->setAccessibleName(tr("Ticket"));
+    m_ticket->setPlaceholderText(tr("Ticket (optional)"));
+    m_ticket->setMaxLength(procedure::kTicketMax);
+    connect(m_ticket, &QLineEdit::textChanged, &m_controller, &UpgradeController::setTicket);
+    const auto savePlan = [this] {
         exportPlan({.title = tr("Save plan"),
                     .fileName = QStringLiteral("plan.yaml"),
                     .filters = {tr("Plans (*.yaml)")}},
                    [](const QString& path, const procedure::Plan& plan) {
                        return savePlainFile(path, procedure::toYaml(plan));
                    });
-    });
-    auto* request = new QPushButton(tr("Save change request…"), parent);
-    request->setObjectName(QStringLiteral("changeRequestButton"));
-    request->setToolTip(tr("A summary and runbook for a change board. Save the plan too, so that "
-                           "you can run it once it is approved"));
-    connect(request, &QPushButton::clicked, this, [this] {
+    };
+    const auto saveRequest = [this] {
         exportPlan({.title = tr("Save change request"),
                     .fileName = QStringLiteral("change-request.pdf"),
                     .filters = {tr("PDF or HTML (*.pdf *.html)")}},
@@ -240,11 +193,23 @@ QLayout* PlanPage::makePapers(QWidget* parent)
                        return report::saveChangeRequest(path, plan, m_context.clock.now(),
                                                         m_controller.admission().notices);
                    });
-    });
-    auto* row = new FlowLayout(theme().px(8));
-    row->addWidget(field);
-    row->addWidget(save);
-    row->addWidget(request);
+    };
+    BarActions actions{{QStringLiteral("changeRequestButton"), tr("Save change request…"),
+                        saveRequest, More,
+                        tr("A summary and runbook for a change board. Save the plan too, so that "
+                           "you can run it once it is approved")},
+                       {QStringLiteral("savePlanButton"), tr("Save plan…"), savePlan},
+                       {QStringLiteral("recheckButton"), tr("Run checks again"),
+                        [this] { m_controller.makePlan(); }}};
+    if (!m_controller.isSavedPlan()) {
+        actions.push_back({QStringLiteral("planOptionsButton"), tr("Options and schedule…"),
+                           [this] { m_controller.showOptions(); }, Beside});
+    }
+    auto* bar = new ActionBar(theme(), parent);
+    bar->setActions(actions);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_ticket, 1, Qt::AlignTop);
+    row->addWidget(bar, 4);
     return row;
 }
 
@@ -264,108 +229,80 @@ void PlanPage::exportPlan(const FileQuestion& question, const Save& save)
         });
 }
 
-void PlanPage::refreshCommands()
+QWidget* PlanPage::toDo()
 {
-    const auto& plan = m_controller.plan();
-    const QString text = plan ? commandsOf(*plan, StepId{m_table->chosenId()}) : QString();
-    m_commands->showText(text);
-    m_commandsCard->setVisible(!text.isEmpty());
+    if (m_summaryCard->isHidden()) {
+        return m_blocker;
+    }
+    if (!m_controller.startRefusal().isEmpty()) {
+        return m_start;
+    }
+    for (const auto& warning : m_shownWarnings) {
+        if (!m_controller.isAccepted(warning.id)) {
+            return m_summaryCard->findChild<QCheckBox*>(
+                QStringLiteral("accept-%1").arg(warning.id));
+        }
+    }
+    return m_summary;
 }
 
 void PlanPage::refresh()
 {
-    refreshCommands();
     const auto& plan = m_controller.plan();
-    m_summary->setText(plan ? planSummary(*plan, m_context.clock.now()) : QString());
-    m_updates->setUpdates(plan ? procedure::plannedUpdates(*plan) : UpdatesByNode());
-    m_pause->setVisible(plan && procedure::noReturnStep(*plan) != nullptr);
-    m_pause->setEnabled(!m_controller.isSavedPlan()); // it is part of the hash
-    m_pause->setChecked(plan && plan->pausesAtNoReturn);
+    refreshBlocker();
+    refreshWarnings();
+    m_details->refresh();
+    m_details->parentWidget()->setVisible(plan.has_value());
+    m_summaryCard->setVisible(m_blocker->isHidden());
     if (!plan) {
-        m_model->setRows({});
-        m_lanes->setData({});
-        m_simulation->setText({});
-        forgetAnswers();
-        refreshConsent();
         return;
     }
-    const auto leader = m_controller.cluster().status()->assessment.leader;
-    const LaneChartData lanes = lanesOf(*plan, leader, m_context.clock.now());
-    if (m_lanes->data().lanes != lanes.lanes) {
-        m_lanes->setData(lanes);
+    const procedure::PlanSummary summary =
+        procedure::summarise(*plan, m_controller.cluster().status()->assessment.leader);
+    m_summary->setText(summary.title.translated());
+    m_facts->setItems(planFacts(m_controller, *plan, summary, m_context.clock.now()));
+    m_pause->setVisible(procedure::noReturnStep(*plan) != nullptr);
+    m_pause->setEnabled(!m_controller.isSavedPlan()); // it is part of the hash
+    m_pause->setChecked(plan->pausesAtNoReturn);
+    if (!m_ticket->hasFocus()) {
+        m_ticket->setText(m_controller.ticket());
     }
-    m_model->setRows(stepRows(*plan));
-    QStringList order;
-    for (const NodeId& node : plan->order) {
-        order.append(node == leader ? QStringLiteral("%1 (%2)").arg(node.value,
-                                                                    leaderWord(plan->cluster.rules))
-                                    : node.value);
-    }
-    std::vector<KeyValueItem> facts{{tr("Order"), order.join(QStringLiteral(" → "))},
-                                    {tr("User impact"), plan->userImpact.translated(),
-                                     TextStyle::Body,
-                                     plan->cutsUsersOff ? Tone::Warn : Tone::Plain}};
-    if (!plan->backupFolder.isEmpty()) {
-        facts.push_back({tr("Backup folder"), QDir::toNativeSeparators(plan->backupFolder)});
-    }
-    facts.push_back({tr("Plan hash"), procedure::planHash(*plan).left(16), TextStyle::Fixed});
-    if (const auto& saved = m_controller.savedPlan()) {
-        facts.push_back(
-            {tr("Saved plan"),
-             sentences(
-                 {tr("Created on %1 for %2. It still fits this cluster.")
-                      .arg(dateTimeText(plan->plannedAt),
-                           plan->plannedFor.value_or(plan->cluster).name),
-                  service::rewordingNotice(*saved, procedure::planHash(*plan)).translated()})});
-    }
-    if (const QString options = optionsText(m_controller); !options.isEmpty()) {
-        facts.insert(facts.begin() + 1, KeyValueItem{tr("Options"), options});
-    }
-    if (const QByteArray& sha256 = plan->cluster.definitionSha256; !sha256.isEmpty()) {
-        facts.push_back({tr("Definition hash"), QString::fromLatin1(sha256.toHex().left(16)),
-                         TextStyle::Fixed});
-    }
-    for (const procedure::PlanWarning& note : plan->warnings) {
-        if (note.severity == Severity::Info) {
-            facts.push_back({tr("Note"), note.text.translated()});
-        }
-    }
-    for (const Text& notice : m_controller.admission().notices) {
-        facts.push_back({tr("Note"), notice.translated(), TextStyle::Body, Tone::Warn});
-    }
-    m_facts->setItems(facts);
-    const auto& summary = m_controller.simulation();
-    m_simulation->setText(summary ? summary->sentence.translated()
-                                  : tr("Simulating the plan with injected faults…"));
-    refreshWarnings();
-    refreshConsent();
 }
 
-void PlanPage::refreshConsent()
+void PlanPage::refreshBlocker()
 {
-    m_decisions->setVisible(!m_shownWarnings.empty() || !m_controller.consentWord().isEmpty());
-    m_consentLabel->setVisible(!m_controller.consentWord().isEmpty());
-    m_consent->setVisible(!m_controller.consentWord().isEmpty());
-    m_consentLabel->setText(
-        tr("Users will be disconnected during this run. Type <b>%1</b> to confirm.")
-            .arg(m_controller.consentWord().toHtmlEscaped()));
-    m_consent->setAccessibleName(tr("Type %1 to confirm").arg(m_controller.consentWord()));
-}
-
-/// Clears the user's answers, which applied to the previous plan.
-void PlanPage::forgetAnswers()
-{
-    forgetWarnings();
-    const QSignalBlocker quiet(m_consent);
-    m_consent->clear();
-}
-
-void PlanPage::forgetWarnings()
-{
-    m_shownWarnings.clear();
-    while (QLayoutItem* item = m_warnings->takeAt(0)) {
-        item->widget()->deleteLater();
-        delete item;
+    using enum BarAction::Rank;
+    const BarAction again{QStringLiteral("checksAgainButton"), tr("Check again"),
+                          [this] { m_controller.makePlan(); }, Primary};
+    std::vector<procedure::CheckResult> failed = openChecks(m_controller);
+    std::erase_if(failed, std::not_fn(&procedure::CheckResult::blocks));
+    if (!failed.empty()) {
+        const procedure::CheckResult& first = failed.front();
+        const auto others = failed.size() - 1;
+        m_blocker->setContent(
+            {.title = tr("This check did not pass: %1").arg(first.title.translated()),
+             .quote = service::findingText(first).translated(),
+             .advice = Text::sentences({first.cure}).translated(),
+             .text = Text::sentences({Text::tr("Nothing was changed"),
+                                      others == 0 ? Text()
+                                                  : Text::tr("%n more checks did not pass",
+                                                             "%n more check did not pass", others)})
+                         .translated()},
+            {again,
+             {QStringLiteral("allChecksButton"), tr("Show all checks"),
+              [this] { m_details->showChecks(); }, Beside}});
+    } else if (const auto& problem = m_controller.problem();
+               problem && !m_controller.isChecked() && !needsReconnect(*problem)) {
+        m_blocker->setContent({.title = tr("This cannot be planned"),
+                               .quote = problem->message.translated(),
+                               .advice = Text::sentences({problem->cure}).translated()},
+                              {again});
+    } else if (!m_controller.plan()) {
+        m_blocker->setContent(
+            {Glyph::Turning, Tone::Accent,
+             problem ? tr("No plan has been created.") : tr("Creating the plan…")});
+    } else {
+        m_blocker->setContent({});
     }
 }
 
@@ -375,10 +312,10 @@ void PlanPage::refreshWarnings()
     if (warnings == m_shownWarnings) {
         return;
     }
-    forgetWarnings();
+    discardWidgets(*m_warnings);
     m_shownWarnings = warnings;
     for (const auto& warning : warnings) {
-        auto* line = new QWidget(m_decisions);
+        auto* line = new QWidget(m_summaryCard);
         auto* row = new QHBoxLayout(line);
         row->setContentsMargins(0, 0, 0, 0);
         auto* check = new QCheckBox(line);

@@ -2,18 +2,12 @@
 #include "ui/upgrade/RunPage.h"
 
 #include "core/base/VisibleText.h"
-#include "core/run/InspectionText.h"
 #include "core/service/run/Rollback.h"
-#include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
-#include "ui/common/theme/Restyle.h"
 #include "ui/common/widget/Card.h"
-#include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
-#include "ui/common/widget/Notices.h"
-#include "ui/upgrade/AvailabilityStrip.h"
 #include "ui/upgrade/GuidedStep.h"
 #include "ui/upgrade/RunProgress.h"
 #include "ui/upgrade/RunWords.h"
@@ -23,7 +17,6 @@
 #include <QApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -43,15 +36,6 @@ bool isPlainRetry(const run::RunView& view, const run::CommandOffer& offer)
     return offer.command == run::RunCommand::RetryStep && stoppedBecause(view, "operation-failed");
 }
 
-/// Ignores the second half of a double click: by then, its place stands for another decision.
-class OfferButton final : public QPushButton {
-public:
-    using QPushButton::QPushButton;
-
-protected:
-    void mouseDoubleClickEvent(QMouseEvent*) override {}
-};
-
 } // namespace
 
 RunPage::RunPage(const UiContext& context, QWidget* parent)
@@ -64,15 +48,16 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
     column->addWidget(makeHead());
-    m_attention = new NoticeBar(theme, this);
-    m_attention->setObjectName(QStringLiteral("runAttention"));
+    m_attention = new ProblemCard(theme, "runAttention", this);
     column->addWidget(m_attention);
     m_guided = new GuidedStep(context, this);
     column->addWidget(m_guided);
-    m_availability = new AvailabilityStrip(theme, this);
-    column->addWidget(m_availability);
-    m_progress = new RunProgress(context, makeSide(), this);
-    column->addWidget(m_progress, 1);
+    column->addWidget(makeCleanup());
+    m_details = new KeyValueList(theme, this);
+    m_details->setObjectName(QStringLiteral("runDetails"));
+    m_progress = new RunProgress(context, m_details, this);
+    column->addWidget(m_progress);
+    column->addStretch(1);
     connect(&context.runs, &service::RunService::commandFailed, this,
             [this](const RunId& id, const Error& error) {
                 if (id == m_run) {
@@ -96,8 +81,10 @@ QWidget* RunPage::makeHead()
 {
     const Theme& theme = m_context.theme;
     auto* head = new QWidget(this);
-    auto* column = new QVBoxLayout(head);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* row = new QHBoxLayout(head);
+    row->setContentsMargins(0, 0, 0, 0);
+    auto* column = new QVBoxLayout;
+    row->addLayout(column, 1);
     column->setSpacing(theme.px(4));
     m_title = new TextLabel(theme, TextStyle::SentenceStrong, {}, head);
     m_title->setObjectName(QStringLiteral("runTitle"));
@@ -108,83 +95,25 @@ QWidget* RunPage::makeHead()
     m_meta->setWordWrap(true);
     column->addWidget(m_title);
     column->addWidget(m_meta);
-    column->addSpacing(theme.px(4));
-    auto* row = new QHBoxLayout; // run actions first, then the back button
-    row->setSpacing(theme.px(8));
-    m_offerRow = new FlowLayout(theme.px(8));
-    row->addLayout(m_offerRow, 1);
-    auto* others = new FlowLayout(theme.px(8));
-    row->addLayout(others);
-    m_handOver = new QPushButton(tr("Hand over…"), head);
-    m_handOver->setObjectName(QStringLiteral("handOverButton"));
-    connect(m_handOver, &QPushButton::clicked, this,
-            [this] { askToHandOver(m_context, *m_run, this); });
-    others->addWidget(m_handOver);
-    m_rollBack = new QPushButton(tr("Roll back…"), head);
-    m_rollBack->setObjectName(QStringLiteral("rollBackRunButton"));
-    m_rollBack->setToolTip(tr(
-        "Shows the plan for going back to the former version. Nothing changes until you start it"));
-    connect(m_rollBack, &QPushButton::clicked, this, &RunPage::rollbackRequested);
-    others->addWidget(m_rollBack);
-    m_planAgain = new QPushButton(head);
-    m_planAgain->setObjectName(QStringLiteral("planAgainButton"));
-    connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planAgain);
-    others->addWidget(m_planAgain);
-    m_report = new QPushButton(tr("Save report…"), head);
-    m_report->setObjectName(QStringLiteral("saveReportButton"));
-    connect(m_report, &QPushButton::clicked, this, [this] { saveReport(m_context, *m_run, this); });
-    others->addWidget(m_report);
-    auto* close = new QPushButton(tr("All runs"), head);
-    close->setObjectName(QStringLiteral("allRunsButton"));
-    connect(close, &QPushButton::clicked, this, &RunPage::closed);
-    others->addWidget(close);
-    column->addLayout(row);
+    m_actions = new ActionBar(theme, head);
+    row->addWidget(m_actions, 0, Qt::AlignTop);
     return head;
 }
 
-QWidget* RunPage::makeSide()
+QWidget* RunPage::makeCleanup()
 {
-    const Theme& theme = m_context.theme;
-    m_nowCard = new Card(theme, {}, this);
-    m_now = new TextLabel(theme, TextStyle::Body, {}, m_nowCard);
-    m_now->setObjectName(QStringLiteral("runNow"));
-    m_now->setWordWrap(true);
-    m_nowCard->add(m_now);
-    m_noReturn = new TextLabel(theme, TextStyle::Body, {}, m_nowCard, Tone::Muted);
-    m_noReturn->setObjectName(QStringLiteral("runNoReturn"));
-    m_noReturn->setWordWrap(true);
-    m_nowCard->add(m_noReturn);
-    m_values = new KeyValueList(theme, m_nowCard);
-    m_values->setObjectName(QStringLiteral("runValues"));
-    m_nowCard->add(m_values);
-    m_cleanupTitle =
-        new TextLabel(theme, TextStyle::CardTitle, tr("Cleanup tasks"), m_nowCard, Tone::Muted);
-    m_nowCard->add(m_cleanupTitle);
-    m_obligations = new KeyValueList(theme, m_nowCard);
+    auto* card = new Card(m_context.theme, tr("Cleanup tasks"), this);
+    m_obligations = new KeyValueList(m_context.theme, card);
     m_obligations->setObjectName(QStringLiteral("runObligations"));
-    m_nowCard->add(m_obligations);
-    m_restored = new QPushButton(tr("Mark cleanup as completed…"), m_nowCard);
+    card->add(m_obligations);
+    m_restored = new QPushButton(tr("Mark cleanup as completed…"), card);
     m_restored->setObjectName(QStringLiteral("restoredButton"));
     m_restored->setAccessibleDescription(
         tr("Confirm that you have completed the pending cleanup tasks manually"));
     connect(m_restored, &QPushButton::clicked, this, &RunPage::confirmRestored);
-    m_restored->hide();
-    m_nowCard->content()->addWidget(m_restored, 0, Qt::AlignLeft);
-    m_choicesTitle =
-        new TextLabel(theme, TextStyle::CardTitle, tr("Next steps"), m_nowCard, Tone::Muted);
-    m_nowCard->add(m_choicesTitle);
-    m_undo = new TextLabel(theme, TextStyle::Body, {}, m_nowCard, Tone::Muted);
-    m_undo->setObjectName(QStringLiteral("runChoices"));
-    m_undo->setWordWrap(true);
-    m_nowCard->add(m_undo);
-    m_checksTitle =
-        new TextLabel(theme, TextStyle::CardTitle, tr("Host checks"), m_nowCard, Tone::Muted);
-    m_nowCard->add(m_checksTitle);
-    m_checks = new KeyValueList(theme, m_nowCard);
-    m_checks->setObjectName(QStringLiteral("runChecks"));
-    m_nowCard->add(m_checks);
-    m_nowCard->content()->addStretch(1);
-    return m_nowCard;
+    card->content()->addWidget(m_restored, 0, Qt::AlignLeft);
+    card->hide();
+    return card;
 }
 
 void RunPage::showRun(const std::optional<RunId>& id)
@@ -201,11 +130,11 @@ void RunPage::takeFocus() { m_title->setFocus(); }
 
 void RunPage::showObligations()
 {
-    m_restored->isHidden() ? m_progress->focusSteps() : m_restored->setFocus();
-    for (QWidget* at = m_obligations->parentWidget(); at != nullptr; at = at->parentWidget()) {
-        if (auto* scroll = qobject_cast<QScrollArea*>(at)) {
-            scroll->ensureWidgetVisible(m_obligations);
-        }
+    if (m_restored->isVisibleTo(this)) {
+        m_restored->setFocus();
+    } else if (auto* details = findChild<QPushButton*>(QStringLiteral("runDetailsFold"))) {
+        details->setChecked(true);
+        details->setFocus();
     }
 }
 
@@ -215,49 +144,17 @@ void RunPage::refresh()
     if (view == nullptr) {
         return;
     }
-    m_title->setText(view->title.translated());
     const TimePoint now = m_context.clock.now();
-    QStringList meta{view->isDoubtful() || view->isHandedOver ? view->result().translated()
-                                                              : markOf(view->phase).word};
-    if (view->scheduledFor) {
-        meta = {scheduleText(*view, now).translated(), tr("Requested by %1").arg(view->startedBy)};
-    } else if (view->startedAt) {
-        meta.append(
-            tr("Started %1 by %2").arg(sensibleTimeText(*view->startedAt, now), view->startedBy));
-    }
-    if (view->endedAt) {
-        meta.append(tr("Ended %1").arg(clockText(*view->endedAt)));
-    } else if (view->expectedEnd) {
-        meta.append(tr("Estimated end %1").arg(sensibleTimeText(*view->expectedEnd, now)));
-    }
-    if (view->window.latestEnd && !view->endedAt) {
-        meta.append(
-            tr("Maintenance window until %1").arg(sensibleTimeText(*view->window.latestEnd, now)));
-    }
-    meta.append(tr("Run %1").arg(view->id.value.left(8)));
-    m_meta->setText(dotted(meta));
-    const bool hasStopped = canEndAndPlan(*view);
-    m_planAgain->setText(hasStopped ? tr("End and plan again…") : tr("Plan again…"));
-    const QString kind = hasStopped && stoppedBecause(*view, "wrong-version")
-                             ? QStringLiteral("primary")
-                             : QString();
-    setStyleProperty(*m_planAgain, "kind", kind);
-    m_planAgain->setVisible(
-        hasStopped
-        || ((view->phase == run::RunPhase::Failed || view->phase == run::RunPhase::Cancelled)
-            && !isAnotherRunActive(m_context, *view)));
-    m_handOver->setVisible(!view->isHandedOver && m_context.runs.canHandOver(view->id));
-    m_rollBack->setVisible(service::offersRollback(m_context.upgrades, *view)
-                           && !isAnotherRunActive(m_context, *view));
-    m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);
-    refreshOffers(*view);
+    m_title->setText(runTitleText(*view));
+    m_meta->setText(runStateText(*view, now));
+    m_meta->setVisible(!m_meta->text().isEmpty());
     refreshAttention(*view);
     m_guided->showRun(*view);
-    m_availability->setAvailability(run::availabilityOf(*view, now));
     m_progress->showRun(view);
-    refreshSide(*view);
+    if (const auto details = runDetails(*view, now); details != m_details->items()) {
+        m_details->setItems(details);
+    }
     refreshCleanup(*view);
-    refreshChecks(*view);
     continueToPlan(*view);
 }
 
@@ -300,117 +197,83 @@ void RunPage::continueToPlan(const run::RunView& view)
     }
 }
 
-void RunPage::refreshOffers(const run::RunView& view)
+BarActions RunPage::offeredActions(const run::RunView& view, const service::StopAdvice& advice)
 {
-    if (view.offers == m_offers && m_offerRow->count() == static_cast<int>(m_offers.size())) {
-        return;
+    using enum BarAction::Rank;
+    BarActions actions;
+    for (const run::CommandOffer& each : view.offers) {
+        const bool isUsual = view.attention ? each.command == advice.command
+                                            : each.command == run::RunCommand::Pause
+                                                  || each.command == run::RunCommand::Resume;
+        const BarAction::Rank usual =
+            advice.way == service::StopAdvice::Way::Command ? Primary : Beside;
+        actions.push_back({QLatin1String("offer-") + run::toString(each.command),
+                           each.title.translated(), [this, each] { offer(each); },
+                           isUsual ? usual : More, each.consequence.translated()});
     }
-    m_offers = view.offers;
-    bool hadFocus = false;
-    while (QLayoutItem* item = m_offerRow->takeAt(0)) {
-        hadFocus = hadFocus || item->widget() == window()->focusWidget(); // even behind a dialog
-        item->widget()->hide();
-        item->widget()->deleteLater();
-        delete item;
+    return actions;
+}
+
+BarActions RunPage::actionsOf(const run::RunView& view, const service::StopAdvice& advice)
+{
+    using enum BarAction::Rank;
+    using Way = service::StopAdvice::Way;
+    BarActions actions = offeredActions(view, advice);
+    const bool isLatest = !isAnotherRunActive(m_context, view);
+    const bool hasEnded = run::isEnded(view.phase);
+    const bool isGivenUp =
+        isLatest && (view.phase == run::RunPhase::Failed || view.phase == run::RunPhase::Cancelled);
+    if (isLatest && service::offersRollback(m_context.upgrades, view)) {
+        const bool isLikely = view.phase != run::RunPhase::Succeeded && canRollBack(view);
+        actions.push_back({QStringLiteral("rollBackRunButton"), tr("Roll back…"),
+                           [this] { Q_EMIT rollbackRequested(); },
+                           advice.way == Way::RollBack ? Primary
+                           : isLikely                  ? Beside
+                                                       : More,
+                           tr("Shows the plan for going back to the former version. Nothing "
+                              "changes until you start it")});
     }
-    for (const auto& each : m_offers) {
-        auto* button = new OfferButton(captionOf(each.title.translated()), m_title->parentWidget());
-        button->setObjectName(QStringLiteral("offer-%1").arg(run::toString(each.command)));
-        button->setToolTip(visibleText(each.consequence.translated()));
-        button->setAccessibleDescription(button->toolTip());
-        const bool isMain =
-            isPlainRetry(view, each)
-            || (each.command == run::RunCommand::Resume && !stoppedBecause(view, "wrong-version"));
-        button->setProperty("kind", isMain ? QStringLiteral("primary") : QString());
-        if (each.command == run::RunCommand::Pause) { // its title changes; the others must not move
-            const QString title = button->text();
-            button->setText(Text::tr("Pause before the next step").translated());
-            const int width = button->sizeHint().width();
-            button->setText(title);
-            button->setMinimumWidth(std::max(width, button->sizeHint().width()));
-        }
-        connect(button, &QPushButton::clicked, this, [this, each] { offer(each); });
-        m_offerRow->addWidget(button);
-        button->show();
+    if (canEndAndPlan(view) || isGivenUp) {
+        actions.push_back({QStringLiteral("planAgainButton"),
+                           hasEnded ? tr("Plan again…") : tr("End and plan again…"),
+                           [this] { planAgain(); },
+                           advice.way == Way::PlanAgain ? Primary
+                           : hasEnded                   ? Beside
+                                                        : More});
     }
-    if (hadFocus) { // keep the focus on this page
-        m_offers.empty() ? takeFocus() : m_offerRow->itemAt(0)->widget()->setFocus();
+    if (!view.isHandedOver && m_context.runs.canHandOver(view.id)) {
+        actions.push_back({QStringLiteral("handOverButton"), tr("Hand over…"),
+                           [this] { askToHandOver(m_context, *m_run, this); }});
     }
+    actions.push_back({QStringLiteral("allRunsButton"), tr("Updates and all runs"),
+                       [this] { Q_EMIT closed(); }, hasEnded ? Beside : More});
+    if (hasEnded || view.phase == run::RunPhase::Paused) {
+        actions.push_back({QStringLiteral("saveReportButton"), tr("Save report…"),
+                           [this] { saveReport(m_context, *m_run, this); },
+                           hasEnded ? Beside : More});
+    }
+    return actions;
 }
 
 void RunPage::refreshAttention(const run::RunView& view)
 {
-    if (run::isEnded(view.phase)) {
-        const Text& quorum = view.quorumNotice;
-        const StateMark mark = view.phase == run::RunPhase::Cancelled || view.isDoubtful()
-                                   ? StateMark{Glyph::Triangle, Tone::Warn, {}}
-                                   : markOf(view.phase);
-        m_attention->setNotice(
-            mark.glyph, mark.tone,
-            localTimes(Text::sentences({view.cause, view.sentence, quorum}).translated(),
-                       m_context.clock.now()));
-        return;
-    }
-    if (!view.attention) {
-        const QString wait =
-            view.waitsUntil ? tr("The run starts when the maintenance window opens at %1. Keep "
-                                 "Quorate running until then.")
-                                  .arg(sensibleTimeText(*view.waitsUntil, m_context.clock.now()))
-                            : QString();
-        view.advice.isEmpty() ? m_attention->setNotice(Glyph::Info, Tone::Accent, wait)
-                              : m_attention->setNotice(Glyph::Triangle, Tone::Warn,
-                                                       sentences({view.advice.translated()}));
-        return;
-    }
-    const auto& attention = *view.attention;
-    // GuidedStep shows the instructions.
-    const Text next = attention.code == QLatin1String("manual") ? view.advice : attention.next;
     const auto* cluster = m_context.clusters.service(view.cluster.id);
-    const Text node =
-        cluster != nullptr ? stoppedNodeText(view, *cluster->status()->snapshot) : Text();
-    m_attention->setNotice(attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
-                           attention.isFailure() ? Tone::Bad : Tone::Warn,
-                           localTimes(Text::sentences({refusedCheckText(view), attention.title,
-                                                       node, attention.unharmed, next})
-                                          .translated(),
-                                      m_context.clock.now()));
-}
-
-void RunPage::refreshSide(const run::RunView& view)
-{
-    m_nowCard->setTitle(run::isEnded(view.phase) || view.scheduledFor ? QString()
-                        : !view.nodesDown.empty()                     ? tr("Planned outage")
-                        : view.nodeOut ? (view.phase == run::RunPhase::Paused ? tr("Stopped on %1")
-                                                                              : tr("Working on %1"))
-                                             .arg(view.nodeOut->value)
-                                       : tr("Current step"));
-    m_now->setText(localTimes(positionText(view), m_context.clock.now()));
-    m_now->setVisible(!m_now->text().isEmpty());
-    TextList notes = view.lineage.notes;
-    notes.removeAll(view.sentence);
-    m_noReturn->setText(
-        Text::join({service::noReturnText(view), Text::sentences(notes)}, "\n").translated());
-    m_noReturn->setToolTip(visibleText(view.undo.translated()));
-    m_noReturn->setVisible(!m_noReturn->text().isEmpty());
-    std::vector<KeyValueItem> items;
-    for (const run::CapturedValue& each : view.values) {
-        items.push_back(
-            {dotted({each.title.translated(), each.node.value_or(NodeId{}).value}), each.value});
+    const TimePoint now = m_context.clock.now();
+    const service::StopAdvice advice =
+        service::adviceOnStop(view, view.attention && canRollBack(view));
+    const ProblemCard::Content content =
+        run::isEnded(view.phase) ? resultCard(view, isAnotherRunActive(m_context, view), now)
+        : view.attention         ? stopCard(view, advice.text,
+                                    cluster != nullptr ? cluster->status().get() : nullptr, now)
+                                 : waitCard(view, now);
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
+    const BarActions actions = actionsOf(view, advice);
+    if (hadFocus
+        && content.title.isEmpty() != m_attention->isHidden()) { // its button is about to go
+        takeFocus();
     }
-    if (items != m_values->items()) {
-        m_values->setItems(items);
-    }
-    m_values->setVisible(!items.empty());
-    QString choices = choicesText(view, isAnotherRunActive(m_context, view));
-    if (!choices.isEmpty() && view.phase != run::RunPhase::Succeeded && !m_rollBack->isHidden()
-        && canRollBack(view)) {
-        choices +=
-            u'\n'
-            + tr("Roll back: Shows a plan that returns the changed nodes to the former version.");
-    }
-    m_undo->setText(choices);
-    m_undo->setVisible(!m_undo->text().isEmpty());
-    m_choicesTitle->setVisible(!m_undo->text().isEmpty());
+    m_attention->setContent(content, content.title.isEmpty() ? BarActions() : actions);
+    m_actions->setActions(content.title.isEmpty() ? actions : BarActions());
 }
 
 /// Reads the stored plan, so it is asked only once for each place at which a run stops.
@@ -418,47 +281,19 @@ bool RunPage::canRollBack(const run::RunView& view)
 {
     const std::tuple at(view.id, view.phase, view.stepNumber);
     if (std::exchange(m_rollbackJudgedAt, at) != at) {
-        m_canRollBack =
-            service::rollbackRequest(m_context.runs, m_context.upgrades, view.id).has_value();
+        m_canRollBack = service::canRollBack(m_context.runs, m_context.upgrades, view);
     }
     return m_canRollBack;
 }
 
-void RunPage::refreshChecks(const run::RunView& view)
-{
-    std::vector<KeyValueItem> items;
-    for (const run::InspectionView& seen : view.inspections) {
-        const bool hasFailed = std::ranges::any_of(seen.checks, &procedure::CheckResult::blocks);
-        items.push_back({run::titleOf(seen).translated(),
-                         Text::join(run::linesOf(view, seen), ". ").translated(), TextStyle::Body,
-                         hasFailed ? Tone::Warn : Tone::Plain,
-                         hasFailed ? Glyph::Triangle : Glyph::None});
-    }
-    m_checksTitle->setVisible(!items.empty());
-    m_checks->setVisible(!items.empty());
-    if (items != m_checks->items()) {
-        m_checks->setItems(items);
-    }
-}
-
+/// While a run is active, it does these itself.
 void RunPage::refreshCleanup(const run::RunView& view)
 {
-    std::vector<KeyValueItem> items;
-    for (const auto& obligation : view.obligations) {
-        if (!obligation.openedAt) {
-            continue;
-        }
-        const bool open = obligation.isOpen();
-        items.push_back({obligation.text().translated(),
-                         stateText(obligation, run::isEnded(view.phase)), TextStyle::Body,
-                         open ? Tone::Warn : Tone::Muted, open ? Glyph::Flag : Glyph::None});
-    }
-    m_cleanupTitle->setVisible(!items.empty());
-    m_obligations->setVisible(!items.empty());
-    if (items != m_obligations->items()) {
+    if (const auto items = cleanupItems(view); items != m_obligations->items()) {
         m_obligations->setItems(items);
     }
-    m_restored->setVisible(run::isEnded(view.phase) && !service::openTitles(view).isEmpty());
+    m_obligations->parentWidget()->setVisible(run::isEnded(view.phase)
+                                              && !service::openTitles(view).isEmpty());
 }
 
 void RunPage::offer(const run::CommandOffer& chosen)
@@ -483,7 +318,8 @@ void RunPage::offer(const run::CommandOffer& chosen)
     }
     m_context.dialogs.confirm(
         {.title = chosen.title.translated(),
-         .action = chosen.title.translated(),
+         .action = chosen.command == run::RunCommand::SkipStep ? tr("Continue")
+                                                               : chosen.title.translated(),
          .decline = chosen.command == run::RunCommand::Cancel ? tr("Keep run") : QString(),
          .consequence = sentences({chosen.consequence.translated()})},
         [this, chosen, id = *m_run](bool yes) {

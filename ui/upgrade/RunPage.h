@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/run/StopAdvice.h"
+#include "ui/common/widget/ProblemCard.h"
 #include "ui/upgrade/PlanFacts.h"
 
 #include "ui/context/UiContext.h"
@@ -12,12 +14,8 @@ class QVBoxLayout;
 
 namespace quorate::ui {
 
-class AvailabilityStrip;
-class Card;
-class FlowLayout;
 class GuidedStep;
 class KeyValueList;
-class NoticeBar;
 class RunProgress;
 class TextLabel;
 
@@ -41,12 +39,12 @@ Q_SIGNALS:
 
 private:
     QWidget* makeHead();
-    QWidget* makeSide();
-    void refreshOffers(const run::RunView& view);
+    QWidget* makeCleanup();
+    [[nodiscard]] BarActions offeredActions(const run::RunView& view,
+                                            const service::StopAdvice& advice);
+    [[nodiscard]] BarActions actionsOf(const run::RunView& view, const service::StopAdvice& advice);
     void refreshAttention(const run::RunView& view);
-    void refreshSide(const run::RunView& view);
     void refreshCleanup(const run::RunView& view);
-    void refreshChecks(const run::RunView& view);
     [[nodiscard]] bool canRollBack(const run::RunView& view);
     void planAgain();
     void continueToPlan(const run::RunView& view);
@@ -59,27 +57,13 @@ private:
     std::optional<RunId> m_run;
     TextLabel* m_title = nullptr;
     TextLabel* m_meta = nullptr;
-    FlowLayout* m_offerRow = nullptr;
-    std::vector<run::CommandOffer> m_offers;
-    NoticeBar* m_attention = nullptr;
+    ActionBar* m_actions = nullptr; ///< while there is no card
+    ProblemCard* m_attention = nullptr;
     GuidedStep* m_guided = nullptr;
-    AvailabilityStrip* m_availability = nullptr;
     RunProgress* m_progress = nullptr;
-    Card* m_nowCard = nullptr;
-    TextLabel* m_now = nullptr;
     KeyValueList* m_obligations = nullptr;
-    TextLabel* m_checksTitle = nullptr;
-    KeyValueList* m_checks = nullptr;
-    KeyValueList* m_values = nullptr;
     QPushButton* m_restored = nullptr;
-    TextLabel* m_cleanupTitle = nullptr;
-    TextLabel* m_choicesTitle = nullptr;
-    TextLabel* m_undo = nullptr;
-    QPushButton* m_report = nullptr;
-    QPushButton* m_handOver = nullptr;
-    QPushButton* m_rollBack = nullptr;
-    TextLabel* m_noReturn = nullptr;
-    QPushButton* m_planAgain = nullptr;
+    KeyValueList* m_details = nullptr;
     std::tuple<RunId, run::RunPhase, int> m_rollbackJudgedAt;
     bool m_canRollBack = false;
     bool m_isReplanning = false; ///< a new plan opens once the run has ended

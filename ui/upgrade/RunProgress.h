@@ -3,53 +3,48 @@
 
 #include "core/service/run/RunService.h"
 #include "ui/context/UiContext.h"
-#include "ui/upgrade/PhaseBoard.h"
+#include "ui/upgrade/ProgressTable.h"
 
 #include <QWidget>
 
-class QBoxLayout;
-class QCheckBox;
-class QTabBar;
-
 namespace quorate::ui {
 
-class AdaptiveRow;
+class AvailabilityStrip;
+class Fold;
 class StepOutput;
 class TableView;
 class TextLabel;
 
-/// How far a run has come: its phases or its timeline, the steps of one phase, and their output.
-/// It follows the current step until the user selects another, and returns when the run stops.
+/// How far a run has come: a row for each node and what a client sees, with the steps and the
+/// timeline folded. It follows the current step until the user selects another, and returns when
+/// the run stops.
 class RunProgress final : public QWidget {
     Q_OBJECT
 
 public:
-    /// `side` is placed beside the phases.
-    RunProgress(const UiContext& context, QWidget* side, QWidget* parent);
+    /// `details` is the last folded section.
+    RunProgress(const UiContext& context, QWidget* details, QWidget* parent);
     void showRun(service::RunViewPtr view);
-    void focusSteps();
+    void showSteps(); ///< unfolds them
 
 private:
-    QWidget* makeOverview();
+    QWidget* makeNodes();
     QWidget* makeSteps();
     void choose(const QString& step);
     void refresh();
-    void placeOutput();
     void revealChosen();
 
     const UiContext& m_context;
     service::RunViewPtr m_view;
-    std::vector<PhaseGroup> m_groups;
     QString m_chosen; ///< the ID of the selected step
     bool m_isRefreshing = false;
-    QTabBar* m_tabs = nullptr;
-    PhaseBoard* m_board = nullptr;
+    TableView* m_nodes = nullptr;
+    SnapshotTableModel<ProgressLine>* m_lines = nullptr;
+    AvailabilityStrip* m_availability = nullptr;
+    Fold* m_stepsFold = nullptr;
     LaneChart* m_lanes = nullptr;
-    QCheckBox* m_allSteps = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<StepRow>* m_model = nullptr;
-    QBoxLayout* m_column = nullptr;
-    AdaptiveRow* m_stepsRow = nullptr;
     StepOutput* m_output = nullptr;
     TextLabel* m_detail = nullptr; ///< in full what the table may cut off
 };

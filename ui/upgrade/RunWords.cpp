@@ -1,24 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/RunWords.h"
 
+#include "core/run/InspectionText.h"
+#include "core/service/run/Rollback.h"
+#include "ui/cluster/ScheduleText.h"
 #include "ui/common/Format.h"
 #include "ui/upgrade/RunPage.h"
 
 #include <algorithm>
 
 namespace quorate::ui {
+namespace {
 
-bool stoppedBecause(const run::RunView& view, const char* code)
-{
-    return view.attention && view.attention->code == QLatin1String(code);
-}
-
-Text refusedCheckText(const run::RunView& view)
-{
-    return stoppedBecause(view, "gate-refused") ? Text::tr("The latest quorum check failed")
-                                                : Text();
-}
-
+/// The present state of the node at which the run has stopped.
 Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
 {
     if (stoppedBecause(view, "not-whole") || stoppedBecause(view, "service-interrupted")) {
@@ -53,70 +47,210 @@ Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster)
                                   .arg(node->id.value, version.toString());
 }
 
-bool canEndAndPlan(const run::RunView& view)
-{
-    return view.attention && (view.attention->isFailure() || view.scheduledFor) && !view.isEnding;
-}
-
-QString stateText(const run::ObligationView& obligation, bool ended)
+QString cleanupStateText(const run::ObligationView& obligation, bool ended)
 {
     if (obligation.closedAt) {
-        return RunPage::tr("Reverted at %1").arg(clockText(*obligation.closedAt));
+        return RunPage::tr("Resolved at %1").arg(clockText(*obligation.closedAt));
     }
     return obligation.closesAtStep && !ended
                ? RunPage::tr("Planned for step %1").arg(obligation.closesAtStep->value.toInt())
                : RunPage::tr("Pending since %1").arg(clockText(*obligation.openedAt));
 }
 
-QString choicesText(const run::RunView& view, bool isAnotherActive)
+QString afterwardsText(const run::RunView& view, bool isAnotherActive)
 {
-    if (!run::isEnded(view.phase)) {
-        TextList lines;
-        for (const auto& each : view.offers) {
-            lines.append(Text::sentences({Text::join({each.title, each.consequence}, ": ")}));
-        }
-        if (canEndAndPlan(view)) {
-            lines.insert(stoppedBecause(view, "wrong-version") ? 0 : lines.size(),
-                         Text::tr("End and plan again: The run ends, and a new plan opens for the "
-                                  "remaining nodes."));
-        }
-        const bool hasStopped = view.attention && !stoppedBecause(view, "manual");
-        return hasStopped ? Text::join(lines, "\n").translated() : QString();
-    }
     if (view.phase == run::RunPhase::TakenOver) {
-        return RunPage::tr(
-            "The new run does the remaining work and any cleanup. To follow it, click All runs.");
+        return RunPage::tr("The new run does the remaining work and any cleanup.");
     }
     if (std::ranges::any_of(view.obligations, &run::ObligationView::isOpen)) {
         return RunPage::tr(
             "Complete the pending cleanup tasks manually, then mark them as completed.");
     }
     if (isAnotherActive && view.phase != run::RunPhase::Succeeded) {
-        return RunPage::tr("A newer run is in progress. To open it, click All runs.");
+        return RunPage::tr("A newer run is in progress.");
     }
     if (view.nodeOut) {
         return RunPage::tr("Make sure that %1 returns to service.").arg(view.nodeOut->value);
     }
-    return view.phase == run::RunPhase::Succeeded
-               ? RunPage::tr("No cleanup is needed. Save the report for your records.")
-               : RunPage::tr("No cleanup is needed. If any work remains, plan again.");
+    return view.phase == run::RunPhase::Succeeded ? RunPage::tr("No cleanup is needed.")
+                                                  : RunPage::tr("If any work remains, plan again.");
 }
 
-QString positionText(const run::RunView& view)
+/// A node that does not come back says why in its status, not in a command's output.
+Text ownErrorOfNode(const run::RunView& view, const service::ClusterStatus& status)
 {
-    const run::StepView* step = run::currentStep(view);
-    if (run::isEnded(view.phase) || (view.attention && step == nullptr)) {
+    const quorum::VoterVerdict* voter =
+        view.nodeOut ? status.assessment.verdictOf(*view.nodeOut) : nullptr;
+    const bool isNews = voter != nullptr && voter->cited && view.attention
+                        && view.attention->isFailure()
+                        && !view.attention->title.english().contains(
+                            voter->cited->text.english().section(u'.', 0, 0));
+    return isNews ? voter->cited->text : Text();
+}
+
+} // namespace
+
+bool stoppedBecause(const run::RunView& view, const char* code)
+{
+    return view.attention && view.attention->code == QLatin1String(code);
+}
+
+Text refusedCheckText(const run::RunView& view)
+{
+    return stoppedBecause(view, "gate-refused") ? Text::tr("The latest quorum check failed")
+                                                : Text();
+}
+
+bool canEndAndPlan(const run::RunView& view)
+{
+    return view.attention && (view.attention->isFailure() || view.scheduledFor) && !view.isEnding;
+}
+
+QString runTitleText(const run::RunView& view)
+{
+    const QString title = run::shortTitle(view.title).translated();
+    const auto place = std::ranges::find(view.order, view.nodeOut.value_or(NodeId()));
+    return run::isEnded(view.phase) || place == view.order.end() || view.order.size() < 2
+               ? title
+               : RunPage::tr("%1: node %2 of %3")
+                     .arg(title, QString::number(place - view.order.begin() + 1),
+                          QString::number(view.order.size()));
+}
+
+QString runStateText(const run::RunView& view, TimePoint now)
+{
+    if (view.scheduledFor) {
+        return scheduleText(view, now).translated();
+    }
+    if (view.endedAt) {
+        return RunPage::tr("Ended %1").arg(sensibleTimeText(*view.endedAt, now));
+    }
+    if (view.attention) {
         return {};
     }
-    if (view.scheduledFor && view.waitsUntil) {
-        return RunPage::tr("The cluster is not locked until the start. Quorate then repeats the "
-                           "checks, and does not start if it finds a new problem.");
+    const run::StepView* step = run::currentStep(view);
+    return dotted(
+        {view.nodesDown.empty() ? QString() : RunPage::tr("Planned outage"),
+         view.expectedEnd > now ? RunPage::tr("About %1 left")
+                                      .arg(durationText(std::chrono::ceil<std::chrono::minutes>(
+                                          *view.expectedEnd - now)))
+                                : QString(),
+         localTimes(Text::sentences(
+                        {view.sentence, step != nullptr && !step->node ? step->heldUpBy : Text()})
+                        .translated(),
+                    now)});
+}
+
+ProblemCard::Content stopCard(const run::RunView& view, const Text& advice,
+                              const service::ClusterStatus* status, TimePoint now)
+{
+    const run::Attention attention = view.attention.value_or(run::Attention());
+    run::StopCause cause = run::stopCauseOf(view);
+    if (const Text refused = refusedCheckText(view); !refused.isEmpty()) {
+        cause = {.title = refused, .detail = attention.title};
     }
-    return view.attention ? RunPage::tr("Step %1 of %2: %3")
-                                .arg(view.stepNumber)
-                                .arg(view.steps.size())
-                                .arg(step->title.translated())
-                          : view.sentence.translated();
+    const bool isGuided = stoppedBecause(view, "manual"); // GuidedStep shows the instructions
+    TextList state{attention.unharmed};
+    if (status != nullptr && !isGuided) {
+        state = {service::serviceText(*status),
+                 cause.error.isEmpty() ? stoppedNodeText(view, *status->snapshot) : Text(),
+                 attention.unharmed};
+        cause.error = cause.error.isEmpty() ? ownErrorOfNode(view, *status) : cause.error;
+    }
+    return {attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
+            attention.isFailure() ? Tone::Bad : Tone::Warn,
+            cause.title.isEmpty() ? markOf(view.phase).word
+                                  : localTimes(cause.title.translated(), now),
+            localTimes(Text::join({cause.detail, cause.error}, "\n").translated(), now),
+            (isGuided ? view.advice : advice).translated(),
+            Text::sentences(state).translated()};
+}
+
+ProblemCard::Content resultCard(const run::RunView& view, bool isAnotherActive, TimePoint now)
+{
+    const StateMark mark = view.phase == run::RunPhase::Cancelled || view.isDoubtful()
+                               ? StateMark{Glyph::Triangle, Tone::Warn, {}}
+                               : markOf(view.phase);
+    return {mark.glyph,
+            mark.tone,
+            view.result().translated(),
+            view.cause.translated(),
+            {},
+            sentences(
+                {localTimes(Text::sentences({view.sentence, view.quorumNotice}).translated(), now),
+                 afterwardsText(view, isAnotherActive)})};
+}
+
+ProblemCard::Content waitCard(const run::RunView& view, TimePoint now)
+{
+    if (!view.advice.isEmpty() || !view.cause.isEmpty()) {
+        return {Glyph::Triangle,
+                Tone::Warn,
+                view.advice.isEmpty() ? markOf(view.phase).word : RunPage::tr("The run is waiting"),
+                view.cause.translated(),
+                {},
+                sentences({view.advice.translated()})};
+    }
+    if (!view.waitsUntil) {
+        return {};
+    }
+    return {Glyph::Info,
+            Tone::Accent,
+            RunPage::tr("The run starts when the maintenance window opens at %1")
+                .arg(sensibleTimeText(*view.waitsUntil, now)),
+            {},
+            RunPage::tr("Keep Quorate running until then."),
+            view.scheduledFor
+                ? RunPage::tr("The cluster is not locked until the start. Quorate then repeats the "
+                              "checks, and does not start if it finds a new problem.")
+                : QString()};
+}
+
+std::vector<KeyValueItem> cleanupItems(const run::RunView& view)
+{
+    std::vector<KeyValueItem> items;
+    for (const run::ObligationView& task : view.obligations) {
+        if (task.openedAt) {
+            items.push_back({task.text().translated(),
+                             cleanupStateText(task, run::isEnded(view.phase)), TextStyle::Body,
+                             task.isOpen() ? Tone::Warn : Tone::Muted,
+                             task.isOpen() ? Glyph::Flag : Glyph::None});
+        }
+    }
+    return items;
+}
+
+std::vector<KeyValueItem> runDetails(const run::RunView& view, TimePoint now)
+{
+    const auto timeText = [now](const std::optional<TimePoint>& at) {
+        return at ? sensibleTimeText(*at, now) : QString();
+    };
+    std::vector<KeyValueItem> items{
+        {RunPage::tr("Run"), dotted({view.id.value, view.title.translated()})},
+        {RunPage::tr("Started"),
+         dotted({view.scheduledFor ? QString() : timeText(view.startedAt), view.startedBy})},
+        {RunPage::tr("Latest end"), timeText(view.window.latestEnd)},
+        {RunPage::tr("Stopped"),
+         view.attention ? localTimes(view.attention->title.translated(), now) : QString()},
+        {RunPage::tr("Rollback"),
+         Text::sentences({view.undo, service::noReturnText(view)}).translated()},
+        {RunPage::tr("Take-over"), Text::sentences(view.lineage.notes).translated()}};
+    std::erase_if(items, [](const KeyValueItem& item) { return item.value.isEmpty(); });
+    for (const run::CapturedValue& each : view.values) {
+        items.push_back(
+            {dotted({each.title.translated(), each.node.value_or(NodeId{}).value}), each.value});
+    }
+    for (const KeyValueItem& task : cleanupItems(view)) {
+        items.push_back({RunPage::tr("Cleanup"), dotted({task.key, task.value})});
+    }
+    for (const run::InspectionView& seen : view.inspections) {
+        const bool hasFailed = std::ranges::any_of(seen.checks, &procedure::CheckResult::blocks);
+        items.push_back({run::titleOf(seen).translated(),
+                         Text::join(run::linesOf(view, seen), ". ").translated(), TextStyle::Body,
+                         hasFailed ? Tone::Warn : Tone::Plain,
+                         hasFailed ? Glyph::Triangle : Glyph::None});
+    }
+    return items;
 }
 
 } // namespace quorate::ui

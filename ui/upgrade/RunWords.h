@@ -1,24 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/domain/ClusterSnapshot.h"
 #include "core/run/RunView.h"
+#include "core/service/cluster/ClusterService.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/ProblemCard.h"
 
 namespace quorate::ui {
 
+// The content of the run page, computed without widgets.
+
 [[nodiscard]] bool stoppedBecause(const run::RunView& view, const char* code);
-/// Marks the reason for such a stop as a past result, since the nodes may have recovered. Empty
-/// unless the run has stopped at a quorum check.
-[[nodiscard]] Text refusedCheckText(const run::RunView& view);
-/// The current state of the nodes that made the run stop, since the reason for the stop may be out
-/// of date. Empty if there is nothing to add.
-[[nodiscard]] Text stoppedNodeText(const run::RunView& view, const ClusterSnapshot& cluster);
 [[nodiscard]] bool canEndAndPlan(const run::RunView& view);
-/// Once a run has ended, its steps can no longer close obligations.
-[[nodiscard]] QString stateText(const run::ObligationView& obligation, bool ended);
-/// Empty while the run needs nothing from the operator.
-[[nodiscard]] QString choicesText(const run::RunView& view, bool isAnotherActive);
-/// Does not repeat the banner.
-[[nodiscard]] QString positionText(const run::RunView& view);
+/// Says that a refusal is that of the latest quorum check; empty for any other stop.
+[[nodiscard]] Text refusedCheckText(const run::RunView& view);
+[[nodiscard]] QString runTitleText(const run::RunView& view); ///< "Upgrade to 4.1.5: node 2 of 3"
+[[nodiscard]] QString runStateText(const run::RunView& view, TimePoint now);
+/// For a run with an `attention`. `status` may be null.
+[[nodiscard]] ProblemCard::Content stopCard(const run::RunView& view, const Text& advice,
+                                            const service::ClusterStatus* status, TimePoint now);
+[[nodiscard]] ProblemCard::Content resultCard(const run::RunView& view, bool isAnotherActive,
+                                              TimePoint now);
+/// For a run that goes on by itself; usually empty.
+[[nodiscard]] ProblemCard::Content waitCard(const run::RunView& view, TimePoint now);
+[[nodiscard]] std::vector<KeyValueItem> cleanupItems(const run::RunView& view);
+[[nodiscard]] std::vector<KeyValueItem> runDetails(const run::RunView& view, TimePoint now);
 
 } // namespace quorate::ui

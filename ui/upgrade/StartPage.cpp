@@ -11,7 +11,9 @@
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/table/WrapRows.h"
+#include "ui/common/widget/ActionBar.h"
 #include "ui/common/widget/Card.h"
+#include "ui/common/widget/Fold.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
@@ -110,30 +112,24 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     const Theme& theme = context.theme;
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(theme.px(14));
+    column->setSpacing(theme.px(12));
     m_damagedColumn = new QVBoxLayout;
     m_damagedColumn->setSpacing(theme.px(8));
     column->addLayout(m_damagedColumn);
-    auto* card = new Card(theme, tr("Versions and packages"), this);
-    m_card = card;
+    m_offers = new OffersCard(context, this);
+    connect(m_offers, &OffersCard::chosen, this, &StartPage::offerChosen);
+    connect(m_offers, &OffersCard::packagesRequested, this,
+            [this] { Q_EMIT linkChosen(QStringLiteral("updates")); });
+    column->addWidget(m_offers);
+    m_actions = new ActionBar(theme, this);
+    column->addWidget(m_actions);
+    auto* card = new Card(theme, {}, this);
+    m_versions =
+        new Fold(theme, context.settings, "versionsFold", tr("Versions and packages"), card);
     m_packages = new KeyValueList(theme, card);
-    card->add(m_packages);
-    auto* row = new QHBoxLayout;
-    m_upgrade = new QPushButton(tr("Upgrade…"), card);
-    m_upgrade->setObjectName(QStringLiteral("startWizardButton"));
-    m_upgrade->setProperty("kind", QStringLiteral("primary"));
-    row->addWidget(m_upgrade);
-    auto* preflight = new QPushButton(tr("Run preflight checks"), card);
-    preflight->setObjectName(QStringLiteral("preflightButton"));
-    preflight->setToolTip(
-        tr("Check that every node could restart and come back, without changing anything"));
-    connect(preflight, &QPushButton::clicked, this,
-            [this, preflight] { runPreflight(*preflight); });
-    row->addWidget(preflight);
-    row->addStretch(1);
-    card->content()->addLayout(row);
+    m_versions->add(m_packages);
+    card->add(m_versions);
     column->addWidget(card);
-    column->addWidget(new TaskBar(m_context, "upgrade", this));
     m_runsCard = new Card(theme, tr("Runs"), this, Card::Padding::Flush);
     m_model = makeModel(this);
     m_table = new TableView(theme, m_runsCard);
@@ -143,7 +139,7 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     wrapRows(*m_table);
     m_runsCard->add(m_table, 1);
     column->addWidget(m_runsCard, 1);
-    connect(m_upgrade, &QPushButton::clicked, this, &StartPage::wizardRequested);
+    column->addStretch();
     connect(m_table, &TableView::idActivated, this,
             [this](const QString& id) { Q_EMIT runChosen(RunId{id}); });
 }
@@ -152,7 +148,11 @@ StartPage::~StartPage() = default;
 
 void StartPage::takeFocus()
 {
-    m_upgrade->isEnabled() ? m_upgrade->setFocus() : m_table->setFocus();
+    const auto buttons = findChildren<QPushButton*>();
+    const auto first = std::ranges::find_if(buttons, [this](const QPushButton* button) {
+        return button->isEnabled() && button->isVisibleTo(this);
+    });
+    first != buttons.end() ? (*first)->setFocus() : m_table->setFocus();
 }
 
 void StartPage::setCluster(service::ClusterService* cluster)
@@ -208,9 +208,6 @@ void StartPage::refreshDamaged()
                  problem.message.translated(), problem.cure.translated()}),
             tr("Abandon run…"));
     }
-    const QString reason = damaged.empty() ? QString() : tr("Abandon the unreadable run first.");
-    m_upgrade->setToolTip(visibleText(reason));
-    m_upgrade->setAccessibleDescription(visibleText(reason));
 }
 
 bool StartPage::isDamaged(const RunId& id) const
@@ -219,7 +216,7 @@ bool StartPage::isDamaged(const RunId& id) const
     return std::ranges::find(damaged, id) != damaged.end();
 }
 
-void StartPage::runPreflight(QPushButton& button)
+void StartPage::runPreflight()
 {
     if (m_cluster == nullptr) {
         return;
@@ -227,16 +224,15 @@ void StartPage::runPreflight(QPushButton& button)
     service::PlanRequest request;
     request.cluster = m_cluster->status()->identity.id;
     deliver(m_context.upgrades.check(request), this,
-            [this, &button, caption = button.text(),
-             name = clusterName(m_context.clusters, m_cluster->status()->identity)](
+            [this, name = clusterName(m_context.clusters, m_cluster->status()->identity)](
                 const Result<std::vector<procedure::CheckResult>>& results) {
-                button.setText(caption);
-                button.setEnabled(true);
+                m_isChecking = false;
+                refresh();
                 results ? m_context.dialogs.showMessage(preflightMessage(name, *results), [] {})
                         : m_context.dialogs.showError(results.error(), [] {});
             });
-    button.setText(tr("Checking every node…"));
-    button.setEnabled(false);
+    m_isChecking = true;
+    refresh();
 }
 
 void StartPage::giveUp(const RunId& id)
@@ -258,11 +254,51 @@ void StartPage::giveUp(const RunId& id)
         });
 }
 
+void StartPage::refreshActions()
+{
+    using enum BarAction::Rank;
+    const bool mayStart =
+        m_cluster != nullptr && !m_cluster->status()->readOnly && m_damaged.empty();
+    m_offers->showCluster(m_cluster, mayStart);
+    m_versions->setPinned(m_offers->isHidden());
+    if (m_cluster == nullptr) {
+        m_actions->setActions({});
+        return;
+    }
+    if (const auto definition = m_cluster->platform().definition();
+        std::exchange(m_definition, definition) != definition) {
+        m_tasks = definition ? service::tasksOf(*m_cluster, m_context.upgrades)
+                             : std::vector<systems::Task>();
+    }
+    const QString why = m_damaged.empty() ? QString() : tr("Abandon the unreadable run first.");
+    const bool takesFiles = hasPackages();
+    BarActions actions{
+        {QStringLiteral("startWizardButton"),
+         takesFiles ? tr("Upgrade from a file…") : tr("Maintain nodes…"),
+         [this, takesFiles] { Q_EMIT takesFiles ? fileRequested() : wizardRequested(); },
+         m_offers->hasOffers() ? Beside : Primary, why, mayStart},
+        {QStringLiteral("preflightButton"),
+         m_isChecking ? tr("Checking every node…") : tr("Run preflight checks"),
+         [this] { runPreflight(); }, Beside,
+         tr("Check that every node could restart and come back, without changing anything"),
+         !m_isChecking}};
+    for (const systems::Task& task : m_tasks) {
+        if (task.page == u"upgrade" && task.hasMethod()) {
+            actions.push_back({QLatin1String("task-") + task.id, task.title.translated() + u'…',
+                               [this, link = taskLink(task.id, {})] { Q_EMIT linkChosen(link); }});
+        }
+    }
+    if (m_definition && takesFiles) {
+        actions.push_back({QStringLiteral("allMethodsButton"), tr("Restart and other procedures…"),
+                           [this] { Q_EMIT wizardRequested(); }, More, why, mayStart});
+    }
+    m_actions->setActions(std::move(actions));
+}
+
 void StartPage::refresh()
 {
     refreshDamaged();
-    m_upgrade->setEnabled(m_cluster != nullptr && !m_cluster->status()->readOnly
-                          && m_damaged.empty());
+    refreshActions();
     if (m_cluster == nullptr) {
         m_packages->setItems({});
         m_model->setRows({});
@@ -273,11 +309,6 @@ void StartPage::refresh()
         m_context.clusters.clusters().size() > 1 // the sidebar counts all clusters' runs
             ? tr("Runs on %1").arg(clusterName(m_context.clusters, status->identity))
             : tr("Runs"));
-    const bool packages = hasPackages();
-    m_card->setTitle(packages ? tr("Versions and packages") : tr("Versions"));
-    m_upgrade->setText(packages ? tr("Upgrade…") : tr("Maintain nodes…"));
-    m_table->setEmptyText(tr("No runs yet."), packages ? tr("Click Upgrade… to plan one.")
-                                                       : tr("Click Maintain nodes… to plan one."));
     std::vector<KeyValueItem> items;
     for (const NodeRecord& record : status->snapshot->nodes) {
         if (const NodeKind& kind = kindOf(status->assessment.kinds, record.id); !kind.isUpgraded) {
@@ -321,6 +352,7 @@ void StartPage::refresh()
         }
     }
     addOtherRuns(rows, *status, m_context.clock.now());
+    m_runsCard->setVisible(!rows.empty());
     m_model->setRows(std::move(rows));
 }
 

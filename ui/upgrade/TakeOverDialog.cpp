@@ -3,12 +3,14 @@
 
 #include "core/base/VisibleText.h"
 #include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/cluster/Environments.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PlainLabel.h"
 
 #include <QCheckBox>
+#include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
 
@@ -38,6 +40,27 @@ void addPlanDifferences(PlainDialog& dialog, const Theme& theme,
     dialog.addWidget(view);
 }
 
+/// Asks for the name of a production cluster. Returns the function that enables `accept`.
+std::function<void()> addNameConsent(PlainDialog& dialog, const ClusterIdentity& cluster,
+                                     QPushButton& accept, const std::function<bool()>& isAllowed)
+{
+    const QString name =
+        service::countsAsProduction(cluster.environment) ? cluster.name : QString();
+    auto* field = new QLineEdit(&dialog);
+    field->setObjectName(QStringLiteral("takeOverName"));
+    field->setAccessibleName(QObject::tr("Type %1 to confirm").arg(visibleText(name)));
+    field->setPlaceholderText(field->accessibleName());
+    dialog.addWidget(field);
+    field->setVisible(!name.isEmpty());
+    const auto judge = [=, &accept] {
+        accept.setEnabled(field->text().trimmed() == name && isAllowed());
+    };
+    QObject::connect(field, &QLineEdit::textChanged, &accept, judge);
+    QObject::connect(&accept, &QPushButton::clicked, field, [field] { field->setEnabled(false); });
+    judge();
+    return judge;
+}
+
 } // namespace
 
 QDialog* makeTakeOverDialog(const Theme& theme, const service::TakeOverOffer& offer,
@@ -57,10 +80,11 @@ QDialog* makeTakeOverDialog(const Theme& theme, const service::TakeOverOffer& of
     QPushButton* accept = dialog->addAnswer(QObject::tr("Take over"), QDialog::Accepted,
                                             QStringLiteral("acceptButton"));
     accept->setProperty("kind", QStringLiteral("primary"));
-    accept->setEnabled(offer.allows({}).has_value());
     accept->disconnect(dialog);
 
     const auto request = std::make_shared<service::TakeOverRequest>();
+    const auto judge = addNameConsent(*dialog, offer.plan.cluster, *accept,
+                                      [=] { return offer.allows(*request).has_value(); });
     const auto addConsent = [&](const char* name, const QString& text, QStringList& given,
                                 const QString& id) {
         auto* box = new QCheckBox(captionOf(text), dialog);
@@ -68,7 +92,7 @@ QDialog* makeTakeOverDialog(const Theme& theme, const service::TakeOverOffer& of
         dialog->addWidget(box);
         QObject::connect(box, &QCheckBox::toggled, accept, [=, &given](bool isChecked) {
             given = isChecked ? QStringList(id) : QStringList();
-            accept->setEnabled(offer.allows(*request).has_value());
+            judge();
         });
         QObject::connect(accept, &QPushButton::clicked, box, [box] { box->setEnabled(false); });
     };

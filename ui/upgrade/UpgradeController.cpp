@@ -6,12 +6,11 @@
 #include "core/procedure/plan/Planner.h"
 #include "core/service/alert/UpdateWatch.h"
 #include "core/service/cluster/CheckVerdict.h"
+#include "core/service/cluster/Environments.h"
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/run/RunService.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/upgrade/MethodChoice.h"
-
-#include <QPointer>
 
 #include <algorithm>
 
@@ -34,7 +33,9 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     m_methods = methodsFor(context.upgrades, cluster.status()->identity);
     m_method = onlyFitting(m_methods, *cluster.status()->snapshot);
     m_parameters = proposedParameters(method(), *cluster.status()->snapshot);
-    m_page = firstPage();
+    if (!takesVendorFiles() && m_method && needsPackage()) {
+        m_page = Page::Package;
+    }
     m_pausesAtNoReturn = cluster.status()->identity.environment == Environment::Production;
     compareMethods();
 }
@@ -66,18 +67,14 @@ void UpgradeController::dropFrom(Page page)
     ++m_generation;
     m_work.request_stop();
     m_work = {};
-    if (page <= Page::Checks) {
-        m_checks.clear();
-        m_overrides.clear();
-        m_checked = false;
-    }
-    if (page <= Page::Plan) {
-        m_plan.reset();
-        m_admission = {};
-        m_accepted.clear();
-        m_consent.clear();
-    }
-    if (page <= Page::Method) {
+    m_checks.clear();
+    m_overrides.clear();
+    m_checked = false;
+    m_plan.reset();
+    m_admission = {};
+    m_accepted.clear();
+    m_consent.clear();
+    if (page < Page::Plan) {
         m_staged = false;
         m_progress.clear();
     }
@@ -121,16 +118,10 @@ bool UpgradeController::takesVendorFiles() const
 
 std::vector<UpgradeController::Page> UpgradeController::pages() const
 {
-    if (isSavedPlan()) {
-        return needsPackage() ? std::vector{Page::Package, Page::Checks, Page::Plan, Page::Staging}
-                              : std::vector{Page::Checks, Page::Plan};
-    }
-    if (!needsPackage()) {
-        return {Page::Method, Page::Checks, Page::Plan};
-    }
-    std::vector<Page> all{Page::Package, Page::Method, Page::Checks, Page::Plan, Page::Staging};
-    if (takesVendorFiles()) {
-        std::swap(all[0], all[1]);
+    std::vector<Page> all = needsPackage() ? std::vector{Page::Package, Page::Plan, Page::Staging}
+                                           : std::vector{Page::Plan};
+    if (!isSavedPlan()) {
+        all.insert(all.begin(), Page::Method);
     }
     return all;
 }
@@ -151,7 +142,7 @@ QString UpgradeController::parameter(const procedure::ParameterSpec& spec) const
 void UpgradeController::setParameter(const QString& id, const QString& value)
 {
     m_parameters[id] = value;
-    dropFrom(Page::Checks);
+    dropFrom(Page::Plan);
     Q_EMIT changed();
 }
 
@@ -172,8 +163,36 @@ void UpgradeController::chooseMethod(const ProcedureId& id)
                 offer.latest().isEmpty() ? offer.beyondSeries() : offer.latest();
         }
         m_nodes.reset();
-        dropFrom(Page::Checks);
+        dropFrom(Page::Plan);
         Q_EMIT changed();
+    }
+}
+
+void UpgradeController::beginWithMethod(const ProcedureId& id)
+{
+    if (!m_staging && std::ranges::count(m_methods, id, &procedure::Procedure::id) > 0) {
+        chooseMethod(id);
+        showOptions();
+    }
+}
+
+void UpgradeController::beginWithFile()
+{
+    if (method() == nullptr || !method()->needsPackage) {
+        m_method = onlyUpgradeWithPackage(m_methods);
+        m_parameters.clear();
+    }
+    m_page = m_method ? Page::Package : firstPage();
+    Q_EMIT changed();
+}
+
+void UpgradeController::showOptions()
+{
+    if (!m_staging && !isSavedPlan()) {
+        dropFrom(Page::Plan);
+        m_page = Page::Method;
+        m_problem.reset();
+        setBusy(false);
     }
 }
 
@@ -210,9 +229,7 @@ void UpgradeController::chooseNodes(const std::vector<NodeId>& nodes)
 {
     if (!choosableNodes().empty()) {
         m_nodes = nodes;
-        m_page = Page::Method;
-        dropFrom(Page::Checks);
-        setBusy(false);
+        showOptions();
     }
 }
 
@@ -234,7 +251,7 @@ void UpgradeController::preset(const service::PlanRequest& request)
     } else if (request.saved->package) {
         chooseFiles({.paths = service::pathsOf(*request.saved->package)});
     } else {
-        runChecks();
+        makePlan();
     }
 }
 
@@ -260,7 +277,7 @@ void UpgradeController::setPausesAtNoReturn(bool pauses)
 void UpgradeController::setWindow(const procedure::Window& window)
 {
     m_window = window;
-    isSavedPlan() ? applyStart() : dropFrom(Page::Checks);
+    isSavedPlan() ? applyStart() : dropFrom(Page::Plan);
     Q_EMIT changed();
 }
 
@@ -310,44 +327,44 @@ bool UpgradeController::checksBlock() const
         [](const CheckResult& each) { return each.blocks() && !isSettledByStaging(each); });
 }
 
+QString UpgradeController::whatPlanLacks() const
+{
+    if (!m_plan) {
+        return tr("No plan has been created.");
+    }
+    if (!m_checked) {
+        return tr("Run the checks to continue.");
+    }
+    if (checksBlock()) {
+        return tr("Fix the failed checks to continue.");
+    }
+    if (!m_admission.simulation) {
+        return tr("The simulation is still running.");
+    }
+    if (!m_admission.blockers.empty()) {
+        return tr("This plan cannot be run.");
+    }
+    if (!m_startRefusal.isEmpty()) {
+        return m_startRefusal.translated();
+    }
+    return std::ranges::all_of(warnings(),
+                               [this](const auto& warning) { return isAccepted(warning.id); })
+               ? QString()
+               : tr("Accept each warning to continue.");
+}
+
 QString UpgradeController::whyNot() const
 {
     if (m_busy || m_staging) {
         return tr("Please wait…");
     }
     switch (m_page) {
-    case Page::Package: return m_package ? QString() : tr("Select a package to continue.");
     case Page::Method: return whatMethodLacks(*this, m_context.clock.now());
-    case Page::Checks:
-        if (!m_checked) {
-            return tr("Run the checks to continue.");
-        }
-        return checksBlock() ? tr("Fix the failed checks to continue.") : QString();
-    case Page::Plan:
-        if (!m_plan) {
-            return tr("No plan has been created.");
-        }
-        if (!m_admission.simulation) {
-            return tr("The simulation is still running.");
-        }
-        if (!m_admission.blockers.empty()) {
-            return tr("This plan cannot be run.");
-        }
-        if (!m_startRefusal.isEmpty()) {
-            return m_startRefusal.translated();
-        }
-        for (const auto& warning : warnings()) {
-            if (!isAccepted(warning.id)) {
-                return tr("Accept each warning to continue.");
-            }
-        }
-        return hasConsent()
-                   ? QString()
-                   : tr("Type %1 to confirm that users will be disconnected.").arg(consentWord());
-    case Page::Staging:
-        return m_staged ? QString() : tr("Stage the package on every node to continue.");
+    case Page::Package: return m_package ? QString() : tr("Select a package to continue.");
+    case Page::Plan: return whatPlanLacks();
+    case Page::Staging: break;
     }
-    return {};
+    return m_staged ? QString() : tr("Stage the package on every node to continue.");
 }
 
 void UpgradeController::goOn()
@@ -362,9 +379,7 @@ void UpgradeController::goOn()
         return;
     }
     m_page = *next;
-    if (m_page == Page::Checks) {
-        runChecks();
-    } else if (m_page == Page::Plan) {
+    if (m_page == Page::Plan) {
         makePlan();
     } else if (m_page == Page::Staging) {
         enterStaging();
@@ -379,86 +394,16 @@ void UpgradeController::goBack()
     }
     m_problem.reset();
     m_busy = false;
+    if (m_page == Page::Plan) {
+        dropFrom(Page::Plan);
+    }
     const std::vector<Page> all = pages();
     m_page = *(std::ranges::find(all, m_page) - 1);
     Q_EMIT changed();
 }
 
-void UpgradeController::choosePackage(const QString& path) { chooseFiles({.paths = {path}}); }
-
-void UpgradeController::forgetPackage()
-{
-    dropFrom(Page::Package);
-    m_package.reset();
-    setBusy(false);
-}
-
-void UpgradeController::chooseFiles(const service::PackageRequest& files)
-{
-    dropFrom(Page::Package);
-    m_paths = files.paths;
-    m_package.reset();
-    m_read = {0, 0};
-    service::PackageRequest asked = files;
-    if (m_preset.saved && m_preset.saved->package) {
-        service::relocate(*m_preset.saved->package, files.paths);
-        asked.planned = m_preset.saved->package;
-        if (const auto present =
-                service::checkPresent(*asked.planned, Text::tr("Select your copy of it"));
-            !present) {
-            setProblem(present.error());
-            return;
-        }
-    }
-    setBusy(true);
-    const int generation = m_generation;
-    // Ignore progress if the user leaves the wizard while a package is being read or staged.
-    const auto progress = [this, self = QPointer(this), generation](qint64 done, qint64 total) {
-        if (self && generation == m_generation) {
-            m_read = {done, total};
-            Q_EMIT stagingChanged();
-        }
-    };
-    deliver(m_context.upgrades.inspectFiles(asked, m_cluster.status()->identity.id, progress,
-                                            m_work.get_token()),
-            this, [this, generation](Result<Package> package) {
-                if (generation != m_generation) {
-                    return;
-                }
-                if (!package) {
-                    setProblem(package.error());
-                    return;
-                }
-                if (const auto judged =
-                        procedure::judgePackage(m_methods, *m_cluster.status()->snapshot, *package);
-                    !judged && !isSavedPlan()) { // that is judged as a whole
-                    setProblem(judged.error());
-                    return;
-                }
-                m_package = *std::move(package);
-                compareMethods();
-                setBusy(false);
-            });
-}
-
-void UpgradeController::beginWith(const QString& path, const QStringList& more)
-{
-    if (m_staging || (isSavedPlan() && !needsPackage())
-        || (takesVendorFiles()
-            && std::ranges::none_of(m_methods, &procedure::Procedure::needsPackage))) {
-        return;
-    }
-    if (takesVendorFiles() && (method() == nullptr || !method()->needsPackage)) {
-        m_method = onlyUpgradeWithPackage(m_methods);
-        m_parameters.clear();
-    }
-    m_page = takesVendorFiles() && m_method ? Page::Package : firstPage();
-    chooseFiles({.paths = QStringList(path) + more});
-}
-
 void UpgradeController::runChecks()
 {
-    dropFrom(Page::Checks);
     setBusy(true);
     const int generation = m_generation;
     deliver(m_context.upgrades.check(request()), this,
@@ -472,7 +417,7 @@ void UpgradeController::runChecks()
                 }
                 m_checks = *std::move(results);
                 m_checked = true;
-                setBusy(false);
+                admit();
             });
 }
 
@@ -482,7 +427,8 @@ void UpgradeController::overrideCheck(const QString& id, bool isOverridden)
     if (isOverridden) {
         m_overrides.append(id);
     }
-    Q_EMIT changed();
+    m_problem.reset();
+    admit();
 }
 
 void UpgradeController::makePlan()
@@ -501,18 +447,21 @@ void UpgradeController::makePlan()
                 }
                 m_plan = *std::move(plan);
                 applyStart();
-                admit();
+                runChecks(); // not earlier: they would find the package manager busy with the index
             });
 }
 
 void UpgradeController::admit()
 {
-    const int generation = m_generation;
+    const int generation = ++m_generation;
     std::vector<CheckResult> checks = service::withExcused(m_checks, m_overrides);
     std::erase_if(
         checks, [](const CheckResult& each) { return each.blocks() && isSettledByStaging(each); });
     m_admission = service::admissionOf(*m_plan, checks); // shown while the simulation runs
     setBusy(false);
+    if (checksBlock()) {
+        return;
+    }
     deliver(m_context.upgrades.admit(*m_plan, std::move(checks), m_work.get_token()), this,
             [this, generation](Result<service::Admission> admission) {
                 if (generation != m_generation) {
@@ -533,7 +482,7 @@ std::vector<service::Consent> UpgradeController::warnings() const
     std::vector<service::Consent> list = m_admission.consents;
     std::erase_if(list, [this](const service::Consent& each) {
         return each.kind == service::Consent::Kind::Outage
-               || (each.id == kUsersCutOff && !consentWord().isEmpty());
+               || (each.id == kUsersCutOff && m_plan && disconnectsUsers(*m_plan));
     });
     return list;
 }
@@ -550,7 +499,9 @@ void UpgradeController::accept(const QString& warningId, bool accepted)
 
 QString UpgradeController::consentWord() const
 {
-    return m_plan && (m_plan->cutsUsersOff || m_plan->purpose == procedure::Purpose::Restore)
+    return m_plan
+                   && (disconnectsUsers(*m_plan)
+                       || service::countsAsProduction(m_cluster.status()->identity.environment))
                ? m_plan->cluster.name
                : QString();
 }
@@ -566,50 +517,6 @@ bool UpgradeController::hasConsent() const
     return consentWord().isEmpty() || m_consent.trimmed() == consentWord().trimmed();
 }
 
-void UpgradeController::enterStaging()
-{
-    m_staged = m_staged || std::ranges::all_of(m_plan->order, [this](const NodeId& node) {
-                   return holdsPackage(*this, node);
-               });
-    if (m_cluster.status()->practice) {
-        startStaging();
-    }
-}
-void UpgradeController::startStaging()
-{
-    if (m_staging || m_staged || !m_plan || !m_package) {
-        return;
-    }
-    m_staging = true;
-    m_problem.reset();
-    m_stagingStop = {};
-    const auto listener = [this, self = QPointer(this)](const platform::StagingProgress& progress) {
-        if (self) { // staging can outlive the wizard
-            m_progress[progress.node] = progress;
-            Q_EMIT stagingChanged();
-        }
-    };
-    deliver(m_context.upgrades.stage(m_plan->cluster.id, *m_package, m_plan->order, listener,
-                                     m_stagingStop.get_token()),
-            this,
-            [this](Result<std::vector<StagedPackage>> outcome) { onStaged(std::move(outcome)); });
-    Q_EMIT changed();
-}
-
-void UpgradeController::stopStaging() { m_stagingStop.request_stop(); }
-
-void UpgradeController::onStaged(Result<std::vector<StagedPackage>> outcome)
-{
-    m_staging = false;
-    if (outcome) {
-        m_staged = true;
-    } else if (outcome.error().kind != ErrorKind::Cancelled) {
-        m_problem = outcome.error();
-    }
-    Q_EMIT stagingChanged();
-    Q_EMIT changed();
-}
-
 void UpgradeController::startRun()
 {
     service::StartRequest start;
@@ -617,7 +524,7 @@ void UpgradeController::startRun()
     start.acceptedWarnings.assign(m_accepted.begin(), m_accepted.end());
     start.overrides = m_overrides;
     start.consented = hasConsent();
-    if (!consentWord().isEmpty() && start.consented) {
+    if (disconnectsUsers(*m_plan) && start.consented) {
         start.acceptedWarnings.emplace_back(kUsersCutOff);
     }
     start.startedBy = m_context.userName;

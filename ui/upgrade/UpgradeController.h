@@ -20,15 +20,18 @@ class UpgradeController final : public QObject {
     Q_OBJECT
 
 public:
-    enum class Page { Package, Method, Checks, Plan, Staging };
+    enum class Page { Method, Package, Plan, Staging };
 
     UpgradeController(const UiContext& context, service::ClusterService& cluster, QObject* parent);
     ~UpgradeController() override;
 
     [[nodiscard]] Page page() const { return m_page; }
-    [[nodiscard]] bool canGoOn() const { return whyNot().isEmpty(); }
+    [[nodiscard]] bool canGoOn() const
+    {
+        return whyNot().isEmpty() && (nextPage() || hasConsent());
+    }
     [[nodiscard]] QString
-    whyNot() const; ///< what is missing on this page, one sentence; empty: nothing
+    whyNot() const; ///< what this page lacks apart from the typed consent; empty: nothing
     [[nodiscard]] bool isBusy() const { return m_busy; }
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
     [[nodiscard]] service::ClusterService& cluster() { return m_cluster; }
@@ -41,7 +44,7 @@ public:
     void choosePackage(const QString& path);
     void chooseFiles(const service::PackageRequest& files);
     void forgetPackage(); ///< because what it was verified with has changed
-    /// Whether packages are the vendor's own files. Then the method is chosen first.
+    /// Whether packages are the vendor's own files.
     [[nodiscard]] bool takesVendorFiles() const;
     /// Starts over with this package, unless one is being staged.
     void beginWith(const QString& path, const QStringList& more = {});
@@ -52,6 +55,10 @@ public:
     // Method
     [[nodiscard]] const std::vector<procedure::Procedure>& methods() const { return m_methods; }
     void chooseMethod(const ProcedureId& id);
+    void beginWithMethod(const ProcedureId& id); ///< and shows its options
+    /// Chooses the method that takes a file, and asks for that unless there is more to choose.
+    void beginWithFile();
+    void showOptions();
     [[nodiscard]] const procedure::Procedure* method() const;
     /// If false, the Package and Staging pages are skipped.
     [[nodiscard]] bool needsPackage() const;
@@ -80,7 +87,9 @@ public:
     /// leaves no choice that would change its hash.
     void preset(const service::PlanRequest& request);
     // Checks
-    void runChecks();
+    void makePlan(); ///< then checks and simulates it
+    [[nodiscard]] bool isChecked() const { return m_checked; }
+    [[nodiscard]] bool checksBlock() const;
     [[nodiscard]] const std::vector<procedure::CheckResult>& checks() const { return m_checks; }
     /// Whether staging will satisfy this check. A package not yet on the nodes must not block
     /// earlier pages.
@@ -129,18 +138,18 @@ private:
     void setProblem(const Error& error);
     void setBusy(bool busy);
     void dropFrom(Page page);
-    void makePlan();
+    void runChecks();
     void applyStart();
     void admit();
     void enterStaging();
     void onStaged(Result<std::vector<StagedPackage>> outcome);
     void startRun();
     [[nodiscard]] service::PlanRequest request() const;
-    [[nodiscard]] bool checksBlock() const;
+    [[nodiscard]] QString whatPlanLacks() const;
 
     const UiContext& m_context;
     service::ClusterService& m_cluster;
-    Page m_page = Page::Package;
+    Page m_page = Page::Method;
     bool m_busy = false;
     std::optional<Error> m_problem;
     QStringList m_paths;

@@ -2,6 +2,7 @@
 #include "ui/upgrade/UpgradePane.h"
 
 #include "core/service/run/Rollback.h"
+#include "ui/cluster/Practice.h"
 #include "ui/common/dialog/Dialogs.h"
 #include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/MethodChoice.h"
@@ -30,6 +31,14 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
     m_stack->addWidget(m_run);
     column->addWidget(m_stack);
     connect(m_start, &StartPage::wizardRequested, this, &UpgradePane::startWizard);
+    connect(m_start, &StartPage::fileRequested, this, [this] {
+        startWizard();
+        if (wizard() != nullptr) {
+            wizard()->controller().beginWithFile();
+        }
+    });
+    connect(m_start, &StartPage::offerChosen, this, &UpgradePane::startOffer);
+    connect(m_start, &StartPage::linkChosen, this, &Pane::linkChosen);
     connect(m_start, &StartPage::runChosen, this, &UpgradePane::showRun);
     connect(m_run, &RunPage::planRequested, this, [this] {
         const auto ended = m_context.runs.view(*m_run->run());
@@ -38,6 +47,8 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
         if (wasOpen || wizard() == nullptr) {
             return;
         }
+        wizard()->controller().setTicket(
+            m_context.runs.planOf(ended->id).value_or(procedure::Plan()).ticket);
         repeatChoices(wizard()->controller(), *ended, m_context.clock.now());
     });
     connect(m_run, &RunPage::rollbackRequested, this, &UpgradePane::startRollback);
@@ -91,6 +102,7 @@ void UpgradePane::onOtherCluster()
         m_stack->setCurrentWidget(kept.wizard);
     } else if (kept.run) {
         m_stack->setCurrentWidget(m_run);
+        findRun();
     } else {
         m_stack->setCurrentWidget(m_start);
         findRun();
@@ -101,11 +113,16 @@ void UpgradePane::onOtherCluster()
 void UpgradePane::findRun()
 {
     m_start->refresh();
-    if (cluster() == nullptr || wizard() != nullptr || m_run->run()) {
+    if (cluster() == nullptr || wizard() != nullptr) {
         return;
     }
-    if (const auto active = m_context.runs.activeRun(shown());
-        active && active != m_kept[shown()].left) {
+    const auto active = m_context.runs.activeRun(shown());
+    // An earlier run's success must not hide one that was started elsewhere.
+    const bool isNew = active && std::exchange(m_kept[shown()].ownSeen, *active) != *active;
+    if (m_run->run() && !isNew) {
+        return;
+    }
+    if (active && active != m_kept[shown()].left) {
         showRun(*active);
     } else if (const auto other = service::otherRunUnderWay(*cluster()->status());
                other && !active
@@ -160,6 +177,35 @@ void UpgradePane::startWizard()
     }
     m_stack->setCurrentWidget(wizard());
     wizard()->takeFocus();
+}
+
+void UpgradePane::startOffer(const UpgradeOffer& offer)
+{
+    startWizard();
+    if (wizard() == nullptr || m_stack->currentWidget() != wizard()) {
+        return;
+    }
+    UpgradeController* choices = &wizard()->controller();
+    if (offer.procedure.isEmpty()) {
+        deliver(makePracticePackage(*cluster(), this), choices,
+                [this, choices](const Result<QString>& path) {
+                    if (!path) {
+                        m_context.dialogs.showError(path.error(), [] {});
+                        return;
+                    }
+                    choices->beginWith(*path);
+                    advanceToPlan(*choices);
+                });
+        return;
+    }
+    choices->beginWithMethod(offer.procedure);
+    if (!offer.version.isEmpty()) {
+        choices->setParameter(QStringLiteral("version"), offer.version);
+    }
+    if (!offer.nodes.empty()) {
+        choices->chooseNodes(offer.nodes);
+    }
+    advanceToPlan(*choices);
 }
 
 /// The stopped run stays as it is until the rollback starts.

@@ -13,6 +13,7 @@ class PageStack;
 class RunPage;
 class StartPage;
 class UpgradeWizard;
+struct UpgradeOffer;
 
 /// Packages & upgrade: staged packages and past runs, the wizard, and the view of an active run.
 /// Each cluster has its own wizard, which keeps its input and continues staging while another
@@ -49,6 +50,7 @@ private:
         UpgradeWizard* wizard = nullptr;
         std::optional<RunId> run{};
         std::optional<RunId> left{}; ///< the active run, if the user left it for the list of runs
+        RunId ownSeen{};             ///< the active run that was last shown
         RunId otherSeen{};           ///< the colleague's run that was last shown unasked
     };
     [[nodiscard]] ClusterId shown() const; ///< empty: none
@@ -56,6 +58,7 @@ private:
     void showOtherRun(const RunId& id);
     void forgetGone();
     void startRollback();
+    void startOffer(const UpgradeOffer& offer);
     void openWizard(const std::optional<service::PlanRequest>& preset = {});
     void openAtPlan(const service::PlanRequest& preset);
     void closeWizard(const ClusterId& id);

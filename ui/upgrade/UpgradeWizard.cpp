@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradeWizard.h"
 
+#include "core/procedure/plan/PlanSummary.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/Dialogs.h"
-#include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
+#include "ui/upgrade/MethodChoice.h"
+#include "ui/upgrade/PlanPage.h"
 #include "ui/upgrade/VendorFilesPage.h"
 #include "ui/upgrade/WizardPages.h"
 
 #include <QApplication>
 #include <QHBoxLayout>
+#include <QLineEdit>
+#include <QMouseEvent>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTimer>
@@ -26,8 +30,8 @@ namespace {
 /// In the order of Page.
 QStringList stepTitles()
 {
-    return {UpgradeWizard::tr("Package"), UpgradeWizard::tr("Method"), UpgradeWizard::tr("Checks"),
-            UpgradeWizard::tr("Plan"), UpgradeWizard::tr("Staging")};
+    return {UpgradeWizard::tr("Method"), UpgradeWizard::tr("Package"), UpgradeWizard::tr("Plan"),
+            UpgradeWizard::tr("Staging")};
 }
 
 } // namespace
@@ -36,6 +40,7 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
                              QWidget* parent, const std::optional<service::PlanRequest>& preset)
     : QWidget(parent)
     , m_context(context)
+    , m_turnedAt(QCursor::pos())
 {
     setObjectName(QStringLiteral("upgradeWizard"));
     const Theme& theme = context.theme;
@@ -46,21 +51,14 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
-    auto* names = new FlowLayout(theme.px(20));
-    for (qsizetype step = 0; step < stepTitles().size(); ++step) {
-        m_stepNames.push_back(new TextLabel(theme, TextStyle::Body, {}, this, Tone::Muted));
-        names->addWidget(m_stepNames.back());
-    }
-    column->addLayout(names);
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("wizardNotice"));
     column->addWidget(m_notice);
     m_stack = new PageStack(this);
-    m_pages = {m_controller->takesVendorFiles()
+    m_pages = {new MethodPage(context, *m_controller, m_stack),
+               m_controller->takesVendorFiles()
                    ? static_cast<WizardPage*>(new VendorFilesPage(context, *m_controller, m_stack))
                    : new PackagePage(context, *m_controller, m_stack),
-               new MethodPage(context, *m_controller, m_stack),
-               new ChecksPage(context, *m_controller, m_stack),
                new PlanPage(context, *m_controller, m_stack),
                new StagingPage(context, *m_controller, m_stack)};
     for (WizardPage* page : m_pages) {
@@ -83,7 +81,7 @@ QWidget* UpgradeWizard::makeFooter()
     auto* column = new QVBoxLayout(footer);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(m_context.theme.px(8));
-    auto* row = new QHBoxLayout;
+    auto* row = m_buttons = new QHBoxLayout;
     row->setSpacing(m_context.theme.px(8));
     auto* leave = new QPushButton(tr("Discard"), footer);
     leave->setObjectName(QStringLiteral("wizardCloseButton"));
@@ -105,10 +103,19 @@ QWidget* UpgradeWizard::makeFooter()
     why->addWidget(m_reason, 1);
     why->addWidget(m_lead);
     column->addLayout(why);
+    m_consentLabel = new TextLabel(m_context.theme, TextStyle::Body, {}, footer);
+    m_consentLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_consentLabel->setWordWrap(true);
+    m_consentLabel->setTextFormat(Qt::RichText);
+    m_consent = new QLineEdit(footer);
+    m_consent->setObjectName(QStringLiteral("consentEdit"));
+    connect(m_consent, &QLineEdit::textChanged, m_controller, &UpgradeController::typeConsent);
+    m_next->installEventFilter(this);
     row->addWidget(leave);
-    row->addStretch(1);
     row->addWidget(m_back);
     row->addWidget(m_next);
+    row->addWidget(m_consentLabel, 1);
+    row->addWidget(m_consent);
     column->addLayout(row);
     connect(leave, &QPushButton::clicked, this, &UpgradeWizard::close);
     connect(m_lead, &QPushButton::clicked, this, [this] {
@@ -129,17 +136,20 @@ QString UpgradeWizard::nextText() const
     if (const TimePoint now = m_context.clock.now(); plan && now < plan->window.earliestStart) {
         return tr("Schedule for %1").arg(sensibleTimeText(*plan->window.earliestStart, now));
     }
-    if (plan && plan->purpose == procedure::Purpose::Rollback) {
-        return tr("Start rollback");
+    return plan ? captionOf(procedure::summarise(*plan).action.translated()) : tr("Start run");
+}
+
+/// A click that led to the last page must not start the run if it is repeated, wherever it was.
+bool UpgradeWizard::eventFilter(QObject* watched, QEvent* event)
+{
+    const auto* mouse = dynamic_cast<QMouseEvent*>(event);
+    if (mouse != nullptr && !m_controller->nextPage()
+        && event->type() != QEvent::MouseButtonRelease) {
+        return event->type() == QEvent::MouseButtonDblClick
+               || (mouse->globalPosition().toPoint() - m_turnedAt).manhattanLength()
+                      < QApplication::startDragDistance();
     }
-    if (!plan || !m_controller->needsPackage()) {
-        return tr("Start run");
-    }
-    return (plan->isDowngrade() ? Text::tr("Start downgrade of %n nodes",
-                                           "Start downgrade of %n node", plan->order.size())
-                                : Text::tr("Start upgrade of %n nodes", "Start upgrade of %n node",
-                                           plan->order.size()))
-        .translated();
+    return QWidget::eventFilter(watched, event);
 }
 
 /// Asks for confirmation only during staging; no other page sends anything.
@@ -162,29 +172,42 @@ void UpgradeWizard::close()
                               });
 }
 
-void UpgradeWizard::refreshSteps()
+void UpgradeWizard::refreshFooter()
 {
-    const std::vector<Page> pages = m_controller->pages();
-    const auto index =
-        static_cast<size_t>(std::ranges::find(pages, m_controller->page()) - pages.begin());
-    for (size_t step = 0; step < m_stepNames.size(); ++step) {
-        m_stepNames[step]->setVisible(step < pages.size());
-        if (step >= pages.size()) {
-            continue;
-        }
-        m_stepNames[step]->setText(QStringLiteral("%1 %2").arg(step + 1).arg(
-            stepTitles().at(static_cast<qsizetype>(pages[step]))));
-        m_stepNames[step]->setTextStyle(step == index ? TextStyle::Strong : TextStyle::Body);
-        m_stepNames[step]->setTone(step == index  ? Tone::Accent
-                                   : step < index ? Tone::Plain
-                                                  : Tone::Muted);
+    const bool startsRun = !m_controller->nextPage();
+    const auto& plan = m_controller->plan();
+    if (const int place = startsRun ? m_buttons->count() - 1 : m_buttons->indexOf(m_back) + 1;
+        m_buttons->indexOf(m_next) != place) {
+        m_buttons->removeWidget(m_next);
+        m_buttons->insertWidget(place, m_next);
+    }
+    m_back->setEnabled(m_controller->page() != m_controller->firstPage()
+                       && !m_controller->isStaging());
+    m_next->setText(nextText());
+    m_next->setEnabled(m_controller->canGoOn());
+    m_reason->setText(m_controller->whyNot());
+    m_reason->setVisible(!m_reason->text().isEmpty());
+    m_lead->setVisible(waitsForPerson());
+    const QString word =
+        startsRun && !m_controller->checksBlock() ? m_controller->consentWord() : QString();
+    const QString demand = plan && disconnectsUsers(*plan)
+                               ? tr("Users will be disconnected. Type <b>%1</b> to confirm")
+                               : tr("Type <b>%1</b> to confirm");
+    m_consentLabel->setText(word.isEmpty() ? QString() : demand.arg(word.toHtmlEscaped()));
+    m_consent->setAccessibleName(tr("Type %1 to confirm").arg(visibleText(word)));
+    m_consent->setVisible(!word.isEmpty());
+    if (!plan) { // it was given for the previous plan
+        const QSignalBlocker quiet(m_consent);
+        m_consent->clear();
     }
 }
 
 void UpgradeWizard::refreshNotice()
 {
     const std::optional<Error>& problem = m_controller->problem();
-    if (!problem) {
+    const bool isOnPage = problem && m_controller->page() == Page::Plan
+                          && !m_controller->isChecked() && !needsReconnect(*problem);
+    if (!problem || isOnPage) {
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
     } else if (problem->code == QLatin1String("package-unverified")) { // a normal step, not a fault
         m_notice->setNotice(Glyph::Info, Tone::Accent,
@@ -203,23 +226,19 @@ void UpgradeWizard::refresh()
     const QWidget* focused = QApplication::focusWidget();
     const bool hadFocus = focused != nullptr && isAncestorOf(focused);
     const int before = m_stack->currentIndex();
-    refreshSteps();
     refreshNotice();
     const auto index = static_cast<size_t>(m_controller->page());
     m_pages[index]->refresh();
     m_stack->setCurrentIndex(static_cast<int>(index));
-    m_back->setEnabled(m_controller->page() != m_controller->firstPage()
-                       && !m_controller->isStaging());
-    m_next->setText(nextText());
-    m_next->setEnabled(m_controller->canGoOn());
-    m_reason->setText(m_controller->whyNot());
-    m_reason->setVisible(!m_reason->text().isEmpty());
-    m_lead->setVisible(waitsForPerson());
+    m_turnedAt = before == m_stack->currentIndex() ? m_turnedAt : QCursor::pos();
+    refreshFooter();
     // Qt would move the focus to the next widget, which may be the cluster list.
     const bool isLost =
         hadFocus && (QApplication::focusWidget() != focused || !focused->isEnabled());
+    const bool isTyping =
+        m_controller->page() == Page::Plan && qobject_cast<const QLineEdit*>(focused) != nullptr;
     const bool hasAnswered = std::exchange(m_wasBusy, m_controller->isBusy()) && !m_wasBusy;
-    if (hadFocus && (isLost || before != m_stack->currentIndex() || hasAnswered)) {
+    if (hadFocus && (isLost || before != m_stack->currentIndex() || (hasAnswered && !isTyping))) {
         takeFocus();
     }
 }
@@ -238,8 +257,7 @@ bool UpgradeWizard::waitsForPerson() const
 void UpgradeWizard::takeFocus()
 {
     WizardPage* page = m_pages[static_cast<size_t>(m_controller->page())];
-    const bool startsRun = m_controller->page() == Page::Staging
-                           || (m_controller->page() == Page::Plan && !m_controller->needsPackage());
+    const bool startsRun = !m_controller->nextPage();
     QWidget* next = m_next->isEnabled() && !startsRun ? m_next : page->toDo();
     if (next == nullptr || !next->isEnabled()) {
         next = m_back->isEnabled() ? static_cast<QWidget*>(m_back) : page;

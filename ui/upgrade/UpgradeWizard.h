@@ -5,6 +5,8 @@
 
 #include <QWidget>
 
+class QBoxLayout;
+class QLineEdit;
 class QPushButton;
 
 namespace quorate::ui {
@@ -14,8 +16,8 @@ class PageStack;
 class TextLabel;
 class WizardPage;
 
-/// The wizard's frame: step names on top, a page, Back and Next, and the reason if Next is
-/// disabled.
+/// The wizard's frame: a page, Back and Next, and the reason if Next is disabled. On the last page,
+/// Next moves to the other side and starts the run.
 class UpgradeWizard final : public QWidget {
     Q_OBJECT
 
@@ -30,9 +32,12 @@ Q_SIGNALS:
     void closed();
     void reconnectRequested();
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void refresh();
-    void refreshSteps();
+    void refreshFooter();
     void refreshNotice();
     void close();
     [[nodiscard]] QString nextText() const;
@@ -41,7 +46,6 @@ private:
 
     const UiContext& m_context;
     UpgradeController* m_controller = nullptr;
-    std::vector<TextLabel*> m_stepNames;
     std::vector<WizardPage*> m_pages;
     NoticeBar* m_notice = nullptr;
     PageStack* m_stack = nullptr;
@@ -49,6 +53,10 @@ private:
     QPushButton* m_lead = nullptr; ///< jumps to whatever blocks Next
     QPushButton* m_back = nullptr;
     QPushButton* m_next = nullptr;
+    QBoxLayout* m_buttons = nullptr;
+    TextLabel* m_consentLabel = nullptr;
+    QLineEdit* m_consent = nullptr;
+    QPoint m_turnedAt; ///< where the pointer was when this page appeared
     bool m_wasBusy = false;
 };
 

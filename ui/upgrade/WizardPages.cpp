@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/WizardPages.h"
 
-#include "core/service/cluster/CheckVerdict.h"
 #include "ui/cluster/Practice.h"
 #include "ui/common/Format.h"
 #include "ui/common/TypedPath.h"
 #include "ui/common/dialog/Dialogs.h"
-#include "ui/common/table/TableView.h"
-#include "ui/common/table/WrapRows.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
@@ -163,108 +160,6 @@ void PackagePage::dropEvent(QDropEvent* event)
 {
     m_path->setText(event->mimeData()->urls().front().toLocalFile());
     m_controller.choosePackage(typedPath(*m_path));
-}
-
-ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
-    : WizardPage(context, controller, parent)
-{
-    setObjectName(QStringLiteral("checksPage"));
-    auto* row = new QHBoxLayout;
-    m_summary = new TextLabel(theme(), TextStyle::Sentence, {}, this);
-    m_summary->setWordWrap(true);
-    m_summary->setObjectName(QStringLiteral("checksSummary"));
-    m_again = new QPushButton(tr("Run checks again"), this);
-    m_again->setObjectName(QStringLiteral("checksAgainButton"));
-    row->addWidget(m_summary, 1);
-    row->addWidget(m_again);
-    m_column->addLayout(row);
-    m_first = new QPushButton(this);
-    m_first->setObjectName(QStringLiteral("firstProblemButton"));
-    m_first->setProperty("kind", QStringLiteral("link"));
-    m_column->addWidget(m_first, 0, Qt::AlignLeft);
-    auto* card = new Card(theme(), {}, this, Card::Padding::Flush);
-    m_model = makeCheckTableModel(this);
-    m_table = new TableView(theme(), card);
-    m_table->setObjectName(QStringLiteral("checkTable"));
-    m_table->setAccessibleName(tr("Checks"));
-    m_table->setTable(m_model);
-    wrapRows(*m_table);
-    m_table->setEmptyText(tr("No results yet."),
-                          tr("The checks use the current status of every node."));
-    card->add(m_table, 1);
-    m_column->addWidget(card, 1);
-    m_chosen = new TextLabel(theme(), TextStyle::Body, {}, this);
-    m_chosen->setObjectName(QStringLiteral("chosenCheck"));
-    m_chosen->setWordWrap(true);
-    m_column->addWidget(m_chosen);
-    m_override =
-        new QCheckBox(tr("Override this check on all nodes (recorded in the report)"), this);
-    m_override->setObjectName(QStringLiteral("overrideCheck"));
-    m_column->addWidget(m_override);
-    connect(m_override, &QCheckBox::clicked, this, [this](bool isTicked) {
-        if (const CheckRow* chosen = m_model->find(m_table->chosenId())) {
-            m_controller.overrideCheck(QString(chosen->overridable), isTicked);
-        }
-    });
-    connect(m_again, &QPushButton::clicked, &controller, &UpgradeController::runChecks);
-    connect(m_first, &QPushButton::clicked, this, [this] { showFirst(true); });
-    connect(m_table, &TableView::selectedIdsChanged, this, &ChecksPage::showChosen);
-}
-
-QWidget* ChecksPage::toDo() { return m_table; }
-
-/// Checks that did not pass are at the top.
-void ChecksPage::showFirst(bool isFocused)
-{
-    m_table->selectId(m_model->idAt(0));
-    if (isFocused) {
-        m_table->setFocus(Qt::OtherFocusReason);
-    }
-}
-
-void ChecksPage::showChosen()
-{
-    const CheckRow* row = m_model->find(m_table->chosenId());
-    m_chosen->setVisible(row != nullptr);
-    m_override->setVisible(row != nullptr && !row->overridable.isEmpty());
-    if (row != nullptr) {
-        m_override->setChecked(m_controller.overrides().contains(row->overridable));
-        m_chosen->setText(
-            sentences({QStringLiteral("%1: %2").arg(dotted({row->title, row->node}), row->found),
-                       row->cure}));
-    }
-}
-
-void ChecksPage::refresh()
-{
-    m_again->setEnabled(!m_controller.isBusy());
-    const QStringList& overrides = m_controller.overrides();
-    m_model->setRows(checkRows(m_controller.checks(), overrides));
-    auto results = service::withExcused(m_controller.checks(), overrides);
-    const auto later = std::erase_if(results, [](const procedure::CheckResult& result) {
-        return result.outcome != procedure::CheckOutcome::Passed
-               && UpgradeController::isSettledByStaging(result);
-    });
-    const auto failed = std::ranges::count_if(results, &procedure::CheckResult::blocks);
-    const auto open = failed + std::ranges::count_if(results, service::isWarning);
-    m_first->setVisible(open > 0);
-    m_first->setText(failed > 0 ? tr("Show first problem") : tr("Show first warning"));
-    if (open > 0 && m_table->selectedIds().isEmpty()) {
-        showFirst(false);
-    }
-    showChosen();
-    if (m_controller.isBusy()) {
-        m_summary->setText(tr("Checking every node…"));
-        return;
-    }
-    m_summary->setText(
-        Text::sentences(
-            {service::checksSummary(results),
-             overrides.isEmpty()
-                 ? Text()
-                 : Text::tr("%n checks are overridden", "%n check is overridden", overrides.size()),
-             later > 0 ? Text::tr("The package will be staged on the last page") : Text()})
-            .translated());
 }
 
 StagingPage::StagingPage(const UiContext& context, UpgradeController& controller, QWidget* parent)

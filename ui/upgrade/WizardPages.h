@@ -17,14 +17,11 @@ class QVBoxLayout;
 namespace quorate::ui {
 
 class Card;
-class CodeView;
 class EmptyState;
+class Fold;
 class KeyValueList;
 class ProgressRow;
-class TableView;
 class TextLabel;
-class UpdatesCard;
-struct FileQuestion;
 
 [[nodiscard]] QString rangeText(const VersionRange& range);
 
@@ -81,10 +78,13 @@ private:
         QAbstractButton* button = nullptr;
         TextLabel* traits = nullptr;
     };
+    QWidget* makeMethods();
     void showNodes();
     void showParameters(const procedure::Procedure* method);
 
     std::map<ProcedureId, Row> m_rows;
+    TextLabel* m_title = nullptr;
+    Fold* m_methodsFold = nullptr;
     QButtonGroup* m_group = nullptr;
     KeyValueList* m_facts = nullptr;
     Card* m_nodesCard = nullptr;
@@ -93,63 +93,7 @@ private:
     Card* m_parametersCard = nullptr;
     QWidget* m_parameters = nullptr;
     ProcedureId m_shownMethod{};
-};
-
-class ChecksPage final : public WizardPage {
-    Q_OBJECT
-
-public:
-    ChecksPage(const UiContext& context, UpgradeController& controller, QWidget* parent);
-    void refresh() override;
-    [[nodiscard]] QWidget* toDo() override;
-
-private:
-    void showFirst(bool isFocused);
-    void showChosen();
-    TextLabel* m_summary = nullptr;
-    QPushButton* m_first = nullptr; ///< jumps to the first check that needs attention
-    QPushButton* m_again = nullptr;
-    TextLabel* m_chosen = nullptr; ///< full text of the selected check
-    QCheckBox* m_override = nullptr;
-    TableView* m_table = nullptr;
-    SnapshotTableModel<CheckRow>* m_model = nullptr;
-};
-
-class PlanPage final : public WizardPage {
-    Q_OBJECT
-
-public:
-    PlanPage(const UiContext& context, UpgradeController& controller, QWidget* parent);
-    void refresh() override;
-    [[nodiscard]] QWidget* toDo() override;
-
-private:
-    QWidget* makeDecisions();
-    QWidget* makeFacts();
-    void refreshWarnings();
-    void forgetAnswers();
-    void forgetWarnings();
-    void refreshConsent();
-    QLayout* makePapers(QWidget* parent);
-    using Save = std::function<Result<void>(const QString&, const procedure::Plan&)>;
-    void exportPlan(const FileQuestion& question, const Save& save);
-    void refreshCommands();
-    TextLabel* m_summary = nullptr;
-    LaneChart* m_lanes = nullptr;
-    TableView* m_table = nullptr;
-    SnapshotTableModel<StepRow>* m_model = nullptr;
-    KeyValueList* m_facts = nullptr;
-    TextLabel* m_simulation = nullptr;
-    QVBoxLayout* m_warnings = nullptr;
-    std::vector<service::Consent> m_shownWarnings;
-    TextLabel* m_consentLabel = nullptr;
-    QWidget* m_start = nullptr; ///< only for a saved plan
-    QCheckBox* m_pause = nullptr;
-    QLineEdit* m_consent = nullptr;
-    Card* m_decisions = nullptr;
-    UpdatesCard* m_updates = nullptr;
-    Card* m_commandsCard = nullptr;
-    CodeView* m_commands = nullptr;
+    bool m_isChoosing = false; ///< the list of methods stays in place
 };
 
 class StagingPage final : public WizardPage {

@@ -4,6 +4,7 @@
 
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
+#include "core/service/cluster/KnownClusters.h"
 
 #include <QTextStream>
 
@@ -25,12 +26,13 @@ void refuseChange(Session& session, const service::Change& change, const Text& s
 }
 
 /// Returns true if the change may proceed. Otherwise ends the session.
-bool mayChange(Session& session, const service::Change& change, bool needsName, const QString& name)
+bool mayChange(Session& session, const service::Change& change, bool needsName,
+               const ClusterFile& cluster)
 {
     const Arguments& arguments = session.arguments();
-    if (needsName && arguments.value("--confirm") != name) {
+    if (needsName && !service::isNameOf(cluster, arguments.value("--confirm"))) {
         session.endWith(usage(Text::tr("This cluster is treated as production"),
-                              Text::tr("Confirm with --confirm %1").arg(name)));
+                              Text::tr("Confirm with --confirm %1").arg(cluster.name)));
         return false;
     }
     if (arguments.has("--yes")) {
@@ -104,7 +106,7 @@ void carryOut(Session& session, service::ClusterService& cluster, const service:
             makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"), preview.refusal));
         return;
     }
-    if (!mayChange(session, change, preview.needsTypedName, cluster.status()->identity.name)) {
+    if (!mayChange(session, change, preview.needsTypedName, cluster.clusterFile())) {
         return;
     }
     followChange(session, cluster);

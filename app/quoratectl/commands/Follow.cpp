@@ -10,6 +10,7 @@
 #include "core/domain/ClusterTraits.h"
 #include "core/run/Availability.h"
 #include "core/service/run/Rollback.h"
+#include "core/service/run/StopAdvice.h"
 
 #include <QTimer>
 
@@ -235,13 +236,7 @@ private:
             if (!view.quorumNotice.isEmpty()) {
                 print(view.quorumNotice);
             }
-            if (view.attention) {
-                if (view.attention->title != view.sentence) {
-                    print(view.attention->title);
-                }
-                print(view.attention->unharmed);
-                print(view.attention->next);
-            }
+            printStop(m_session, view);
             const auto offers = [&view](run::RunCommand command) {
                 return std::ranges::find(view.offers, command, &run::CommandOffer::command)
                        != view.offers.end();
@@ -256,9 +251,8 @@ private:
                 print(Text::tr("To resume: quoratectl run resume %1").arg(view.id.value));
             }
             if (view.phase != run::RunPhase::Succeeded
-                && service::offersRollback(m_session.services().upgrades(), view)
-                && service::rollbackRequest(m_session.services().runs(),
-                                            m_session.services().upgrades(), view.id)) {
+                && service::canRollBack(m_session.services().runs(),
+                                        m_session.services().upgrades(), view)) {
                 print(Text::tr("To roll back: quoratectl run rollback %1").arg(view.id.value));
             }
             for (const run::CommandOffer& offer : view.offers) {
@@ -369,5 +363,21 @@ private:
 void awaitTaken(Session& session, const run::RunView& asked) { new Awaiter(session, asked); }
 
 void followRun(Session& session, const RunId& id, From from) { new Follower(session, id, from); }
+
+void printStop(Session& session, const run::RunView& view)
+{
+    if (!view.attention) {
+        return;
+    }
+    if (const run::StopCause cause = run::stopCauseOf(view); !cause.error.isEmpty()) {
+        print(Text::tr("Cause: %1").arg(cause.text()));
+    } else if (view.attention->title != view.sentence) {
+        print(view.attention->title);
+    }
+    print(view.attention->unharmed);
+    const bool canRollBack =
+        service::canRollBack(session.services().runs(), session.services().upgrades(), view);
+    print(service::adviceOnStop(view, canRollBack).text);
+}
 
 } // namespace quorate::ctl

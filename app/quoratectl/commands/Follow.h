@@ -16,4 +16,7 @@ void followRun(Session& session, const RunId& id, From from);
 /// manual step of `asked`, then ends the session.
 void awaitTaken(Session& session, const run::RunView& asked);
 
+/// Why the run has stopped, and what to do; nothing if it has not.
+void printStop(Session& session, const run::RunView& view);
+
 } // namespace quorate::ctl

@@ -189,13 +189,7 @@ void sayRun(Session& session)
     if (!view->probe.title.isEmpty()) {
         print(run::availabilityOf(*view, session.now()).sentence);
     }
-    if (view->attention) {
-        if (view->attention->title != view->sentence) {
-            print(view->attention->title);
-        }
-        print(view->attention->unharmed);
-        print(view->attention->next);
-    }
+    printStop(session, *view);
     for (const Text& title : service::openTitles(*view)) {
         if (!view->sentence.english().contains(title.english())) {
             print(Text::tr("Pending cleanup: %1").arg(title));

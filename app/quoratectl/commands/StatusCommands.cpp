@@ -12,6 +12,7 @@
 #include "core/quorum/NodeLabel.h"
 #include "core/quorum/Service.h"
 #include "core/quorum/Standing.h"
+#include "core/service/run/Headline.h"
 #include "core/service/team/OtherRuns.h"
 
 #include <QJsonDocument>
@@ -150,12 +151,9 @@ void printStatus(Session& session, const service::ClusterStatus& status,
     }
     const quorum::Sentence& sentence = status.assessment.sentence;
     const service::OtherRunPtr other = service::otherRunUnderWay(status);
-    const bool isWell = status.assessment.ready == status.assessment.voters
-                        && overallState(status.assessment) == quorum::ClusterState::Quorate;
-    printHead(Text::sentences({sentence.head}),
-              Text::layout(" %1").arg(other ? Text::sentences({service::otherWorkWarning(status),
-                                                               isWell ? Text() : sentence.rest})
-                                            : sentence.rest));
+    const service::RunViewPtr active = service::activeRunOf(session.services().runs(), status);
+    const service::Headline headline = service::headlineOf(status, active);
+    printHead(Text::sentences({headline.head}), Text::layout(" %1").arg(headline.rest));
     print(Text::join({status.identity.name, displayName(status.identity.system),
                       verdictWord(status.assessment),
                       status.practice ? Text::tr("practice cluster") : Text()},
@@ -165,10 +163,13 @@ void printStatus(Session& session, const service::ClusterStatus& status,
         printNote(Text::sentences(
             {other && other->headline() == work.text ? other->detail() : work.text, work.cure}));
     }
-    if (const auto active = session.services().runs().activeRun(status.identity.id)) {
-        const service::RunViewPtr view = session.services().runs().view(*active);
+    if (active) {
         printNote(Text::tr("%1 (run %2): %3")
-                      .arg(run::shortTitle(view->title), active->value, view->sentence));
+                      .arg(run::shortTitle(active->title), active->id.value, active->sentence));
+    }
+    if (headline.head != sentence.head
+        && status.assessment.state != quorum::ClusterState::Quorate) {
+        printNote(sentence.text());
     }
     for (const Text& reason : status.assessment.reasons) {
         if (reason != sentence.head) {

@@ -10,9 +10,11 @@
 #include "core/domain/Hooks.h"
 #include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
+#include "core/procedure/plan/PlanSummary.h"
 #include "core/procedure/plan/PlannedUpdates.h"
 #include "core/procedure/plan/Planner.h"
 #include "core/service/cluster/CheckVerdict.h"
+#include "core/service/cluster/KnownClusters.h"
 #include "core/service/plan/SavedPlan.h"
 #include "core/service/run/Rollback.h"
 
@@ -42,19 +44,12 @@ void sayAdmitted(const service::Admission& admission, const QStringList& known,
     }
 }
 
-Text planHeadline(const procedure::Plan& plan)
+bool isNameConfirmed(Session& session, const ClusterIdentity& cluster)
 {
-    if (plan.installs() && plan.purpose == procedure::Purpose::Rollback) {
-        return plan.parameters.contains(procedure::kNewRevision)
-                   ? Text::tr("Rollback to the revision before %1")
-                         .arg(plan.parameters.at(procedure::kNewRevision))
-                   : Text::tr("Rollback to %1").arg(plan.targetVersion.toString());
-    }
-    return plan.installs()
-               ? Text::layout("%1: %2").arg(plan.procedureTitle, plan.targetPackage.isEmpty()
-                                                                     ? plan.targetVersion.toString()
-                                                                     : plan.targetPackage)
-               : plan.procedureTitle;
+    const QString typed = session.arguments().value("--confirm");
+    const auto* known = session.services().clusters().service(cluster.id);
+    return typed == cluster.name
+           || (known != nullptr && service::isNameOf(known->clusterFile(), typed));
 }
 
 void startAdopted(Session& session, Result<procedure::Plan> plan)
@@ -204,8 +199,7 @@ void rollBackRun(Session& session)
 
 void startPlan(Session& session, const procedure::Plan& plan)
 {
-    if (plan.purpose == procedure::Purpose::Restore
-        && session.arguments().value("--confirm") != plan.cluster.name) {
+    if (plan.purpose == procedure::Purpose::Restore && !isNameConfirmed(session, plan.cluster)) {
         session.endWith(usage(Text::tr("A restore must be confirmed with the cluster's name"),
                               Text::tr("Confirm with --confirm %1").arg(plan.cluster.name)));
         return;
@@ -249,13 +243,11 @@ bool isPlanConfirmed(Session& session, const procedure::Plan& plan)
 {
     session.progress().show({});
     if (!session.arguments().json()) {
-        QStringList order;
-        std::ranges::transform(plan.order, std::back_inserter(order), &NodeId::value);
-        printHead(planHeadline(plan));
-        print(Text::tr("Order: %1. Estimated duration: %2.")
-                  .arg(order.join(QStringLiteral(", ")),
-                       toDurationText(procedure::roundedUp(plan.expectedDuration()))));
-        print(plan.userImpact);
+        const procedure::PlanSummary summary = procedure::summarise(plan);
+        printHead(summary.title);
+        print(Text::tr("Order: %1").arg(summary.order));
+        print(Text::tr("Users: %1").arg(summary.users));
+        print(Text::tr("If it fails: %1").arg(summary.ifItFails));
         printPlanWarnings(plan);
         printUpdates(procedure::plannedUpdates(plan));
     }

@@ -48,13 +48,13 @@ QString toString(UsageVerdict::Level level)
 Text headlineFor(UsageVerdict::Level level)
 {
     switch (level) {
-    case UsageVerdict::Level::Good: return Text::tr("There were enough licences");
+    case UsageVerdict::Level::Good: return Text::tr("Usage stayed within the limits");
     case UsageVerdict::Level::Unknown:
-        return Text::tr("The data does not show whether there were enough licences");
-    case UsageVerdict::Level::Warning: return Text::tr("Warning: licences ran low");
+        return Text::tr("The data does not show whether usage stayed within the limits");
+    case UsageVerdict::Level::Warning: return Text::tr("Warning: usage came close to a limit");
     case UsageVerdict::Level::Critical: break;
     }
-    return Text::tr("Critical: licences ran out");
+    return Text::tr("Critical: usage reached a limit");
 }
 
 Text PoolUse::title() const { return name.isEmpty() ? namelessPool() : Text(name); }
@@ -92,8 +92,7 @@ QString statusCell(const PoolUse& use, Sheet& sheet)
 
 Text peakText(const PoolUse& use)
 {
-    return Text::tr("%1 peaked at %2 of %n licences on %3", "%1 peaked at %2 of %n licence on %3",
-                    use.peakLicences)
+    return Text::tr("%1 peaked at %2 of %n on %3", "%1 peaked at %2 of %n on %3", use.peakLicences)
         .arg(use.title(), use.peak, use.peakDay);
 }
 
@@ -106,15 +105,15 @@ Text shortageText(const PoolUse& use)
                           : Text::tr("%1 and %n other days", "%1 and %n other day", use.otherDays)
                                 .arg(use.fullestDay);
     if (use.state() == PoolState::Full) {
-        return Text::tr("%1 was full on %2, with all %n licences in use",
-                        "%1 was full on %2, with its only licence in use", size)
+        return Text::tr("%1 was full on %2, with all %n in use",
+                        "%1 was full on %2, with %n in use", size)
             .arg(use.title(), days);
     }
     return (use.state() == PoolState::Exceeded
-                ? Text::tr("%1 exceeded its limit of %n licences on %2, with up to %3 in use",
-                           "%1 exceeded its limit of %n licence on %2, with up to %3 in use", size)
-                : Text::tr("%1 was nearly full on %2, with up to %3 of %n licences in use",
-                           "%1 was nearly full on %2, with up to %3 of %n licence in use", size))
+                ? Text::tr("%1 exceeded its limit of %n on %2, with up to %3 in use",
+                           "%1 exceeded its limit of %n on %2, with up to %3 in use", size)
+                : Text::tr("%1 was nearly full on %2, with up to %3 of %n in use",
+                           "%1 was nearly full on %2, with up to %3 of %n in use", size))
         .arg(use.title(), days, use.fullestPeak);
 }
 

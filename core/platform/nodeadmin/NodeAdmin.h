@@ -29,6 +29,7 @@ struct NodeAdminOptions {
     net::HttpLimits limits;
     Seconds leaseTtl{180};         ///< docs/limits.md
     std::vector<NodeDoor> doors{}; ///< see Capabilities::doors
+    bool offersProbe = false;      ///< a ready node is known to serve its users
 };
 
 /// Creates the platform for the Node Admin API v1 (resources/api/node-admin-v1.yaml). It lives on

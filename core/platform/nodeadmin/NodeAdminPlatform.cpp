@@ -141,7 +141,9 @@ NodeAdminPlatform::NodeAdminPlatform(NodeAdminOptions options)
     , m_doors(options.doors)
 {
     const Seconds ttl = options.leaseTtl;
+    const bool offersProbe = options.offersProbe;
     m_nodes = std::make_shared<Nodes>(std::move(options));
+    m_probes = offersProbe ? std::make_unique<NodeProbes>(*this, m_nodes) : nullptr;
     m_leases = std::make_shared<Leases>(m_nodes, ttl);
     m_metering = std::make_unique<NodeMetering>(m_nodes);
     m_certificates = std::make_unique<NodeCertificates>(m_nodes);
@@ -257,6 +259,9 @@ Async<std::vector<ClusterFileNode>> NodeAdminPlatform::findNodes(std::stop_token
 
 Result<void*> NodeAdminPlatform::findOffered(std::type_index type)
 {
+    if (type == typeid(ClientProbes) && m_probes) {
+        return static_cast<ClientProbes*>(m_probes.get());
+    }
     if (type == typeid(Certificates)) {
         return static_cast<Certificates*>(m_certificates.get());
     }

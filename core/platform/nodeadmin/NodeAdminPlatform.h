@@ -6,6 +6,7 @@
 #include "core/platform/nodeadmin/Leases.h"
 #include "core/platform/nodeadmin/MembersApi.h"
 #include "core/platform/nodeadmin/NodeCertificates.h"
+#include "core/platform/nodeadmin/NodeProbes.h"
 #include "core/platform/nodeadmin/Nodes.h"
 #include "core/platform/nodeadmin/ProductsApi.h"
 #include "core/platform/nodeadmin/ReplicationApi.h"
@@ -54,6 +55,7 @@ private:
     std::unique_ptr<ProductsApi> m_products;
     std::unique_ptr<ReplicationApi> m_replication;
     std::unique_ptr<ServicesApi> m_services;
+    std::unique_ptr<NodeProbes> m_probes; ///< may be null
     std::vector<std::weak_ptr<Stager>> m_stagings;
 };
 

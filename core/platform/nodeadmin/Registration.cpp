@@ -50,6 +50,7 @@ std::unique_ptr<Platform> makePlatform(const std::shared_ptr<const Clock>& clock
     options.trust = request.trust;
     options.clock = clock;
     options.doors = doorsOf(request.file);
+    options.offersProbe = request.file.practice && request.file.system == SystemKind::Cm;
     std::shared_ptr<const Credentials> credentials;
     if (request.password) {
         credentials =

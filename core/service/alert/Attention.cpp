@@ -2,6 +2,8 @@
 #include "core/service/alert/Attention.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/run/StopCause.h"
+#include "core/service/run/Headline.h"
 
 #include "core/domain/HostNotes.h"
 #include "core/quorum/Service.h"
@@ -176,10 +178,12 @@ public:
         const QString key = isLost ? QLatin1String(isOutage ? "lost" : "rule")
                                    : QLatin1String("service/") + now.service.problems.front().id
                                          + QLatin1String(isOutage ? "/outage" : "");
-        Need& need = add(Need::Kind::Quorum, key, title, now.sentence.text());
+        const Headline headline = headlineOf(m_status);
+        Need& need = add(Need::Kind::Quorum, key, title,
+                         headline.head == title ? headline.rest : headline.text());
         need.severity = isOutage || isLost ? Severity::Error : Severity::Warning;
-        need.action = Text::tr("Show nodes");
-        need.target = QStringLiteral("nodes");
+        need.action = Text::tr("Open cluster");
+        need.target = QStringLiteral("overview");
     }
     void addLostSight(const QStringList& responders)
     {
@@ -192,8 +196,8 @@ public:
                                      .arg(Text::list(responders)),
                                  Text::tr("%1 cannot be reached").arg(Text::list(silent))}));
         need.severity = Severity::Error;
-        need.action = Text::tr("Show nodes");
-        need.target = QStringLiteral("nodes");
+        need.action = Text::tr("Open cluster");
+        need.target = QStringLiteral("overview");
     }
     /// Losing sight of more nodes must not clear an issue, unless an outage takes its place.
     void addUnresolved(const std::vector<Need>& before)
@@ -377,7 +381,7 @@ Need stoppedRunNeed(const run::RunView& view)
                         code == u"interrupted"    ? Text::tr("Run interrupted: %1")
                         : code == u"start-missed" ? Text::tr("Start missed: %1")
                                                   : Text::tr("Run needs attention: %1"),
-                        view.attention->title);
+                        run::stopCauseOf(view).text());
     if (code != u"start-held") {
         need.since = std::max(waitsSince(view), view.scheduledFor);
     }

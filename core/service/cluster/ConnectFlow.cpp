@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/ConnectFlow.h"
 
+#include "core/domain/OwnWords.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/platform/feature/WebOrigins.h"
 #include "core/service/cluster/KeptPassword.h"
@@ -12,6 +13,8 @@
 #include <QSslCertificate>
 
 #include <algorithm>
+
+#include <QRegularExpression>
 
 namespace quorate::service {
 namespace {
@@ -471,6 +474,7 @@ void ConnectFlow::askWhoItIs()
         m_connected.ownId = m_platform->capabilities().clusterId;
         ConnectOutcome outcome;
         if (factsOf(m_connected.file.platform).hasDefinitions) {
+            takeOwnName();
             outcome.reason = m_error;
             for (const ClusterFileNode& node : m_connected.file.nodes) {
                 outcome.hosts.push_back(
@@ -479,6 +483,26 @@ void ConnectFlow::askWhoItIs()
         }
         finish(std::move(outcome));
     });
+}
+
+/// Only a name that is easy to type, and that no other cluster has. A known cluster keeps its name.
+void ConnectFlow::takeOwnName()
+{
+    static const QRegularExpression plain(QStringLiteral(R"(^\w[\w.-]{0,62}\z)"));
+    ClusterFile& file = m_connected.file;
+    const auto known = m_context.store.clusters().profiles();
+    if (!known || !isDefaultName(file, file.name)) {
+        return;
+    }
+    for (const auto& [node, seen] : m_observed) {
+        const QString name = seen ? factOf(seen->self, kOwnName) : QString();
+        const auto other = called(*known, name);
+        if (m_before ? name == m_before->file.name
+                     : name.contains(plain) && other && *other == nullptr) {
+            file.name = name;
+            return;
+        }
+    }
 }
 
 void ConnectFlow::needPassword(std::optional<Error> reason)

@@ -70,6 +70,7 @@ private:
     void lookUp();
     void signIn();
     void askWhoItIs();
+    void takeOwnName();
     void onObserved(const NodeId& node, Result<Observation> answer);
     void finish(Result<ConnectOutcome> outcome);
     void needPassword(std::optional<Error> reason);

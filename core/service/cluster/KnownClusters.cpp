@@ -128,13 +128,31 @@ const ClusterProfile* reachedBy(const std::vector<ClusterProfile>& known, const 
     return only;
 }
 
+bool isDefaultName(const ClusterFile& file, const QString& name)
+{
+    return factsOf(file.platform).hasDefinitions
+           && std::ranges::any_of(file.nodes, [&](const ClusterFileNode& node) {
+                  return name
+                         == clusterKindOf(file.system.id, file.settings) + u'@' + node.id.value;
+              });
+}
+
+bool isNameOf(const ClusterFile& file, const QString& name)
+{
+    return name == file.name || isDefaultName(file, name);
+}
+
 Result<const ClusterProfile*> called(const std::vector<ClusterProfile>& known,
                                      const QString& reference)
 {
     const ClusterProfile* only = nullptr;
     QStringList choices;
+    const auto isExact = [&reference](const ClusterProfile& each) {
+        return each.id.value == reference || each.file.name == reference;
+    };
+    const bool hasExact = std::ranges::any_of(known, isExact);
     for (const ClusterProfile& each : known) {
-        if (each.id.value == reference || each.file.name == reference) {
+        if (hasExact ? isExact(each) : isDefaultName(each.file, reference)) {
             only = &each;
             choices.append(QStringLiteral("%1 (%2, %3, %4)")
                                .arg(each.id.value, each.file.name, placeOf(each),

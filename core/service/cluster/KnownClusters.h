@@ -39,4 +39,9 @@ called(const std::vector<store::ClusterProfile>& known, const QString& reference
 /// The name, with the address if another cluster has the same name.
 [[nodiscard]] QString distinctName(ClusterRegistry& clusters, const ClusterIdentity& identity);
 
+/// Whether this is "SYSTEM@HOST", which names a cluster unless it has a name of its own.
+[[nodiscard]] bool isDefaultName(const ClusterFile& file, const QString& name);
+/// Scripts may use either name.
+[[nodiscard]] bool isNameOf(const ClusterFile& file, const QString& name);
+
 } // namespace quorate::service

@@ -150,7 +150,7 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
         earlier = Text::tr("The same request was already sent at %1.").arg(toIso(sent->at));
     }
     preview.consequence =
-        Text::join({preview.consequence, command, earlier}, command.isEmpty() ? " " : "\n");
+        Text::join({preview.consequence, command, earlier}, command.isEmpty() ? " " : "\n\n");
     if (const OtherRunPtr other = otherRunOf(*status());
         other && other->state == OtherRun::State::Scheduled) {
         preview.consequence = Text::join(

@@ -96,7 +96,15 @@ Admission admissionOf(const procedure::Plan& plan,
         }
     }
     addTarget(plan, out);
-    addCheckResults(checks, out);
+    out.risks = out.notices;
+    std::vector<procedure::CheckResult> news = checks;
+    std::erase_if(news, [&plan](const procedure::CheckResult& result) { // see withHostNotices
+        return std::ranges::count(plan.warnings, procedure::PlanWarning{result.id, Severity::Info,
+                                                                        findingText(result)})
+                   > 0
+               && result.severity == Severity::Info;
+    });
+    addCheckResults(news, out);
     if (plan.cutsUsersOff) {
         out.consents.push_back({Consent::Kind::Outage, {}, plan.userImpact});
     }
@@ -112,6 +120,7 @@ Admission admissionOf(const procedure::Plan& plan,
     }
     if (!out.simulation->stop.isEmpty()) {
         out.notices.append(out.simulation->stop);
+        out.risks.append(out.simulation->stop);
     }
     return out;
 }

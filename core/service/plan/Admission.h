@@ -24,6 +24,7 @@ struct Admission {
     std::vector<Error> blockers{}; ///< nothing overrides them
     std::vector<Consent> consents{};
     TextList notices{}; ///< information only
+    TextList risks{};   ///< those of the notices that are about the run's outcome
     std::optional<simulate::Summary> simulation{};
 
     /// Precondition errors: "warnings-not-accepted", "no-consent", or the first blocker:

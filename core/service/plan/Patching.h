@@ -18,4 +18,10 @@ inline constexpr QLatin1String kUnclassified("updates-unclassified");
 withUpdates(const Context& context, const ProcedureLibrary& library, ClusterService& cluster,
             const PlanRequest& request, const procedure::Plan& draft);
 
+/// The standard procedure that patches a system's hosts.
+[[nodiscard]] inline ProcedureId patchProcedureOf(const SystemKind& system)
+{
+    return ProcedureId{system.id + QLatin1String("-patch-os")};
+}
+
 } // namespace quorate::service

@@ -24,6 +24,7 @@ inline constexpr QLatin1String kIsolated("isolated");
 inline constexpr QLatin1String kUnreachable("unreachable");
 /// Unlike the problem "not-ready", only of nodes that respond.
 inline constexpr QLatin1String kUnhealthy("unhealthy");
+inline constexpr QLatin1String kRunStopped("run-stopped"); ///< never in `causesIn`
 } // namespace causes
 
 [[nodiscard]] std::map<QString, Cause> causesIn(const ClusterStatus& status);

@@ -59,7 +59,7 @@ std::vector<WayOut> waysOut(ClusterService& cluster, const UpgradeService& upgra
             {.title = Text::tr("Go to the stopped run first"),
              .text = Text::tr("The Upgrade tab and \"quoratectl run show\" give its cause and "
                               "the next steps, such as a retry or a rollback."),
-             .cause = {QStringLiteral("run-stopped")}});
+             .cause = {causes::kRunStopped}});
         // A recovery would end that run.
         if (status->assessment.service.state != quorum::ServiceLevel::NotServing) {
             std::erase_if(advice, [&start](const Advice& each) { return each.procedure == start; });

@@ -239,6 +239,11 @@ Result<PlanRequest> rollbackRequest(const RunService& runs, const UpgradeService
     });
 }
 
+bool canRollBack(const RunService& runs, const UpgradeService& upgrades, const run::RunView& view)
+{
+    return offersRollback(upgrades, view) && rollbackRequest(runs, upgrades, view.id).has_value();
+}
+
 Text noReturnText(const run::RunView& view)
 {
     const auto step = std::ranges::find_if(view.steps, &run::StepView::isPointOfNoReturn);

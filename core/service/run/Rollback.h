@@ -16,6 +16,10 @@ namespace quorate::service {
 [[nodiscard]] Result<PlanRequest> rollbackRequest(const RunService& runs,
                                                   const UpgradeService& upgrades, const RunId& id);
 
+/// Whether a rollback is offered and would not be refused. Reads the stored plan.
+[[nodiscard]] bool canRollBack(const RunService& runs, const UpgradeService& upgrades,
+                               const run::RunView& view);
+
 /// Where a run's point of no return is, and whether it has been reached. Empty if it has none.
 [[nodiscard]] Text noReturnText(const run::RunView& view);
 

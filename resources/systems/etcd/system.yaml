@@ -95,6 +95,7 @@ poll:
                    | "The database has reached \(floor)% of its quota."],
         figures: [{title: "Database size", value: $status.dbSize, of: $metrics.quota, unit: "bytes"},
                   {title: "Data in use", value: $status.dbSizeInUse, unit: "bytes"}],
+        words: {serving: "Serving requests"},
         version: $status.version,
         leader: ($status.leader != null and $status.leader == $status.header.member_id),
         kind: (if $status.isLearner then "learner" elif $status.version then "member" else null end),

@@ -32,6 +32,7 @@ poll:
         printf '%s\n' "hosts=$(echo "$nodes" | wc -w)" "listed=$nodes"
         state=$(sql "show global status like 'wsrep%'; select 'version', @@version; select 'peers', @@wsrep_cluster_address;
           show global status like 'Threads_connected'; select 'max_connections', @@max_connections;
+          select 'name', @@wsrep_cluster_name;
           select 'rejects', @@wsrep_reject_queries; select 'replicates', @@global.wsrep_on + 0") && code=0 || code=$?
         printf '%s\n' "$state"
         case $state in *flow_control_requested?true*) ! is_stalled "$state" || echo stalled=yes ;; esac
@@ -62,6 +63,7 @@ poll:
          (select($primary and .replicates == "0") | {id: "not-replicating", effect: "degraded", text: "Writes on \($node) are not replicated: wsrep_on is off"})],
        figures: [{title: "Lag (write sets to apply)", value: (if $primary then .wsrep_local_recv_queue else null end)},
                  {title: "Connections", value: .Threads_connected, of: .max_connections}],
+       words: {serving: "Accepting queries", name: (if .name == "my_wsrep_cluster" then null else .name end)},
        roles: [(select($arbiter or $primary) | "voter"), (select($serves) | "server")],
        cluster: (if $primary then .wsrep_cluster_state_uuid else null end),
        voters: (if $primary and $unlisted >= 0 then .wsrep_cluster_size else null end),

@@ -132,6 +132,7 @@ poll:
        components: {keepalived: (.vrrp.text | scan("Keepalived v(\\S+)")[0] // null)},
        leader: $owner,
        owns: ($owned | sort),
+       words: (if $owned != [] then {serving: "Answering requests on {nodes}"} else {} end),
        cluster: $all[0].address,
        members: ([.vrrp.text | scan("Peer=(\\S+)")[0]] | unique),
        services: [{id: $settings.unit, running: .proxy.ok},

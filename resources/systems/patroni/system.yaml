@@ -192,7 +192,10 @@ poll:
        agree: {"system identifier": {value: $status.database_system_identifier}},
        problems: [(select($status.pause) | {id: "paused", effect: "degraded", text: "Patroni is in maintenance mode, so it cannot fail over. End it with patronictl resume."})],
        figures: [{title: "Connections", value: $sql.Clients, of: $sql.Limit},
-                 {title: "Replication lag", value: (if $leader.name and $status.state == "running" and ($strayed | not) then $lag else null end), unit: "bytes"}],
+                 {title: "Replication lag", value: (if $leader.name and $status.state == "running" and ($strayed | not) then $lag else null end), unit: "bytes"},
+                 {title: "Timeline", value: $status.timeline}],
+       words: ({name: $status.patroni.scope}
+               + if $writes then {serving: "Accepting writes on {nodes}"} elif $leads then {serving: "Serving reads as a standby cluster"} else {} end),
        version: $status.patroni.version,
        components: {postgresql: (($status.server_version | numbers | select(. >= 100000) | "\(. / 10000 | floor).\(. % 10000)") // null)},
        leader: ($leads or $orphan),

@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME cluster_model LABEL model GUI
-  SOURCES NodeRowsTest.cpp NodeTableTest.cpp OverviewFactsTest.cpp TimelineTest.cpp
+  SOURCES HeadlineTest.cpp NodeRowsTest.cpp NodeTableTest.cpp OverviewFactsTest.cpp TimelineTest.cpp
   LINKS quorate::ui_cluster quorate::fixtures Qt6::Test)

@@ -32,8 +32,8 @@ TEST(Pulse, KeepsTheVerdictOnlyWhileItIsFreshAndShowsTheAgeOfThePoll)
 TEST(Banner, IsLiveOnlyWhileNodesAnswer)
 {
     const auto live = bannerOf(fixtures::gatewayProd(), sceneTime());
-    EXPECT_EQ(live.head, QStringLiteral("3 of 3 voters ready."));
-    EXPECT_EQ(live.rest, QStringLiteral(" Quorum needs 2. The cluster tolerates 1 failure."));
+    EXPECT_EQ(live.head, QStringLiteral("The cluster is up."));
+    EXPECT_EQ(live.rest, QStringLiteral(" Survives 1 failure."));
     EXPECT_EQ(live.tone, Tone::Ok);
     EXPECT_TRUE(live.age.startsWith(QStringLiteral("live")));
     const auto old = bannerOf(fixtures::gatewayProd(), sceneTime() + Seconds(40));

@@ -24,9 +24,9 @@ TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
 {
     open({.days = 6, .peak = 115, .until = clock.now()});
     EXPECT_TRUE(headline().startsWith(
-        text("Critical: licences ran out. Terminal emulator, production was full on ")))
+        text("Critical: usage reached a limit. Terminal emulator, production was full on ")))
         << headline().toStdString();
-    EXPECT_TRUE(headline().contains(text(", with all 100 licences in use. ")));
+    EXPECT_TRUE(headline().contains(text(", with all 100 in use. ")));
     EXPECT_EQ(pane->controller().board().facts.available, 0) << "two pools are not added up";
     EXPECT_TRUE(std::ranges::any_of(pane->findChildren<TextLabel*>(), [](const TextLabel* label) {
         return label->text().endsWith(text("Total of 2 pools"));
@@ -39,7 +39,7 @@ TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
     question.only[metering::field::Pool] = {text("CAD")};
     pane->controller().ask(question);
     settle();
-    EXPECT_TRUE(headline().startsWith(text("There were enough licences. Usage peaked at 2")))
+    EXPECT_TRUE(headline().startsWith(text("Usage stayed within the limits. Usage peaked at 2")))
         << headline().toStdString();
     EXPECT_EQ(find<TableView>("refusalTable").proxy()->rowCount(), 0);
 }
@@ -331,8 +331,9 @@ TEST_F(Metering, TakesAnyDatesAndSaysWhenThereAreNoData)
     find<QLineEdit>("lastDayEdit").setText(text("2030-01-05"));
     find<QAbstractButton>("showDatesButton").click();
     settle();
-    EXPECT_EQ(headline(), text("The data does not show whether there were enough licences. There "
-                               "is no usage data for this period."));
+    EXPECT_EQ(headline(),
+              text("The data does not show whether usage stayed within the limits. There "
+                   "is no usage data for this period."));
 }
 
 TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)

@@ -126,30 +126,28 @@ def upgrade(reader, package):
     def enter():
         run("xdotool", "key", "Return")
 
-    reader.read("3 of 3 voters ready")
+    reader.read("Survives 1 failure")
     run("xdotool", "search", "--onlyvisible", "--name", "Quorate", "windowfocus", "--sync")
     reader.hear(".")
     run("xdotool", "key", "ctrl+u")
     reader.hear("text: Package file")
     run("xdotool", "type", package)
     enter()
-    for button in ("Next: Method", "Next: Checks", "Next: Plan"):
-        # It is one button that changes its name, and it is disabled while a page is busy.
-        wait_until(f"the button {button}", lambda: reader.heard().endswith("button: " + button)
-                   and reader.has(Atspi.StateType.ENABLED) and reader.has(Atspi.StateType.FOCUSED))
-        enter()
+    wait_until("the button Next", lambda: reader.heard().endswith("button: Next: Plan")
+               and reader.has(Atspi.StateType.ENABLED) and reader.has(Atspi.StateType.FOCUSED))
+    enter()
     reader.hear("check box: (?!All clusters)")  # what is to be decided comes first
     while reader.heard().startswith("check box"):
         assert not reader.has(Atspi.StateType.CHECKED)
         run("xdotool", "key", "space")
         wait_until("the tick", lambda: reader.has(Atspi.StateType.CHECKED))
         reader.tab()
-    run("xdotool", "type", reader.tab_to(r"text: .*[Tt]ype (.+) to confirm")[1])
-    reader.read(r"Simulated \d+ runs")  # until then the button is disabled, and Tab skips it
+    wait_until("the simulation", lambda: "is still running" not in reader.page())  # until then the button is disabled, and Tab skips it
     reader.tab_to("button: Next: Staging")
     enter()
     reader.hear("The package is staged and verified")
-    reader.tab_to("button: Start upgrade of 3 nodes")
+    run("xdotool", "type", reader.tab_to(r"text: .*[Tt]ype (.+) to confirm")[1])
+    reader.tab_to("button: Upgrade 3 nodes")
     enter()
     reader.read("Save.* report", RUN_SECONDS)
     reader.tab_to("button: Save.* report")

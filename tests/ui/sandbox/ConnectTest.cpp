@@ -88,7 +88,7 @@ TEST_F(LiveConnect, AnUnknownCertificateIsShownAndAWrongPasswordSaysSo)
     EXPECT_TRUE(test::waitUntil([&] { return connectDialog() == nullptr; }));
     EXPECT_EQ(services().store().clusters().pins()->size(), 3U);
     EXPECT_EQ(window().findChild<QuorumBanner*>(QStringLiteral("quorumBanner"))->sentence(),
-              service()->status()->assessment.sentence.text());
+              u"The cluster is up. Survives 1 failure.");
 }
 
 TEST_F(LiveConnect, AChangedCertificateStopsItsNodeUntilAPersonDecides)

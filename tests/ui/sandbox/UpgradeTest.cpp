@@ -46,18 +46,15 @@ protected:
             ASSERT_NE(check, nullptr) << warning.id.toStdString();
             check->setChecked(true);
         }
-        qobject_cast<QLineEdit*>(visible(QStringLiteral("consentEdit")))
-            ->setText(wizard().consentWord());
     }
     void startRun()
     {
         choosePackage(cluster().package(QStringLiteral("14.2.0")));
         leave(Page::Package);
-        leave(Page::Method);
-        leave(Page::Checks);
         consent();
         leave(Page::Plan);
-
+        qobject_cast<QLineEdit*>(visible(QStringLiteral("consentEdit")))
+            ->setText(wizard().consentWord());
         leave(Page::Staging);
         ASSERT_TRUE(test::waitUntil([this] { return run() != nullptr && run()->stepNumber > 0; },
                                     kStepLimit));
@@ -88,7 +85,7 @@ protected:
     {
         window().showPane(QStringLiteral("upgradePane"));
         ASSERT_EQ(window().upgradePane().runPage().run(), id);
-        EXPECT_TRUE(spoken(window()).contains(run()->title.english()))
+        EXPECT_TRUE(spoken(window()).contains(run::shortTitle(run()->title).english()))
             << spoken(window()).toStdString();
         EXPECT_NE(visible(QStringLiteral("offer-pause")), nullptr);
     }

@@ -18,6 +18,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QStatusBar>
 #include <QTabBar>
@@ -349,6 +350,11 @@ TEST_P(SceneWalk, NothingIsCutOrOutOfReach)
         std::unique_ptr<Stage> stage;
         QWidget* window = scene.build(stage, theme);
         ASSERT_NE(window, nullptr) << scene.name.toStdString();
+        for (QPushButton* fold : window->findChildren<QPushButton*>()) {
+            if (look.texts != nullptr && fold->property("kind") == u"fold"_qs) {
+                fold->setChecked(true);
+            }
+        }
         ui::SceneOptions sized = options;
         if (qobject_cast<QDialog*>(window) != nullptr) {
             window->adjustSize();

@@ -69,11 +69,8 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
     EXPECT_EQ(heard(), QStringLiteral("Package file")) << "the focus is where the work is";
     QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("/nowhere/p.qpkg"));
     key(Qt::Key_Return);
-    for (const char* next : {"Next: Method", "Next: Checks", "Next: Plan"}) {
-        ASSERT_TRUE(test::waitUntil([&] { return heard() == QString::fromLatin1(next); }))
-            << "heard: " << heard().toStdString();
-        key(Qt::Key_Return);
-    }
+    ASSERT_TRUE(test::waitUntil([&] { return heard() == u"Next: Plan"; })) << heard().toStdString();
+    key(Qt::Key_Return);
     auto& controller = window->upgradePane().wizard()->controller();
     ASSERT_TRUE(test::waitUntil([&] { return controller.simulation().has_value(); }));
     const auto warnings = controller.warnings();
@@ -86,19 +83,19 @@ TEST_F(ByKeyboard, TheGuidedUpgradeFromThePackageToItsStart)
         key(Qt::Key_Space);
         EXPECT_TRUE(focused()->state().checked);
     }
-    ASSERT_TRUE(tabTo("to confirm", QAccessible::EditableText));
-    QTest::keyClicks(QApplication::focusWidget(), controller.consentWord());
     ASSERT_TRUE(tabTo("Next: Staging", QAccessible::Button));
     key(Qt::Key_Return);
     ASSERT_TRUE(tabTo("Stage package", QAccessible::Button));
     key(Qt::Key_Return);
     ASSERT_TRUE(test::waitUntil([&] { return controller.isStaged(); }));
-    EXPECT_FALSE(heard().startsWith(QStringLiteral("Start upgrade")))
+    EXPECT_FALSE(heard().startsWith(QStringLiteral("Upgrade")))
         << "one more Enter must not start it";
     EXPECT_TRUE(heard().startsWith(QStringLiteral("The package is staged and verified")))
         << heard().toStdString();
+    ASSERT_TRUE(tabTo("to confirm", QAccessible::EditableText));
+    QTest::keyClicks(QApplication::focusWidget(), controller.consentWord());
     runs.add(fixtures::runAtNodeTwo());
-    ASSERT_TRUE(tabTo("Start upgrade of 3 nodes", QAccessible::Button));
+    ASSERT_TRUE(tabTo("Upgrade 3 nodes", QAccessible::Button));
     key(Qt::Key_Return);
     ASSERT_EQ(runs.started.size(), 1U);
     EXPECT_TRUE(runs.started[0].consented);

@@ -2,6 +2,7 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "core/service/Services.h"
+#include "core/service/cluster/KnownClusters.h"
 #include "tests/support/StandInHosts.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
@@ -137,6 +138,25 @@ TEST_F(DiscoverHosts, AHostWithoutAKnownSystemIsKeptForChoosingTheProduct)
     EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(u"demo, other"));
     ASSERT_TRUE(press("hostsButton"));
     EXPECT_EQ(find<QPlainTextEdit>("hostsEdit")->toPlainText(), u"a");
+}
+
+TEST_F(DiscoverHosts, TheOtherSystemsAreOfferedInTheSamePass)
+{
+    hosts.write("a/other", "{}");
+    hosts.write("a/members", "[]");
+    hosts.write("a/more", R"({"words": {"name": "orders"}})");
+    ASSERT_TRUE(goOnTo(Step::Found) && goOnTo(Step::Hosts));
+    EXPECT_FALSE(find<QWidget>("setting-port")->isVisible()) << "it needs no attention";
+    ASSERT_TRUE(goOnTo(Step::Environment) && press("connect-test") && goOnTo(Step::Found));
+    EXPECT_TRUE(find<QAbstractButton>("found-other")->isChecked());
+    ASSERT_TRUE(goOnTo(Step::Hosts) && goOnTo(Step::Environment) && press("connect-test")
+                && goOnTo(Step::Connected));
+
+    const auto known = stored();
+    ASSERT_EQ(known.size(), 2U);
+    EXPECT_EQ(service::called(known, u"demo@a"_qs).value()->file.name, u"orders");
+    EXPECT_EQ(service::called(known, u"other@a"_qs).value()->file.name, u"other@a")
+        << "the name is taken";
 }
 
 } // namespace

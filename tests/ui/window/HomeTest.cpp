@@ -11,7 +11,6 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/home/HomeFacts.h"
 #include "ui/home/HomePage.h"
-#include "ui/home/NeedList.h"
 #include "ui/shell/ClusterList.h"
 #include "ui/shell/FileKind.h"
 #include "ui/shell/GuideWindow.h"
@@ -26,6 +25,7 @@
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTest>
 #include <QTextBrowser>
@@ -127,7 +127,8 @@ TEST_F(Home, ObligationsLeadToTheRunThatHasThemOpen)
     Q_EMIT window->findChild<ClusterList*>()->workChosen(QStringLiteral("obligations"));
     EXPECT_EQ(window->currentCluster(), first());
     ASSERT_TRUE(window->upgradePane().isRunShown());
-    EXPECT_TRUE(find<QWidget>("runObligations")->isVisible());
+    EXPECT_TRUE(find<QWidget>("runDetails")->isVisible());
+    EXPECT_TRUE(valuesOf("runDetails").contains(u"SSH is running"));
 }
 
 TEST_F(Home, SaysWhenCertificatesEndAndWhenTheLastBackupWasTaken)
@@ -369,16 +370,43 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
 
 TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
 {
-    NeedList list(theme);
-    const TimePoint start{};
-    const std::vector<service::Need> needs{
-        {.id = QStringLiteral("a"), .kind = service::Need::Kind::Run, .since = start},
-        {.id = QStringLiteral("b"), .since = start}};
-    list.setNeeds(needs, start);
-    list.findChild<QPushButton*>(QStringLiteral("need-b"))->setFocus();
-    list.setNeeds(needs, start + std::chrono::minutes(5));
-    ASSERT_NE(list.focusWidget(), nullptr);
-    EXPECT_EQ(list.focusWidget()->objectName(), QStringLiteral("need-b"));
+    runs.add(interrupted());
+    atHome = true;
+    openTwo();
+    auto* button = find<ProblemCard>("firstNeed")->findChild<QPushButton*>();
+    button->setFocus();
+    clock.advance(std::chrono::minutes(5));
+    find<HomePage>("homePage")->refresh();
+    EXPECT_EQ(window->focusWidget(), button);
+}
+
+TEST_F(Home, EveryLinkWithinTheGuideLeadsToItsSection)
+{
+    GuideWindow guide(theme, nullptr);
+    const QRegularExpression link(uR"(\]\(([./a-z-]*\.md)?#([^)]+)\))"_qs);
+    std::set<QString> targets;
+    for (const QFileInfo& file : QDir(u":/quorate/guide"_qs).entryInfoList()) {
+        QFile page(file.filePath());
+        ASSERT_TRUE(page.open(QIODevice::ReadOnly));
+        for (const auto& match : link.globalMatch(QString::fromUtf8(page.readAll()))) {
+            const QString name =
+                match.hasCaptured(1) ? QFileInfo(match.captured(1)).fileName() : file.fileName();
+            if (file.dir().exists(name)) {
+                targets.insert(name + u'#' + match.captured(2));
+            }
+        }
+    }
+    EXPECT_GT(targets.size(), 30U);
+    for (const QString& target : targets) {
+        EXPECT_TRUE(guide.followLink(QUrl(target))) << target.toStdString();
+    }
+    guide.show();
+    guide.openPage(u"upgrade"_qs);
+    ASSERT_TRUE(guide.followLink(QUrl(u"#interruptions"_qs)));
+    const auto* text = guide.findChild<QTextBrowser*>();
+    EXPECT_GT(text->verticalScrollBar()->value(), 0);
+    EXPECT_LT(text->cursorRect().top(), text->height() / 4);
+    EXPECT_FALSE(guide.followLink(QUrl(u"#no-such-section"_qs)));
 }
 
 TEST_F(Home, ALossOfQuorumIsDatedLikeItsEventAfterARestart)
@@ -390,9 +418,9 @@ TEST_F(Home, ALossOfQuorumIsDatedLikeItsEventAfterARestart)
                   .to = test::text("lost")}};
     atHome = true;
     openUnpainted(fixtures::gatewayProdLost(), {fixtures::keysEmea()});
-    EXPECT_EQ(std::ranges::count(window->findChild<NeedList*>()->findChildren<QLabel*>(),
-                                 test::text("detected %1").arg(clockText(lostAt)), &QLabel::text),
-              1);
+    EXPECT_TRUE(find<ProblemCard>("firstNeed")
+                    ->text()
+                    .contains(test::text("Detected %1").arg(clockText(lostAt))));
 }
 
 TEST_F(Home, TheStripDoesNotCountAnOutageUpToTheNextMinute)
@@ -437,7 +465,7 @@ TEST_F(Home, TheBannerGivesTheAgeOfTheOldestResponse)
 TEST_F(Home, AClusterAtRiskLeadsTheBanner)
 {
     fixtures::FixtureRegistry registry({fixtures::keysEmea()});
-    EXPECT_EQ(homeBanner({}, registry, clock.now()).head, test::text("1 cluster is at risk."));
+    EXPECT_TRUE(homeBanner({}, registry, clock.now()).head.endsWith(u" is up, but at risk."));
 }
 
 TEST_F(Home, OnlyAnAllClearNamesWhatItDoesNotCover)

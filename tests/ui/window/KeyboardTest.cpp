@@ -163,8 +163,10 @@ TEST_F(Keyboard, EveryPageOfTheWizard)
     window->upgradePane().startWizard();
     auto& controller = window->upgradePane().wizard()->controller();
     controller.choosePackage(QStringLiteral("/nowhere/p.qpkg"));
+    test::drainEvents();
+    controller.showOptions();
     using Page = UpgradeController::Page;
-    for (const Page page : {Page::Package, Page::Method, Page::Checks, Page::Plan, Page::Staging}) {
+    for (const Page page : {Page::Method, Page::Package, Page::Plan, Page::Staging}) {
         SCOPED_TRACE(static_cast<int>(page));
         ASSERT_EQ(controller.page(), page);
         if (page == Page::Plan) {

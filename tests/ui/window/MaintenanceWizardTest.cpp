@@ -43,19 +43,6 @@ protected:
             << controller().whyNot().toStdString();
         return press("wizardNextButton");
     }
-    QStringList stepNames()
-    {
-        QStringList names;
-        for (const auto* label :
-             find<QWidget>("upgradeWizard")
-                 ->findChildren<QLabel*>(QString(), Qt::FindDirectChildrenOnly)) {
-            if (label->isVisible() && label->text().size() > 2 && label->text()[0].isDigit()
-                && label->text()[1] == QLatin1Char(' ')) {
-                names.append(label->text());
-            }
-        }
-        return names;
-    }
 };
 
 TEST_F(MaintenanceWizard, TheWayInNamesMaintenanceAndNoPackage)
@@ -68,12 +55,11 @@ TEST_F(MaintenanceWizard, TheWayInNamesMaintenanceAndNoPackage)
         find<QAbstractButton>("startWizardButton")->text().contains(QStringLiteral("Upgrade")));
 }
 
-TEST_F(MaintenanceWizard, ItBeginsWithTheMethodAndHasThreePages)
+TEST_F(MaintenanceWizard, ItBeginsWithTheMethodAndHasTwoPages)
 {
     ASSERT_TRUE(press("startWizardButton"));
     EXPECT_EQ(controller().page(), Page::Method);
-    EXPECT_EQ(stepNames(), (QStringList{QStringLiteral("1 Method"), QStringLiteral("2 Checks"),
-                                        QStringLiteral("3 Plan")}));
+    EXPECT_EQ(controller().pages(), (std::vector{Page::Method, Page::Plan}));
     EXPECT_FALSE(find<QAbstractButton>("wizardBackButton")->isEnabled());
 }
 
@@ -104,8 +90,7 @@ TEST_F(MaintenanceWizard, WhatIsChosenReachesChecksAndPlan)
     limit->setText(QStringLiteral("20 min"));
     Q_EMIT limit->textEdited(limit->text());
     ASSERT_TRUE(next());
-    ASSERT_TRUE(next());
-    ASSERT_EQ(upgrades.asked.size(), 2U);
+    ASSERT_TRUE(test::waitUntil([&] { return upgrades.asked.size() == 2; }));
     for (const auto& request : upgrades.asked) {
         EXPECT_FALSE(request.package.has_value());
         EXPECT_EQ(request.parameters.at(QStringLiteral("local-data")), QStringLiteral("true"));
@@ -130,13 +115,14 @@ TEST_F(MaintenanceWizard, AFailedCheckCanBeOverriddenButNotTheQuorumRule)
     ASSERT_TRUE(press("startWizardButton"));
     ASSERT_TRUE(next());
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
+    ASSERT_TRUE(press("allChecksButton"));
     EXPECT_FALSE(find<QCheckBox>("overrideCheck")->isVisible());
     upgrades.nextChecks = {failedHostCheck(u"unit"_qs)};
     ASSERT_TRUE(press("checksAgainButton"));
     ASSERT_TRUE(test::waitUntil([&] { return find<QCheckBox>("overrideCheck")->isVisible(); }));
     EXPECT_FALSE(controller().canGoOn());
     find<QCheckBox>("overrideCheck")->click();
-    ASSERT_TRUE(next());
+    typeClusterName();
     ASSERT_TRUE(test::waitUntil([&] { return controller().simulation().has_value(); }));
     for (const auto& warning : controller().warnings()) {
         controller().accept(warning.id, true);
@@ -177,14 +163,12 @@ TEST_F(MaintenanceWizard, ItStartsFromThePlanWithoutStaging)
 {
     ASSERT_TRUE(press("startWizardButton"));
     ASSERT_TRUE(next());
-    ASSERT_TRUE(next());
     ASSERT_EQ(controller().page(), Page::Plan);
     ASSERT_TRUE(test::waitUntil([&] { return controller().simulation().has_value(); }));
     for (const auto& warning : controller().warnings()) {
         controller().accept(warning.id, true);
     }
-    EXPECT_TRUE(
-        find<QAbstractButton>("wizardNextButton")->text().startsWith(QStringLiteral("Start")));
+    typeClusterName();
     ASSERT_TRUE(next());
     ASSERT_EQ(runs.started.size(), 1U);
     EXPECT_FALSE(runs.started[0].plan.package.has_value());

@@ -86,9 +86,10 @@ TEST_F(Panes, AListThatGrewWhileItsPaneWasHiddenHasRoomForAllOfIt)
     window->showPane(QStringLiteral("overviewPane"));
     test::drainEvents();
     auto* work = find<KeyValueList>("workList");
-    ASSERT_EQ(work->items().size(), 2U);
+    ASSERT_TRUE(work->isVisible());
+    EXPECT_TRUE(valuesOf("overviewDetails").contains(u"ops2@bastion"));
     EXPECT_GE(work->height(), work->heightForWidth(work->width()));
-    EXPECT_GE(work->height(), 2 * QFontMetrics(theme.font(TextStyle::Body)).height());
+    EXPECT_GE(work->height(), QFontMetrics(theme.font(TextStyle::Body)).height());
 }
 
 std::string workOf(const QWidget& parent)
@@ -110,12 +111,12 @@ TEST_F(Panes, TheOverviewShowsARunningChangeOnlyForItsCluster)
     Q_EMIT cluster.changeProgressed(progress);
     EXPECT_EQ(workOf(*window), "Replace|2 of 2 · Add");
     window->showCluster(clusters->clusters().back());
-    EXPECT_EQ(workOf(*window), "Idle");
+    EXPECT_EQ(workOf(*window), "");
     window->showCluster(clusters->clusters().front());
     EXPECT_EQ(workOf(*window), "Replace|2 of 2 · Add");
     progress.ended = true;
     Q_EMIT cluster.changeProgressed(progress);
-    EXPECT_EQ(workOf(*window), "Idle");
+    EXPECT_EQ(workOf(*window), "");
 
     auto status = *cluster.status();
     status.lease.emplace().note = test::text("Redeploy");
@@ -147,7 +148,7 @@ TEST_F(Panes, ACertificateReplacementIsShownUntilItEnds)
     progress.isEnded = true;
     Q_EMIT exchanges.progressed(progress);
     EXPECT_FALSE(notice->text().contains(u"in progress"));
-    EXPECT_EQ(workOf(pane), "Idle");
+    EXPECT_EQ(workOf(pane), "");
 }
 
 TEST_F(Panes, TheOverviewsTableIsAsHighAsItsRowsAtEveryTextSize)
@@ -246,6 +247,7 @@ TEST_F(Panes, ARunThatCannotBeReadKeepsTheWizardClosedUntilItIsGivenUp)
     EXPECT_EQ(runs.commands[0], std::pair(id, run::RunCommand::Cancel));
     test::drainEvents();
     EXPECT_EQ(window->findChild<NoticeBar*>(QStringLiteral("damagedRun-bad1")), nullptr);
+    start = find<QAbstractButton>("startWizardButton");
     EXPECT_TRUE(start->isEnabled());
     EXPECT_TRUE(start->toolTip().isEmpty());
 }

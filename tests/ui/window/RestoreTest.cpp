@@ -50,9 +50,9 @@ TEST_F(RestoreWindow, OnlyTheRecommendedActionShowsUntilTheOthersAreAskedFor)
 {
     openStopped();
     EXPECT_TRUE(find<QWidget>("etcd-startButton")->isVisible());
-    EXPECT_FALSE(find<QWidget>("etcd-restoreButton")->isVisible());
-    ASSERT_TRUE(press("otherOptionsButton"));
-    EXPECT_TRUE(find<QWidget>("etcd-restoreButton")->isVisible());
+    EXPECT_EQ(find<QAbstractButton>("etcd-startButton")->text(),
+              u"Start the service on kv-1, kv-2 and kv-3…");
+    EXPECT_TRUE(find<QAction>("etcd-restoreButton")->isEnabled());
 }
 
 TEST_F(RestoreWindow, AStoppedRunComesBeforeEveryRemedy)
@@ -173,6 +173,20 @@ TEST(BackupSource, IsNeverANodeThatHasDiverged)
     status.assessment.service.problems = {{quorum::kDiverged, first}};
     EXPECT_NE(service::backupSource(status).value(), first);
     EXPECT_TRUE(service::takeBackups(status, {first}, {}).steps.at(0).refusal(status));
+}
+
+TEST_F(RestoreWindow, ARecoveryInProductionNeedsTheName)
+{
+    openStopped();
+    auto status = *clusters->at(0).status();
+    for (const auto& [environment, name] :
+         {std::pair(Environment::Test, u""_qs), {Environment::Production, u"kv"_qs}}) {
+        status.identity.environment = environment;
+        clusters->at(0).setStatus(status);
+        dialogs.confirmAnswers = {false};
+        ASSERT_TRUE(press("etcd-startButton"));
+        EXPECT_EQ(dialogs.confirmations.back().typedName, name);
+    }
 }
 
 } // namespace

@@ -50,12 +50,14 @@ TEST_F(RunRollback, TakesTwoClicksAndNeverStartsByItself)
     ASSERT_EQ(rollbackOf(id), "3.4.23 kv-2 kv-1");
     open(night->status());
     window->showRun(id);
-    EXPECT_TRUE(find<QLabel>("runNoReturn")->text().endsWith(u"on kv-3) has not been reached."));
+    EXPECT_TRUE(valuesOf("runDetails").contains(u"on kv-3) has not been reached."));
     EXPECT_TRUE(find<QWidget>("rollBackRunButton")->isVisible());
     ASSERT_TRUE(press("rollBackRunButton"));
     ASSERT_TRUE(showsPlan());
     EXPECT_EQ(night->planFor(upgrades.asked.back()).value(), *upgrades.nextPlan);
     EXPECT_TRUE(runs.started.empty() && runs.commands.empty());
+    EXPECT_EQ(find<QLabel>("planSummary")->text(), u"Roll back 2 nodes to version 3.4.23");
+    typeClusterName();
     ASSERT_TRUE(press("wizardNextButton"));
     EXPECT_EQ(runs.started.at(0).plan.rollsBack, id);
 }
@@ -141,6 +143,34 @@ TEST_F(RunRollback, ThePlanOpensAtItsSummaryAndProposesThePauseInProduction)
     EXPECT_FALSE(find<QWidget>("planSummary")->visibleRegion().isEmpty());
     ASSERT_TRUE(press("pauseAtNoReturnCheck"));
     EXPECT_FALSE(wizard().plan()->pausesAtNoReturn);
+}
+
+TEST_F(RunRollback, IsRecommendedUnlessTheHostIsAtFault)
+{
+    run::RunView view = night->stopAt(runs, u"kv-2"_qs);
+    view.offers = {{run::RunCommand::RetryStep, u"Retry"_qs, {}},
+                   {run::RunCommand::ConfirmDone, u"Done"_qs, {}},
+                   {run::RunCommand::Cancel, u"Cancel"_qs, {}}};
+    view.attention->error = makeError(ErrorKind::Server, u"command-failed"_qs, {});
+    open(night->status());
+    window->showRun(view.id);
+    const auto* card = find<ProblemCard>("runAttention");
+    for (const auto& [line, buttons] :
+         {std::pair(u"unknown flag: -debug"_qs, "Roll back…|Retry|More"),
+          {u"bind: address already in use"_qs, "Retry|Roll back…|More"}}) {
+        view.steps[std::size_t(view.stepNumber - 1)].output =
+            u"Job failed.\nIt reported: %1\nIt did not start.\n"_qs.arg(line);
+        runs.update(view);
+        test::drainEvents();
+        QStringList shown;
+        for (const auto* button : card->findChildren<QAbstractButton*>()) {
+            shown += button->isVisible() ? QStringList(button->text()) : QStringList();
+        }
+        EXPECT_EQ(shown.join(u'|').toStdString(), buttons);
+        EXPECT_EQ(card->content().quote, line);
+        EXPECT_TRUE(card->content().title.endsWith(u"does not start on kv-2"));
+        EXPECT_TRUE(card->content().text.startsWith(u"The cluster is up."));
+    }
 }
 
 } // namespace

@@ -6,7 +6,7 @@
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
-#include "ui/upgrade/PhaseBoard.h"
+#include "ui/upgrade/PhaseGroups.h"
 #include "ui/upgrade/PlanFacts.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -91,7 +91,7 @@ TEST_F(RunPageTest, NamedPhasesSpanTheNodesInOrderAndManyCleanupTasksAreCounted)
     ASSERT_EQ(groups.size(), 2U);
     EXPECT_TRUE(groups[0].contains(0) && groups[0].contains(3));
     EXPECT_TRUE(groups[1].contains(4) && groups[1].contains(view.steps.size() - 1));
-    EXPECT_EQ(find<QWidget>("phaseBoard")->findChildren<QAbstractButton*>().size(), 2);
+    EXPECT_EQ(find<TableView>("progressTable")->model()->rowCount(), 2);
     EXPECT_TRUE(find<NoticeBar>("clusterNotice")->text().startsWith(u"3 cleanup tasks"));
 }
 
@@ -129,7 +129,7 @@ TEST_F(RunPageTest, AWaitingRunOffersItsReportAndTabReachesItsChoicesFirst)
     auto view = fixtures::runAtNodeTwo();
     view.phase = run::RunPhase::Paused;
     openRun(view);
-    EXPECT_TRUE(find<QAbstractButton>("saveReportButton")->isVisible());
+    EXPECT_TRUE(find<QAction>("saveReportButton")->isEnabled());
     auto* title = find<QWidget>("runTitle");
     test::drainEvents();
     title->setFocus();
@@ -150,7 +150,7 @@ TEST_F(RunPageTest, AGuidedStepShowsItsInstructionsAndAsksForItsValue)
     EXPECT_EQ(shown, QStringList({step.instructions.english(), step.link, step.lookFor.english(),
                                   step.question.english()}));
     EXPECT_TRUE(find<QWidget>("guidedStepLinkButton")->isVisible());
-    EXPECT_EQ(find<KeyValueList>("runValues")->items().at(0).value, QStringLiteral("12"));
+    EXPECT_TRUE(valuesOf("runDetails").split(u'\n').contains(u"12"));
 
     auto* field = find<QLineEdit>("guidedStepValue");
     EXPECT_TRUE(field->isVisible());
@@ -176,10 +176,10 @@ TEST_F(RunPageTest, TheWaitForTheWindowAndTheAdviceForALostConnectionAreShown)
     auto view = fixtures::runAtNodeTwo();
     view.waitsUntil = fixtures::sceneTime() + std::chrono::hours(2);
     openRun(view);
-    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().contains(QStringLiteral("window opens")));
+    EXPECT_TRUE(find<ProblemCard>("runAttention")->text().contains(QStringLiteral("window opens")));
     view.advice = QStringLiteral("Start the SSH server on the console.");
     runs.update(view);
-    EXPECT_EQ(find<NoticeBar>("runAttention")->text(), view.advice);
+    EXPECT_EQ(find<ProblemCard>("runAttention")->content().text, view.advice);
 }
 
 TEST_F(RunPageTest, AnEndedRunOffersItsReportAndNothingElse)
@@ -199,18 +199,18 @@ TEST_F(RunPageTest, AnObligationThatACancelledRunLeftOpenStaysInTheHeader)
     auto view = fixtures::runAtNodeTwo();
     openRun(view);
     const auto* header = find<NoticeBar>("clusterNotice");
-    const auto* choices = find<QLabel>("runChoices");
+    const auto* choices = find<ProblemCard>("runAttention");
     EXPECT_TRUE(header->text().contains(QStringLiteral("SSH is running on a node (node-1)")));
     view.phase = run::RunPhase::Cancelling;
     view.offers.clear();
     runs.update(view);
-    EXPECT_FALSE(choices->text().contains(QStringLiteral("No cleanup is needed")));
+    EXPECT_FALSE(choices->text().contains(QStringLiteral("If any work remains")));
     EXPECT_EQ(obligationState(), QStringLiteral("Planned for step 22"));
     view.phase = run::RunPhase::Cancelled;
     view.endedAt = fixtures::sceneTime();
     view.obligations[0].closedAt = view.endedAt;
     runs.update(view);
-    EXPECT_FALSE(choices->text().contains(QStringLiteral("No cleanup is needed")));
+    EXPECT_FALSE(choices->text().contains(QStringLiteral("If any work remains")));
     EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Pending since")));
     EXPECT_TRUE(header->text().contains(QStringLiteral("SSH is running on a node (node-1)")));
     EXPECT_FALSE(header->text().contains(QStringLiteral("Replication is disabled")));
@@ -224,7 +224,7 @@ TEST_F(RunPageTest, AnObligationThatACancelledRunLeftOpenStaysInTheHeader)
     EXPECT_TRUE(choices->text().contains(QStringLiteral("Make sure that node-2 returns")));
     view.nodeOut.reset();
     runs.update(view);
-    EXPECT_TRUE(choices->text().contains(QStringLiteral("No cleanup is needed")));
+    EXPECT_TRUE(choices->text().contains(QStringLiteral("If any work remains")));
     status.readOnly = false;
     clusters->at(0).setStatus(status);
     EXPECT_FALSE(header->text().contains(QStringLiteral("SSH")));
@@ -253,7 +253,7 @@ TEST_F(RunPageTest, WhatAnEndedRunLeftOpenIsSaidToBeRestored)
     ASSERT_TRUE(press("restoredButton"));
     EXPECT_EQ(runs.restored, std::vector{view.id});
     EXPECT_FALSE(button->isVisible());
-    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Reverted")));
+    EXPECT_TRUE(obligationState().startsWith(QStringLiteral("Resolved")));
     EXPECT_FALSE(header->text().contains(QStringLiteral("SSH")));
 }
 
@@ -335,31 +335,6 @@ TEST_F(RunPageTest, ClosingTheWindowDuringARunSaysThatItGoesOn)
     EXPECT_EQ(hidden.count(), 1);
 }
 
-/// What the side says changes all the time.
-TEST_F(RunPageTest, NothingAtItsSideIsCutOff)
-{
-    auto view = fixtures::runAtNodeTwo();
-    view.obligations.front().title = QStringLiteral("SSH is running on a node");
-    view.obligations.front().node = NodeId{QStringLiteral("node-2")};
-    openRun(view);
-    window->resize(1280, 800);
-    const auto* now = find<QLabel>("runNow");
-    const auto* choices = find<QLabel>("runChoices");
-    view.attention = run::Attention{};
-    for (int words = 1; words < 40; words += 3) {
-        view.offers.front().consequence = QStringLiteral("wait ").repeated(words);
-        view.steps[size_t(view.stepNumber - 1)].title = view.offers.front().consequence;
-        runs.update(view);
-        test::drainEvents();
-        for (const auto* label : {now, choices}) {
-            EXPECT_TRUE(test::waitUntil([label] { // each enclosing layout takes one round of events
-                return label->height() >= label->heightForWidth(label->width());
-            })) << words;
-        }
-        EXPECT_TRUE(choices->parentWidget()->rect().contains(choices->geometry())) << words;
-    }
-}
-
 TEST_F(RunPageTest, TheStepsFitBesideACommandsOutput)
 {
     const run::RunView view = fixtures::runWithFailedCommand();
@@ -367,7 +342,7 @@ TEST_F(RunPageTest, TheStepsFitBesideACommandsOutput)
     open(fixtures::proxyPair());
     window->resize(1280, 800);
     window->showRun(view.id);
-    test::drainEvents();
+    ASSERT_TRUE(press("runStepsFold"));
     ASSERT_TRUE(find<QWidget>("stepOutput")->isVisible());
     EXPECT_EQ(find<TableView>("stepTable")->horizontalScrollBar()->maximum(), 0);
     EXPECT_TRUE(
@@ -381,32 +356,13 @@ TEST_F(RunPageTest, LongButtonsWrapInsteadOfWideningThePage)
     open(fixtures::proxyPair());
     window->resize(1280, 800);
     window->showRun(view.id);
-    for (const char* name : {"saveReportButton", "allRunsButton"}) {
-        find<QWidget>(name)->setMinimumWidth(500);
-    }
-    const auto* last = find<QWidget>("allRunsButton");
+    auto* last = find<QWidget>("runAttention")->findChild<QWidget*>(u"moreButton"_qs);
+    last->setMinimumWidth(600);
+    find<QWidget>("offer-retry-step")->setMinimumWidth(600);
     EXPECT_TRUE(test::waitUntil([last] {
         return last->visibleRegion().boundingRect() == last->rect()
                && last->parentWidget()->minimumSizeHint().width() < 1000;
     }));
-}
-
-TEST_F(RunPageTest, AFailedCommandsOutputIsInViewOnALaptop)
-{
-    run::RunView view = fixtures::runWithFailedCommand();
-    runs.add(view);
-    open(fixtures::proxyPair());
-    window->resize(1366, 768);
-    window->showRun(view.id);
-    const auto* output = find<QWidget>("stepOutputText");
-    EXPECT_TRUE(test::waitUntil([output] {
-        return output->visibleRegion().boundingRect() == output->rect() && output->width() > 900
-               && output->height() > 7 * output->fontMetrics().height();
-    }));
-    view.attention.reset();
-    runs.update(view);
-    EXPECT_TRUE(test::waitUntil([output] { return output->isVisible() && output->width() < 600; }));
-    EXPECT_EQ(find<TableView>("stepTable")->horizontalScrollBar()->maximum(), 0);
 }
 
 TEST_F(RunPageTest, TheTimelineMarksNoLeaderThatHasHadItsTurn)
@@ -544,7 +500,7 @@ TEST_F(RunPageTest, TheFocusComesToTheRunWithItsButtonsInView)
     test::drainEvents();
     window->upgradePane().runPage().takeFocus();
     EXPECT_EQ(window->focusWidget(), find<QLabel>("runTitle"));
-    EXPECT_FALSE(find<QWidget>("offer-cancel")->visibleRegion().isEmpty());
+    EXPECT_FALSE(find<QWidget>("planAgainButton")->visibleRegion().isEmpty());
 }
 
 TEST_F(RunPageTest, AScheduledRunShowsItsTimeAndAForecastThatStartsThen)

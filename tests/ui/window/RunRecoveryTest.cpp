@@ -2,11 +2,14 @@
 // The phases of a run, and the ways on from a stopped one.
 #include "tests/ui/window/WindowFixture.h"
 
+#include "core/run/InspectionText.h"
 #include "core/run/SnapshotJson.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/QuorumBanner.h"
 #include "ui/upgrade/PlanFacts.h"
+#include "ui/upgrade/ProgressTable.h"
+#include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 
@@ -26,9 +29,14 @@ protected:
         open(fixtures::gatewayProdUpgrading());
         window->showRun(view.id);
     }
-    QString phaseState(const char* name)
+    std::string nodeStates()
     {
-        return find<QWidget>(name)->accessibleName().section(u' ', -1);
+        QStringList words;
+        for (const ProgressLine& line : progressLines(
+                 *runs.view(*window->upgradePane().runPage().run()), nullptr, clock.now())) {
+            words.append(line.name + u' ' + line.bars[ProgressLine::Verify].mark.word);
+        }
+        return words.join(u", ").toStdString();
     }
     TableView& steps() { return *find<TableView>("stepTable"); }
 };
@@ -36,9 +44,9 @@ protected:
 TEST_F(RunRecovery, EarlierRunsCanBeListedDuringARun)
 {
     show(fixtures::runAtNodeTwo());
-    find<QPushButton>("allRunsButton")->click();
+    press("allRunsButton");
     Q_EMIT runs.runsChanged();
-    EXPECT_FALSE(steps().isVisible());
+    EXPECT_FALSE(window->upgradePane().isRunShown());
 }
 
 TEST_F(RunRecovery, AnOverrideIsConfirmedFirst)
@@ -50,12 +58,13 @@ TEST_F(RunRecovery, AnOverrideIsConfirmedFirst)
                     .check = QStringLiteral("space")}};
     view.inspections = fixtures::runWithFailedCommand().inspections;
     show(view);
-    EXPECT_TRUE(find<QWidget>("runChecks")->isVisible());
+    EXPECT_TRUE(valuesOf("runDetails")
+                    .contains(run::linesOf(view, view.inspections.at(0)).at(0).english()));
     dialogs.confirmAnswers = {false, true};
-    find<QPushButton>("offer-override")->click();
+    press("offer-override");
     test::drainEvents();
     EXPECT_TRUE(runs.commands.empty());
-    find<QPushButton>("offer-override")->click();
+    press("offer-override");
     test::drainEvents();
     ASSERT_EQ(runs.commands.size(), 1U);
     EXPECT_EQ(runs.commands[0].second, run::RunCommand::Override);
@@ -77,7 +86,9 @@ TEST_F(RunRecovery, TheButtonsStayInPlaceWhenTheTextsAroundThemGrow)
     auto* banner = find<QuorumBanner>("quorumBanner");
     const auto cancelAt = [this] {
         test::drainEvents();
-        return find<QWidget>("offer-cancel")->mapTo(window.get(), QPoint());
+        return find<QWidget>("runPage")
+            ->findChild<QWidget*>(u"moreButton"_qs)
+            ->mapTo(window.get(), QPoint());
     };
     view.offers.front().title = QStringLiteral("Pause before a");
     runs.update(view);
@@ -120,8 +131,8 @@ TEST_F(RunRecovery, ASuccessfulRunStillSaysThatQuorumWasLost)
     view.votersSeen = {{.at = fixtures::sceneTime(), .ready = 1, .voters = 3}};
     view.quorumNotice = run::quorumNoticeOf(view);
     show(view);
-    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().contains(u"Quorum was lost"));
-    find<QPushButton>("allRunsButton")->click();
+    EXPECT_TRUE(find<ProblemCard>("runAttention")->text().contains(u"Quorum was lost"));
+    press("allRunsButton");
     auto* list = find<TableView>("runTable");
     list->selectId(view.id.value);
     EXPECT_TRUE(list->selectionAsText().contains(u"Quorum was lost"));
@@ -145,7 +156,7 @@ TEST_F(RunRecovery, AStoppedRunSaysWhetherItsNodeIsResponding)
         }
         status.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
         clusters->at(0).setStatus(status);
-        return find<NoticeBar>("runAttention")->text();
+        return find<ProblemCard>("runAttention")->text();
     };
     EXPECT_TRUE(bannerWith(Error{}).contains(u"node-2 is currently not responding."));
     EXPECT_TRUE(bannerWith(std::nullopt).contains(u"node-2 is currently responding"));
@@ -157,23 +168,20 @@ TEST_F(RunRecovery, AStoppedRunSaysWhetherItsNodeIsResponding)
     EXPECT_TRUE(bannerWith(std::nullopt).contains(u"currently report ready"));
 }
 
-TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
+TEST_F(RunRecovery, EachNodeHasOneRowThatLeadsToItsSteps)
 {
     run::RunView view = fixtures::runAtNodeTwo();
     show(view);
-    EXPECT_EQ(phaseState("phase-0008"), u"Done");
-    EXPECT_EQ(phaseState("phase-0012"), u"Running");
-    EXPECT_EQ(phaseState("phase-0013"), u"Planned");
-    EXPECT_EQ(steps().model()->rowCount(), 1);
-    ASSERT_TRUE(press("phase-0001"));
-    EXPECT_EQ(steps().model()->rowCount(), 2);
+    EXPECT_EQ(nodeStates(), "node-3 Done, node-2 Planned, node-1 Planned");
+    EXPECT_FALSE(steps().isVisible());
+    Q_EMIT find<TableView>("progressTable")->idActivated(u"0001"_qs);
+    EXPECT_TRUE(steps().isVisible());
     ++view.stepNumber;
     runs.update(view);
     EXPECT_EQ(steps().chosenId(), u"0001") << "somebody is reading it";
     runs.update(fixtures::runPausedWrongVersion());
     EXPECT_EQ(steps().chosenId(), u"0013");
-    EXPECT_EQ(phaseState("phase-0013"), u"Stopped");
-    ASSERT_TRUE(press("allStepsCheck"));
+    EXPECT_EQ(nodeStates(), "node-3 Done, node-2 Stopped, node-1 Planned");
     EXPECT_EQ(steps().model()->rowCount(), int(view.steps.size()));
 }
 
@@ -210,7 +218,8 @@ TEST_F(RunRecovery, EndAndPlanAgainKeepsTheChoicesAndLeavesNothingOpen)
     view.cause = QStringLiteral("It broke.");
     view.attention.reset();
     runs.update(view);
-    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().startsWith(view.cause.english()));
+    EXPECT_TRUE(
+        find<ProblemCard>("runAttention")->content().quote.startsWith(view.cause.english()));
     ASSERT_TRUE(test::waitUntil([this] { return window->upgradePane().wizard() != nullptr; }));
     const UpgradeController& again = window->upgradePane().wizard()->controller();
     EXPECT_EQ(again.packagePath(), view.packagePath);
@@ -225,6 +234,7 @@ TEST_F(RunRecovery, PlanningAgainLeadsStraightToThePlanButGivesNoConsent)
     view.phase = run::RunPhase::Failed;
     view.method = upgrades.nextPlan->procedure;
     view.packagePath = upgrades.nextPackage->path;
+    runs.plans[view.id].ticket = u"CHG-7"_qs;
     show(view);
     ASSERT_TRUE(press("planAgainButton"));
     UpgradeController& again = window->upgradePane().wizard()->controller();
@@ -232,15 +242,16 @@ TEST_F(RunRecovery, PlanningAgainLeadsStraightToThePlanButGivesNoConsent)
     test::drainEvents();
     EXPECT_EQ(again.page(), UpgradeController::Page::Plan);
     EXPECT_FALSE(again.canGoOn());
+    EXPECT_EQ(find<QLineEdit>("ticketEdit")->text(), u"CHG-7");
     again.goBack();
     test::drainEvents();
-    EXPECT_EQ(again.page(), UpgradeController::Page::Checks);
+    EXPECT_EQ(again.page(), UpgradeController::Page::Package);
 }
 
-TEST_F(RunRecovery, TheRecommendedWayOnIsTheFirstOfTheNextSteps)
+TEST_F(RunRecovery, TheRecommendedWayOnIsThePrimaryButton)
 {
     show(fixtures::runPausedWrongVersion());
-    EXPECT_TRUE(find<QLabel>("runChoices")->text().startsWith(u"End and plan again"));
+    EXPECT_EQ(find<QWidget>("planAgainButton")->property("kind"), u"primary"_qs);
 }
 
 TEST_F(RunRecovery, AFailedRunIsNotPlannedAgainDuringANewerOne)
@@ -250,8 +261,8 @@ TEST_F(RunRecovery, AFailedRunIsNotPlannedAgainDuringANewerOne)
     failed.phase = run::RunPhase::Failed;
     runs.add(fixtures::runAtNodeTwo());
     show(failed);
-    EXPECT_FALSE(find<QWidget>("planAgainButton")->isVisible());
-    EXPECT_TRUE(find<QLabel>("runChoices")->text().startsWith(u"A newer run"));
+    EXPECT_EQ(window->findChild<QObject*>(u"planAgainButton"_qs), nullptr);
+    EXPECT_TRUE(find<ProblemCard>("runAttention")->text().contains(u"A newer run"));
 }
 
 TEST_F(RunRecovery, TheHeaderOffersNoToleranceThatTheRunIsUsing)
@@ -261,7 +272,7 @@ TEST_F(RunRecovery, TheHeaderOffersNoToleranceThatTheRunIsUsing)
     clusters->at(0).setStatus(fixtures::gatewayProd());
     const auto* banner = find<QuorumBanner>("quorumBanner");
     EXPECT_TRUE(banner->sentence().contains(u"A run is working on node-2"));
-    EXPECT_FALSE(banner->sentence().contains(u"tolerates"));
+    EXPECT_FALSE(banner->sentence().contains(u"Survives"));
     EXPECT_EQ(banner->text().tone, Tone::Warn);
     EXPECT_TRUE(find<QListWidget>("clusterList")
                     ->item(0)
@@ -275,7 +286,7 @@ TEST_F(RunRecovery, TheHeaderOffersNoToleranceThatTheRunIsUsing)
     EXPECT_TRUE(banner->sentence().contains(u"A run is working on node-2"));
     before.kind = procedure::StepKind::WaitBack;
     runs.update(view);
-    EXPECT_TRUE(banner->sentence().contains(u"tolerates 1 failure"));
+    EXPECT_TRUE(banner->sentence().contains(u"Survives 1 failure"));
 }
 
 TEST_F(RunRecovery, TheHeaderCallsAnOutagePlannedUntilTheRunStops)
@@ -294,6 +305,15 @@ TEST_F(RunRecovery, TheHeaderCallsAnOutagePlannedUntilTheRunStops)
     view.isNodeOverdue = true;
     runs.update(view);
     EXPECT_FALSE(banner->sentence().contains(u"(planned)")) << "the node has not returned";
+}
+
+TEST_F(RunRecovery, ARunStartedElsewhereReplacesAnEarlierSuccess)
+{
+    run::RunView earlier = fixtures::runSucceeded();
+    earlier.id = RunId{u"older"_qs};
+    show(earlier);
+    runs.add(fixtures::runPausedWrongVersion());
+    EXPECT_EQ(window->upgradePane().runPage().run(), fixtures::runPausedWrongVersion().id);
 }
 
 } // namespace

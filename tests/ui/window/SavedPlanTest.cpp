@@ -69,7 +69,7 @@ TEST_F(OpenedPlan, ShowsWhereTheBackupGoes)
     plan.package.reset();
     openPlan();
     ASSERT_TRUE(showsPlan());
-    EXPECT_THAT(find<KeyValueList>("planFacts")->items(),
+    EXPECT_THAT(find<KeyValueList>("planNotes")->items(),
                 testing::Contains(KeyValueItem{u"Backup folder"_qs, plan.backupFolder}));
 }
 
@@ -84,6 +84,7 @@ TEST_F(OpenedPlan, IsScheduledWithinItsWindowAndKeepsItsHash)
     for (const service::Consent& warning : wizard().warnings()) {
         wizard().accept(warning.id, true);
     }
+    typeClusterName();
     const auto enter = [this](TimePoint at) {
         find<QCheckBox>("planStartCheck")->setChecked(true);
         find<QDateTimeEdit>("planStartEdit")
@@ -95,7 +96,7 @@ TEST_F(OpenedPlan, IsScheduledWithinItsWindowAndKeepsItsHash)
     EXPECT_TRUE(wizard().whyNot().contains(u"would not finish"));
     test::drainEvents();
     find<QCheckBox>("planStartCheck")->setChecked(false);
-    EXPECT_EQ(next->text(), u"Start run"_qs);
+    EXPECT_EQ(next->text(), u"Upgrade 3 nodes"_qs);
     enter(tonight);
     EXPECT_TRUE(next->text().startsWith(u"Schedule for"));
     ASSERT_TRUE(press("wizardNextButton"));

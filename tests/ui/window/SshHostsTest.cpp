@@ -280,7 +280,7 @@ TEST_F(SshHosts, TheMethodComesFirstAndEditingAChecksumDiscardsTheVerification)
     window->upgradePane().startWizard();
     const UpgradeController& wizard = window->upgradePane().wizard()->controller();
     ASSERT_TRUE(press("method-keepalived-restart"));
-    EXPECT_EQ(wizard.nextPage(), UpgradeController::Page::Checks);
+    EXPECT_EQ(wizard.nextPage(), UpgradeController::Page::Plan);
     ASSERT_TRUE(press("method-keepalived-upgrade") && press("wizardNextButton"));
 
     const QString sum(64, u'a');
@@ -303,7 +303,8 @@ TEST_F(SshHosts, AFailedStepShowsItsOutputAsPlainText)
     running.attention.reset();
     runs.add(running);
     window->showPane(QStringLiteral("upgradePane"));
-    ASSERT_TRUE(press("phase-0001"));
+    ASSERT_TRUE(press("runStepsFold"));
+    find<TableView>("stepTable")->selectId(u"0001"_qs);
     EXPECT_EQ(textOf("stepCommandText"), failed.steps[0].command);
 
     runs.update(failed);

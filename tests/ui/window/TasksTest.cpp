@@ -37,6 +37,9 @@ TEST_F(TasksWindow, EveryDescribedTaskHasAButtonOnAVisiblePage)
         test::drainEvents();
         for (const auto* button : window->findChildren<QAbstractButton*>()) {
             shown += button->isVisible() ? button->objectName() : QString();
+            for (const auto* item : button->findChildren<QAction*>()) { // under More
+                shown += button->isVisible() ? item->objectName() : QString();
+            }
         }
     };
     auto* panes = window->findChild<PaneStack*>();

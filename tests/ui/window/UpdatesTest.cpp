@@ -5,6 +5,10 @@
 #include "tests/fixtures/UnpatchedEtcd.h"
 #include "ui/common/table/TableView.h"
 #include "ui/products/ProductsPane.h"
+#include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
+
+#include <QTest>
 
 namespace quorate::ui {
 namespace {
@@ -35,7 +39,7 @@ protected:
 TEST_F(UpdatesWindow, ProposesTheHostsAndRebootsThatAreNeeded)
 {
     ASSERT_TRUE(press("patchHostsButton"));
-    ASSERT_TRUE(next() && next());
+    ASSERT_TRUE(next() && press("planPackagesFold"));
     ASSERT_TRUE(test::waitUntil([&] { return find<QWidget>("planUpdates")->isVisible(); }));
     EXPECT_EQ(upgrades.asked.back().nodes, (std::vector{NodeId{u"kv-1"_qs}, NodeId{u"kv-2"_qs}}));
     EXPECT_EQ(upgrades.asked.back().parameters.at(u"reboot-if-needed"_qs), u"true");
@@ -45,12 +49,6 @@ TEST_F(UpdatesWindow, ProposesTheHostsAndRebootsThatAreNeeded)
 TEST_F(UpdatesWindow, OverviewLeadsFromAnAvailableVersionToItsUpgrade)
 {
     const ProcedureId procedure{u"etcd-upgrade-apt"_qs};
-    for (HostUpdates& host : upgrades.survey) {
-        host.packages = {{.component = {u"etcd"_qs, u"etcd"_qs, procedure},
-                          .name = u"etcd-server"_qs,
-                          .installed = u"3.5.16-3"_qs,
-                          .offered = {u"3.5.16-4"_qs, u"3.6.1-1"_qs}}};
-    }
     service::UpdateWatch watch(*clusters, upgrades, runs, clock);
     const ClusterId cluster = clusters->clusters().front();
     watch.note(cluster, upgrades.survey);
@@ -63,11 +61,11 @@ TEST_F(UpdatesWindow, OverviewLeadsFromAnAvailableVersionToItsUpgrade)
     ASSERT_TRUE(
         test::waitUntil([&] { return shows(u"etcd 3.5.16-4 and 3.6.1-1 are available"_qs); }));
     EXPECT_TRUE(shows(u"1 security update is pending"_qs));
-    const auto buttons = find<QWidget>("overviewPane")->findChildren<QAbstractButton*>();
-    const auto link = std::ranges::find(buttons, u"Upgrade…"_qs, &QAbstractButton::text);
-    ASSERT_NE(link, buttons.end());
-    (*link)->click();
-    ASSERT_TRUE(next());
+    ASSERT_TRUE(press("upgradeAttentionButton"));
+    EXPECT_TRUE(shows(u"etcd 3.5.16-3 → 3.6.1-1"_qs) && shows(u"2 operating system updates"_qs));
+    ASSERT_TRUE(press("install-etcd-upgrade-apt"));
+    ASSERT_TRUE(test::waitUntil([&] { return find<QWidget>("planSummary")->isVisible(); }));
+    EXPECT_TRUE(runs.started.empty());
     EXPECT_EQ(upgrades.asked.back().procedure, procedure);
     EXPECT_EQ(upgrades.asked.back().parameters.at(u"version"_qs), u"3.5.16-4");
 }
@@ -89,6 +87,48 @@ TEST_F(UpdatesWindow, RefreshesOnlyOnRequestAndNamesAFailure)
     ASSERT_TRUE(press("refreshIndexesButton"));
     EXPECT_TRUE(test::waitUntil([&] { return shows(u"kv-3: No route"_qs); }));
     EXPECT_EQ(upgrades.indexRefreshes, 1);
+}
+
+TEST_F(UpdatesWindow, ARunInProductionNeedsTheNameAndItsButtonSaysWhatItDoes)
+{
+    ASSERT_TRUE(press("patchHostsButton") && next());
+    UpgradeController& wizard = window->upgradePane().wizard()->controller();
+    ASSERT_TRUE(test::waitUntil([&] { return wizard.canGoOn(); }));
+    auto status = *clusters->at(0).status();
+    for (const Environment environment : {Environment::Production, Environment::Untagged}) {
+        status.identity.environment = environment;
+        clusters->at(0).setStatus(status);
+        press("wizardNextButton");
+        EXPECT_TRUE(runs.started.empty());
+    }
+    typeClusterName();
+    EXPECT_EQ(find<QAbstractButton>("wizardNextButton")->text(), u"Patch and reboot 2 hosts");
+    ASSERT_TRUE(next());
+    EXPECT_TRUE(runs.started.at(0).acceptedWarnings.empty());
+}
+
+TEST_F(UpdatesWindow, ARepeatedClickStartsNothing)
+{
+    ASSERT_TRUE(press("patchHostsButton"));
+    auto* button = find<QAbstractButton>("wizardNextButton");
+    const auto place = [&] { return button->mapTo(window.get(), button->rect().center()); };
+    const auto clickAt = [&](const QPoint& at) {
+        ASSERT_TRUE(test::waitUntil([&] { return button->isEnabled(); }));
+        QTest::mouseClick(window->windowHandle(), Qt::LeftButton, {}, at);
+        test::drainEvents();
+    };
+    const QPoint advances = place();
+    clickAt(advances);
+    clickAt(advances);
+    EXPECT_TRUE(find<QWidget>("planSummary")->isVisible());
+    const QPoint starts = place();
+    ASSERT_TRUE(press("wizardBackButton"));
+    QCursor::setPos(window->mapToGlobal(starts)); // as if another page's button had been there
+    ASSERT_TRUE(next());
+    clickAt(starts);
+    EXPECT_TRUE(runs.started.empty());
+    clickAt(starts + QPoint(QApplication::startDragDistance() + 1, 0));
+    EXPECT_EQ(runs.started.size(), 1U);
 }
 
 } // namespace

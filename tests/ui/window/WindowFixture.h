@@ -2,6 +2,8 @@
 #pragma once
 
 #include "tests/support/Test.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/ProblemCard.h"
 
 #include "core/procedure/load/Loader.h"
 #include "core/procedure/plan/Planner.h"
@@ -15,6 +17,7 @@
 #include "ui/shell/PaneStack.h"
 
 #include <QAbstractButton>
+#include <QAction>
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
@@ -125,8 +128,27 @@ protected:
         EXPECT_NE(found, nullptr) << name;
         return found;
     }
+    /// All values of a list.
+    QString valuesOf(const char* name)
+    {
+        QStringList values;
+        std::ranges::transform(find<KeyValueList>(name)->items(), std::back_inserter(values),
+                               &KeyValueItem::value);
+        return values.join(u'\n');
+    }
+    void typeClusterName()
+    {
+        find<QLineEdit>("consentEdit")->setText(clusters->at(0).status()->identity.name);
+    }
+    /// A button, or an item under More.
     bool press(const char* name)
     {
+        if (auto* item = window->findChild<QAction*>(QString::fromLatin1(name))) {
+            const bool isEnabled = item->isEnabled();
+            item->trigger();
+            test::drainEvents();
+            return isEnabled;
+        }
         auto* button = find<QAbstractButton>(name);
         if (button == nullptr || !button->isEnabled()) {
             return false;

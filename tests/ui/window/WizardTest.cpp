@@ -63,8 +63,6 @@ protected:
     {
         choose();
         ASSERT_TRUE(next());
-        ASSERT_TRUE(next());
-        ASSERT_TRUE(next());
         ASSERT_EQ(controller().page(), Page::Plan);
         ASSERT_TRUE(test::waitUntil([&] { return controller().simulation().has_value(); }));
     }
@@ -113,7 +111,7 @@ TEST_F(Wizard, TheMethodsAreComparedAndOneThatDoesNotFitSaysWhy)
                             .skipsVersions = true,
                             .duration = std::chrono::minutes(40)}};
     choose();
-    ASSERT_TRUE(next());
+    ASSERT_TRUE(press("wizardBackButton"));
     EXPECT_TRUE(test::waitUntil([&] { return !traits().isEmpty(); }));
     EXPECT_EQ(
         traits(),
@@ -131,14 +129,14 @@ TEST_F(Wizard, TheMethodsAreComparedAndOneThatDoesNotFitSaysWhy)
 TEST_F(Wizard, TheMaintenanceWindowGoesIntoThePlanUnlessItEndsBeforeItStarts)
 {
     choose();
-    ASSERT_TRUE(next());
+    ASSERT_TRUE(next() && press("planOptionsButton"));
     find<QCheckBox>("windowStartCheck")->setChecked(true);
     find<QCheckBox>("windowEndCheck")->setChecked(true);
     const QDateTime start = find<QDateTimeEdit>("windowStartEdit")->dateTime();
     find<QDateTimeEdit>("windowEndEdit")->setDateTime(start.addSecs(-60));
     EXPECT_FALSE(controller().canGoOn());
     find<QDateTimeEdit>("windowEndEdit")->setDateTime(start.addSecs(3600));
-    ASSERT_TRUE(next());
+    ASSERT_TRUE(next() && next());
     const TimePoint expected{Millis(start.toMSecsSinceEpoch())};
     EXPECT_EQ(upgrades.asked.back().window,
               (procedure::Window{expected, expected + std::chrono::hours(1)}));
@@ -164,18 +162,22 @@ TEST_F(Wizard, ABlockingCheckStopsItAndStagingDoesNot)
     procedure::CheckResult blocked;
     blocked.id = QStringLiteral("disk-free");
     blocked.outcome = procedure::CheckOutcome::Failed;
+    blocked.cure = QStringLiteral("Free some space");
     upgrades.nextChecks = {blocked};
     choose();
     ASSERT_TRUE(next());
-    ASSERT_TRUE(next());
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
     EXPECT_FALSE(controller().canGoOn());
+    EXPECT_FALSE(find<QWidget>("planSummary")->isVisible());
+    EXPECT_EQ(find<ProblemCard>("planBlocker")->content().advice, u"Free some space.");
     upgrades.nextChecks[0].id = QStringLiteral("package-staged-everywhere");
     press("checksAgainButton");
+    ASSERT_TRUE(test::waitUntil([&] { return controller().simulation().has_value(); }));
+    acceptAll();
     EXPECT_TRUE(test::waitUntil([&] { return controller().canGoOn(); }));
 }
 
-TEST_F(Wizard, AWarningIsShownInFullAndOneClickAway)
+TEST_F(Wizard, AWarningIsShownInFullAndMustBeAccepted)
 {
     procedure::CheckResult old;
     old.id = QStringLiteral("backup-recent");
@@ -187,23 +189,18 @@ TEST_F(Wizard, AWarningIsShownInFullAndOneClickAway)
     upgrades.nextChecks.back() = old;
     choose();
     ASSERT_TRUE(next());
-    ASSERT_TRUE(next());
-    ASSERT_EQ(controller().page(), Page::Checks);
+    ASSERT_EQ(controller().page(), Page::Plan);
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
     EXPECT_EQ(find<QLabel>("chosenCheck")->text(),
               QStringLiteral("Backup: the last one is nine days old. Take a backup."));
-    auto& table = *find<TableView>("checkTable");
-    table.clearSelection();
-    ASSERT_TRUE(press("firstProblemButton"));
-    EXPECT_TRUE(table.chosenId().startsWith(old.id)) << table.chosenId().toStdString();
-    EXPECT_EQ(window->focusWidget(), &table);
+    EXPECT_TRUE(find<QWidget>("accept-backup-recent")->isVisible());
 }
 
 TEST_F(Wizard, WhatKeepsOneFromGoingOnIsOneClickAway)
 {
     toPlan();
     ASSERT_FALSE(controller().warnings().empty());
-    find<QWidget>("planTable")->setFocus();
+    find<QWidget>("planStepsFold")->setFocus();
     ASSERT_TRUE(press("wizardLeadButton"));
     EXPECT_EQ(window->focusWidget()->objectName(),
               QStringLiteral("accept-%1").arg(controller().warnings()[0].id));
@@ -221,6 +218,8 @@ TEST_F(Wizard, UsersCutOffNeedTheTypedConsent)
 {
     toPlan();
     acceptAll();
+    ASSERT_TRUE(next() && press("stagingButton"));
+    ASSERT_TRUE(test::waitUntil([&] { return controller().isStaged(); }));
     EXPECT_FALSE(controller().canGoOn());
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("yes"));
     EXPECT_FALSE(controller().canGoOn());
@@ -343,7 +342,6 @@ TEST_F(Wizard, WhatWasTickedAndTypedGoesWithThePlan)
     find<QLineEdit>("consentEdit")->setText(QStringLiteral("gateway-prod"));
     EXPECT_TRUE(controller().canGoOn());
     press("wizardBackButton");
-    controller().runChecks();
     ASSERT_TRUE(next());
     ASSERT_EQ(controller().page(), Page::Plan);
     ASSERT_TRUE(test::waitUntil([&] { return controller().simulation().has_value(); }));
@@ -357,8 +355,6 @@ TEST_F(Wizard, WhatWasTickedAndTypedGoesWithThePlan)
 TEST_F(Wizard, AnotherPackageDropsThePlanThatBelongedToTheFirst)
 {
     toPlan();
-    press("wizardBackButton");
-    press("wizardBackButton");
     press("wizardBackButton");
     choose();
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
@@ -396,7 +392,7 @@ TEST_F(Wizard, ALongResultOfACheckWraps)
 {
     upgrades.nextChecks.front().text = QStringLiteral("a long result ").repeated(20);
     choose();
-    ASSERT_TRUE(next() && next());
+    ASSERT_TRUE(next() && press("planChecksFold"));
     const auto& table = *find<TableView>("checkTable");
     EXPECT_TRUE(test::waitUntil([&] {
         return table.verticalHeader()->length()

@@ -85,8 +85,7 @@ TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
     EXPECT_EQ(report[text("pools")][0][text("state")], text("exceeded"));
     EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 0);
     const QByteArray said = run("meter report").output;
-    EXPECT_TRUE(
-        said.contains("Term exceeded its limit of 20 licences on 2024-05-01, with up to 26 in use"))
+    EXPECT_TRUE(said.contains("Term exceeded its limit of 20 on 2024-05-01, with up to 26 in use"))
         << said.toStdString();
     EXPECT_FALSE(said.contains("of 60"));
     EXPECT_TRUE(run("meter peaks --csv").output.contains("26,20,exceeded"));
@@ -95,7 +94,7 @@ TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
                          {text("-layout"), folder.path(text("report.pdf")), text("-")})
             .output.simplified();
     qsizetype at = 0;
-    for (const char* part : {"Created 20", "Critical: licences ran out", "Summary by pool",
+    for (const char* part : {"Created 20", "Critical: usage reached a limit", "Summary by pool",
                              "Term 2024-05-01 26 20 130 1 Exceeded",
                              "Draw 2024-05-01 9 40 23 0 Within limit", "1 May 08:00", "26.00"}) {
         at = pdf.indexOf(part, at);

@@ -36,9 +36,9 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
         size("Term", licences);
         EXPECT_EQ(verdict().level, level) << licences;
     }
-    EXPECT_EQ(verdict().findings,
-              TextList({text(
-                  "Term exceeded its limit of 20 licences on 2024-06-03, with up to 26 in use")}));
+    EXPECT_EQ(
+        verdict().findings,
+        TextList({text("Term exceeded its limit of 20 on 2024-06-03, with up to 26 in use")}));
     EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Draw")}}}}).level, Level::Good);
     EXPECT_EQ(verdict({.only = {{metering::field::User, {text("a")}}}}).level, Level::Critical);
 
@@ -51,7 +51,7 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
     EXPECT_EQ(charts[0].bars.at(0).severity, Severity::Critical);
     EXPECT_EQ(charts[1].bars.at(0).peak, 9);
     EXPECT_EQ(charts[1].bars.at(0).licences, 40);
-    EXPECT_EQ(cover.headline, text("Critical: licences ran out"));
+    EXPECT_EQ(cover.headline, text("Critical: usage reached a limit"));
     EXPECT_EQ(
         cover.lines,
         facts.verdict.findings
@@ -67,7 +67,7 @@ TEST_F(UsageVerdicts, RememberAnOverrunFromBeforeThePoolGrew)
     size("Term", 20);
     size("Term", 100, kThirdOfJune + metering::kDayMs);
     EXPECT_EQ(verdict().findings.value(0),
-              text("Term exceeded its limit of 20 licences on 2024-06-03, with up to 26 in use"));
+              text("Term exceeded its limit of 20 on 2024-06-03, with up to 26 in use"));
     EXPECT_EQ(verdict({.from = kThirdOfJune + metering::kDayMs}).level, Level::Good);
 }
 
@@ -78,11 +78,10 @@ TEST_F(UsageVerdicts, TellThePeakFromAShortageBeforeThePoolGrew)
     size("Sim", 10);
     size("CAD", 5);
     size("CAD", 12, kThirdOfJune + metering::kDayMs);
-    EXPECT_EQ(
-        verdict().findings,
-        TextList({text("CAD was full on 2024-06-01 and 1 other day, with all 5 licences in use"),
-                  text("The number of licences for CAD changed from 5 to 12 on 2024-06-04"),
-                  text("CAD peaked at 8 of 12 licences on 2024-06-05")}));
+    EXPECT_EQ(verdict().findings,
+              TextList({text("CAD was full on 2024-06-01 and 1 other day, with all 5 in use"),
+                        text("The number of licences for CAD changed from 5 to 12 on 2024-06-04"),
+                        text("CAD peaked at 8 of 12 on 2024-06-05")}));
     EXPECT_EQ(verdictSheet(verdict(), false).row(0),
               (QVariantList{text("CAD"), 8, 12, text("full"), text("2024-06-05"),
                             text("2024-06-01"), 5, 5}));

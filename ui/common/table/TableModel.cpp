@@ -96,6 +96,15 @@ TableModel::TableModel(std::vector<ColumnInfo> columns, QObject* parent)
     , m_columns(std::move(columns))
 {}
 
+void TableModel::setTitle(const QString& id, const QString& title)
+{
+    const auto column = std::ranges::find(m_columns, id, &ColumnInfo::id);
+    if (column != m_columns.end() && std::exchange(column->title, title) != title) {
+        const int at = int(column - m_columns.begin());
+        Q_EMIT headerDataChanged(Qt::Horizontal, at, at);
+    }
+}
+
 int TableModel::rowCount(const QModelIndex& parent) const
 {
     return parent.isValid() ? 0 : int(m_ids.size());

@@ -33,6 +33,7 @@ struct ColumnInfo {
     QString toolTip{};    ///< for the header
     /// Above 0: hidden while the table is too narrow for all columns, the highest number first.
     int spare = 0;
+    bool isOptional = false; ///< hidden while no row fills it
 };
 
 /// The half of SnapshotTableModel that does not depend on the row's type: columns, roles, and the
@@ -51,6 +52,7 @@ public:
                                       int role = Qt::DisplayRole) const override;
 
     [[nodiscard]] const std::vector<ColumnInfo>& columns() const { return m_columns; }
+    void setTitle(const QString& id, const QString& title);    ///< of a column
     [[nodiscard]] int columnOf(const QString& columnId) const; ///< −1: none
     [[nodiscard]] int rowOf(const QString& id) const;          ///< −1: none
     [[nodiscard]] const QString& idAt(int row) const { return m_ids[size_t(row)]; }

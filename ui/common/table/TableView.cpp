@@ -134,6 +134,7 @@ void TableView::setTable(TableModel* model)
     }
     const auto onRows = [this] {
         updateEmptyState();
+        hideEmptyColumns();
         if (!m_fitted) {
             fitColumns();
             return;
@@ -176,6 +177,7 @@ void TableView::fitColumns()
 void TableView::growColumns()
 {
     const std::set<int> changed = std::exchange(m_growColumns, {});
+    hideEmptyColumns();
     if (!m_model || !m_fitted || m_widthsAreChosen) {
         return;
     }
@@ -206,6 +208,25 @@ int TableView::naturalWidth(int column, int firstRow, int lastRow) const
         width = std::max(width, m_delegate->sizeHint({}, m_proxy->index(row, column)).width());
     }
     return std::clamp(width + m_theme.px(8), m_theme.px(kColumnMin), m_theme.px(kColumnMax));
+}
+
+void TableView::hideEmptyColumns()
+{
+    for (int column = 0; m_model && column < m_model->columnCount(); ++column) {
+        const ColumnInfo& info = m_model->columns()[size_t(column)];
+        if (!info.isOptional || m_toggled.contains(column)) {
+            continue;
+        }
+        bool isEmpty = true;
+        for (int row = 0; isEmpty && row < std::min(m_model->rowCount(), kFitRowsMax); ++row) {
+            isEmpty = m_model->index(row, column).data().toString().isEmpty();
+        }
+        if (isEmpty != (isColumnHidden(column) && !m_dropped.contains(column))) {
+            m_dropped.erase(column);
+            setColumnHidden(column, isEmpty);
+            spreadColumns();
+        }
+    }
 }
 
 void TableView::dropSpareColumns()
@@ -366,6 +387,7 @@ void TableView::fillColumnMenu(QMenu& menu)
     }
     for (int column = 0; column < int(m_model->columns().size()); ++column) {
         QAction* action = menu.addAction(m_model->columns()[size_t(column)].title);
+        action->setVisible(!action->text().isEmpty());
         action->setCheckable(true);
         action->setChecked(!isColumnHidden(column));
         action->setEnabled(isColumnHidden(column) || shownColumns().size() > 1); // one must stay

@@ -85,6 +85,7 @@ private:
     void growColumns();
     [[nodiscard]] int titleWidth(int column) const;
     [[nodiscard]] int naturalWidth(int column, int firstRow, int lastRow) const;
+    void hideEmptyColumns();
     void dropSpareColumns();
     void spreadColumns();
     void keepHeight();

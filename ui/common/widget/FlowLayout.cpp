@@ -105,4 +105,19 @@ void FlowLayout::placeRow(qsizetype first, const Row& row, const QRect& rect) co
     }
 }
 
+void discardWidgets(QLayout& layout)
+{
+    while (QLayoutItem* item = layout.takeAt(0)) {
+        if (QWidget* widget = item->widget()) {
+            widget->hide();
+            widget->setObjectName({}); // its successor has the same name
+            for (QObject* part : widget->findChildren<QObject*>()) {
+                part->setObjectName({});
+            }
+            widget->deleteLater();
+        }
+        delete item;
+    }
+}
+
 } // namespace quorate::ui

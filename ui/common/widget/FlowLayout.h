@@ -34,4 +34,7 @@ private:
     QList<QLayoutItem*> m_items;
 };
 
+/// Empties any layout. Its widgets are deleted later, because one may be handling a click.
+void discardWidgets(QLayout& layout);
+
 } // namespace quorate::ui

@@ -2,6 +2,7 @@
 #include "ui/common/widget/Lists.h"
 
 #include "core/base/VisibleText.h"
+#include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 
 #include <QGridLayout>
@@ -17,17 +18,6 @@
 
 namespace quorate::ui {
 namespace {
-
-void clearLayout(QLayout* layout)
-{
-    while (QLayoutItem* item = layout->takeAt(0)) {
-        if (item->widget() != nullptr) { // it may be handling a click right now
-            item->widget()->hide();
-            item->widget()->deleteLater();
-        }
-        delete item;
-    }
-}
 
 constexpr int kLinesWished = 5; ///< preferred number of event lines; more if there is room
 
@@ -87,7 +77,7 @@ void AttentionList::setEmptyText(const QString& text)
 
 void AttentionList::rebuild()
 {
-    clearLayout(m_column);
+    discardWidgets(*m_column);
     m_column->setSpacing(theme().px(7));
     for (const AttentionItem& item : m_items) {
         m_column->addWidget(makeRow(item));
@@ -259,7 +249,7 @@ void KeyValueList::showValue(size_t row)
 
 void KeyValueList::rebuild()
 {
-    clearLayout(m_grid);
+    discardWidgets(*m_grid);
     m_values.clear();
     m_grid->setHorizontalSpacing(theme().px(12));
     m_grid->setVerticalSpacing(theme().px(5));

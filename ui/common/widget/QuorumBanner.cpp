@@ -72,7 +72,9 @@ void QuorumBanner::setText(const QuorumBannerText& given)
     QuorumBannerText grown = m_text;
     grown.age = text.age;
     m_text = text;
-    const int widthBefore = std::exchange(m_ageWidth, ageWidthNow());
+    const int widthBefore = std::exchange(
+        m_ageWidth,
+        std::max(ageWidthNow(), sentenceChanged ? 0 : m_ageWidth)); // no rewrapping to and fro
     if (sentenceChanged) {
         setSpokenText(this, sentence(), true);
     }

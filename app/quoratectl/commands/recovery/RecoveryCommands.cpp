@@ -6,6 +6,7 @@
 #include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/PlanFile.h"
 #include "core/base/ShellQuote.h"
+#include "core/service/cluster/KnownClusters.h"
 
 #include <QRegularExpression>
 
@@ -42,7 +43,8 @@ QString commandOfWay(Session& session, const service::WayOut& way)
 }
 
 std::optional<Error> missingConfirmation(const Arguments& arguments,
-                                         const service::RecoveryPreview& shown, const QString& name)
+                                         const service::RecoveryPreview& shown,
+                                         const ClusterFile& cluster)
 {
     if (!shown.missing.isEmpty()) {
         Error error = service::missingHostsError(shown.missing);
@@ -50,9 +52,9 @@ std::optional<Error> missingConfirmation(const Arguments& arguments,
                          .arg(error.cure, shown.missing.join(QLatin1String(" --off ")));
         return error;
     }
-    if (shown.needsTypedName && arguments.value("--confirm") != name) {
+    if (shown.needsTypedName && !service::isNameOf(cluster, arguments.value("--confirm"))) {
         return usage(Text::tr("A restore must be confirmed with the cluster's name"),
-                     Text::tr("Confirm with --yes --confirm %1").arg(asShellWord(name)));
+                     Text::tr("Confirm with --yes --confirm %1").arg(asShellWord(cluster.name)));
     }
     if (!arguments.has("--yes")) {
         return usage(Text::tr("No changes were made"), Text::tr("Add --yes to confirm"));
@@ -89,7 +91,9 @@ void recover(Session& session, service::ClusterService& cluster, service::Recove
     const service::Recovery recovery{cluster, session.services().upgrades(),
                                      session.services().runs()};
     request.hostsOff = arguments.values("--off");
-    request.typedName = arguments.value("--confirm");
+    if (service::isNameOf(cluster.clusterFile(), arguments.value("--confirm"))) {
+        request.typedName = cluster.status()->identity.name;
+    }
     const auto shown = parametersOf(arguments).and_then([&](const auto& parameters) {
         request.parameters = parameters;
         return recovery.preview(request, session.now());
@@ -110,8 +114,7 @@ void recover(Session& session, service::ClusterService& cluster, service::Recove
             }
         };
     }
-    if (const auto error =
-            missingConfirmation(arguments, *shown, cluster.status()->identity.name)) {
+    if (const auto error = missingConfirmation(arguments, *shown, cluster.clusterFile())) {
         session.endWith(*error);
         return;
     }

@@ -154,7 +154,7 @@ void patchHosts(Session& session)
     withPlanRequest(session, [&session](service::PlanRequest request) {
         const SystemKind system = statusFor(session, request)->identity.system;
         if (request.procedure.isEmpty()) {
-            request.procedure.value = system.id + QLatin1String("-patch-os");
+            request.procedure = service::patchProcedureOf(system);
         }
         const QString ifNeeded = QStringLiteral("reboot-if-needed");
         for (const Procedure& each : session.services().upgrades().procedures(system)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/action/Jobs.h"
 
+#include "core/base/ErrorLine.h"
 #include "core/base/HostOutput.h"
 #include "core/base/ShellQuote.h"
 #include "core/domain/BackupPackage.h"
@@ -74,20 +75,7 @@ QString plainName(QString text)
 
 OperationStatus failedAction(const char* code, const Text& message, const QString& output)
 {
-    // Package managers end with a summary, long after the line that names the cause.
-    static const QRegularExpression causeLine(
-        QStringLiteral(
-            "^(?!debconf:).*(No.space.left|quota.exceeded|Read-only.file|Cannot.allocate|Input/"
-            "output.error|is.not.installed).*$"),
-        QRegularExpression::MultilineOption);
-    // A package's script says what is wrong just before the package manager reports its failure.
-    static const QRegularExpression scriptLine(
-        QStringLiteral(R"(^(?!Setting up |Unpacking |Preparing to |dpkg: |\s).+)"
-                       R"((?=\n(dpkg: error processing|.*scriptlet failed)))"),
-        QRegularExpression::MultilineOption);
-    const QString known = causeLine.match(output).captured();
-    const QString cause =
-        ssh::lastLines(known.isEmpty() ? scriptLine.match(output).captured() : known);
+    const QString cause = ssh::lastLines(errorLineIn(output).text);
     QString last = ssh::lastLines(output, 2);
     if (!last.contains(cause)) {
         last.prepend(cause + QStringLiteral(" … "));

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/StopAdvice.h"
+
+namespace quorate::service {
+namespace {
+
+/// Never one that overrules a failure or a check.
+std::optional<run::RunCommand> commandToGoOn(const run::RunView& view, const QString& code)
+{
+    using enum run::RunCommand;
+    for (const run::CommandOffer& offer : view.offers) {
+        if (offer.command == Resume || offer.command == RetryStep
+            || (offer.command == ConfirmDone && (offer.asks || code == u"manual"))) {
+            return offer.command;
+        }
+    }
+    return std::nullopt;
+}
+
+bool suspectsNewVersion(const run::RunView& view, const QString& code)
+{
+    using enum run::StepPhase;
+    const run::StepView* step = run::currentStep(view);
+    if (step == nullptr || !view.rollsBack.isEmpty() || run::stopCauseOf(view).isOfHost) {
+        return false;
+    }
+    return code == u"verification-failed"
+           || (code == u"operation-failed"
+               && (step->phase == Install || step->phase == Restart || step->phase == Verify));
+}
+
+} // namespace
+
+StopAdvice adviceOnStop(const run::RunView& view, bool canRollBack)
+{
+    using enum StopAdvice::Way;
+    if (!view.attention) {
+        return {};
+    }
+    const QString& code = view.attention->code;
+    const auto command = commandToGoOn(view, code);
+    if (canRollBack && suspectsNewVersion(view, code)) {
+        return {RollBack, command, Text::tr("Roll back, unless you have fixed the cause.")};
+    }
+    if (code == u"wrong-version" && !view.isEnding) {
+        return {PlanAgain, command, view.attention->next};
+    }
+    return {command ? Command : None, command, view.attention->next};
+}
+
+} // namespace quorate::service

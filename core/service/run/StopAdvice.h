@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/run/StopCause.h"
+
+namespace quorate::service {
+
+/// What docs/guide/upgrade-fails.md recommends for a stopped run.
+struct StopAdvice {
+    enum class Way : std::uint8_t { None, Command, RollBack, PlanAgain };
+    Way way = Way::None;
+    /// The offer that lets the run go on; the second choice unless `way` is Command.
+    std::optional<run::RunCommand> command{};
+    Text text{};
+};
+
+/// `canRollBack`: rollbackRequest does not refuse.
+[[nodiscard]] StopAdvice adviceOnStop(const run::RunView& view, bool canRollBack);
+
+} // namespace quorate::service

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The main screens on a laptop: few words, one primary action, and no scrolling.
+#include "tests/support/Test.h"
+
+#include "app/screenshots/Scenes.h"
+#include "ui/common/SceneRenderer.h"
+#include "ui/common/widget/QuorumBanner.h"
+
+#include <QApplication>
+#include <QLabel>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QStackedWidget>
+
+namespace quorate::scenes {
+namespace {
+
+constexpr int kWordsMax = 150; ///< outside tables and lists of events
+
+QString wordsOf(const QWidget* widget)
+{
+    if (const auto* banner = qobject_cast<const ui::QuorumBanner*>(widget)) {
+        return banner->sentence();
+    }
+    return widget->property("text").toString();
+}
+
+class Glance : public testing::TestWithParam<const char*> {};
+
+TEST_P(Glance, FitsALaptop)
+{
+    ui::Theme theme;
+    theme.install(*qApp);
+    std::unique_ptr<Stage> stage;
+    const std::vector<Scene> scenes = catalogue();
+    QWidget* window =
+        std::ranges::find(scenes, test::text(GetParam()), &Scene::name)->build(stage, theme);
+    ui::SceneOptions options;
+    options.size = {1366, 768};
+    ASSERT_FALSE(ui::SceneRenderer(theme).render(*window, options).isNull());
+    qsizetype words = 0;
+    int primaries = 0;
+    const auto* page = window->findChild<QStackedWidget*>();
+    for (const QWidget* widget : page->findChildren<QWidget*>()) {
+        if (const QString text = wordsOf(widget); widget->isVisibleTo(window) && !text.isEmpty()) {
+            words += text.split(QRegularExpression(u"\\s+"_qs), Qt::SkipEmptyParts).size();
+            primaries += widget->property("kind") == u"primary"_qs ? 1 : 0;
+            EXPECT_TRUE(page->rect().contains(widget->mapTo(page, widget->rect().bottomRight())))
+                << text.toStdString();
+        }
+    }
+    std::cout << GetParam() << ": " << words << " words\n";
+    EXPECT_GT(words, 10);
+    EXPECT_LE(words, kWordsMax);
+    EXPECT_LE(primaries, 1);
+    qApp->setStyleSheet({});
+}
+
+INSTANTIATE_TEST_SUITE_P(Screens, Glance,
+                         testing::Values("home", "overview-figures", "overview-what-to-do",
+                                         "upgrade-available", "updates-plan", "wizard-rollback",
+                                         "wizard-blocked", "run", "run-failed-upgrade"));
+
+} // namespace
+} // namespace quorate::scenes
