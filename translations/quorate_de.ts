@@ -1492,17 +1492,8 @@
         <translation>nicht installiert</translation>
     </message>
     <message>
-        <source>none</source>
-        <comment>work</comment>
-        <translation>keiner</translation>
-    </message>
-    <message>
         <source>%1 (not monitored for %2)</source>
         <translation>%1 (%2 lang nicht überwacht)</translation>
-    </message>
-    <message>
-        <source>Show updates</source>
-        <translation>Updates anzeigen</translation>
     </message>
     <message>
         <source>new version</source>
@@ -1523,6 +1514,74 @@
     <message>
         <source>Updates</source>
         <translation>Updates</translation>
+    </message>
+    <message>
+        <source>Review updates</source>
+        <translation>Updates ansehen</translation>
+    </message>
+    <message>
+        <source>Version %1 is available. Start here: upgrade these simulated nodes, one at a time.</source>
+        <translation>Version %1 ist verfügbar. Beginnen Sie hier: Aktualisieren Sie diese simulierten Knoten nacheinander.</translation>
+    </message>
+    <message>
+        <source>Next, try a failure. Cluster &gt; Practice clusters has more of them.</source>
+        <translation>Probieren Sie nun einen Ausfall aus. Weitere finden Sie unter Cluster &gt; Übungscluster.</translation>
+    </message>
+    <message>
+        <source>Power off %1</source>
+        <translation>%1 ausschalten</translation>
+    </message>
+    <message>
+        <source>Appears to be down</source>
+        <translation>Offenbar ausgefallen</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>Drain</source>
+        <translation>Evakuieren</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>Installieren</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neustart</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Final steps</source>
+        <translation>Abschluss</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>Unvollständig</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Gestoppt</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Vorbereiten</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Geben Sie zur Bestätigung %1 ein</translation>
     </message>
 </context>
 <context>
@@ -8627,22 +8686,6 @@
         <translation>Überschritten</translation>
     </message>
     <message>
-        <source>There were enough licences</source>
-        <translation>Die Lizenzen haben ausgereicht</translation>
-    </message>
-    <message>
-        <source>The data does not show whether there were enough licences</source>
-        <translation>Aus den Daten geht nicht hervor, ob die Lizenzen ausgereicht haben</translation>
-    </message>
-    <message>
-        <source>Warning: licences ran low</source>
-        <translation>Warnung: Die Lizenzen wurden knapp</translation>
-    </message>
-    <message>
-        <source>Critical: licences ran out</source>
-        <translation>Kritisch: Die Lizenzen haben nicht ausgereicht</translation>
-    </message>
-    <message>
         <source>There is no usage data for this period</source>
         <translation>Für diesen Zeitraum gibt es keine Nutzungsdaten</translation>
     </message>
@@ -9401,10 +9444,6 @@
     <message>
         <source>The run will continue although some nodes are not ready. Quorum checks still apply</source>
         <translation>Der Lauf wird fortgesetzt, obwohl nicht alle Knoten bereit sind. Die Quorumprüfungen gelten weiterhin</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; will be skipped on %2</source>
-        <translation>„%1“ wird auf %2 übersprungen</translation>
     </message>
     <message>
         <source>Skip &quot;%1&quot;</source>
@@ -12335,46 +12374,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Healthy (tolerates %n failures)</source>
-        <comment>Healthy (tolerates %n failure)</comment>
-        <translation>
-            <numerusform>Fehlerfrei (toleriert %n Ausfall)</numerusform>
-            <numerusform>Fehlerfrei (toleriert %n Ausfälle)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clusters violate an availability rule</source>
-        <comment>%n cluster violates an availability rule</comment>
-        <translation>
-            <numerusform>%n Cluster verletzt eine Verfügbarkeitsregel</numerusform>
-            <numerusform>%n Cluster verletzen eine Verfügbarkeitsregel</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clusters have lost quorum</source>
-        <comment>%n cluster has lost quorum</comment>
-        <translation>
-            <numerusform>%n Cluster hat das Quorum verloren</numerusform>
-            <numerusform>%n Cluster haben das Quorum verloren</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The state of %n clusters is unknown</source>
-        <comment>The state of %n cluster is unknown</comment>
-        <translation>
-            <numerusform>Bei %n Cluster ist der Zustand unbekannt</numerusform>
-            <numerusform>Bei %n Clustern ist der Zustand unbekannt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All availability rules are met</source>
-        <translation>Alle Verfügbarkeitsregeln sind erfüllt</translation>
-    </message>
-    <message>
-        <source>All clusters have quorum</source>
-        <translation>Alle Cluster haben das Quorum</translation>
-    </message>
-    <message numerus="yes">
         <source>%n items need attention</source>
         <comment>%n item needs attention</comment>
         <translation>
@@ -12383,20 +12382,8 @@
         </translation>
     </message>
     <message>
-        <source>No actions are pending</source>
-        <translation>Keine offenen Aktionen</translation>
-    </message>
-    <message>
         <source>Nothing needs attention</source>
         <translation>Kein Handlungsbedarf</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n clusters are at risk</source>
-        <comment>%n cluster is at risk</comment>
-        <translation>
-            <numerusform>%n Cluster ist gefährdet</numerusform>
-            <numerusform>%n Cluster sind gefährdet</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n clusters</source>
@@ -12574,22 +12561,6 @@
             <numerusform>%n Übungscluster laufen noch</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Start downgrade of %n nodes</source>
-        <comment>Start downgrade of %n node</comment>
-        <translation>
-            <numerusform>Downgrade von %n Knoten starten</numerusform>
-            <numerusform>Downgrade von %n Knoten starten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Start upgrade of %n nodes</source>
-        <comment>Start upgrade of %n node</comment>
-        <translation>
-            <numerusform>Upgrade von %n Knoten starten</numerusform>
-            <numerusform>Upgrade von %n Knoten starten</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No blocking problems were found</source>
         <translation>Es wurden keine blockierenden Probleme gefunden</translation>
@@ -12609,10 +12580,6 @@
             <numerusform>Es gibt %n Warnung</numerusform>
             <numerusform>Es gibt %n Warnungen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The package will be staged on the last page</source>
-        <translation>Das Paket wird auf der letzten Seite bereitgestellt</translation>
     </message>
     <message>
         <source>Unknown option %1</source>
@@ -17224,44 +17191,12 @@ Globale Optionen
         <translation>Fast ausgeschöpft am %1</translation>
     </message>
     <message numerus="yes">
-        <source>%1 peaked at %2 of %n licences on %3</source>
-        <comment>%1 peaked at %2 of %n licence on %3</comment>
-        <translation>
-            <numerusform>%1 erreichte am %3 den Spitzenwert von %2 bei %n Lizenz</numerusform>
-            <numerusform>%1 erreichte am %3 den Spitzenwert von %2 bei %n Lizenzen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 and %n other days</source>
         <comment>%1 and %n other day</comment>
         <extracomment>%1 is a date.</extracomment>
         <translation>
             <numerusform>%1 und an %n weiteren Tag</numerusform>
             <numerusform>%1 und an %n weiteren Tagen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 was full on %2, with all %n licences in use</source>
-        <comment>%1 was full on %2, with its only licence in use</comment>
-        <translation>
-            <numerusform>%1 war am %2 ausgeschöpft; die einzige Lizenz war belegt</numerusform>
-            <numerusform>%1 war am %2 ausgeschöpft; alle %n Lizenzen waren belegt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 exceeded its limit of %n licences on %2, with up to %3 in use</source>
-        <comment>%1 exceeded its limit of %n licence on %2, with up to %3 in use</comment>
-        <translation>
-            <numerusform>%1 überschritt am %2 das Limit von %n Lizenz; bis zu %3 waren belegt</numerusform>
-            <numerusform>%1 überschritt am %2 das Limit von %n Lizenzen; bis zu %3 waren belegt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 was nearly full on %2, with up to %3 of %n licences in use</source>
-        <comment>%1 was nearly full on %2, with up to %3 of %n licence in use</comment>
-        <translation>
-            <numerusform>%1 war am %2 fast ausgeschöpft, mit bis zu %3 von %n Lizenz</numerusform>
-            <numerusform>%1 war am %2 fast ausgeschöpft, mit bis zu %3 von %n Lizenzen</numerusform>
         </translation>
     </message>
     <message>
@@ -17351,14 +17286,6 @@ Globale Optionen
     <message>
         <source>A run has stopped on %1. Keep the other nodes in service</source>
         <translation>Ein Lauf wurde bei %1 angehalten. Lassen Sie die anderen Knoten in Betrieb</translation>
-    </message>
-    <message>
-        <source>A run is working on %1, which may go offline at any time. Keep the other nodes in service</source>
-        <translation>Ein Lauf arbeitet an %1; der Knoten kann jederzeit offline gehen. Lassen Sie die anderen Knoten in Betrieb</translation>
-    </message>
-    <message>
-        <source>End and plan again: The run ends, and a new plan opens for the remaining nodes.</source>
-        <translation>Beenden und neu planen: Der Lauf wird beendet, und ein neuer Plan für die übrigen Knoten wird geöffnet.</translation>
     </message>
     <message>
         <source>It has different products or a different version</source>
@@ -20257,14 +20184,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Ohne diesen Host fortfahren</translation>
     </message>
     <message numerus="yes">
-        <source>%n clusters are not serving users</source>
-        <comment>%n cluster is not serving users</comment>
-        <translation>
-            <numerusform>%n Cluster ist für Benutzer ausgefallen</numerusform>
-            <numerusform>%n Cluster sind für Benutzer ausgefallen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n checks passed</source>
         <comment>%n check passed</comment>
         <translation>
@@ -20359,10 +20278,6 @@ quoratectl %1 BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Continue a stopped run despite one failed check</source>
         <translation>Einen gestoppten Lauf trotz einer fehlgeschlagenen Prüfung fortsetzen</translation>
-    </message>
-    <message>
-        <source>Order: %1. Estimated duration: %2.</source>
-        <translation>Reihenfolge: %1. Geschätzte Dauer: %2.</translation>
     </message>
     <message>
         <source>Nothing was changed</source>
@@ -26801,10 +26716,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Verfügbare Versionen, ausstehende Updates jedes Hosts und deren Unterschiede auflisten</translation>
     </message>
     <message>
-        <source>Rollback to the revision before %1</source>
-        <translation>Rollback auf die Revision vor %1</translation>
-    </message>
-    <message>
         <source>%1 cannot change a saved plan</source>
         <translation>%1 kann einen gespeicherten Plan nicht ändern</translation>
     </message>
@@ -26944,6 +26855,339 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Whether the service must reopen all its ports (true or false)</source>
         <translation>Ob der Dienst alle seine Ports wieder öffnen muss (true oder false)</translation>
     </message>
+    <message>
+        <source>Usage stayed within the limits</source>
+        <translation>Die Nutzung blieb innerhalb der Grenzen</translation>
+    </message>
+    <message>
+        <source>The data does not show whether usage stayed within the limits</source>
+        <translation>Die Daten zeigen nicht, ob die Nutzung innerhalb der Grenzen blieb</translation>
+    </message>
+    <message>
+        <source>Warning: usage came close to a limit</source>
+        <translation>Warnung: Die Nutzung kam einer Grenze nahe</translation>
+    </message>
+    <message>
+        <source>Critical: usage reached a limit</source>
+        <translation>Kritisch: Die Nutzung hat eine Grenze erreicht</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 peaked at %2 of %n on %3</source>
+        <comment>%1 peaked at %2 of %n on %3</comment>
+        <translation>
+            <numerusform>%1 erreichte am %3 den Höchstwert von %2 von %n</numerusform>
+            <numerusform>%1 erreichte am %3 den Höchstwert von %2 von %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 was full on %2, with all %n in use</source>
+        <comment>%1 was full on %2, with %n in use</comment>
+        <translation>
+            <numerusform>%1 war am %2 voll ausgelastet (%n belegt)</numerusform>
+            <numerusform>%1 war am %2 voll ausgelastet (alle %n belegt)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 exceeded its limit of %n on %2, with up to %3 in use</source>
+        <comment>%1 exceeded its limit of %n on %2, with up to %3 in use</comment>
+        <translation>
+            <numerusform>%1 überschritt am %2 die Grenze von %n (bis zu %3 belegt)</numerusform>
+            <numerusform>%1 überschritt am %2 die Grenze von %n (bis zu %3 belegt)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 was nearly full on %2, with up to %3 of %n in use</source>
+        <comment>%1 was nearly full on %2, with up to %3 of %n in use</comment>
+        <translation>
+            <numerusform>%1 war am %2 fast ausgelastet (bis zu %3 von %n belegt)</numerusform>
+            <numerusform>%1 war am %2 fast ausgelastet (bis zu %3 von %n belegt)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Roll back %n nodes</source>
+        <comment>Roll back %n node</comment>
+        <translation>
+            <numerusform>%n Knoten zurücksetzen</numerusform>
+            <numerusform>%n Knoten zurücksetzen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Downgrade %n nodes</source>
+        <comment>Downgrade %n node</comment>
+        <translation>
+            <numerusform>%n Knoten herabstufen</numerusform>
+            <numerusform>%n Knoten herabstufen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Upgrade %n nodes</source>
+        <comment>Upgrade %n node</comment>
+        <translation>
+            <numerusform>%n Knoten aktualisieren</numerusform>
+            <numerusform>%n Knoten aktualisieren</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patch and reboot %n hosts</source>
+        <comment>Patch and reboot %n host</comment>
+        <translation>
+            <numerusform>%n Host patchen und neu starten</numerusform>
+            <numerusform>%n Hosts patchen und neu starten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patch %n hosts</source>
+        <comment>Patch %n host</comment>
+        <translation>
+            <numerusform>%n Host patchen</numerusform>
+            <numerusform>%n Hosts patchen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restart %n nodes</source>
+        <comment>Restart %n node</comment>
+        <translation>
+            <numerusform>%n Knoten neu starten</numerusform>
+            <numerusform>%n Knoten neu starten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 to the revision before %2</source>
+        <translation>%1: auf die Revision vor %2</translation>
+    </message>
+    <message>
+        <source>%1 to version %2</source>
+        <extracomment>%1 is &quot;Upgrade 3 nodes&quot; or &quot;Roll back 2 nodes&quot;.</extracomment>
+        <translation>%1: auf Version %2</translation>
+    </message>
+    <message>
+        <source>%1 is left out</source>
+        <translation>%1 wird ausgelassen</translation>
+    </message>
+    <message>
+        <source>About %1</source>
+        <translation>Etwa %1</translation>
+    </message>
+    <message>
+        <source>About %1, based on earlier runs</source>
+        <translation>Etwa %1, basierend auf früheren Läufen</translation>
+    </message>
+    <message>
+        <source>The run includes an outage</source>
+        <translation>Der Lauf umfasst eine Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>The run stops</source>
+        <translation>Der Lauf hält an</translation>
+    </message>
+    <message>
+        <source>The point of no return is on %1</source>
+        <translation>Ab %1 gibt es kein Zurück mehr</translation>
+    </message>
+    <message numerus="yes">
+        <source>Start work on %n nodes</source>
+        <comment>Start work on %n node</comment>
+        <translation>
+            <numerusform>Arbeit an %n Knoten beginnen</numerusform>
+            <numerusform>Arbeit an %n Knoten beginnen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The package index is fresh</source>
+        <translation>Der Paketindex ist aktuell</translation>
+    </message>
+    <message>
+        <source>it still has the package version %1</source>
+        <translation>er hat noch die Paketversion %1</translation>
+    </message>
+    <message>
+        <source>The run continues without this step on %1. Later steps that need it may fail, and quorum checks still apply</source>
+        <translation>Der Lauf wird auf %1 ohne diesen Schritt fortgesetzt. Spätere Schritte, die ihn benötigen, können fehlschlagen; die Quorumprüfungen gelten weiterhin</translation>
+    </message>
+    <message>
+        <source>The new version does not start on %1</source>
+        <translation>Die neue Version startet auf %1 nicht</translation>
+    </message>
+    <message>
+        <source>The service does not start on %1</source>
+        <translation>Der Dienst startet auf %1 nicht</translation>
+    </message>
+    <message>
+        <source>Open cluster</source>
+        <translation>Cluster öffnen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 are not ready</source>
+        <comment>%1 is not ready</comment>
+        <translation>
+            <numerusform>%1 ist nicht bereit</numerusform>
+            <numerusform>%1 sind nicht bereit</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 are offline (planned)</source>
+        <comment>%1 is offline (planned)</comment>
+        <translation>
+            <numerusform>%1 ist außer Betrieb (geplant)</numerusform>
+            <numerusform>%1 sind außer Betrieb (geplant)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The fault tolerance is unknown</source>
+        <translation>Die Ausfalltoleranz ist unbekannt</translation>
+    </message>
+    <message>
+        <source>A run is working on %1. Keep the other nodes in service</source>
+        <translation>Ein Lauf arbeitet an %1. Lassen Sie die anderen Knoten in Betrieb</translation>
+    </message>
+    <message numerus="yes">
+        <source>Survives %n failures</source>
+        <comment>Survives %n failure</comment>
+        <translation>
+            <numerusform>Übersteht %n Ausfall</numerusform>
+            <numerusform>Übersteht %n Ausfälle</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is unknown whether users are served</source>
+        <translation>Es ist unbekannt, ob Benutzer bedient werden</translation>
+    </message>
+    <message>
+        <source>Users are served</source>
+        <translation>Benutzer werden bedient</translation>
+    </message>
+    <message>
+        <source>The cluster is up</source>
+        <translation>Der Cluster läuft</translation>
+    </message>
+    <message>
+        <source>Roll back, unless you have fixed the cause.</source>
+        <translation>Kehren Sie zur vorherigen Version zurück, sofern Sie die Ursache nicht behoben haben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 have an outage</source>
+        <comment>%1 has an outage</comment>
+        <translation>
+            <numerusform>%1 ist ausgefallen</numerusform>
+            <numerusform>%1 sind ausgefallen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 appear to be down</source>
+        <comment>%1 appears to be down</comment>
+        <translation>
+            <numerusform>%1 ist offenbar ausgefallen</numerusform>
+            <numerusform>%1 sind offenbar ausgefallen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 are up, but at risk</source>
+        <comment>%1 is up, but at risk</comment>
+        <translation>
+            <numerusform>%1 läuft, ist aber gefährdet</numerusform>
+            <numerusform>%1 laufen, sind aber gefährdet</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All clusters are up</source>
+        <translation>Alle Cluster laufen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other clusters are healthy</source>
+        <comment>%n other cluster is healthy</comment>
+        <translation>
+            <numerusform>%n weiterer Cluster ist in Ordnung</numerusform>
+            <numerusform>%n weitere Cluster sind in Ordnung</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Usage peaked at %1 of %n on %2</source>
+        <comment>Usage peaked at %1 of %n on %2</comment>
+        <translation>
+            <numerusform>Die Nutzung war am %2 mit %1 von %n am höchsten</numerusform>
+            <numerusform>Die Nutzung war am %2 mit %1 von %n am höchsten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n operating system updates</source>
+        <comment>%n operating system update</comment>
+        <translation>
+            <numerusform>%n Betriebssystem-Update</numerusform>
+            <numerusform>%n Betriebssystem-Updates</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The hosts&apos; updates have not been read yet.</source>
+        <translation>Die Updates der Hosts wurden noch nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>No upgrade or update is available for all hosts</source>
+        <translation>Es gibt kein Upgrade oder Update, das für alle Hosts verfügbar ist</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n packages</source>
+        <comment>%n package</comment>
+        <translation>
+            <numerusform>%n Paket</numerusform>
+            <numerusform>%n Pakete</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more checks did not pass</source>
+        <comment>%n more check did not pass</comment>
+        <translation>
+            <numerusform>%n weitere Prüfung wurde nicht bestanden</numerusform>
+            <numerusform>%n weitere Prüfungen wurden nicht bestanden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cause: %1</source>
+        <translation>Ursache: %1</translation>
+    </message>
+    <message>
+        <source>Order: %1</source>
+        <translation>Reihenfolge: %1</translation>
+    </message>
+    <message>
+        <source>Users: %1</source>
+        <translation>Benutzer: %1</translation>
+    </message>
+    <message>
+        <source>If it fails: %1</source>
+        <translation>Bei einem Fehler: %1</translation>
+    </message>
+    <message>
+        <source>Serving requests</source>
+        <translation>Bedient Anfragen</translation>
+    </message>
+    <message>
+        <source>Accepting queries</source>
+        <translation>Nimmt Abfragen an</translation>
+    </message>
+    <message>
+        <source>Answering requests on {nodes}</source>
+        <translation>Beantwortet Anfragen auf {nodes}</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitverlauf</translation>
+    </message>
+    <message>
+        <source>Accepting writes on {nodes}</source>
+        <translation>Nimmt Schreibzugriffe auf {nodes} an</translation>
+    </message>
+    <message>
+        <source>Serving reads as a standby cluster</source>
+        <translation>Bedient Lesezugriffe als Standby-Cluster</translation>
+    </message>
+    <message>
+        <source>%1 from version %2 to %3</source>
+        <translation>%1: von Version %2 auf %3</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -27052,6 +27296,17 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::ActionBar</name>
+    <message>
+        <source>Actions</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
     </message>
 </context>
 <context>
@@ -27702,10 +27957,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
-    <name>quorate::ui::ChecksPage</name>
+    <name>quorate::ui::CheckList</name>
     <message>
-        <source>Run checks again</source>
-        <translation>Erneut prüfen</translation>
+        <source>Override this check on all nodes (recorded in the report)</source>
+        <translation>Diese Prüfung auf allen Knoten übergehen (wird im Bericht vermerkt)</translation>
     </message>
     <message>
         <source>Checks</source>
@@ -27718,22 +27973,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>The checks use the current status of every node.</source>
         <translation>Die Prüfungen verwenden den aktuellen Status aller Knoten.</translation>
-    </message>
-    <message>
-        <source>Show first problem</source>
-        <translation>Erstes Problem anzeigen</translation>
-    </message>
-    <message>
-        <source>Show first warning</source>
-        <translation>Erste Warnung anzeigen</translation>
-    </message>
-    <message>
-        <source>Checking every node…</source>
-        <translation>Alle Knoten werden geprüft…</translation>
-    </message>
-    <message>
-        <source>Override this check on all nodes (recorded in the report)</source>
-        <translation>Diese Prüfung auf allen Knoten übergehen (wird im Bericht vermerkt)</translation>
     </message>
 </context>
 <context>
@@ -28097,6 +28336,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Save</source>
         <translation>Speichern</translation>
     </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Connected to %1. Do you want to connect what else runs on %2?</source>
+        <translation>Mit %1 verbunden. Möchten Sie auch die anderen Systeme auf %2 verbinden?</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::EnvironmentMenu</name>
@@ -28453,6 +28700,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>No page contains &quot;%1&quot;. The guide is in English.</source>
         <translation>Keine Seite enthält „%1“. Das Handbuch ist auf Englisch; suchen Sie nach dem englischen Begriff.</translation>
     </message>
+    <message>
+        <source>This is not part of the guide: %1</source>
+        <translation>Dies ist nicht Teil des Handbuchs: %1</translation>
+    </message>
 </context>
 <context>
     <name>quorate::ui::GuidedStep</name>
@@ -28499,10 +28750,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
 <context>
     <name>quorate::ui::HomePage</name>
     <message>
-        <source>Needs attention</source>
-        <translation>Handlungsbedarf</translation>
-    </message>
-    <message>
         <source>All clusters</source>
         <translation>Alle Cluster</translation>
     </message>
@@ -28533,6 +28780,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>No such events have been recorded.</source>
         <translation>Es wurden keine solchen Ereignisse aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>Timeline and filter</source>
+        <translation>Zeitleiste und Filter</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Seit %1</translation>
+    </message>
+    <message>
+        <source>Detected %1</source>
+        <translation>Erkannt: %1</translation>
     </message>
 </context>
 <context>
@@ -28620,6 +28879,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Unchanged</source>
         <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
     </message>
 </context>
 <context>
@@ -28831,6 +29094,25 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Select…</source>
         <translation>Auswählen…</translation>
+    </message>
+</context>
+<context>
+    <name>quorate::ui::IncidentCard</name>
+    <message>
+        <source>Power on %1</source>
+        <translation>%1 einschalten</translation>
+    </message>
+    <message>
+        <source>Replace a member…</source>
+        <translation>Mitglied ersetzen…</translation>
+    </message>
+    <message>
+        <source>Show the log of %1</source>
+        <translation>Protokoll von %1 anzeigen</translation>
+    </message>
+    <message>
+        <source>Show nodes</source>
+        <translation>Knoten anzeigen</translation>
     </message>
 </context>
 <context>
@@ -29087,10 +29369,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
 <context>
     <name>quorate::ui::MembersPage</name>
     <message>
-        <source>Leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
         <source>Voter</source>
         <translation>Stimmberechtigt</translation>
     </message>
@@ -29281,6 +29559,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Checking %1…</source>
         <translation>%1 wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Mitglied</translation>
     </message>
 </context>
 <context>
@@ -29607,10 +29889,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Etwa %1</translation>
     </message>
     <message>
-        <source>Methods for this system</source>
-        <translation>Verfahren für dieses System</translation>
-    </message>
-    <message>
         <source>No procedure is available for this system.</source>
         <translation>Für dieses System ist kein Verfahren verfügbar.</translation>
     </message>
@@ -29682,24 +29960,13 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Nodes</source>
         <translation>Knoten</translation>
     </message>
-</context>
-<context>
-    <name>quorate::ui::NeedList</name>
     <message>
-        <source>since %1</source>
-        <translation>seit %1</translation>
+        <source>All methods</source>
+        <translation>Alle Methoden</translation>
     </message>
     <message>
-        <source>since %1 (%2)</source>
-        <translation>seit %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Needs attention</source>
-        <translation>Handlungsbedarf</translation>
-    </message>
-    <message>
-        <source>detected %1</source>
-        <translation>erkannt: %1</translation>
+        <source>Choose a method</source>
+        <translation>Methode wählen</translation>
     </message>
 </context>
 <context>
@@ -30035,6 +30302,57 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
+    <name>quorate::ui::OffersCard</name>
+    <message>
+        <source>A newer series. Read its release notes first.</source>
+        <translation>Eine neuere Versionsreihe. Lesen Sie zuerst die Versionshinweise.</translation>
+    </message>
+    <message>
+        <source>security</source>
+        <translation>Sicherheit</translation>
+    </message>
+    <message>
+        <source>Upgrade…</source>
+        <translation>Upgrade…</translation>
+    </message>
+    <message>
+        <source>Patch…</source>
+        <translation>Patchen…</translation>
+    </message>
+    <message>
+        <source>%1 security</source>
+        <translation>Sicherheit: %1</translation>
+    </message>
+    <message>
+        <source>Packages</source>
+        <translation>Pakete</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Refreshing the package indexes…</source>
+        <translation>Die Paketindizes werden aktualisiert…</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>A practice package, made on this computer.</source>
+        <translation>Ein Übungspaket, das auf diesem Computer erstellt wird.</translation>
+    </message>
+    <message>
+        <source>Available from the hosts&apos; repositories</source>
+        <translation>In den Paketquellen der Hosts verfügbar</translation>
+    </message>
+    <message>
+        <source>Available</source>
+        <translation>Verfügbar</translation>
+    </message>
+</context>
+<context>
     <name>quorate::ui::OtherRunPage</name>
     <message>
         <source>Take over…</source>
@@ -30084,22 +30402,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Quorate kontaktiert die Knoten aus der Clusterdatei.</translation>
     </message>
     <message>
-        <source>Quorum</source>
-        <translation>Quorum</translation>
-    </message>
-    <message>
-        <source>Voters ready</source>
-        <translation>Verfügbare Stimmen</translation>
-    </message>
-    <message>
-        <source>Needs attention</source>
-        <translation>Handlungsbedarf</translation>
-    </message>
-    <message>
-        <source>Current work</source>
-        <translation>Laufende Vorgänge</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>Ereignisse</translation>
     </message>
@@ -30114,22 +30416,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Nodes ready</source>
         <translation>Betriebsbereite Knoten</translation>
-    </message>
-    <message>
-        <source>quorum needs %1</source>
-        <translation>Quorum erfordert %1</translation>
-    </message>
-    <message>
-        <source>%1 needed</source>
-        <translation>%1 nötig</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;Version&lt;/b&gt;&amp;nbsp; %1</source>
-        <translation>&lt;b&gt;Version&lt;/b&gt;&amp;nbsp; %1</translation>
-    </message>
-    <message>
-        <source>Unknown until the nodes respond.</source>
-        <translation>Unbekannt, bis die Knoten antworten.</translation>
     </message>
     <message>
         <source>Run</source>
@@ -30148,20 +30434,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Status</translation>
     </message>
     <message>
-        <source>Idle</source>
-        <translation>Keine Vorgänge</translation>
-    </message>
-    <message>
-        <source>Pending cleanup</source>
-        <translation>Aufräumaufgaben</translation>
-    </message>
-    <message>
         <source>Maintenance lease</source>
         <translation>Wartungssperre</translation>
-    </message>
-    <message>
-        <source>No problems found on the nodes. This list does not cover services.</source>
-        <translation>Auf den Knoten wurden keine Probleme gefunden. Dienste sind in dieser Liste nicht enthalten.</translation>
     </message>
     <message>
         <source>Change</source>
@@ -30184,12 +30458,36 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Die Knoten vertrauen unterschiedlichen Zertifikaten</translation>
     </message>
     <message>
-        <source>No problems found on the nodes. This list does not cover services or products.</source>
-        <translation>Auf den Knoten wurden keine Probleme gefunden. Dienste und Produkte sind in dieser Liste nicht berücksichtigt.</translation>
-    </message>
-    <message>
         <source>Next run</source>
         <translation>Nächster Lauf</translation>
+    </message>
+    <message>
+        <source>Rules and details</source>
+        <translation>Regeln und Details</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Dienste</translation>
+    </message>
+    <message>
+        <source>Services and products</source>
+        <translation>Dienste und Produkte</translation>
+    </message>
+    <message>
+        <source>All findings (%1)</source>
+        <translation>Alle Befunde (%1)</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Not checked here</source>
+        <translation>Hier nicht geprüft</translation>
     </message>
 </context>
 <context>
@@ -30346,53 +30644,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
-    <name>quorate::ui::PhaseBoard</name>
-    <message>
-        <source>Check</source>
-        <translation>Prüfung</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>Evakuieren</translation>
-    </message>
-    <message>
-        <source>Install</source>
-        <translation>Installieren</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>Neustart</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>Verifizieren</translation>
-    </message>
-    <message>
-        <source>Final steps</source>
-        <translation>Abschluss</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Nicht gestartet</translation>
-    </message>
-    <message>
-        <source>Incomplete</source>
-        <translation>Unvollständig</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>Gestoppt</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Step %1 of %2</source>
-        <translation>Schritt %1 von %2</translation>
-    </message>
-</context>
-<context>
     <name>quorate::ui::PlainDialog</name>
     <message>
         <source>Select all</source>
@@ -30416,50 +30667,42 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </message>
 </context>
 <context>
-    <name>quorate::ui::PlanPage</name>
+    <name>quorate::ui::PlanDetails</name>
     <message>
-        <source>This plan downgrades to %1.</source>
-        <translation>Dieser Plan führt ein Downgrade auf %1 durch.</translation>
+        <source>Simulation</source>
+        <translation>Simulation</translation>
     </message>
     <message>
-        <source>This plan upgrades to %1.</source>
-        <translation>Dieser Plan führt ein Upgrade auf %1 durch.</translation>
+        <source>Backup folder</source>
+        <translation>Sicherungsordner</translation>
     </message>
     <message>
-        <source>The estimated duration is %1.</source>
-        <translation>Die geschätzte Dauer beträgt %1.</translation>
+        <source>Plan hash</source>
+        <translation>Plan-Hash</translation>
     </message>
     <message>
-        <source>The estimated duration is %1, based on earlier runs on this cluster.</source>
-        <translation>Die geschätzte Dauer beträgt %1, basierend auf früheren Läufen auf diesem Cluster.</translation>
+        <source>Definition hash</source>
+        <translation>Definitions-Hash</translation>
     </message>
     <message>
-        <source>It includes a planned outage.</source>
-        <translation>Er enthält eine geplante Ausfallzeit.</translation>
+        <source>Note</source>
+        <translation>Hinweis</translation>
     </message>
     <message>
-        <source>The earliest start is %1.</source>
-        <translation>Frühester Beginn ist %1.</translation>
+        <source>Updates to install</source>
+        <translation>Zu installierende Updates</translation>
     </message>
     <message>
-        <source>The latest end is %1.</source>
-        <translation>Spätestes Ende ist %1.</translation>
+        <source>Checks</source>
+        <translation>Prüfungen</translation>
     </message>
     <message>
-        <source>Forecast</source>
-        <translation>Prognose</translation>
+        <source>Simulation and notes</source>
+        <translation>Simulation und Hinweise</translation>
     </message>
     <message>
         <source>Plan steps</source>
         <translation>Schritte des Plans</translation>
-    </message>
-    <message>
-        <source>No plan has been created.</source>
-        <translation>Es wurde noch kein Plan erstellt.</translation>
-    </message>
-    <message>
-        <source>The plan is based on the current status of the nodes.</source>
-        <translation>Der Plan beruht auf dem aktuellen Status der Knoten.</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -30469,13 +30712,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>Select a step to see only its commands</source>
         <translation>Wählen Sie einen Schritt aus, um nur dessen Befehle anzuzeigen</translation>
     </message>
+</context>
+<context>
+    <name>quorate::ui::PlanPage</name>
     <message>
-        <source>Before you start</source>
-        <translation>Vor dem Start</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>Zusammenfassung</translation>
+        <source>No plan has been created.</source>
+        <translation>Es wurde noch kein Plan erstellt.</translation>
     </message>
     <message>
         <source>Save plan…</source>
@@ -30494,36 +30736,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Reihenfolge</translation>
     </message>
     <message>
-        <source>User impact</source>
-        <translation>Auswirkung auf Benutzer</translation>
-    </message>
-    <message>
         <source>Plan hash</source>
         <translation>Plan-Hash</translation>
-    </message>
-    <message>
-        <source>Definition hash</source>
-        <translation>Definitions-Hash</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>Hinweis</translation>
-    </message>
-    <message>
-        <source>Simulating the plan with injected faults…</source>
-        <translation>Plan wird mit simulierten Störungen getestet…</translation>
-    </message>
-    <message>
-        <source>Users will be disconnected during this run. Type &lt;b&gt;%1&lt;/b&gt; to confirm.</source>
-        <translation>Während dieses Laufs werden Benutzer getrennt. Geben Sie zur Bestätigung &lt;b&gt;%1&lt;/b&gt; ein.</translation>
-    </message>
-    <message>
-        <source>Type %1 to confirm</source>
-        <translation>Geben Sie zur Bestätigung %1 ein</translation>
-    </message>
-    <message>
-        <source>This plan rolls back to %1.</source>
-        <translation>Dieser Plan rollt auf %1 zurück.</translation>
     </message>
     <message>
         <source>Pause before the point of no return</source>
@@ -30542,20 +30756,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>nein</translation>
     </message>
     <message>
-        <source>Updates to install</source>
-        <translation>Zu installierende Updates</translation>
-    </message>
-    <message>
         <source>Options</source>
         <translation>Optionen</translation>
     </message>
     <message>
         <source>Ticket</source>
         <translation>Ticket</translation>
-    </message>
-    <message>
-        <source>Optional</source>
-        <translation>Optional</translation>
     </message>
     <message>
         <source>Save change request…</source>
@@ -30590,8 +30796,68 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>In der Zeitzone dieses Computers. Der Hash des Plans bleibt gleich</translation>
     </message>
     <message>
-        <source>Backup folder</source>
-        <translation>Sicherungsordner</translation>
+        <source>Checks</source>
+        <translation>Prüfungen</translation>
+    </message>
+    <message>
+        <source>Checking every node…</source>
+        <translation>Alle Knoten werden geprüft…</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>If it fails</source>
+        <translation>Bei einem Fehler</translation>
+    </message>
+    <message>
+        <source>Risk</source>
+        <translation>Risiko</translation>
+    </message>
+    <message>
+        <source>Earliest start</source>
+        <translation>Frühester Beginn</translation>
+    </message>
+    <message>
+        <source>Latest end</source>
+        <translation>Spätestes Ende</translation>
+    </message>
+    <message>
+        <source>Ticket (optional)</source>
+        <translation>Ticket (optional)</translation>
+    </message>
+    <message>
+        <source>Run checks again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>Options and schedule…</source>
+        <translation>Optionen und Zeitplan…</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>This check did not pass: %1</source>
+        <translation>Diese Prüfung wurde nicht bestanden: %1</translation>
+    </message>
+    <message>
+        <source>Show all checks</source>
+        <translation>Alle Prüfungen anzeigen</translation>
+    </message>
+    <message>
+        <source>This cannot be planned</source>
+        <translation>Dies lässt sich nicht planen</translation>
+    </message>
+    <message>
+        <source>Creating the plan…</source>
+        <translation>Der Plan wird erstellt…</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Verfahren</translation>
     </message>
 </context>
 <context>
@@ -30766,6 +31032,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Starting a practice cluster with three nodes and a spare. This takes a few seconds.</source>
         <translation>Ein Übungscluster mit drei Knoten und einem Reserveknoten wird gestartet. Das dauert einige Sekunden.</translation>
+    </message>
+    <message>
+        <source>New practice cluster of &amp;MSS appliances</source>
+        <translation>Neuer Übungscluster aus &amp;MSS-Appliances</translation>
     </message>
 </context>
 <context>
@@ -30988,33 +31258,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-</context>
-<context>
-    <name>quorate::ui::IncidentCard</name>
-    <message>
-        <source>What to do</source>
-        <translation>Maßnahmen</translation>
-    </message>
-    <message>
-        <source>Choose a backup</source>
-        <translation>Sicherung auswählen</translation>
-    </message>
-    <message>
-        <source>Plan…</source>
-        <translation>Planen…</translation>
-    </message>
-    <message>
-        <source>Other options</source>
-        <translation>Weitere Möglichkeiten</translation>
-    </message>
-    <message>
-        <source>Run…</source>
-        <translation>Ausführen…</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Ausführen</translation>
     </message>
 </context>
 <context>
@@ -31241,20 +31484,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Stellen Sie sicher, dass %1 wieder in Betrieb geht.</translation>
     </message>
     <message>
-        <source>No cleanup is needed. Save the report for your records.</source>
-        <translation>Es muss nichts aufgeräumt werden. Speichern Sie den Bericht für Ihre Unterlagen.</translation>
-    </message>
-    <message>
-        <source>Step %1 of %2: %3</source>
-        <translation>Schritt %1 von %2: %3</translation>
-    </message>
-    <message>
         <source>Save report…</source>
         <translation>Bericht speichern…</translation>
-    </message>
-    <message>
-        <source>All runs</source>
-        <translation>Alle Läufe</translation>
     </message>
     <message>
         <source>Cleanup tasks</source>
@@ -31269,28 +31500,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Bestätigen Sie, dass Sie die offenen Aufräumaufgaben manuell erledigt haben</translation>
     </message>
     <message>
-        <source>Next steps</source>
-        <translation>Nächste Schritte</translation>
-    </message>
-    <message>
-        <source>Started %1 by %2</source>
-        <translation>Start %1 durch %2</translation>
-    </message>
-    <message>
         <source>Ended %1</source>
         <translation>Ende %1</translation>
-    </message>
-    <message>
-        <source>Estimated end %1</source>
-        <translation>Voraussichtliches Ende %1</translation>
-    </message>
-    <message>
-        <source>Maintenance window until %1</source>
-        <translation>Wartungsfenster bis %1</translation>
-    </message>
-    <message>
-        <source>Run %1</source>
-        <translation>Lauf %1</translation>
     </message>
     <message>
         <source>End and plan again…</source>
@@ -31317,20 +31528,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Danach wird ein neuer Plan mit denselben Optionen geöffnet. Installiert wird erst, wenn Sie ihn starten.</translation>
     </message>
     <message>
-        <source>The run starts when the maintenance window opens at %1. Keep Quorate running until then.</source>
-        <translation>Der Lauf startet mit dem Beginn des Wartungsfensters (%1). Lassen Sie Quorate bis dahin geöffnet.</translation>
-    </message>
-    <message>
         <source>Planned outage</source>
         <translation>Geplante Ausfallzeit</translation>
-    </message>
-    <message>
-        <source>Working on %1</source>
-        <translation>%1 wird bearbeitet</translation>
-    </message>
-    <message>
-        <source>Current step</source>
-        <translation>Aktueller Schritt</translation>
     </message>
     <message>
         <source>Mark cleanup as completed?</source>
@@ -31361,22 +31560,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Ordner für den Bericht auswählen</translation>
     </message>
     <message>
-        <source>No cleanup is needed. If any work remains, plan again.</source>
-        <translation>Es ist nichts aufzuräumen. Falls noch Arbeit aussteht, planen Sie neu.</translation>
-    </message>
-    <message>
-        <source>Stopped on %1</source>
-        <translation>Angehalten bei %1</translation>
-    </message>
-    <message>
-        <source>Reverted at %1</source>
-        <translation>Zurückgenommen um %1</translation>
-    </message>
-    <message>
-        <source>A newer run is in progress. To open it, click All runs.</source>
-        <translation>Ein neuerer Lauf ist aktiv. Sie finden ihn unter „Alle Läufe“.</translation>
-    </message>
-    <message>
         <source>Roll back…</source>
         <translation>Rollback…</translation>
     </message>
@@ -31385,28 +31568,88 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Zeigt den Plan für die Rückkehr zur früheren Version. Bis Sie ihn starten, wird nichts geändert</translation>
     </message>
     <message>
-        <source>Host checks</source>
-        <translation>Hostprüfungen</translation>
-    </message>
-    <message>
-        <source>Roll back: Shows a plan that returns the changed nodes to the former version.</source>
-        <translation>Rollback: Zeigt einen Plan, der die geänderten Knoten auf die frühere Version zurückrollt.</translation>
-    </message>
-    <message>
         <source>Hand over…</source>
         <translation>Übergeben…</translation>
     </message>
     <message>
-        <source>Requested by %1</source>
-        <translation>Angefordert von %1</translation>
-    </message>
-    <message>
-        <source>The new run does the remaining work and any cleanup. To follow it, click All runs.</source>
-        <translation>Der neue Lauf erledigt die restliche Arbeit und räumt auf. Um ihn zu verfolgen, klicken Sie auf „Alle Läufe“.</translation>
-    </message>
-    <message>
         <source>The cluster is not locked until the start. Quorate then repeats the checks, and does not start if it finds a new problem.</source>
         <translation>Der Cluster wird erst beim Start gesperrt. Quorate wiederholt dann die Prüfungen und startet nicht, wenn es ein neues Problem findet.</translation>
+    </message>
+    <message>
+        <source>Updates and all runs</source>
+        <translation>Updates und alle Läufe</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Resolved at %1</source>
+        <translation>Erledigt um %1</translation>
+    </message>
+    <message>
+        <source>The new run does the remaining work and any cleanup.</source>
+        <translation>Der neue Lauf erledigt die restliche Arbeit und das Aufräumen.</translation>
+    </message>
+    <message>
+        <source>A newer run is in progress.</source>
+        <translation>Ein neuerer Lauf ist aktiv.</translation>
+    </message>
+    <message>
+        <source>No cleanup is needed.</source>
+        <translation>Es ist nichts aufzuräumen.</translation>
+    </message>
+    <message>
+        <source>If any work remains, plan again.</source>
+        <translation>Planen Sie neu, falls noch Arbeit aussteht.</translation>
+    </message>
+    <message>
+        <source>%1: node %2 of %3</source>
+        <translation>%1: Knoten %2 von %3</translation>
+    </message>
+    <message>
+        <source>About %1 left</source>
+        <translation>Noch etwa %1</translation>
+    </message>
+    <message>
+        <source>The run is waiting</source>
+        <translation>Der Lauf wartet</translation>
+    </message>
+    <message>
+        <source>The run starts when the maintenance window opens at %1</source>
+        <translation>Der Lauf beginnt, wenn sich das Wartungsfenster öffnet: %1</translation>
+    </message>
+    <message>
+        <source>Keep Quorate running until then.</source>
+        <translation>Lassen Sie Quorate bis dahin laufen.</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Lauf</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>Latest end</source>
+        <translation>Spätestes Ende</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Gestoppt</translation>
+    </message>
+    <message>
+        <source>Rollback</source>
+        <translation>Rollback</translation>
+    </message>
+    <message>
+        <source>Take-over</source>
+        <translation>Übernahme</translation>
+    </message>
+    <message>
+        <source>Cleanup</source>
+        <translation>Aufräumen</translation>
     </message>
 </context>
 <context>
@@ -31416,20 +31659,32 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Fortschritt</translation>
     </message>
     <message>
-        <source>Phases</source>
-        <translation>Phasen</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>Zeitverlauf</translation>
     </message>
     <message>
-        <source>Show all steps</source>
-        <translation>Alle Schritte anzeigen</translation>
-    </message>
-    <message>
         <source>Steps</source>
         <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>What a client sees</source>
+        <translation>Was ein Client sieht</translation>
+    </message>
+    <message>
+        <source>Steps and output</source>
+        <translation>Schritte und Ausgabe</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Phase</source>
+        <translation>Phase</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
     </message>
 </context>
 <context>
@@ -31780,10 +32035,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Versionen und Pakete</translation>
     </message>
     <message>
-        <source>Upgrade…</source>
-        <translation>Upgrade…</translation>
-    </message>
-    <message>
         <source>Runs</source>
         <translation>Läufe</translation>
     </message>
@@ -31816,24 +32067,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <translation>Läufe auf %1</translation>
     </message>
     <message>
-        <source>Versions</source>
-        <translation>Versionen</translation>
-    </message>
-    <message>
         <source>Maintain nodes…</source>
         <translation>Knotenwartung…</translation>
-    </message>
-    <message>
-        <source>No runs yet.</source>
-        <translation>Noch keine Läufe.</translation>
-    </message>
-    <message>
-        <source>Click Upgrade… to plan one.</source>
-        <translation>Klicken Sie auf „Upgrade…“, um einen Lauf zu planen.</translation>
-    </message>
-    <message>
-        <source>Click Maintain nodes… to plan one.</source>
-        <translation>Klicken Sie auf „Knotenwartung…“, um einen Lauf zu planen.</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -31866,6 +32101,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Checking every node…</source>
         <translation>Alle Knoten werden geprüft…</translation>
+    </message>
+    <message>
+        <source>Upgrade from a file…</source>
+        <translation>Upgrade aus einer Datei…</translation>
+    </message>
+    <message>
+        <source>Restart and other procedures…</source>
+        <translation>Neustart und weitere Prozeduren…</translation>
     </message>
 </context>
 <context>
@@ -32291,10 +32534,6 @@ SHA-256 %4</translation>
         <translation>Akzeptieren Sie alle Warnungen, um fortzufahren.</translation>
     </message>
     <message>
-        <source>Type %1 to confirm that users will be disconnected.</source>
-        <translation>Geben Sie %1 ein, um zu bestätigen, dass Benutzer getrennt werden.</translation>
-    </message>
-    <message>
         <source>Stage the package on every node to continue.</source>
         <translation>Stellen Sie das Paket auf allen Knoten bereit, um fortzufahren.</translation>
     </message>
@@ -32339,10 +32578,6 @@ SHA-256 %4</translation>
     <message>
         <source>Method</source>
         <translation>Verfahren</translation>
-    </message>
-    <message>
-        <source>Checks</source>
-        <translation>Prüfungen</translation>
     </message>
     <message>
         <source>Plan</source>
@@ -32398,12 +32633,20 @@ SHA-256 %4</translation>
         <translation>Neu verbinden…</translation>
     </message>
     <message>
-        <source>Start rollback</source>
-        <translation>Rollback starten</translation>
-    </message>
-    <message>
         <source>Schedule for %1</source>
         <translation>Für %1 einplanen</translation>
+    </message>
+    <message>
+        <source>Users will be disconnected. Type &lt;b&gt;%1&lt;/b&gt; to confirm</source>
+        <translation>Benutzer werden getrennt. Geben Sie zur Bestätigung &lt;b&gt;%1&lt;/b&gt; ein</translation>
+    </message>
+    <message>
+        <source>Type &lt;b&gt;%1&lt;/b&gt; to confirm</source>
+        <translation>Geben Sie zur Bestätigung &lt;b&gt;%1&lt;/b&gt; ein</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm</source>
+        <translation>Geben Sie zur Bestätigung %1 ein</translation>
     </message>
 </context>
 <context>

@@ -46,7 +46,7 @@ StopCause stopCauseOf(const RunView& view)
                            : Text::tr("The service does not start on %1"))
                           .arg(step->node->value);
     }
-    return {cause.title, hostOutput(visibleText(line.text)), {}, line.isOfHost};
+    return {cause.title, hostOutput(visibleText(line.text)), {}, line.isOfHost, line.isOfService};
 }
 
 } // namespace quorate::run

@@ -10,7 +10,8 @@ struct StopCause {
     Text title{};          ///< "The new version does not start on db-3"
     Text error{};          ///< the program's own line; may be empty
     Text detail{};         ///< what Quorate has observed; may be empty
-    bool isOfHost = false; ///< as in ErrorLine
+    bool isOfHost = false; ///< these two as in ErrorLine
+    bool isOfService = false;
     [[nodiscard]] Text text() const { return Text::join({title, detail, error}, ": "); }
 };
 

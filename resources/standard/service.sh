@@ -57,7 +57,12 @@ service_state() {
 # Prints the program's own error from its last start, which a usage text or stack trace may have pushed out of sight.
 service_error() (
   name=$(service_property Id "$@")
-  start=$(service_property InvocationID "$name")
+  unit_failed=d9b373ed55a64feb8242e02dbe79a49c # the ID of systemd's message
+  # In a restart loop, the present start may not have reached its error yet.
+  case $(service_property NRestarts "$name") in
+    [1-9]*) start=$(journalctl -q -n 1 -o export "UNIT=$name" "MESSAGE_ID=$unit_failed" | value_of INVOCATION_ID) ;;
+    *) start=$(service_property InvocationID "$name") ;;
+  esac
   [ -n "$start" ] || start=$(journalctl -q -n 1 -o export "UNIT=$name" | value_of INVOCATION_ID)
   # The journal cannot tell the unit of a process that has already ended.
   journalctl -q -b -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(service_property ExecMainPID "$name")" | awk '
@@ -65,7 +70,8 @@ service_error() (
     { line = tolower($0) }
     line ~ /^usage/ && last != "" { error = last; usage = 1; next }
     { last = $0; rank = line ~ /fatal|panic|emerg|\[alert/ ? 3 : $0 ~ /ERROR|Error:|"level":"error"/ ? 2 : line ~ /error|fail|invalid|unknown|denied|cannot/ }
-    rank > best { best = rank; error = $0 }
+    line ~ /address already in use|no space left/ { rank = 4 }
+    rank > best || rank == 1 && best == 1 { best = rank; error = $0 }
     END {
       if (error == "") error = last
       gsub(/"(level|ts|caller)":"?[^",]*"?,|,"stacktrace":.*"/, "", error)

@@ -21,7 +21,9 @@ fail_in_five_ways() { # system hosts package port, then a bad option with its un
   start_lab "$2" "$1"
   connect "$1"
   deb=$(next_revision_of "$3")
-  repack "$deb" "$deb" 'mkdir -p opt/extra; head -c 100000 /dev/zero >opt/extra/data; sed -i "1a sh -e /etc/fault || exit 1" DEBIAN/postinst'
+  repack "$deb" "$deb" 'mkdir -p opt/extra; head -c 100000 /dev/zero >opt/extra/data
+    [ -e DEBIAN/postinst ] || { echo "#!/bin/sh" >DEBIAN/postinst; chmod 755 DEBIAN/postinst; }
+    sed -i "1a sh -e /etc/fault || exit 1" DEBIAN/postinst'
   on_each "$hosts" 'touch /etc/fault; mkdir /opt/extra; mount -t tmpfs -o size=16k small /opt/extra'
 
   exits 1 with_stabilisation ctl upgrade --package "$deb" --sha256 "$(sha256 "$deb")" --yes
@@ -66,7 +68,7 @@ case_keepalived() {
 
 case_galera() {
   unit=mariadb
-  fail_in_five_ways galera 3 mariadb-server 3306 'printf "[mysqld]\nbogus=1\n" >/etc/mysql/conf.d/bogus.cnf' 'rm /etc/mysql/conf.d/bogus.cnf' bogus \
+  fail_in_five_ways galera 3 mariadb-server-core 3306 'printf "[mysqld]\nbogus=1\n" >/etc/mysql/conf.d/bogus.cnf' 'rm /etc/mysql/conf.d/bogus.cnf' bogus \
     "$(without_libc /usr/sbin/mariadbd)" 'libq\.so'
 }
 

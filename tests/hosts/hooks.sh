@@ -86,7 +86,7 @@ silenced() { on 3 'curl -fsS 127.0.0.1:9093/api/v2/silences' | jq -r '.[] | "\(.
 case_recipes() {
   start_lab 3 etcd
   lab install 1 socat
-  lab install 3 prometheus-alertmanager
+  lab install 3 prometheus-alertmanager socat
   on 3 'printf "global\n stats socket ipv4@*:9999 level admin\nlisten app\n bind :81\n server host-1 10.78.0.11:2379\n" >/etc/haproxy/haproxy.cfg
     echo ARGS=--cluster.listen-address= >/etc/default/prometheus-alertmanager
     systemctl restart haproxy prometheus-alertmanager'

@@ -23,7 +23,6 @@ std::vector<KeyValueItem> planNotes(const procedure::Plan& plan,
                                     const service::Admission& admission)
 {
     std::vector<KeyValueItem> items{
-        {PlanDetails::tr("Method"), plan.procedureTitle.translated()},
         {PlanDetails::tr("Simulation"),
          admission.simulation ? admission.simulation->sentence.translated() : QString()},
         {PlanDetails::tr("Backup folder"), QDir::toNativeSeparators(plan.backupFolder)},

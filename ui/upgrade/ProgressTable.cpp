@@ -128,7 +128,11 @@ std::vector<ProgressLine> progressLines(const run::RunView& view,
         LineSteps steps;
         for (std::size_t at = group.first; at < group.end; ++at) {
             const run::StepView& step = view.steps[at];
-            (group.isNamed || !step.node ? steps : byNode[*step.node]).push_back(&step);
+            // A final step for the whole cluster must not make the node that runs it look
+            // unfinished.
+            const bool isOfCluster =
+                !step.node || (step.phase == run::StepPhase::Finish && !step.startedAt);
+            (group.isNamed || isOfCluster ? steps : byNode[*step.node]).push_back(&step);
             if (step.node && std::ranges::count(nodes, *step.node) == 0) {
                 nodes.push_back(*step.node);
             }

@@ -138,8 +138,8 @@ StartPage::StartPage(const UiContext& context, QWidget* parent)
     m_table->setTable(m_model);
     wrapRows(*m_table);
     m_runsCard->add(m_table, 1);
-    column->addWidget(m_runsCard, 1);
-    column->addStretch();
+    column->addWidget(m_runsCard, 100);
+    column->addStretch(1);
     connect(m_table, &TableView::idActivated, this,
             [this](const QString& id) { Q_EMIT runChosen(RunId{id}); });
 }

@@ -244,7 +244,8 @@ bool isPlanConfirmed(Session& session, const procedure::Plan& plan)
     session.progress().show({});
     if (!session.arguments().json()) {
         const procedure::PlanSummary summary = procedure::summarise(plan);
-        printHead(summary.title);
+        printHead(
+            Text::join({summary.title, plan.installs() ? plan.procedureTitle : Text()}, " · "));
         print(Text::tr("Order: %1").arg(summary.order));
         print(Text::tr("Users: %1").arg(summary.users));
         print(Text::tr("If it fails: %1").arg(summary.ifItFails));

@@ -71,7 +71,7 @@ Text titleWithVersions(const Plan& plan, const Text& action)
     //: %1 is "Upgrade 3 nodes" or "Roll back 2 nodes".
     return sources.isEmpty() || plan.purpose == Purpose::Rollback
                ? Text::tr("%1 to version %2").arg(action, target)
-               : Text::tr("%1 from %2 to %3").arg(action, Text::list(sources), target);
+               : Text::tr("%1 from version %2 to %3").arg(action, Text::list(sources), target);
 }
 
 Text orderOfPlan(const Plan& plan, const std::optional<NodeId>& leader)

@@ -21,12 +21,14 @@ bool suspectsNewVersion(const run::RunView& view, const QString& code)
 {
     using enum run::StepPhase;
     const run::StepView* step = run::currentStep(view);
-    if (step == nullptr || !view.rollsBack.isEmpty() || run::stopCauseOf(view).isOfHost) {
+    const run::StopCause cause = run::stopCauseOf(view);
+    if (step == nullptr || !view.rollsBack.isEmpty() || cause.isOfHost) {
         return false;
     }
     return code == u"verification-failed"
            || (code == u"operation-failed"
-               && (step->phase == Install || step->phase == Restart || step->phase == Verify));
+               && (cause.isOfService || step->phase == Install || step->phase == Restart
+                   || step->phase == Verify));
 }
 
 } // namespace

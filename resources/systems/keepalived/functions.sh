@@ -97,6 +97,7 @@ vrrp_guard() (
 vrrp_start() (
   wait_seconds=60
   deadline=$(($(date +%s) + wait_seconds))
+  ! systemctl -q is-failed -- "$unit" || service_restart >/dev/null || true # the cause may have been fixed for a retry
   until fault=$(proxy_serves 2>&1); do
     ! systemctl -q is-active -- "$keepalived_unit" || systemctl stop -- "$keepalived_unit"
     [ -n "$(service_property Job)" ] || service_check ||

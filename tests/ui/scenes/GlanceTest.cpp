@@ -44,7 +44,7 @@ TEST_P(Glance, FitsALaptop)
     for (const QWidget* widget : page->findChildren<QWidget*>()) {
         if (const QString text = wordsOf(widget); widget->isVisibleTo(window) && !text.isEmpty()) {
             words += text.split(QRegularExpression(u"\\s+"_qs), Qt::SkipEmptyParts).size();
-            primaries += widget->property("kind") == u"primary"_qs ? 1 : 0;
+            primaries += widget->isEnabled() && widget->property("kind") == u"primary"_qs ? 1 : 0;
             EXPECT_TRUE(page->rect().contains(widget->mapTo(page, widget->rect().bottomRight())))
                 << text.toStdString();
         }

@@ -85,7 +85,7 @@ TEST_F(Home, ListsARunningChangeAsWork)
     EXPECT_EQ(work(), u"");
 }
 
-/// From the page of all clusters, with one click and the usual question.
+/// From the page of all clusters, with the usual question.
 TEST_F(Home, ANodeThatAnEndedRunLeftOutIsResumedFromThere)
 {
     auto view = fixtures::runPausedWrongVersion();
@@ -103,7 +103,9 @@ TEST_F(Home, ANodeThatAnEndedRunLeftOutIsResumedFromThere)
                                             {.name = QStringLiteral("node-3")}}),
         {fixtures::keysEmea()});
     dialogs.confirmAnswers = {true};
-    ASSERT_TRUE(press(("need-" + view.cluster.id.value.toStdString() + "/left/node-2").c_str()));
+    ASSERT_TRUE(
+        press("needsFold")
+        && press((view.cluster.id.value.toStdString() + "/left/node-2AttentionButton").c_str()));
     ASSERT_EQ(clusters->at(0).sent.size(), 1U);
     EXPECT_EQ(clusters->at(0).sent.front().first, view.nodeOut);
     EXPECT_EQ(clusters->at(0).sent.front().second, actName(act::Resume{}));

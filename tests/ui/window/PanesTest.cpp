@@ -186,10 +186,11 @@ TEST_F(Panes, TablesDropSpareColumnsInsteadOfScrollingSideways)
     window->showHome();
     expectFit("clusterTable");
     const QHeaderView* header = find<TableView>("clusterTable")->horizontalHeader();
-    EXPECT_GT(header->hiddenSectionCount(), 0);
+    constexpr int kUnused = 3; // Ready, and the empty Updates and Work
+    EXPECT_GT(header->hiddenSectionCount(), kUnused);
     window->resize(1600, 700);
     expectFit("clusterTable");
-    EXPECT_EQ(header->hiddenSectionCount(), 0);
+    EXPECT_EQ(header->hiddenSectionCount(), kUnused);
 }
 
 TEST_F(Panes, NoNodesAreCountedWhileConnecting)
@@ -347,8 +348,8 @@ TEST_F(Panes, EveryKnownPracticeClusterCanBeStartedAndStoppedFromTheMenu)
         }
     }
     EXPECT_EQ(texts.join(QLatin1Char('|')),
-              QStringLiteral(
-                  "&New practice cluster|Stop gateway-prod|Show members and spare nodes|Start off"))
+              QStringLiteral("&New practice cluster|New practice cluster of &MSS appliances|Stop "
+                             "gateway-prod|Show members and spare nodes|Start off"))
         << texts.join(QLatin1Char('|')).toStdString();
 }
 
