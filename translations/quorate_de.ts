@@ -1583,6 +1583,10 @@
         <source>Type %1 to confirm</source>
         <translation>Geben Sie zur Bestätigung %1 ein</translation>
     </message>
+    <message>
+        <source>down?</source>
+        <translation>ausgefallen?</translation>
+    </message>
 </context>
 <context>
     <name>Reading</name>
@@ -27188,6 +27192,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>%1 from version %2 to %3</source>
         <translation>%1: von Version %2 auf %3</translation>
     </message>
+    <message>
+        <source>The request was not sent, because this computer was suspended or overloaded</source>
+        <translation>Die Anfrage wurde nicht gesendet, weil dieser Computer im Ruhezustand oder überlastet war</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>
@@ -31650,6 +31658,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <message>
         <source>Cleanup</source>
         <translation>Aufräumen</translation>
+    </message>
+    <message>
+        <source>Slower than expected: %1 in this step</source>
+        <translation>Langsamer als erwartet: %1 in diesem Schritt</translation>
     </message>
 </context>
 <context>

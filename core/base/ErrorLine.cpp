@@ -24,6 +24,7 @@ ErrorLine errorLineIn(const QString& output)
         R"(^(?!debconf:).*(?i:No.space.left|quota.exceeded|Read-only.file|Cannot.allocate|Input/output.error|Address.already.in.use).*)");
     // Package managers end with a summary, long after the line that names the cause.
     static const std::array byRank{
+        linePattern(R"(^( |E: |dpkg).*No.space.left.*)"), // the service may have been down before
         reported, ofHost, linePattern(R"(^(?!debconf:).*is.not.installed.*)"),
         // A package's script says what is wrong just before the package manager reports its
         // failure.

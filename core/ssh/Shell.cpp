@@ -78,8 +78,14 @@ void Shell::sendNext()
         // What was decided before this computer slept must not be sent afterwards.
         if (next.stop.stop_requested() || next.madeAt < m_clock->awakeSince()) {
             const Resolver<Output> out = next.out;
+            Error error = cancelledError();
+            if (!next.stop.stop_requested()) {
+                error.message = Text::tr(
+                    "The request was not sent, because this computer was suspended or overloaded");
+                error.cure = Text::tr("Try again");
+            }
             m_queue.pop_front();
-            out.resolve(fail(cancelledError()));
+            out.resolve(fail(error));
             continue;
         }
         m_marker = newMarker();

@@ -129,6 +129,7 @@ etcd_check_own_peer() (
 
 # Open connections outlive a certificate or a firewall rule, so this makes new ones, with the files that a restart would read.
 etcd_check_peers() (
+  etcd_is_up || etcd_unanswered # a member that hangs in its start has no connection to lose
   urls=$(etcd_read_process && etcd_read_members && etcd_other_urls) || etcd_unanswered "etcd did not list its members."
   [ -n "$urls" ] || not_applicable
   etcd_read_disk

@@ -41,10 +41,18 @@ apt_run() (
 )
 
 # With --print-uris, this only resolves the dependencies. --simulate rejects some orders that dpkg can install.
-apt_files() {
-  apt_run "$@" --no-remove --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
-    -o Dir::Etc::sourceparts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
-}
+apt_files() (
+  links=''
+  trap '[ -z "$links" ] || rm -rf "$links"' EXIT
+  set -- "$@" --no-remove --allow-downgrades --allow-change-held-packages -o Dir::Etc::sourcelist=/dev/null \
+    -o Dir::Etc::sourceparts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install
+  for file in "$package_dir"/*.deb; do
+    # apt takes what follows a colon, such as that of an epoch, for an architecture. It then installs nothing, and succeeds.
+    case $file in *:*) links=${links:-$(mktemp -d)} && ln -s "$file" "$links/$#.deb" && file=$links/$#.deb || exit ;; esac
+    set -- "$@" "$file"
+  done
+  apt_run "$@"
+)
 
 # apt skips a file whose version is already installed, and its --reinstall fails on a package that is half configured.
 apt_install_files() (

@@ -66,6 +66,7 @@ service_error() (
   [ -n "$start" ] || start=$(journalctl -q -n 1 -o export "UNIT=$name" | value_of INVOCATION_ID)
   # The journal cannot tell the unit of a process that has already ended.
   journalctl -q -b -o cat -n 2000 "_SYSTEMD_INVOCATION_ID=$start" + "_PID=$(service_property ExecMainPID "$name")" | awk '
+    function field(key) { return match(error, "\"" key "\":\"([^\"\\\\]|\\\\.)*") ? substr(error, RSTART + length(key) + 4, RLENGTH - length(key) - 4) : "" }
     /^[ \t]|^$/ || usage { next }
     { line = tolower($0) }
     line ~ /^usage/ && last != "" { error = last; usage = 1; next }
@@ -74,6 +75,7 @@ service_error() (
     rank > best || rank == 1 && best == 1 { best = rank; error = $0 }
     END {
       if (error == "") error = last
+      if (field("msg") != "" && field("error") != "") { error = field("msg") ": " field("error"); gsub(/\\"/, "\"", error) }
       gsub(/"(level|ts|caller)":"?[^",]*"?,|,"stacktrace":.*"/, "", error)
       if (error != "") print "It reported: " substr(error, 1, 320)
     }'
@@ -164,7 +166,15 @@ service_runs_program() (
 # COMMAND… Some packages restart their service and some do not. Either way, it restarts once.
 service_restart_after() (
   before=$(service_property InvocationID)
-  "$@" || { status=$?; service_check || true; exit "$status"; }
+  "$@" || {
+    status=$?
+    # The service is the cause if it has failed or keeps restarting, but not if the package has only stopped it.
+    case $(service_property ActiveState):$(service_property NRestarts):$(service_property InvocationID) in
+      inactive:* | active:0:* | active:*:"$before") ;;
+      *) service_failure || true ;;
+    esac
+    exit "$status"
+  }
   [ "$(service_property NeedDaemonReload)" != yes ] || systemctl daemon-reload
   if [ "$(service_property InvocationID)" = "$before" ] || [ "$(service_property ActiveState)" = inactive ]; then
     service_restart

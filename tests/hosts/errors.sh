@@ -58,6 +58,10 @@ case_patroni() {
   unit=patroni
   fail_in_five_ways patroni 3 patroni 8008 'echo "log: {level: bogus}" >>/etc/patroni/config.yml' 'sed -i /bogus/d /etc/patroni/config.yml' bogus \
     'rm -rf /usr/lib/python3/dist-packages/psutil' psutil
+  note "the package's script fails while systemd is already starting the service again"
+  retry_with 'mkdir -p /etc/systemd/system/patroni.service.d; cd /etc/systemd/system/patroni.service.d
+    printf "[Service]\nExecStartPre=/bin/sh -c \"sleep 3; ls /plugin; sleep 1; exit 1\"\n" >slow.conf; systemctl daemon-reload; systemctl reset-failed'
+  expect_cause /plugin 'Roll back'
 }
 
 case_keepalived() {

@@ -104,9 +104,11 @@ void IncidentCard::showTrouble(service::ClusterService& cluster,
     const service::StatusPtr status = cluster.status();
     const TimePoint now = m_context.clock.now();
     const auto trouble = service::mainTrouble(*status, ways);
+    const NodeRecord* node = trouble ? status->snapshot->node(trouble->node) : nullptr;
+    const bool isAwaited =
+        node != nullptr && node->isInClusterFile() && !node->last && !node->error; // its first poll
     if (ways.empty()
-        && (!trouble || status->connection == service::ConnectionState::Connecting
-            || service::isExplainedByWork(cluster, m_context.runs, now))) {
+        && (!trouble || isAwaited || service::isExplainedByWork(cluster, m_context.runs, now))) {
         m_card->setContent({});
         return;
     }
@@ -119,7 +121,6 @@ void IncidentCard::showTrouble(service::ClusterService& cluster,
     } else if (!ways.empty() && way.cause.id != service::causes::kRunStopped) {
         actions.erase(actions.begin()); // the card says it all
     }
-    const NodeRecord* node = status->snapshot->node(shown.node);
     if (node != nullptr && status->practice && !node->isReachable()) {
         actions.push_back(linkAction(QLatin1String("power:on:") + node->id.value,
                                      tr("Power on %1").arg(node->name), Primary));

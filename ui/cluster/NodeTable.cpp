@@ -232,7 +232,7 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
         {.info = {.id = QStringLiteral("disk"),
                   .title = QObject::tr("Disk free"),
                   .numeric = true,
-                  .spare = 1},
+                  .spare = kOwnColumns},
          .text =
              [](const NodeRow& row) {
                  return row.diskFreeBytes ? bytesText(*row.diskFreeBytes) : QString();
@@ -346,6 +346,14 @@ void showNodes(NodeTableModel& model, service::ClusterService& cluster,
     const Components components = definition ? definition->components : Components();
     std::vector<NodeRow> rows = withLastKnown(nodeRows(*status, now), *status, timeline, now);
     QStringList titles;
+    const auto figureCount = [](const NodeRecord& node) {
+        return node.isReachable() ? node.last->self.figures.size() : 0;
+    };
+    // The node with the most figures gives their order, so that a failover moves no column.
+    if (const auto fullest = std::ranges::max_element(status->snapshot->nodes, {}, figureCount);
+        !rows.empty() && fullest->isReachable()) {
+        ownValues(*fullest, components, titles);
+    }
     for (size_t at = 0; at < rows.size(); ++at) {
         if (const NodeRecord& node = status->snapshot->nodes[at]; node.isReachable()) {
             rows[at].own = ownValues(node, components, titles);

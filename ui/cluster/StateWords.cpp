@@ -145,6 +145,9 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
                                                  : QObject::tr("rule broken");
     case quorum::ClusterState::Unknown: break;
     }
+    if (service::headlineOf(status).state == quorum::ClusterState::Lost) {
+        return QObject::tr("down?");
+    }
     if (status.nodesReachable > 0
         || std::ranges::any_of(status.snapshot->nodes, &NodeRecord::cannotBeAsked)) {
         return QObject::tr("unknown");

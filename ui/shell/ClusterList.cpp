@@ -205,9 +205,10 @@ void ClusterList::refreshItem(QListWidgetItem& item)
         overallState(status->assessment) == quorum::ClusterState::Quorate
         && (service::voterTakenBy(service::activeRunOf(m_context.runs, *status), *status)
             || !service::otherWorkWarning(*status).isEmpty());
-    const StateMark mark =
-        isInUse ? StateMark{Glyph::Triangle, Tone::Warn, markOf(status->assessment).word}
-                : markOf(status->assessment);
+    const service::Headline headline = service::headlineOf(*status);
+    const StateMark own =
+        markOf(service::Headline{headline.state, verdictWord(status->assessment)});
+    const StateMark mark = isInUse ? StateMark{Glyph::Triangle, Tone::Warn, own.word} : own;
     const auto needs = m_context.attention.needsOf(status->identity.id);
     const bool waits =
         std::ranges::find(needs, service::Need::Kind::Run, &service::Need::kind) != needs.end();
@@ -221,8 +222,8 @@ void ClusterList::refreshItem(QListWidgetItem& item)
     item.setData(kSideCaptionToneRole, static_cast<int>(waits ? Tone::Warn : Tone::Muted));
     item.setData(Qt::AccessibleTextRole,
                  QStringLiteral("%1, %2, %3").arg(item.text(), mark.word, caption));
-    item.setToolTip(QStringLiteral("%1\n%2").arg(
-        item.text(), visibleText(status->assessment.sentence.text().translated())));
+    item.setToolTip(
+        QStringLiteral("%1\n%2").arg(item.text(), visibleText(headline.text().translated())));
 }
 
 int ClusterList::activeRuns() const

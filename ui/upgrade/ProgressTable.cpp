@@ -73,7 +73,7 @@ Line::Bar barOfSteps(const LineSteps& steps, const run::RunView& view)
     for (const run::StepView* step : steps) {
         states.push_back(step->state);
         if (step->state == Running || step->state == Waiting) {
-            done += kUnderWay;
+            done += step->kind == procedure::StepKind::Act && step->attempts == 0 ? 0 : kUnderWay;
         } else if (step->state != Planned && step->state != Next) {
             ++done;
         }

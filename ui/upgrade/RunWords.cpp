@@ -88,6 +88,22 @@ Text ownErrorOfNode(const run::RunView& view, const service::ClusterStatus& stat
     return isNews ? voter->cited->text : Text();
 }
 
+/// The estimate means nothing once a step is overdue.
+QString timeLeftText(const run::RunView& view, TimePoint now)
+{
+    constexpr Millis kOverdueAfter = Seconds(30);
+    const run::StepView* step = run::currentStep(view);
+    if (step != nullptr && step->startedAt
+        && now - *step->startedAt > step->expected + std::max(step->expected / 2, kOverdueAfter)) {
+        return RunPage::tr("Slower than expected: %1 in this step")
+            .arg(durationText(std::chrono::floor<Seconds>(now - *step->startedAt)));
+    }
+    return view.expectedEnd > now ? RunPage::tr("About %1 left")
+                                        .arg(durationText(std::chrono::ceil<std::chrono::minutes>(
+                                            *view.expectedEnd - now)))
+                                  : QString();
+}
+
 } // namespace
 
 bool stoppedBecause(const run::RunView& view, const char* code)
@@ -131,10 +147,7 @@ QString runStateText(const run::RunView& view, TimePoint now)
     const run::StepView* step = run::currentStep(view);
     return dotted(
         {view.nodesDown.empty() ? QString() : RunPage::tr("Planned outage"),
-         view.expectedEnd > now ? RunPage::tr("About %1 left")
-                                      .arg(durationText(std::chrono::ceil<std::chrono::minutes>(
-                                          *view.expectedEnd - now)))
-                                : QString(),
+         timeLeftText(view, now),
          localTimes(Text::sentences(
                         {view.sentence, step != nullptr && !step->node ? step->heldUpBy : Text()})
                         .translated(),

@@ -149,13 +149,15 @@ void printStatus(Session& session, const service::ClusterStatus& status,
         printJson(object);
         return;
     }
-    const quorum::Sentence& sentence = status.assessment.sentence;
     const service::OtherRunPtr other = service::otherRunUnderWay(status);
     const service::RunViewPtr active = service::activeRunOf(session.services().runs(), status);
     const service::Headline headline = service::headlineOf(status, active);
     printHead(Text::sentences({headline.head}), Text::layout(" %1").arg(headline.rest));
     print(Text::join({status.identity.name, displayName(status.identity.system),
                       verdictWord(status.assessment),
+                      (status.assessment.rules.empty() ? Text::tr("%1 of %2 voters ready")
+                                                       : Text::tr("%1 of %2 nodes ready"))
+                          .arg(status.assessment.ready, status.assessment.voters),
                       status.practice ? Text::tr("practice cluster") : Text()},
                      " · "));
     const auto printNote = [](const Text& note) { print(Text::layout("  %1").arg(note)); };
@@ -167,12 +169,8 @@ void printStatus(Session& session, const service::ClusterStatus& status,
         printNote(Text::tr("%1 (run %2): %3")
                       .arg(run::shortTitle(active->title), active->id.value, active->sentence));
     }
-    if (headline.head != sentence.head
-        && status.assessment.state != quorum::ClusterState::Quorate) {
-        printNote(sentence.text());
-    }
     for (const Text& reason : status.assessment.reasons) {
-        if (reason != sentence.head) {
+        if (!headline.text().english().contains(reason.english())) {
             printNote(reason);
         }
     }

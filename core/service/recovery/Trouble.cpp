@@ -11,12 +11,15 @@ namespace quorate::service {
 namespace {
 
 /// Names all nodes that are out for the same reason as this one.
-Trouble troubleOfVoter(const quorum::Assessment& now, const quorum::VoterVerdict& voter)
+Trouble troubleOfVoter(const quorum::Assessment& now, const quorum::VoterVerdict& voter,
+                       const Cause& cause)
 {
     using enum quorum::VoterReason;
     QStringList names;
     for (const quorum::VoterVerdict& other : now.verdicts) {
-        if (other.reason == voter.reason) {
+        if (other.reason == voter.reason
+            && std::ranges::count(cause.nodes, other.node)
+                   == std::ranges::count(cause.nodes, voter.node)) {
             names.append(other.name);
         }
     }
@@ -51,7 +54,7 @@ std::optional<Trouble> mainTrouble(const ClusterStatus& status, const std::vecto
         });
     if (const auto* voter = status.assessment.verdictOf(first.node);
         voter != nullptr && first.id == quorum::kNotReady) {
-        return troubleOfVoter(status.assessment, *voter);
+        return troubleOfVoter(status.assessment, *voter, cause);
     }
     return Trouble{first.text,
                    {},

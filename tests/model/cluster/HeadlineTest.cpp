@@ -71,5 +71,16 @@ TEST(Headline, NeverPromisesMoreThanTheHostsShow)
     }
 }
 
+TEST(Trouble, DoesNotBlameANodeThatOnlySuffersFromTheCause)
+{
+    const ClusterStatus status =
+        statusWith(fixtures::proxyPair().identity, {Silent, Stopped, Stopped});
+    WayOut start;
+    start.cause.nodes = {status.snapshot->nodes[1].id};
+    EXPECT_THAT(
+        mainTrouble(status, {start}).value_or(Trouble()).title.english().toStdString(),
+        testing::AllOf(testing::HasSubstr("db-2"), testing::Not(testing::HasSubstr("db-3"))));
+}
+
 } // namespace
 } // namespace quorate::service
