@@ -27196,6 +27196,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <source>The request was not sent, because this computer was suspended or overloaded</source>
         <translation>Die Anfrage wurde nicht gesendet, weil dieser Computer im Ruhezustand oder überlastet war</translation>
     </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 h %2 min</translation>
+    </message>
 </context>
 <context>
     <name>WidgetDialogs</name>

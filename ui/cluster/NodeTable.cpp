@@ -360,11 +360,12 @@ void showNodes(NodeTableModel& model, service::ClusterService& cluster,
         }
     }
     for (int at = 0; at < kOwnColumns; ++at) {
-        model.setTitle(ownColumnId(at), visibleText(titles.value(at)));
+        model.renameColumn(ownColumnId(at), visibleText(titles.value(at)));
     }
     const Text product = components.size() > 1 ? components.front().title : Text();
-    model.setTitle(QStringLiteral("version"),
-                   product.isEmpty() ? QObject::tr("Version") : visibleText(product.translated()));
+    model.renameColumn(QStringLiteral("version"), product.isEmpty()
+                                                      ? QObject::tr("Version")
+                                                      : visibleText(product.translated()));
     model.setRows(std::move(rows));
 }
 

@@ -108,8 +108,8 @@ void RunProgress::showRun(service::RunViewPtr view)
         m_chosen = run::currentStepId(*m_view).value;
     }
     const auto* cluster = m_context.clusters.service(m_view->cluster.id);
-    m_lines->setTitle(QStringLiteral("name"),
-                      !groups.empty() && groups.front().isNamed ? tr("Phase") : tr("Node"));
+    m_lines->renameColumn(QStringLiteral("name"),
+                          !groups.empty() && groups.front().isNamed ? tr("Phase") : tr("Node"));
     m_lines->setRows(progressLines(*m_view, cluster != nullptr ? cluster->status().get() : nullptr,
                                    m_context.clock.now()));
     m_nodes->fitHeight(std::clamp(m_lines->rowCount(), 1, kProgressRowsMax));

@@ -347,7 +347,7 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     ASSERT_TRUE(test::waitUntil([&] {
         return controller.isWhole() && controller.board().facts.pools.at(0).licences == 9;
     }));
-    EXPECT_TRUE(headline().contains(text("full on 2025-04-01, with all 4 licences")))
+    EXPECT_TRUE(headline().contains(text("full on 2025-04-01, with all 4 in use")))
         << headline().toStdString();
     EXPECT_FALSE(headline().contains(text("peaked"))) << "it would repeat the figure";
     controller.filterBy(metering::field::User, text("u0"));

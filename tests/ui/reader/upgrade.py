@@ -149,6 +149,9 @@ def upgrade(reader, package):
     run("xdotool", "type", reader.tab_to(r"text: .*[Tt]ype (.+) to confirm")[1])
     reader.tab_to("button: Upgrade 3 nodes")
     enter()
+    reader.read("paused at the point of no return")  # one of the check boxes asked for that
+    reader.tab_to("button: Resume")
+    run("xdotool", "key", "space")
     reader.read("Save.* report", RUN_SECONDS)
     reader.tab_to("button: Save.* report")
 

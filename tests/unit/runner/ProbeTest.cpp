@@ -48,7 +48,7 @@ protected:
 TEST_F(ProbedRun, ABriefInterruptionIsMeasured)
 {
     EXPECT_THAT(sentenceAfter(false, Seconds(1)),
-                testing::MatchesRegex("Reads from a test client on node-.* were served throughout; "
+                testing::MatchesRegex("Reads from a test client on node-.* were served; "
                                       "the longest interruption was 1.. s."));
 }
 

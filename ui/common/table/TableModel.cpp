@@ -96,7 +96,7 @@ TableModel::TableModel(std::vector<ColumnInfo> columns, QObject* parent)
     , m_columns(std::move(columns))
 {}
 
-void TableModel::setTitle(const QString& id, const QString& title)
+void TableModel::renameColumn(const QString& id, const QString& title)
 {
     const auto column = std::ranges::find(m_columns, id, &ColumnInfo::id);
     if (column != m_columns.end() && std::exchange(column->title, title) != title) {

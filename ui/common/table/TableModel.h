@@ -52,7 +52,7 @@ public:
                                       int role = Qt::DisplayRole) const override;
 
     [[nodiscard]] const std::vector<ColumnInfo>& columns() const { return m_columns; }
-    void setTitle(const QString& id, const QString& title);    ///< of a column
+    void renameColumn(const QString& id, const QString& title);
     [[nodiscard]] int columnOf(const QString& columnId) const; ///< −1: none
     [[nodiscard]] int rowOf(const QString& id) const;          ///< −1: none
     [[nodiscard]] const QString& idAt(int row) const { return m_ids[size_t(row)]; }
