@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/Time.h"
 
+#include "core/base/TimeWords.h"
+
 #include <QDateTime>
 #include <QRegularExpression>
 #include <QTimeZone>
@@ -8,10 +10,6 @@
 #include <algorithm>
 
 namespace quorate {
-namespace {
-constexpr Seconds kShownInMinutes = std::chrono::minutes(2);
-constexpr Seconds kShownInDays = std::chrono::days(2);
-} // namespace
 
 QString toIso(TimePoint time)
 {
@@ -34,24 +32,7 @@ Result<TimePoint> fromIso(const QString& text)
     return TimePoint(Millis(at.toUTC().toMSecsSinceEpoch()));
 }
 
-QString toDurationText(Millis duration)
-{
-    using std::chrono::floor;
-    const auto seconds = floor<Seconds>(std::max(duration, Millis(0))).count();
-    if (seconds < kShownInMinutes.count()) {
-        return QStringLiteral("%1 s").arg(seconds);
-    }
-    if (seconds < 7200) {
-        return QStringLiteral("%1 min").arg(seconds / 60);
-    }
-    if (seconds < kShownInDays.count()) {
-        const auto minutes = seconds / 60 % 60;
-        return QStringLiteral("%1 h %2 min")
-            .arg(seconds / 3600)
-            .arg(minutes, 2, 10, QLatin1Char('0'));
-    }
-    return QStringLiteral("%1 d").arg(seconds / 86400);
-}
+QString toDurationText(Millis duration) { return durationWords(duration).english(); }
 
 QString upperBoundText(Millis duration)
 {

@@ -2,6 +2,7 @@
 #include "ui/common/Format.h"
 
 #include "core/base/Text.h"
+#include "core/base/TimeWords.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -41,22 +42,7 @@ QString rateText(double bytesPerSecond)
     return FormatWords::tr("%1/s").arg(bytesText(std::llround(std::max(bytesPerSecond, 0.0))));
 }
 
-QString durationText(Millis duration)
-{
-    const qint64 seconds = std::max<qint64>(duration.count() / 1000, 0);
-    if (seconds < 120) {
-        return FormatWords::tr("%1 s").arg(seconds);
-    }
-    if (seconds < 7200) {
-        return FormatWords::tr("%1 min").arg(seconds / 60);
-    }
-    if (seconds < qint64(48) * 3600) {
-        return FormatWords::tr("%1 h %2 min")
-            .arg(seconds / 3600)
-            .arg(seconds / 60 % 60, 2, 10, QLatin1Char('0'));
-    }
-    return FormatWords::tr("%1 d").arg(numberText(seconds / 86400));
-}
+QString durationText(Millis duration) { return durationWords(duration).translated(); }
 
 QString clockText(TimePoint at) { return localTime(at).toString(QStringLiteral("HH:mm")); }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/plan/PlanSummary.h"
 
+#include "core/base/TimeWords.h"
+#include "core/procedure/Duration.h"
 #include "core/procedure/NodeTargets.h"
 #include "core/procedure/StepEffects.h"
 #include "core/procedure/plan/NoReturn.h"
@@ -9,14 +11,6 @@
 
 namespace quorate::procedure {
 namespace {
-
-Text estimateText(Millis duration)
-{
-    const std::chrono::hh_mm_ss time(std::chrono::ceil<std::chrono::minutes>(duration));
-    return time.hours().count() == 0
-               ? Text::tr("%1 min").arg(time.minutes().count())
-               : Text::tr("%1 h %2 min").arg(time.hours().count(), time.minutes().count());
-}
 
 constexpr qsizetype kActionTitleMax = 40; ///< characters that fit on a button
 
@@ -97,7 +91,7 @@ Text orderOfPlan(const Plan& plan, const std::optional<NodeId>& leader)
                             skipsLeader ? Text::tr("%1 is left out").arg(named) : Text(),
                             (plan.estimates.empty() ? Text::tr("About %1")
                                                     : Text::tr("About %1, based on earlier runs"))
-                                .arg(estimateText(plan.expectedDuration()))});
+                                .arg(durationWords(roundedUp(plan.expectedDuration())))});
 }
 
 } // namespace
