@@ -287,8 +287,7 @@ void MeteringPane::showBoard()
     m_otherZones->setVisible(!zones.isEmpty());
     m_chartCard->setCaption(dotted(
         {facts.sessions == 1 ? tr("1 session") : tr("%1 sessions").arg(numberText(facts.sessions)),
-         facts.available > 0 ? Text::tr("%n licences", "%n licence", facts.available).translated()
-                             : QString()}));
+         facts.available > 0 ? tr("limit %1").arg(numberText(facts.available)) : QString()}));
     m_week->setWeek(facts.week, facts.available > 0 ? facts.available : double(facts.peak));
     m_busiest->setText(m_week->busiestText());
 }

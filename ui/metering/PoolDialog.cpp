@@ -56,7 +56,7 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
 {
     setObjectName(QStringLiteral("poolDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Licences for %1").arg(m_use.title().translated()));
+    setWindowTitle(tr("Limit for %1").arg(m_use.title().translated()));
     const Theme& theme = context.theme;
     setMinimumWidth(theme.px(kPoolWidth));
     auto* column = new QVBoxLayout(this);
@@ -103,15 +103,15 @@ QWidget* PoolDialog::makeCounts()
     m_grid = new QGridLayout;
     int place = 0;
     for (const QString& title :
-         {tr("Valid from (%1)").arg(m_controller.zone().name()), tr("Number of licences")}) {
+         {tr("Valid from (%1)").arg(m_controller.zone().name()), tr("Limit")}) {
         m_grid->addWidget(
             new TextLabel(m_context.theme, TextStyle::CaptionStrong, title, page, Tone::Muted), 0,
             place++);
     }
     column->addLayout(m_grid);
     auto* hint = new TextLabel(m_context.theme, TextStyle::Caption,
-                               tr("Editing a number also corrects past reports. If you bought or "
-                                  "returned licences, add a change instead."),
+                               tr("Editing a number also corrects past reports. If the limit has "
+                                  "changed, add a change instead."),
                                page, Tone::Muted);
     hint->setWordWrap(true);
     column->addWidget(hint);
@@ -144,7 +144,7 @@ void PoolDialog::addCount(const metering::PoolSize& stored)
     row.since->setObjectName(QStringLiteral("poolSinceEdit"));
     row.since->setAccessibleName(tr("Valid from"));
     row.licences->setObjectName(QStringLiteral("poolLicencesEdit"));
-    row.licences->setAccessibleName(tr("Number of licences"));
+    row.licences->setAccessibleName(tr("Limit"));
     row.remove->setObjectName(QStringLiteral("removeCountButton"));
     row.remove->setAutoDefault(false);
     const int line = m_grid->rowCount();
@@ -263,7 +263,7 @@ void PoolDialog::showMeaning()
     const auto sizes = counts();
     m_set->setEnabled(sizes.has_value());
     if (!sizes || sizes->empty()) {
-        m_meaning->setText(sizes ? tr("The number of licences will be unknown.")
+        m_meaning->setText(sizes ? tr("The limit will be unknown.")
                                  : sizes.error().message.translated());
         return;
     }
@@ -277,12 +277,10 @@ void PoolDialog::showMeaning()
                     return;
                 }
                 const auto threshold = qint64(std::ceil(report::kNearlyFull * wanted));
-                m_meaning->setText(
-                    sentences({tr("Peak usage was %1.").arg(numberText(m_use.peak)),
-                               report::whatIfText(wanted, *found).translated(),
-                               Text::tr("Quorate warns when %n or more licences are in use.",
-                                        "Quorate warns when %n licence is in use.", threshold)
-                                   .translated()}));
+                m_meaning->setText(sentences(
+                    {tr("Peak usage was %1.").arg(numberText(m_use.peak)),
+                     report::whatIfText(wanted, *found).translated(),
+                     tr("Quorate warns when usage reaches %1.").arg(numberText(threshold))}));
             });
 }
 

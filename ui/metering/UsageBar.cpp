@@ -74,17 +74,19 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
     , m_controller(&controller)
 {
     auto* row = new FlowLayout(context.theme.px(10), this);
+    const auto fillOnShow = [this](QMenu* menu, void (UsageBar::*fill)(QMenu*)) {
+        connect(menu, &QMenu::aboutToShow, this, [this, menu, fill] {
+            menu->clear();
+            qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+            (this->*fill)(menu);
+        });
+        return menu;
+    };
     const auto button = [&](const char* name, const QString& text, void (UsageBar::*fill)(QMenu*)) {
         auto* made = new QPushButton(text, this);
         made->setObjectName(QString::fromLatin1(name));
         if (fill != nullptr) {
-            auto* menu = new QMenu(made);
-            made->setMenu(menu);
-            connect(menu, &QMenu::aboutToShow, this, [this, menu, fill] {
-                menu->clear();
-                qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
-                (this->*fill)(menu);
-            });
+            made->setMenu(fillOnShow(new QMenu(made), fill));
         }
         row->addWidget(made);
         return made;
@@ -94,13 +96,21 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
     m_poolChoice = button("poolButton", {}, &UsageBar::fillPoolMenu);
     m_more = button("filterButton", {}, &UsageBar::fillFilterMenu);
     row->addStretch();
-    button("reportsButton", tr("Reports"), &UsageBar::fillReportMenu);
-    auto* people = button("peopleButton", tr("Privacy"), &UsageBar::fillPeopleMenu);
     connect(button("importUsageButton", tr("Import…"), nullptr), &QPushButton::clicked, this,
             &UsageBar::importWanted);
-    auto* csv = button("csvButton", tr("CSV"), &UsageBar::fillCsvMenu);
-    auto* pdf = button("pdfButton", tr("PDF"), nullptr);
+    auto* pdf = button("pdfButton", tr("Save PDF…"), nullptr);
     connect(pdf, &QPushButton::clicked, this, [this] { askExport({}); });
+    auto* more = new QMenu(this);
+    button("usageMoreButton", tr("More"), nullptr)->setMenu(more);
+    const auto submenu = [&](const char* name, const QString& text,
+                             void (UsageBar::*fill)(QMenu*)) {
+        QMenu* menu = more->addMenu(text);
+        menu->setObjectName(QLatin1String(name));
+        return fillOnShow(menu, fill);
+    };
+    QMenu* csv = submenu("csvMenu", tr("Save CSV"), &UsageBar::fillCsvMenu);
+    submenu("reportsMenu", tr("Reports"), &UsageBar::fillReportMenu);
+    QMenu* people = submenu("peopleMenu", tr("Privacy"), &UsageBar::fillPeopleMenu);
     m_needData = {m_range, m_poolChoice, m_more, people, csv, pdf};
     m_range->setToolTip(tr("Periods count back from the end of the data."));
     m_zone->setToolTip(tr("Time zone of all periods, times and reports"));
@@ -117,8 +127,8 @@ UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWi
 void UsageBar::refresh()
 {
     const bool hasData = m_controller->hasData();
-    for (QPushButton* button : m_needData) {
-        button->setEnabled(hasData);
+    for (QWidget* control : m_needData) {
+        control->setEnabled(hasData);
     }
     QStringList pools;
     QStringList others;
@@ -287,7 +297,7 @@ void UsageBar::fillReportMenu(QMenu* menu)
 {
     const bool hasData = m_controller->hasData();
     menu->addAction(tr("Save as report…"), this, &UsageBar::askSaveReport)->setEnabled(hasData);
-    menu->addAction(tr("Simulate licence count…"), this, &UsageBar::askWhatIf)
+    menu->addAction(tr("Simulate a limit…"), this, &UsageBar::askWhatIf)
         ->setEnabled(hasData && m_controller->isWhole());
     if (m_context.settings == nullptr) {
         return;
@@ -389,8 +399,8 @@ void UsageBar::askWhatIf()
 {
     const QString of = m_poolChoice->text() + QStringLiteral(", ") + m_range->text();
     m_context.dialogs.askText(
-        {.title = tr("Simulate licence count"),
-         .label = tr("Number of licences (%1)").arg(of),
+        {.title = tr("Simulate a limit"),
+         .label = tr("Limit (%1)").arg(of),
          .action = tr("Simulate"),
          .problem = wholeNumberProblem},
         [this, of](const QString& text) {

@@ -52,7 +52,7 @@ private:
     QPushButton* m_zone = nullptr;
     QPushButton* m_poolChoice = nullptr;
     QPushButton* m_more = nullptr;
-    std::vector<QPushButton*> m_needData;
+    std::vector<QWidget*> m_needData;
 };
 
 } // namespace quorate::ui

@@ -180,14 +180,15 @@ PoolTableModel* makePoolTableModel(QObject* parent)
         {.info = {.id = QStringLiteral("peak"), .title = QObject::tr("Peak"), .numeric = true},
          .text = [](const Row& row) { return numberText(row.use.peak); },
          .sortValue = [](const Row& row) { return QVariant(row.use.peak); }});
+    columns.push_back({.info = {.id = QStringLiteral("terms"),
+                                .title = QObject::tr("Licence terms"),
+                                .spare = 1,
+                                .isOptional = true},
+                       .text = [](const Row& row) { return termsText(row.use.terms); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("terms"), .title = QObject::tr("Licence terms"), .spare = 1},
-         .text = [](const Row& row) { return termsText(row.use.terms); }});
-    columns.push_back({.info = {.id = QStringLiteral("licences"),
-                                .title = QObject::tr("Licences"),
-                                .numeric = true},
-                       .text = [](const Row& row) { return licencesText(row.use); },
-                       .sortValue = [](const Row& row) { return QVariant(row.use.licences); }});
+        {.info = {.id = QStringLiteral("licences"), .title = QObject::tr("Limit"), .numeric = true},
+         .text = [](const Row& row) { return licencesText(row.use); },
+         .sortValue = [](const Row& row) { return QVariant(row.use.licences); }});
     return new PoolTableModel(
         std::move(columns), [](const Row& row) { return row.use.pool; }, parent);
 }
@@ -210,7 +211,7 @@ SheetTableModel* makeSheetTableModel(report::UsageTable table, const metering::Z
         add("product", QObject::tr("Product"), false);
         add("start", QObject::tr("Start of period"));
         add("peak", QObject::tr("Peak"));
-        add("licences", QObject::tr("Licences"));
+        add("licences", QObject::tr("Limit"));
         columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("Status")},
                            .text = [](const Row& row) { return peakLook(row).word; },
                            .tone = [](const Row& row) { return peakLook(row).tone; },
@@ -219,7 +220,7 @@ SheetTableModel* makeSheetTableModel(report::UsageTable table, const metering::Z
         add("name", table == report::UsageTable::Hosts ? QObject::tr("Host") : QObject::tr("Name"),
             false);
         add("sessions", QObject::tr("Sessions"));
-        add("hours", QObject::tr("Licence hours"));
+        add("hours", QObject::tr("Usage hours"));
     }
     if (table == report::UsageTable::Hosts) {
         add("users", QObject::tr("Users"));
@@ -289,7 +290,7 @@ LiveTableModel* makeLiveTableModel(const metering::Zone& zone, QObject* parent)
              [](const Row& row) {
                  return row.silence >= kStaleAfter ? QObject::tr(
                             "This session has missed at least six heartbeats (one is due every ten "
-                            "minutes). It is probably abandoned, but still holds a licence.")
+                            "minutes). It is probably abandoned, but still counts as in use.")
                                                    : QString();
              }});
     return new LiveTableModel(

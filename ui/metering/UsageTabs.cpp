@@ -26,7 +26,7 @@ UsageTabs::UsageTabs(const UiContext& context, MeteringController& controller, Q
     , m_controller(controller)
     , m_tabs(new QTabBar(this))
     , m_group(new QPushButton(this))
-    , m_edit(new QPushButton(tr("Edit licences…"), this))
+    , m_edit(new QPushButton(tr("Edit limit…"), this))
     , m_delete(new QPushButton(tr("Delete usage…"), this))
     , m_note(new TextLabel(context.theme, TextStyle::Body, {}, this, Tone::Muted))
     , m_pages(new PageStack(this))
@@ -92,7 +92,7 @@ void UsageTabs::makeTables()
         tr("Denials come from clusters, licence logs and tables with a reason column."));
     m_liveModel = makeLiveTableModel(m_controller.zone(), this);
     m_liveTable = table("liveTable", tr("In use now"), m_liveModel);
-    m_liveTable->setEmptyText(tr("No licences are in use."), {});
+    m_liveTable->setEmptyText(tr("Nothing is in use."), {});
     m_sessions = new SessionTable(m_context.theme, m_context.clock, m_controller.zone(), m_pages);
     m_pages->addWidget(m_sessions);
     auto* use = sheet(Use, report::UsageTable::Use, "useTable", tr("Usage"));
@@ -274,9 +274,8 @@ void UsageTabs::askDeleteUsage()
     m_context.dialogs.confirm(
         {.title = tr("Delete the usage of %1").arg(name),
          .action = tr("Delete usage"),
-         .consequence =
-             tr("The pool's usage is unknown until you import its files again. Its number of "
-                "licences is kept; a pool without one disappears from the list."),
+         .consequence = tr("The pool's usage is unknown until you import its files again. Its "
+                           "limit is kept; a pool without one disappears from the list."),
          .typedName = name,
          .destructive = true,
          .risks = {Text::sentences(risks).translated()}},

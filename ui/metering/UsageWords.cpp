@@ -139,7 +139,7 @@ UsageHeadline headlineOf(const report::UsageBoard& board, const metering::Zone& 
     if (std::ranges::any_of(facts.verdict.pools, [&lookalikes](const report::PoolUse& use) {
             return use.licences == 0 && !use.isUnassigned && !lookalikes.contains(use.pool);
         })) {
-        parts.append(QObject::tr("Enter the number of licences on the Pools tab."));
+        parts.append(QObject::tr("Enter the limit on the Pools tab."));
     }
     switch (facts.verdict.level) {
     case report::UsageVerdict::Level::Good: return {Glyph::Check, Tone::Ok, sentences(parts)};

@@ -39,7 +39,7 @@ void askZone(const Theme& theme, const QString& current, QWidget* parent,
 [[nodiscard]] QString importWords(const store::ImportedFile& file, const TextList& seen);
 /// A licence type or enforcement for display.
 [[nodiscard]] QString termWord(const QString& term);
-/// "With 80 licences, 14 requests would have been denied, on 3 different days. …"
+/// "With a limit of 80, 14 requests would have been denied, on 3 different days. …"
 [[nodiscard]] QString whatIfWords(const report::UsageBoard& board, int licences,
                                   const metering::WhatIf& found, const metering::Zone& zone);
 /// "Last 30 days of data", "All data", "March 2026"

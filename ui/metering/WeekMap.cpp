@@ -55,7 +55,7 @@ QString WeekMap::busiestText() const
         most = std::max(most, *std::ranges::max_element(day));
     }
     if (most <= 0) {
-        return tr("No licences were in use.");
+        return tr("Nothing was in use.");
     }
     int firstDay = kDaysOfWeek;
     int lastDay = 0;

@@ -32,11 +32,11 @@ std::pair<Period, QString> barPeriod(const metering::PeakTable& hourly)
     constexpr std::size_t kHourlyMax = 8UL * 24;
     constexpr std::size_t kDailyMax = 190UL * 24;
     if (hourly.periods() <= kHourlyMax) {
-        return {Period::Hour, QStringLiteral("Hourly peak of licences in use.")};
+        return {Period::Hour, QStringLiteral("Hourly peak usage.")};
     }
     return hourly.periods() <= kDailyMax
-               ? std::pair(Period::Day, QStringLiteral("Daily peak of licences in use."))
-               : std::pair(Period::Week, QStringLiteral("Weekly peak of licences in use."));
+               ? std::pair(Period::Day, QStringLiteral("Daily peak usage."))
+               : std::pair(Period::Week, QStringLiteral("Weekly peak usage."));
 }
 
 /// `pool` gives the limit; empty: none. A bar is split where the limit changes.
@@ -70,7 +70,7 @@ QString legendOf(const std::vector<UsageChart::Bar>& bars)
         legend += QLatin1String(std::ranges::any_of(bars, test) ? text : "");
     };
     using Bar = UsageChart::Bar;
-    add([](const Bar& bar) { return bar.licences > 0; }, " Dashed line: number of licences.");
+    add([](const Bar& bar) { return bar.licences > 0; }, " Dashed line: limit.");
     add([](const Bar& bar) { return bar.severity == Severity::Warning; }, " Amber: nearly full.");
     add([](const Bar& bar) { return bar.severity == Severity::Critical; },
         " Red: full or exceeded.");
@@ -92,14 +92,13 @@ qint64 utilisationOf(int peak, int licences)
 
 Sheet poolSummary(const UsageVerdict& verdict)
 {
-    Sheet sheet{.title = QStringLiteral("Summary by pool"),
-                .keys =
-                    QStringLiteral("pool date peak licences utilisation days state").split(u' '),
-                .heads = verbatim(
-                    QStringLiteral(
-                        "Pool|Date of peak|Peak|Licences|Peak utilisation (%)|Days exceeded|Status")
-                        .split(u'|')),
-                .count = verdict.pools.size()};
+    Sheet sheet{
+        .title = QStringLiteral("Summary by pool"),
+        .keys = QStringLiteral("pool date peak licences utilisation days state").split(u' '),
+        .heads = verbatim(
+            QStringLiteral("Pool|Date of peak|Peak|Limit|Peak utilisation (%)|Days exceeded|Status")
+                .split(u'|')),
+        .count = verdict.pools.size()};
     std::vector<QVariantList> rows;
     for (const PoolUse& use : verdict.pools) {
         const int size = use.peakLicences;

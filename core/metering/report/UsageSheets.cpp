@@ -205,7 +205,7 @@ Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly)
     addColumn(sheet, QStringLiteral("start"), Text::tr("Start time"));
     addColumn(sheet, QStringLiteral("end"), Text::tr("End time"));
     if (!counts.empty()) {
-        addColumn(sheet, QStringLiteral("licences"), Text::tr("Licences"));
+        addColumn(sheet, QStringLiteral("licences"), Text::tr("Quantity"));
     }
     sheet.row = [&usage = report.usage, shown = report.names, fields, counts = std::move(counts),
                  rows = *std::move(rows)](std::size_t row) {
@@ -274,7 +274,7 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
     addColumn(sheet, QStringLiteral("peak"), Text::tr("Peak"));
     const bool hasSizes = !usage.pools().empty();
     if (hasSizes) {
-        addColumn(sheet, QStringLiteral("licences"), Text::tr("Licences"));
+        addColumn(sheet, QStringLiteral("licences"), Text::tr("Limit"));
     }
     const bool isExceeded = std::ranges::count(found, PoolState::Exceeded, &PeakRow::state) > 0;
     if (isExceeded) {
@@ -298,11 +298,10 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
 Sheet poolsSheet(const Names& names, std::vector<PoolSize> sizes,
                  const std::vector<PoolTerms>& terms)
 {
-    Sheet sheet{
-        .name = QStringLiteral("pools"), .title = Text::tr("Licence pools"), .count = sizes.size()};
+    Sheet sheet{.name = QStringLiteral("pools"), .title = Text::tr("Pools"), .count = sizes.size()};
     addField(sheet, names, field::Pool);
     addColumn(sheet, QStringLiteral("since"), Text::tr("Since"));
-    addColumn(sheet, QStringLiteral("licences"), Text::tr("Licences"));
+    addColumn(sheet, QStringLiteral("licences"), Text::tr("Limit"));
     if (!terms.empty()) {
         addColumn(sheet, QStringLiteral("type"), Text::tr("Type"));
         addColumn(sheet, QStringLiteral("number"), Text::tr("Licence ID"));
@@ -351,7 +350,7 @@ Result<Sheet> activitySheet(const UsageReport& report, int field)
                 .count = rows.size()};
     addColumn(sheet, usage.names().nameOf(field), usage.names().titleOf(field));
     addColumn(sheet, QStringLiteral("sessions"), Text::tr("Sessions"));
-    addColumn(sheet, QStringLiteral("hours"), Text::tr("Licence hours"));
+    addColumn(sheet, QStringLiteral("hours"), Text::tr("Usage hours"));
     sheet.row = [rows = std::move(rows)](std::size_t row) {
         const auto& [name, of] = rows[row];
         return QVariantList{name, of.sessions, hoursOf(of)};
@@ -398,7 +397,7 @@ Result<Sheet> hostsSheet(const UsageReport& report)
     addColumn(sheet, QStringLiteral("host"), Text::tr("Host"));
     addColumn(sheet, QStringLiteral("users"), Text::tr("Users"));
     addColumn(sheet, QStringLiteral("sessions"), Text::tr("Sessions"));
-    addColumn(sheet, QStringLiteral("hours"), Text::tr("Licence hours"));
+    addColumn(sheet, QStringLiteral("hours"), Text::tr("Usage hours"));
     addColumn(sheet, QStringLiteral("peak"), Text::tr("Peak"));
     sheet.row = [hosts = std::move(hosts)](std::size_t row) {
         const Host& of = hosts[row];

@@ -73,11 +73,11 @@ Text deletedText(const Deleted& deleted, const Zone& zone)
 
 Text whatIfText(qint64 licences, const WhatIf& found)
 {
-    const Text size = Text::tr("%n licences", "%n licence", licences);
+    const Text size = Text::tr("a limit of %1").arg(licences);
     if (found.refused == 0) {
         return Text::tr("With %1, no requests would have been denied").arg(size);
     }
-    //: %1 is a number of licences: "20 licences".
+    //: %1 is "a limit of 20".
     return found.days == 1
                ? Text::tr("With %1, %n requests would have been denied, all on one day",
                           "With %1, %n request would have been denied", found.refused)
@@ -156,7 +156,7 @@ Result<WhatIf> whatIf(const UsageReport& report, const Usage& denials, quint32 l
     const auto all = group(report.usage, selection, {field::Pool});
     if (all && all->size() > 2) {
         return fail(ErrorKind::Validation, QStringLiteral("several-pools"),
-                    Text::tr("The licences of different pools cannot be combined"),
+                    Text::tr("The limits of different pools cannot be combined"),
                     Text::tr("Select one pool first"));
     }
     return all ? Result<WhatIf>(metering::whatIf(report.usage, *all, selection, licences,
@@ -168,7 +168,7 @@ Result<WhatIf> whatIf(const UsageReport& report, const Usage& denials, quint32 l
 Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const Usage& denials,
                       quint32 licences)
 {
-    Cover cover{.title = Text::tr("Licence usage report"),
+    Cover cover{.title = Text::tr("Usage report"),
                 .lines = facts.verdict.findings + filterLines(report),
                 .headline = headlineFor(facts.verdict.level),
                 .period = periodText(report)};
@@ -178,11 +178,10 @@ Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const 
     }
     if (facts.verdict.pools.empty() || facts.needsPeakSentence()) {
         const QString when = cellText(moment(facts.peakAt), report.zone);
-        cover.lines.append(facts.available > 0
-                               ? Text::tr("Usage peaked at %1 of %n licences on %2",
-                                          "Usage peaked at %1 of %n licence on %2", facts.available)
-                                     .arg(facts.peak, when)
-                               : Text::tr("Usage peaked at %1 on %2").arg(facts.peak, when));
+        cover.lines.append(
+            facts.available > 0
+                ? Text::tr("Usage peaked at %1 of %2 on %3").arg(facts.peak, facts.available, when)
+                : Text::tr("Usage peaked at %1 on %2").arg(facts.peak, when));
     }
     cover.lines.append(Text::tr("The data from %1 to %2 (%3) contains %n sessions",
                                 "The data from %1 to %2 (%3) contains %n session", facts.sessions)

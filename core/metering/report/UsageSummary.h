@@ -40,7 +40,7 @@ struct UsageFacts {
 [[nodiscard]] Result<metering::WhatIf> whatIf(const UsageReport& report,
                                               const metering::Usage& denials, quint32 licences);
 
-/// "With 80 licences, 6 requests would have been denied, all on one day"
+/// "With a limit of 80, 6 requests would have been denied, all on one day"
 [[nodiscard]] Text whatIfText(qint64 licences, const metering::WhatIf& found);
 
 /// The facts as sentences. `licences` is a what-if pool size; 0: none.

@@ -90,11 +90,9 @@ Text changeFinding(const PoolUse& use, const UsageReport& report)
         if (before > 0 && size.licences != before
             && size.since > report.selection.from.value_or(report.usage.from())
             && size.since < report.selection.until.value_or(kNever)) {
-            last =
-                (++changes == 1
-                     ? Text::tr("The number of licences for %1 changed from %2 to %3 on %4")
-                     : Text::tr("The number of licences for %1 last changed on %4, from %2 to %3"))
-                    .arg(use.title(), before, size.licences, dateIn(size.since, report.zone));
+            last = (++changes == 1 ? Text::tr("The limit for %1 changed from %2 to %3 on %4")
+                                   : Text::tr("The limit for %1 last changed on %4, from %2 to %3"))
+                       .arg(use.title(), before, size.licences, dateIn(size.since, report.zone));
         }
         before = size.licences;
     }
@@ -112,7 +110,7 @@ void addPoolFindings(UsageVerdict& verdict, const UsageReport& report)
         if (use.isUnassigned) {
             verdict.findings << Text::tr(
                 "Some sessions name no product, so they are not counted against "
-                "the licences of any pool");
+                "the limit of any pool");
         } else if (use.fullestLicences == 0) {
             unknown.append(use.name);
         } else if (use.state() > PoolState::Unknown) {
@@ -131,8 +129,7 @@ void addPoolFindings(UsageVerdict& verdict, const UsageReport& report)
         verdict.findings.append(Text::tr("Also near or over the limit: %1").arg(someOf(others)));
     }
     if (!unknown.isEmpty()) {
-        verdict.findings.append(
-            Text::tr("The number of licences is unknown for %1").arg(someOf(unknown)));
+        verdict.findings.append(Text::tr("The limit is unknown for %1").arg(someOf(unknown)));
     }
     if (verdict.findings.isEmpty() && verdict.pools.size() > 1) {
         if (verdict.pools.front().state() == PoolState::Enough) {
@@ -153,13 +150,9 @@ Text forecastFinding(const PoolUse& use, int licences, const Forecast& forecast,
     switch (forecast.kind) {
     case Forecast::Kind::Reached: {
         const auto week = zone.bounds(Period::Week, forecast.at, forecast.at);
-        return Text::
-            tr("In the last full week of all stored data (%2 to %3), %1 reached or exceeded its "
-               "current limit of %n licences",
-               "In the last full week of all stored data (%2 to %3), %1 reached or exceeded its "
-               "current limit of %n licence",
-               licences)
-                .arg(use.title(), day(week[0]), day(week[1] - 1));
+        return Text::tr("In the last full week of all stored data (%2 to %3), %1 reached or "
+                        "exceeded its current limit of %4")
+            .arg(use.title(), day(week[0]), day(week[1] - 1), licences);
     }
     case Forecast::Kind::At:
         return Text::tr("If the trend in all stored data continues, the typical weekly peak of %1 "
@@ -311,7 +304,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
     });
     addPoolFindings(verdict, report);
     if (verdict.pools.empty() && !verdict.coverage.isIncomplete) {
-        verdict.findings.append(Text::tr("No licences were in use in this selection"));
+        verdict.findings.append(Text::tr("Nothing was in use in this selection"));
     }
     if (denials.sessions().size() > 0) {
         verdict.trueDenials = std::ranges::count_if(

@@ -120,10 +120,10 @@ Text shortageText(const PoolUse& use)
 Sheet verdictSheet(const UsageVerdict& verdict, bool isForPeople)
 {
     Sheet sheet{.name = QStringLiteral("pools"),
-                .title = Text::tr("Licence pools"),
+                .title = Text::tr("Pools"),
                 .keys = QStringLiteral("pool,peak,licences,state,peakDate").split(u','),
-                .heads = {Text::tr("Pool"), Text::tr("Peak"), Text::tr("Licences"),
-                          Text::tr("Status"), Text::tr("Date of peak")},
+                .heads = {Text::tr("Pool"), Text::tr("Peak"), Text::tr("Limit"), Text::tr("Status"),
+                          Text::tr("Date of peak")},
                 .count = verdict.pools.size()};
     if (!isForPeople) {
         sheet.keys += QStringLiteral("fullestDate,fullestUsage,fullestLicences").split(u',');

@@ -30,9 +30,8 @@ std::vector<Need> poolNeeds(const std::vector<platform::PoolLevel>& levels,
         need.kind = Need::Kind::Pool;
         need.cluster = cluster;
         need.clusterName = clusterName;
-        need.title = isFull ? Text::tr("Licence pool full") : Text::tr("Licence pool nearly full");
-        need.text =
-            Text::tr("%1 has %n licences.", "%1 has %n licence.", level.licences).arg(level.pool);
+        need.title = isFull ? Text::tr("Pool full") : Text::tr("Pool nearly full");
+        need.text = Text::tr("The limit for %1 is %2.").arg(level.pool, level.licences);
         need.action = Text::tr("Show metering");
         need.target = QStringLiteral("metering");
     }

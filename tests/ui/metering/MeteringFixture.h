@@ -40,10 +40,11 @@ protected:
     {
         return *pane->findChild<T*>(QString::fromLatin1(name));
     }
-    /// Chooses an entry of a button's menu.
-    void choose(const char* button, int at)
+    /// Chooses an entry of the menu with this name, or of a button's menu.
+    void choose(const char* name, int at)
     {
-        QMenu* menu = find<QPushButton>(button).menu();
+        const auto* button = pane->findChild<QPushButton*>(text(name));
+        QMenu* menu = button != nullptr ? button->menu() : &find<QMenu>(name);
         Q_EMIT menu->aboutToShow();
         menu->actions().at(at)->trigger();
     }
@@ -101,7 +102,7 @@ protected:
     {
         QFile file(home.path(text("%1.csv").arg(table)));
         dialogs.fileAnswers.push_back(file.fileName());
-        choose("csvButton", table);
+        choose("csvMenu", table);
         EXPECT_TRUE(test::waitUntil([&] { return file.exists(); })
                     && file.open(QIODevice::ReadOnly));
         return QString::fromUtf8(file.readAll());

@@ -92,8 +92,8 @@ TEST_F(Metering, AsksForTheLicencesOfOnePoolAndTakesOnlyANumber)
         << meaning().toStdString();
     find<QLineEdit>("poolLicencesEdit").setText(text("900"));
     ASSERT_TRUE(test::waitUntil([&] {
-        return meaning().contains(text("With 900 licences, no requests would have been denied. "
-                                       "Quorate warns when 720 or more licences are in use."));
+        return meaning().contains(text("With a limit of 900, no requests would have been denied. "
+                                       "Quorate warns when usage reaches 720."));
     }));
 }
 
@@ -175,7 +175,7 @@ TEST_F(Metering, ShowsCodesInsteadOfNamesEverywhere)
     preview("u.csv", "user,machine,product,start,end\nanna,ws1,P,2026-03-01 "
                      "09:00,\nbert,ws2,P,2026-03-01 09:00,\n");
     confirmImport(2);
-    choose("peopleButton", 0);
+    choose("peopleMenu", 0);
     settle();
     find<QTabBar>("usageTabs").setCurrentIndex(2);
     const auto& sessions = pane->findChild<SessionTable*>()->model();
@@ -208,7 +208,7 @@ TEST_F(Metering, SaysSinceWhenThereAreOnlySums)
                      "10:00\nbert,P,2020-03-01 09:00,2020-03-01 10:00\n");
     confirmImport(2);
     EXPECT_FALSE(find<QWidget>("deletedUsage").isVisible());
-    QMenu* privacy = find<QPushButton>("peopleButton").menu();
+    QMenu* privacy = &find<QMenu>("peopleMenu");
     Q_EMIT privacy->aboutToShow();
     const auto* retention = privacy->findChild<QMenu*>();
     EXPECT_EQ(retention->title(), text("Keep detailed records"));
@@ -232,10 +232,11 @@ TEST_F(Metering, SaysWhatOtherLicencesWouldHaveMeant)
     pane->controller().ask(question);
     settle();
     dialogs.textAnswers.push_back(text("80"));
-    choose("reportsButton", 1);
+    choose("reportsMenu", 1);
     auto& notice = find<NoticeBar>("meteringNotice");
     ASSERT_TRUE(test::waitUntil([&] { return !notice.text().isEmpty(); }));
-    EXPECT_TRUE(notice.text().contains(text("With 80 licences, "))) << notice.text().toStdString();
+    EXPECT_TRUE(notice.text().contains(text("With a limit of 80, ")))
+        << notice.text().toStdString();
     EXPECT_TRUE(notice.text().contains(text("Actual denials with a limit of 100: ")));
     EXPECT_FALSE(notice.text().contains(text("no requests")));
 }
@@ -472,10 +473,10 @@ TEST_F(Metering, ASharedDatabaseThatCannotBeReachedShowsNothingOfThisComputer)
     context.settings = &settings;
     openThreeMonths();
     dialogs.textAnswers = {text("postgresql://ops@127.0.0.1:1/usage"), QStringLiteral("")};
-    choose("reportsButton", 2);
+    choose("reportsMenu", 2);
     ASSERT_TRUE(test::waitUntil([&] { return pane->controller().error().has_value(); }));
     EXPECT_FALSE(find<PeakChart>("peakChart").isVisible());
-    choose("reportsButton", 2);
+    choose("reportsMenu", 2);
     EXPECT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.peak == 4; }));
     pane.reset(); // before its settings
 }

@@ -173,7 +173,7 @@ TEST_F(Reimport, WarnsOfCorrectedRowsAndDeletesTheMisspeltPool)
     const QByteArray rows(kOneSession);
     importIn("Europe/Berlin", "u.csv", rows + "b,p,2026-03-01 09:00,2026-03-01 10:00\n");
     EXPECT_TRUE(headline().contains(text("delete the usage of the misspelt pool")));
-    EXPECT_FALSE(headline().contains(text("Enter the number of licences")));
+    EXPECT_FALSE(headline().contains(text("Enter the limit")));
     const auto colour = [this] {
         const QImage bar = find<NoticeBar>("importResult").grab().toImage();
         return bar.pixel(bar.width() / 2, 3);
@@ -289,9 +289,9 @@ TEST_F(Reimport, AsksForNoLicencesForSessionsWithoutAProduct)
 {
     importIn("Europe/Berlin", "u.csv",
              QByteArray(kOneSession) + "b,,2026-03-01 09:00,2026-03-01 10:00\n");
-    EXPECT_TRUE(headline().contains(text("Enter the number of licences")));
+    EXPECT_TRUE(headline().contains(text("Enter the limit")));
     pane->controller().setPool({}, {{.pool = text("P"), .licences = 2}}, {.pool = text("P")});
-    EXPECT_TRUE(test::waitUntil([&] { return !headline().contains(text("number of licences")); }));
+    EXPECT_TRUE(test::waitUntil([&] { return !headline().contains(text("Enter the limit")); }));
 }
 
 } // namespace

@@ -120,7 +120,7 @@ TEST_F(MeterCommand, ListsTheDaysOfEachPoolTogetherInThePdf)
             .output.simplified()
             .toStdString();
     EXPECT_THAT(pdf, testing::HasSubstr("A 2024-05-02 3 1 300 2 Exceeded"));
-    EXPECT_THAT(pdf, testing::HasSubstr("Pool Date Peak Licences Status A 2024-05-01 2 1 Exceeded "
+    EXPECT_THAT(pdf, testing::HasSubstr("Pool Date Peak Limit Status A 2024-05-01 2 1 Exceeded "
                                         "A 2024-05-02 3 1 Exceeded B 2024-05-01"));
 }
 

@@ -353,9 +353,9 @@ TEST(Summaries, SayWhatMattersAndWhatIsNotKnown)
     EXPECT_EQ(
         english(cover.lines).join(QLatin1Char('\n')),
         text("A forecast needs 8 full weeks of data, but 0 are available\nUsage peaked at 1 of 2 "
-             "licences on 2024-03-01 09:00\nThe data from 2024-03-01 to 2024-03-01 (UTC) contains "
+             "on 2024-03-01 09:00\nThe data from 2024-03-01 to 2024-03-01 (UTC) contains "
              "2 sessions\n1 session has no end time and counts as in use until the end of the "
-             "data\nWith 1 licence, no requests would have been denied"));
+             "data\nWith a limit of 1, no requests would have been denied"));
     const auto sheet = report::peaksSheet({usage}, metering::Period::Hour).value();
     const QByteArray pdf = report::toPdf(cover, {sheet}, metering::Zone()).value();
     EXPECT_TRUE(pdf.startsWith("%PDF-") && pdf.endsWith("%%EOF\n"));

@@ -28,7 +28,7 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
     take(kCountedHead + use("Term", 26) + use("Draw", 9));
     size("Draw", 40);
     EXPECT_EQ(verdict().level, Level::Unknown);
-    EXPECT_EQ(verdict().findings, TextList({text("The number of licences is unknown for Term")}));
+    EXPECT_EQ(verdict().findings, TextList({text("The limit is unknown for Term")}));
     for (const auto& [licences, level] : {std::pair(33, Level::Good),
                                           {32, Level::Warning},
                                           {26, Level::Critical},
@@ -56,8 +56,8 @@ TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
         cover.lines,
         facts.verdict.findings
             + TextList({text("The data from 2024-06-03 to 2024-06-03 (UTC) contains 2 sessions"),
-                        text("Term: With 25 licences, 1 request would have been denied"),
-                        text("Draw: With 25 licences, no requests would have been denied")}));
+                        text("Term: With a limit of 25, 1 request would have been denied"),
+                        text("Draw: With a limit of 25, no requests would have been denied")}));
     EXPECT_EQ(whatIf({all}, {}, 25).error().code, text("several-pools"));
 }
 
@@ -80,7 +80,7 @@ TEST_F(UsageVerdicts, TellThePeakFromAShortageBeforeThePoolGrew)
     size("CAD", 12, kThirdOfJune + metering::kDayMs);
     EXPECT_EQ(verdict().findings,
               TextList({text("CAD was full on 2024-06-01 and 1 other day, with all 5 in use"),
-                        text("The number of licences for CAD changed from 5 to 12 on 2024-06-04"),
+                        text("The limit for CAD changed from 5 to 12 on 2024-06-04"),
                         text("CAD peaked at 8 of 12 on 2024-06-05")}));
     EXPECT_EQ(verdictSheet(verdict(), false).row(0),
               (QVariantList{text("CAD"), 8, 12, text("full"), text("2024-06-05"),
@@ -94,8 +94,7 @@ TEST_F(UsageVerdicts, TellThePeakFromAShortageBeforeThePoolGrew)
 TEST_F(UsageVerdicts, NameThePoolOfAFileWithoutProducts)
 {
     take("user,start,end\na,2024-06-03 08:00,2024-06-03 09:00\n");
-    EXPECT_EQ(verdict().findings,
-              TextList({text("The number of licences is unknown for (no product)")}));
+    EXPECT_EQ(verdict().findings, TextList({text("The limit is unknown for (no product)")}));
     EXPECT_EQ(english(shownRow(verdictSheet(verdict(), true), 0, {})).join(u'|'),
               text("(no product)|1||Size unknown|2024-06-03"));
 }
@@ -106,7 +105,7 @@ TEST_F(UsageVerdicts, AskForNoLicencesForSessionsWithoutAProductBesideRealPools)
     size("Term", 20);
     EXPECT_EQ(verdict().level, Level::Unknown);
     EXPECT_EQ(verdict().findings, TextList({text("Some sessions name no product, so they are not "
-                                                 "counted against the licences of any pool")}));
+                                                 "counted against the limit of any pool")}));
     EXPECT_EQ(statusText(verdict().pools.at(0)), text("Not in a pool"));
     EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Term")}}}}).level, Level::Good);
 }
