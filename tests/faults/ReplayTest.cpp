@@ -76,6 +76,10 @@ protected:
         const std::vector<Advice> advice = adviceFor(status, *definition);
         const Advice first = advice.empty() ? Advice() : advice.front();
         EXPECT_EQ(first.cause.id, state[u"cause"].toString());
+        if (first.procedure.value == u"patroni-stop-former-primary") {
+            EXPECT_THAT(first.text.english().toStdString(),
+                        testing::ContainsRegex("^host-. holds the leader lock, .* demoted host-"));
+        }
         EXPECT_EQ(first.procedure.value, state[u"procedure"].toString());
     }
 

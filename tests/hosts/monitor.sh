@@ -50,7 +50,7 @@ case_galera() {
   lab cut 3
   within "$alert_seconds" "the alert" has_alerted not-serving
   exits 1 on 1 'mariadb -e "create database refused"'
-  await_status 3 '^No responding node serves users'
+  await_status 3 '^Assume that users are not served. No responding node serves users'
   expect_output 'Check the power and network of host-2 and host-3'
   await "the metrics" has_metric 'serving.* (0|NaN)$'
 

@@ -45,8 +45,8 @@ std::vector<systems::Remedy> standardRemedies(const ProcedureId& start)
              "and peer certificates."),
          {causes::kIsolated}},
         {Text::tr("Check the power and network of {nodes}"),
-         Text::tr("This computer gets no response. A host that is only cut off may still serve, so "
-                  "do not force a failover or a new cluster until you know that it is off."),
+         Text::tr("Do not force a failover or a new cluster until you know that a silent host is "
+                  "off. If it is only cut off, that causes a split brain."),
          {causes::kUnreachable}},
         {Text::tr("Repair the network between the nodes"),
          Text::tr("{detail}. Check firewalls, routes and peer certificates."),
@@ -84,12 +84,21 @@ AdviceRank rankOfCause(const Cause& cause, const ClusterSnapshot& snapshot)
     return cause.stopsClients ? AdviceRank::StopsClients : AdviceRank::Observed;
 }
 
-Advice adviceOn(const Cause& cause, const systems::Remedy& remedy)
+Text nodesOfCause(const Cause& cause)
 {
     QStringList names;
     std::ranges::transform(cause.nodes, std::back_inserter(names), &NodeId::value);
-    const auto filled = [&](const Text& text) {
-        return text.with(QStringLiteral("nodes"), Text::list(names))
+    return Text::list(names);
+}
+
+Advice adviceOn(const Cause& cause, const systems::Remedy& remedy,
+                const std::map<QString, Cause>& found)
+{
+    const auto filled = [&](Text text) {
+        for (const QString& condition : remedy.onlyIf) {
+            text = text.with(condition, nodesOfCause(found.at(condition)));
+        }
+        return text.with(QStringLiteral("nodes"), nodesOfCause(cause))
             .with(QStringLiteral("detail"), cause.detail);
     };
     return {filled(remedy.title), filled(remedy.text), ProcedureId{remedy.procedure}, cause};
@@ -122,7 +131,7 @@ std::vector<Advice> adviceFor(const ClusterStatus& status, const systems::Defini
             const Cause& cause = found.at(*id);
             ranked.emplace(remedy.isUrgent ? AdviceRank::Urgent
                                            : rankOfCause(cause, *status.snapshot),
-                           adviceOn(cause, remedy));
+                           adviceOn(cause, remedy, found));
         }
     }
     std::vector<Advice> list;

@@ -121,7 +121,7 @@ Text serviceText(const ClusterStatus& status)
     const quorum::ServiceVerdict& service = status.assessment.service;
     if (service.state == ServiceLevel::Unknown) {
         return status.assessment.sentence.head == lostSightHeadline()
-                   ? lostSightHeadline()
+                   ? Text::tr("Assume that users are not served")
                    : Text::tr("It is unknown whether users are served");
     }
     if (service.state == ServiceLevel::NotServing) {
@@ -129,7 +129,8 @@ Text serviceText(const ClusterStatus& status)
             std::ranges::any_of(service.problems, [](const quorum::Problem& problem) {
                 return problem.id == quorum::kTwoOwners && problem.isOutage;
             });
-        return isSplit ? Text::tr("Split brain") : Text::tr("Users are not served");
+        return isSplit ? Text::tr("Split brain: users are not served safely")
+                       : Text::tr("Users are not served");
     }
     return service.isVerified ? Text::tr("Users are served") : Text::tr("The cluster is up");
 }
@@ -148,8 +149,12 @@ Headline headlineOf(const ClusterStatus& status, const RunViewPtr& active)
         const Text why = hasLostQuorum(now) && now.rules.empty() && now.voters > 1
                              ? Text::tr("Quorum is lost")
                              : now.service.headline;
-        return {head == lostSightHeadline() ? ClusterState::Lost : state, head,
-                Text::sentences({work, why, absent})};
+        if (now.service.state == ServiceLevel::Unknown
+            && now.sentence.head == lostSightHeadline()) {
+            return {ClusterState::Lost, head,
+                    Text::sentences({lostSightHeadline(), work, why, absent})};
+        }
+        return {state, head, Text::sentences({work, why, absent})};
     }
     // With a problem or work in progress, the count does not tell how many failures are tolerated.
     const bool isCountEnough =

@@ -378,7 +378,7 @@ preflight:
 recovery:
   - title: Stop PostgreSQL on {nodes}
     text: >-
-      Another node holds the leader lock, but Patroni has not demoted this one. Writes that only this node has will be lost.
+      {owner-ready} holds the leader lock, but Patroni has not demoted {nodes}. Writes that reach only {nodes} will be lost.
     when: [unmanaged-primary]
     if: [owner-ready]
     urgent: true

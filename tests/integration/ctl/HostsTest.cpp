@@ -110,7 +110,9 @@ TEST_F(CtlHosts, statusJudgesTheServiceByTwoPolls)
     EXPECT_EQ(stateAfter("a/more", R"({"owns": ["x"], "serving": true})", 0), u"serving");
     EXPECT_EQ(stateAfter("b/more", R"({"serving": false})", 1), u"degraded");
     EXPECT_EQ(stateAfter("b/more", R"({"owns": ["x"]})", 2), u"not-serving");
-    EXPECT_THAT(printed("status"), testing::StartsWith("Split brain. a and b each claim x."));
+    EXPECT_THAT(
+        printed("status"),
+        testing::StartsWith("Split brain: users are not served safely. a and b each claim x."));
 
     hosts.write("b/more", "{}");
     const auto services = openServices();

@@ -3,6 +3,7 @@
 
 #include "core/domain/OwnWords.h"
 #include "core/quorum/Service.h"
+#include "core/service/cluster/LostSight.h"
 #include "core/service/recovery/Trouble.h"
 #include "core/service/run/Headline.h"
 #include "tests/fixtures/FixtureServices.h"
@@ -69,6 +70,15 @@ TEST(Headline, NeverPromisesMoreThanTheHostsShow)
         EXPECT_EQ(headline.state == quorum::ClusterState::Quorate, code == 0);
         EXPECT_EQ(mainTrouble(status, {}).has_value(), code != 0);
     }
+}
+
+TEST(Headline, AssumesAnOutageIfNoRespondingNodeServes)
+{
+    ClusterStatus status = statusWith(fixtures::proxyPair().identity, {Silent, Silent, Stopped});
+    status.assessment.sentence.head = lostSightHeadline();
+    EXPECT_EQ(headlineOf(status).state, quorum::ClusterState::Lost);
+    EXPECT_THAT(headlineOf(status).text().english().toStdString(),
+                testing::StartsWith("Assume that users are not served. No responding node"));
 }
 
 TEST(Trouble, DoesNotBlameANodeThatOnlySuffersFromTheCause)
