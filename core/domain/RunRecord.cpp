@@ -77,6 +77,7 @@ QJsonObject toJson(const RunRecord& record)
             {QStringLiteral("titleSource"), record.title.toJson()},
             {QStringLiteral("ticket"), record.ticket},
             {QStringLiteral("planHash"), record.planHash},
+            {QStringLiteral("rollsBack"), record.rollsBack.value},
             {QStringLiteral("phase"), record.phase},
             {QStringLiteral("startedAt"), recordedTime(record.startedAt)},
             {QStringLiteral("scheduledFor"), recordedTime(record.scheduledFor)},
@@ -123,7 +124,8 @@ Result<RunRecord> runRecordFrom(const QByteArray& json)
         .stopCode = text("stopCode"),
         .cause = Text::fromJson(object->value(u"causeSource"), text("cause")),
         .isHandedOver = in.boolean("handedOver"),
-        .checkpoint = in.optionalObject("checkpoint").value_or(QJsonObject())};
+        .checkpoint = in.optionalObject("checkpoint").value_or(QJsonObject()),
+        .rollsBack = RunId{recordedText(in.stringOr("rollsBack", {}))}};
     readProgress(in, record);
     return in.finish(std::move(record));
 }

@@ -62,6 +62,7 @@ struct RunRecord {
     TextList cleanup{}; ///< the pending tasks
     bool isHandedOver = false;
     QJsonObject checkpoint{}; ///< for a take-over
+    RunId rollsBack{};
     bool operator==(const RunRecord&) const = default;
 };
 

@@ -8,6 +8,30 @@
 #include <algorithm>
 
 namespace quorate::report {
+namespace {
+
+/// How long the nodes that the upgrade left out of service stayed out.
+Text returnsByRollback(const History& upgrade, const run::RunView& rollback)
+{
+    TextList lines;
+    for (const Incident& incident : upgrade.incidents) {
+        if (incident.kind != u"node" || incident.isOver) {
+            continue;
+        }
+        for (const run::StepView& step : rollback.steps) {
+            if (step.kind == procedure::StepKind::WaitBack && step.node == incident.node
+                && step.state == run::StepState::Done && step.endedAt) {
+                lines.append(
+                    u"%1 was verified to be back %2 after it was first seen out of service"_qs.arg(
+                        incident.node.value, upperBoundText(*step.endedAt - incident.from)));
+                break;
+            }
+        }
+    }
+    return Text::sentences(lines);
+}
+
+} // namespace
 
 void markRollback(run::RunSummary& upgrade, const RunId& rollback, bool hasSucceeded)
 {
@@ -47,6 +71,7 @@ doc::Document linkedDocument(std::vector<ReportedRun> runs, TimePoint now)
                          {last.sentence,
                           last.endedAt ? u"It ended at %1"_qs.arg(detail::timeText(last.endedAt))
                                        : QString(),
+                          returnsByRollback(each.history, last),
                           u"The figures below end where the rollback began. Its own report follows in this document"_qs})
                          .english()});
             }

@@ -16,7 +16,9 @@ namespace quorate::ui {
 
 StateMark markOf(const service::OtherRun& other, const run::RunView& view)
 {
-    const bool isDoubtful = view.phase == run::RunPhase::Succeeded && !other.record.cause.isEmpty();
+    const bool isDoubtful =
+        !other.rolledBackBy.isEmpty()
+        || (view.phase == run::RunPhase::Succeeded && !other.record.cause.isEmpty());
     StateMark mark = markOf(isDoubtful ? run::RunPhase::Paused : view.phase);
     mark.word = other.stateText().translated();
     return mark;

@@ -65,10 +65,11 @@ void OtherRunWatch::addTo(ClusterStatus& status)
 {
     if (const auto records = m_platform.offered<platform::RunRecords>()) {
         status.lease = (*records)->knownLease();
-        for (const platform::StoredRun& stored : (*records)->known()) {
+        const std::vector<platform::StoredRun> known = (*records)->known();
+        for (const platform::StoredRun& stored : known) {
             if (!isOwn(stored)) {
                 if (isAboutCluster(stored, *status.snapshot)) {
-                    OtherRun other = judgeRun(stored, status.lease, status.assessedAt);
+                    OtherRun other = judgeRun(stored, status.lease, status.assessedAt, known);
                     if (other.state == OtherRun::State::Silent && status.nodesReachable == 0) {
                         other.state = OtherRun::State::Running; // it is we who have lost contact
                     }

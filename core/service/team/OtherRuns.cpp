@@ -77,9 +77,15 @@ Text pendingCleanupOf(const OtherRun& other)
 } // namespace
 
 OtherRun judgeRun(const platform::StoredRun& stored, const std::optional<platform::Lease>& lease,
-                  TimePoint now)
+                  TimePoint now, const std::vector<platform::StoredRun>& all)
 {
     OtherRun other{stored};
+    for (const platform::StoredRun& each : all) {
+        if (stored.record.endedAt && each.record.rollsBack == other.id()
+            && each.record.phase == run::toString(run::RunPhase::Succeeded)) {
+            other.rolledBackBy = each.record.epoch.run;
+        }
+    }
     if (lease && platform::isLeaseOf(lease->owner, stored.highest.run)) {
         other.leaseUntil = lease->expiresAt;
     }
@@ -111,6 +117,9 @@ QString toString(OtherRun::State state)
 
 Text OtherRun::stateText() const
 {
+    if (!rolledBackBy.isEmpty()) {
+        return Text::tr("Rolled back");
+    }
     switch (state) {
     case State::HandedOver: return Text::tr("Handed over");
     case State::Silent: return Text::tr("No contact");
@@ -162,8 +171,12 @@ Text OtherRun::detail() const
                                         step.node.isEmpty() ? Text::tr("the cluster")
                                                             : Text(ourName(step.node).value));
     }
-    return Text::sentences({problem, position, record.cause,
-                            state == State::Running ? Text() : pendingCleanupOf(*this)});
+    return Text::sentences(
+        {problem, position, record.cause,
+         rolledBackBy.isEmpty()
+             ? Text()
+             : Text::tr("The upgrade was rolled back by run %1").arg(rolledBackBy.value),
+         state == State::Running ? Text() : pendingCleanupOf(*this)});
 }
 
 Text OtherRun::advice() const

@@ -21,6 +21,7 @@ struct OtherRun : platform::StoredRun {
     };
     State state = State::Running;
     std::optional<TimePoint> leaseUntil{}; ///< nullopt: it holds no lease
+    RunId rolledBackBy{};                  ///< a rollback that has succeeded
 
     [[nodiscard]] const RunId& id() const { return record.epoch.run; }
     /// Begun, and not ended.
@@ -42,7 +43,8 @@ struct OtherRun : platform::StoredRun {
 };
 [[nodiscard]] QString toString(OtherRun::State state);
 [[nodiscard]] OtherRun judgeRun(const platform::StoredRun& stored,
-                                const std::optional<platform::Lease>& lease, TimePoint now);
+                                const std::optional<platform::Lease>& lease, TimePoint now,
+                                const std::vector<platform::StoredRun>& all = {});
 
 /// The unfinished run that matters most; null if there is none.
 [[nodiscard]] OtherRunPtr otherRunOf(const ClusterStatus& status);

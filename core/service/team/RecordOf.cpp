@@ -89,7 +89,8 @@ RunRecord recordOf(const procedure::Plan& plan, const run::RunState& state)
                      .nodesOut = view.nodesDown,
                      .isOutage = !view.nodesDown.empty(),
                      .isHandedOver = view.isHandedOver,
-                     .checkpoint = run::checkpointOf(plan, state)};
+                     .checkpoint = run::checkpointOf(plan, state),
+                     .rollsBack = view.rollsBack};
     for (const run::StepView& step : view.steps) {
         record.steps.push_back({step.title, step.node.value_or(NodeId{}), run::toString(step.state),
                                 step.startedAt, step.endedAt});

@@ -276,7 +276,14 @@ TEST_F(RunIncidents, TheFirstPageSaysThatItsFiguresEndBeforeTheRollback)
     }
     both[0].view.rolledBackBy = both[1].view.id = RunId{u"back"_qs};
     both[1].view.rollsBack = run.view.id;
+    const auto back =
+        std::ranges::find(run.view.steps, procedure::StepKind::WaitBack, &run::StepView::kind);
+    both[0].history.incidents = {{.kind = u"node"_qs,
+                                  .node = back->node.value_or(NodeId()),
+                                  .from = back->endedAt.value_or(TimePoint()) - Seconds(97),
+                                  .isOver = false}};
     const QString html = toHtml(linkedDocument(both, bench.now));
+    EXPECT_EQ(html.count(u"verified to be back 97 s after"), 1);
     EXPECT_EQ(html.count(u"end where the rollback began"), 1);
     EXPECT_EQ(html.count(u"Versions before the rollback"), 1);
 }

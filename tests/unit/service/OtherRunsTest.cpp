@@ -87,5 +87,20 @@ TEST_F(OtherRuns, InAnOutageOnlyAMovingRunStandsInTheWay)
     EXPECT_TRUE(refuses(false));
 }
 
+TEST_F(OtherRuns, AFailedRunIsRolledBackOnceItsRollbackHasSucceeded)
+{
+    stored.record.endedAt = now;
+    stored.record.phase = run::toString(run::RunPhase::Failed);
+    RunRecord rollback = stored.record;
+    rollback.rollsBack = std::exchange(rollback.epoch.run, RunId{u"b4c4"_qs});
+    const auto state = [&] {
+        const RunRecord read = runRecordFrom(QJsonDocument(toJson(rollback)).toJson()).value();
+        return judgeRun(stored, lease, now, {{read, read.epoch}}).stateText().english();
+    };
+    EXPECT_EQ(state(), u"Failed");
+    rollback.phase = run::toString(run::RunPhase::Succeeded);
+    EXPECT_EQ(state(), u"Rolled back");
+}
+
 } // namespace
 } // namespace quorate::service
