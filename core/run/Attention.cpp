@@ -174,7 +174,9 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
             continue;
         }
         if (const Text title = Text::tr(wording.title); !title.isEmpty()) {
-            attention.title = Text::join({title.arg(place, step.title), what}, ": ");
+            attention.summary = title.arg(place, step.title);
+            attention.detail = what;
+            attention.title = Text::join({attention.summary, what}, ": ");
         }
         attention.next = Text::tr(wording.next);
     }

@@ -62,6 +62,10 @@ struct StepView {
     bool isUndecided = false;       ///< reached, but it may still turn out not to be needed
     bool isPointOfNoReturn = false; ///< the first such step of the plan
     Text namedPhase{};              ///< replaces `phase` if the procedure names its own
+    bool handsOver = false;         ///< it moves the leading role
+    /// Of the current step: when work on it last began. Unset while the run waits for a person or a
+    /// window.
+    std::optional<TimePoint> busySince{};
     bool operator==(const StepView&) const = default;
 };
 
@@ -117,6 +121,9 @@ struct Attention {
     Text next;     ///< the safe next step
     std::optional<Error> error;
     std::vector<procedure::CheckResult> overridable{};
+    // The two parts of `title`; both are empty if it has no standard wording.
+    Text summary{};
+    Text detail{};
     /// Whether the work itself went wrong. A run that is ended during such a pause has failed.
     [[nodiscard]] bool isFailure() const;
     bool operator==(const Attention&) const = default;

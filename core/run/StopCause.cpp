@@ -5,34 +5,18 @@
 #include "core/base/HostOutput.h"
 #include "core/base/VisibleText.h"
 
-#include <QJsonArray>
-
 namespace quorate::run {
-namespace {
-
-/// The two parts that attentionFor has joined. Any other title stays whole.
-StopCause partsOfTitle(const Text& title)
-{
-    const QString whole = title.english();
-    const QJsonValue parts = title.toJson()[u"arguments"];
-    const QString separator = QStringLiteral(": ");
-    const Text head = Text::fromJson(parts[0], whole.section(separator, 0, 0));
-    if (parts.toArray().size() != 2 || head.toJson().isUndefined()) {
-        return {.title = title};
-    }
-    return {.title = head, .detail = Text::fromJson(parts[1], whole.section(separator, 1))};
-}
-
-} // namespace
 
 StopCause stopCauseOf(const RunView& view)
 {
     if (!view.attention) {
         return {};
     }
-    StopCause cause = partsOfTitle(view.attention->title);
+    const Attention& stop = *view.attention;
+    StopCause cause{.title = stop.summary.isEmpty() ? stop.title : stop.summary,
+                    .detail = stop.detail};
     const StepView* step = currentStep(view);
-    const QString code = view.attention->error.value_or(Error()).code;
+    const QString code = stop.error.value_or(Error()).code;
     if (step == nullptr || (code != u"command-failed" && code != u"check-failed")) {
         return cause;
     }

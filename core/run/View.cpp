@@ -100,6 +100,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     view.kind = step.kind;
     view.expected = step.expected;
     view.span = step.span;
+    view.handsOver = effectsOf(step).handsOver;
     if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
         view.instructions = detail::withValues(plan, state, index, manual->instructions);
         view.question = detail::withValues(plan, state, index, manual->question);
@@ -148,6 +149,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         view.limitAt = state.phase == RunPhase::Paused || state.stage == Stage::Window
                            ? std::nullopt
                            : detail::deadlineOf(plan, state);
+        view.busySince = view.limitAt ? std::optional(state.limitFrom) : std::nullopt;
         view.progress = state.live.progress;
         view.isUndecided = isUndecided(state, step);
         if (step.warnAfter > Millis(0) && state.stage != Stage::Window

@@ -9,6 +9,7 @@
 #include "ui/common/widget/QuorumBanner.h"
 
 #include <QHBoxLayout>
+#include <QResizeEvent>
 #include <QTabBar>
 #include <QVBoxLayout>
 
@@ -68,6 +69,14 @@ void ClusterHeader::setCluster(service::ClusterService* cluster)
     refresh();
 }
 
+void ClusterHeader::resizeEvent(QResizeEvent* event)
+{
+    if (event->size().width() != event->oldSize().width()) {
+        m_banner->reserveSecondLine(false);
+    }
+    QWidget::resizeEvent(event);
+}
+
 void ClusterHeader::refresh()
 {
     if (m_cluster == nullptr) {
@@ -88,12 +97,13 @@ void ClusterHeader::refresh()
     m_where->setText(
         dotted({systemTitle(*m_cluster), status->identity.address,
                 status->practice ? tr("simulated, %1× speed").arg(status->speed) : QString()}));
-    if (m_context.runs.activeRun(status->identity.id)
-        || service::otherRunUnderWay(*status)) { // the room is kept when the run ends
-        m_banner->reserveSecondLine(true);
-    }
     m_banner->setText(
         bannerOf(*status, m_context.clock.now(), service::activeRunOf(m_context.runs, *status)));
+    // A run changes the sentence often. Once it has needed a second line, it keeps that room.
+    if ((m_context.runs.activeRun(status->identity.id) || service::otherRunUnderWay(*status))
+        && isVisible() && m_banner->sizeHint().width() > m_banner->width()) {
+        m_banner->reserveSecondLine(true);
+    }
     refreshNotice(*status);
 }
 

@@ -30,6 +30,9 @@ public:
     /// For the window to place below the page, so that nothing moves when it appears.
     [[nodiscard]] NoticeBar* notice() const { return m_notice; }
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     void refreshNotice(const service::ClusterStatus& status);
 

@@ -270,6 +270,7 @@ SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent)
                        .tone = [](const Row& row) { return row.state.tone; },
                        .glyph = [](const Row& row) { return row.state.glyph; }});
     columns.push_back(waitingColumn(QObject::tr("Details")));
+    columns.back().info.spare = 1; // the names of the steps need the room more
     columns.push_back(
         {.info = {.id = QStringLiteral("since"),
                   .title = QObject::tr("Started"),

@@ -116,6 +116,24 @@ Line lineOfSteps(const QString& name, const LineSteps& steps, bool hasStages,
     return line;
 }
 
+/// The checks before one node's turn can fail on another node.
+void markFailedChecks(Line& line, const NodeId& node, const run::RunView& view)
+{
+    if (!view.attention || view.attention->overridable.empty()) {
+        return;
+    }
+    const auto& failed = view.attention->overridable;
+    const auto own =
+        std::ranges::find_if(failed, [&node](const auto& check) { return check.node == node; });
+    const auto isOfNode = [](const auto& check) { return check.node.has_value(); };
+    if (own != failed.end()) {
+        line.now = {Glyph::Triangle, Tone::Warn,
+                    Text::tr("\"%1\" did not pass").arg(own->title).translated()};
+    } else if (line.step == run::currentStepId(view) && std::ranges::all_of(failed, isOfNode)) {
+        line.now = {Glyph::Pause, Tone::Muted, markOf(run::StepState::Waiting).word};
+    }
+}
+
 } // namespace
 
 std::vector<ProgressLine> progressLines(const run::RunView& view,
@@ -148,6 +166,7 @@ std::vector<ProgressLine> progressLines(const run::RunView& view,
     for (const NodeId& node : nodes) {
         Line& line =
             lines.emplace_back(lineOfSteps(node.value, byNode[node], hasStages, view, now));
+        markFailedChecks(line, node, view);
         // The present state says nothing about a run that has ended.
         const NodeRecord* record =
             status != nullptr && !run::isEnded(view.phase) ? status->snapshot->node(node) : nullptr;

@@ -241,6 +241,10 @@ BarActions RunPage::actionsOf(const run::RunView& view, const service::StopAdvic
                            : hasEnded                   ? Beside
                                                         : More});
     }
+    if (!service::overdueText(view, m_context.clock.now()).isEmpty()) {
+        actions.push_back({QStringLiteral("showOutputButton"), tr("Show output"),
+                           [this] { m_progress->showSteps(); }, Primary});
+    }
     if (!view.isHandedOver && m_context.runs.canHandOver(view.id)) {
         actions.push_back({QStringLiteral("handOverButton"), tr("Hand over…"),
                            [this] { askToHandOver(m_context, *m_run, this); }});
@@ -259,11 +263,12 @@ void RunPage::refreshAttention(const run::RunView& view)
 {
     const auto* cluster = m_context.clusters.service(view.cluster.id);
     const TimePoint now = m_context.clock.now();
+    const run::StopCause cause = run::stopCauseOf(view);
     const service::StopAdvice advice =
-        service::adviceOnStop(view, view.attention && canRollBack(view));
+        service::adviceOnStop(view, cause, view.attention && canRollBack(view));
     const ProblemCard::Content content =
         run::isEnded(view.phase) ? resultCard(view, isAnotherRunActive(m_context, view), now)
-        : view.attention         ? stopCard(view, advice.text,
+        : view.attention         ? stopCard(view, cause, advice.text,
                                     cluster != nullptr ? cluster->status().get() : nullptr, now)
                                  : waitCard(view, now);
     const bool hadFocus = isAncestorOf(window()->focusWidget());

@@ -35,6 +35,7 @@ RunProgress::RunProgress(const UiContext& context, QWidget* details, QWidget* pa
     column->setSpacing(theme.px(12));
     column->addWidget(makeNodes());
     auto* client = new Card(theme, tr("What a client sees"), this);
+    client->setCaption(tr("Gaps mean no data"));
     m_availability = new AvailabilityStrip(theme, client);
     client->add(m_availability);
     column->addWidget(client);

@@ -91,17 +91,11 @@ Text ownErrorOfNode(const run::RunView& view, const service::ClusterStatus& stat
 /// The estimate means nothing once a step is overdue.
 QString timeLeftText(const run::RunView& view, TimePoint now)
 {
-    constexpr Millis kOverdueAfter = Seconds(30);
-    const run::StepView* step = run::currentStep(view);
-    if (step != nullptr && step->startedAt
-        && now - *step->startedAt > step->expected + std::max(step->expected / 2, kOverdueAfter)) {
-        return RunPage::tr("Slower than expected: %1 in this step")
-            .arg(durationText(std::chrono::floor<Seconds>(now - *step->startedAt)));
-    }
-    return view.expectedEnd > now ? RunPage::tr("About %1 left")
-                                        .arg(durationText(std::chrono::ceil<std::chrono::minutes>(
-                                            *view.expectedEnd - now)))
-                                  : QString();
+    return view.expectedEnd && *view.expectedEnd > now && service::overdueText(view, now).isEmpty()
+               ? RunPage::tr("About %1 left")
+                     .arg(durationText(
+                         std::chrono::ceil<std::chrono::minutes>(*view.expectedEnd - now)))
+               : QString();
 }
 
 } // namespace
@@ -154,11 +148,10 @@ QString runStateText(const run::RunView& view, TimePoint now)
                     now)});
 }
 
-ProblemCard::Content stopCard(const run::RunView& view, const Text& advice,
+ProblemCard::Content stopCard(const run::RunView& view, run::StopCause cause, const Text& advice,
                               const service::ClusterStatus* status, TimePoint now)
 {
     const run::Attention attention = view.attention.value_or(run::Attention());
-    run::StopCause cause = run::stopCauseOf(view);
     if (const Text refused = refusedCheckText(view); !refused.isEmpty()) {
         cause = {.title = refused, .detail = attention.title};
     }
@@ -203,6 +196,15 @@ ProblemCard::Content waitCard(const run::RunView& view, TimePoint now)
                 view.cause.translated(),
                 {},
                 sentences({view.advice.translated()})};
+    }
+    if (const Text overdue = service::overdueText(view, now); !overdue.isEmpty()) {
+        const auto limit = run::currentStep(view)->limitAt;
+        return {.glyph = Glyph::Triangle,
+                .tone = Tone::Warn,
+                .title = overdue.translated(),
+                .text = limit ? RunPage::tr("The run waits until %1, and then asks you what to do.")
+                                    .arg(sensibleTimeText(*limit, now))
+                              : QString()};
     }
     if (!view.waitsUntil) {
         return {};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/run/RunView.h"
+#include "core/run/StopCause.h"
 #include "core/service/cluster/ClusterService.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/ProblemCard.h"
@@ -17,7 +17,8 @@ namespace quorate::ui {
 [[nodiscard]] QString runTitleText(const run::RunView& view); ///< "Upgrade to 4.1.5: node 2 of 3"
 [[nodiscard]] QString runStateText(const run::RunView& view, TimePoint now);
 /// For a run with an `attention`. `status` may be null.
-[[nodiscard]] ProblemCard::Content stopCard(const run::RunView& view, const Text& advice,
+[[nodiscard]] ProblemCard::Content stopCard(const run::RunView& view, run::StopCause cause,
+                                            const Text& advice,
                                             const service::ClusterStatus* status, TimePoint now);
 [[nodiscard]] ProblemCard::Content resultCard(const run::RunView& view, bool isAnotherActive,
                                               TimePoint now);

@@ -369,7 +369,8 @@ void printStop(Session& session, const run::RunView& view)
     if (!view.attention) {
         return;
     }
-    if (const run::StopCause cause = run::stopCauseOf(view); !cause.error.isEmpty()) {
+    const run::StopCause cause = run::stopCauseOf(view);
+    if (!cause.error.isEmpty()) {
         print(Text::tr("Cause: %1").arg(cause.text()));
     } else if (view.attention->title != view.sentence) {
         print(view.attention->title);
@@ -377,7 +378,7 @@ void printStop(Session& session, const run::RunView& view)
     print(view.attention->unharmed);
     const bool canRollBack =
         service::canRollBack(session.services().runs(), session.services().upgrades(), view);
-    print(service::adviceOnStop(view, canRollBack).text);
+    print(service::adviceOnStop(view, cause, canRollBack).text);
 }
 
 } // namespace quorate::ctl

@@ -51,14 +51,29 @@ bool isOutByUs(const ClusterService& service, const RunService& runs)
            || isTakingVoterAway(service);
 }
 
+bool hasJustActed(const run::StepView& step, TimePoint now)
+{
+    return !step.command.isEmpty() && step.attempts > 0 && step.startedAt
+           && now - *step.startedAt < kSilenceMax
+           && now - step.endedAt.value_or(now) < kHandoverEcho;
+}
+
 /// While an action hands a role over, and shortly after it, there may be no owner that serves.
 bool mayBeHandover(const run::RunView& view, TimePoint now)
 {
-    return std::ranges::any_of(view.steps, [now](const run::StepView& step) {
-        return !step.command.isEmpty() && step.attempts > 0 && step.startedAt
-               && now - *step.startedAt < kSilenceMax
-               && now - step.endedAt.value_or(now) < kHandoverEcho;
-    });
+    return std::ranges::any_of(
+        view.steps, [now](const run::StepView& step) { return hasJustActed(step, now); });
+}
+
+/// Whether all nodes respond, there is a leader, and only rules about a number of nodes are broken.
+bool lacksOnlyReplicas(const ClusterStatus& status)
+{
+    const quorum::Assessment& now = status.assessment;
+    return now.leader && !now.rules.empty()
+           && std::ranges::all_of(status.snapshot->nodes, &NodeRecord::isReachable)
+           && std::ranges::all_of(now.rules, [](const auto& count) {
+                  return count.rule.kind == AvailabilityRule::Kind::AtLeast || count.margin >= 0;
+              });
 }
 
 /// Why hosts over SSH have to be reconnected by a person; empty if they do not.
@@ -395,6 +410,13 @@ bool isTakingVoterAway(const ClusterService& service)
     });
 }
 
+bool isSwitchingOver(const run::RunView& view, TimePoint now)
+{
+    return !view.attention && std::ranges::any_of(view.steps, [now](const run::StepView& step) {
+        return step.handsOver && hasJustActed(step, now);
+    });
+}
+
 bool isPlannedTrouble(const ClusterService& service, const RunService& runs, TimePoint now)
 {
     const StatusPtr status = service.status();
@@ -418,7 +440,9 @@ bool isPlannedTrouble(const ClusterService& service, const RunService& runs, Tim
     const bool handsOver = (isWorking && mayBeHandover(*view, now))
                            || (other && other->state == OtherRun::State::Running
                                && std::chrono::abs(now - other->record.updatedAt) < kHandoverEcho);
-    if (isLost) {
+    const bool awaitsReplicas =
+        isWorking && isSwitchingOver(*view, now) && lacksOnlyReplicas(*status);
+    if (isLost && !awaitsReplicas) {
         return handsOver && !assessment.leader && ownerRule(status->identity.rules) != nullptr;
     }
     const bool isNodeOut =

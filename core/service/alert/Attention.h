@@ -43,6 +43,9 @@ struct Need {
 
 /// Whether a reboot, or another act of ours that stops a voter, is in progress.
 [[nodiscard]] bool isTakingVoterAway(const ClusterService& service);
+/// Whether the run moves the leading role, or has just done so. Replicas then need a moment to
+/// follow.
+[[nodiscard]] bool isSwitchingOver(const run::RunView& view, TimePoint now);
 /// Whether our own run or act explains all that is wrong with the service.
 [[nodiscard]] bool isPlannedTrouble(const ClusterService& service, const RunService& runs,
                                     TimePoint now);

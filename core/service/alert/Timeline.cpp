@@ -170,7 +170,7 @@ void Timeline::seeLeader(const ClusterStatus& status)
             .seenBy =
                 owner != nullptr
                     ? Text::tr("The role \"%1\" moved from %2 to %3")
-                          .arg(owner->role, former.name, leader->name)
+                          .arg(Text::fromData(owner->role), former.name, leader->name)
                     : Text::tr("The leader changed from %1 to %2").arg(former.name, leader->name),
             .plannedBy = planned});
     Q_EMIT changed();
@@ -212,6 +212,13 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     if (view != nullptr) {
         for (const NodeId& node : view->nodesDown) {
             order({id, node}, run::shortTitle(view->title), true);
+        }
+        const StatusPtr status = service.status();
+        for (const quorum::VoterVerdict& voter : status->assessment.verdicts) {
+            if (voter.reason == quorum::VoterReason::SaysNotReady
+                && outageOf(id, voter.node) == nullptr && isSwitchingOver(*view, m_clock.now())) {
+                order({id, voter.node}, run::shortTitle(view->title), true);
+            }
         }
         for (const NodeId& node : view->nodesSilent) {
             dropOrder({id, node});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/StopAdvice.h"
 
+#include "core/base/TimeWords.h"
+
 namespace quorate::service {
 namespace {
 
@@ -17,11 +19,10 @@ std::optional<run::RunCommand> commandToGoOn(const run::RunView& view, const QSt
     return std::nullopt;
 }
 
-bool suspectsNewVersion(const run::RunView& view, const QString& code)
+bool suspectsNewVersion(const run::RunView& view, const run::StopCause& cause, const QString& code)
 {
     using enum run::StepPhase;
     const run::StepView* step = run::currentStep(view);
-    const run::StopCause cause = run::stopCauseOf(view);
     if (step == nullptr || !view.rollsBack.isEmpty() || cause.isOfHost) {
         return false;
     }
@@ -33,7 +34,7 @@ bool suspectsNewVersion(const run::RunView& view, const QString& code)
 
 } // namespace
 
-StopAdvice adviceOnStop(const run::RunView& view, bool canRollBack)
+StopAdvice adviceOnStop(const run::RunView& view, const run::StopCause& cause, bool canRollBack)
 {
     using enum StopAdvice::Way;
     if (!view.attention) {
@@ -41,13 +42,27 @@ StopAdvice adviceOnStop(const run::RunView& view, bool canRollBack)
     }
     const QString& code = view.attention->code;
     const auto command = commandToGoOn(view, code);
-    if (canRollBack && suspectsNewVersion(view, code)) {
+    if (canRollBack && suspectsNewVersion(view, cause, code)) {
         return {RollBack, command, Text::tr("Roll back, unless you have fixed the cause.")};
     }
     if (code == u"wrong-version" && !view.isEnding) {
         return {PlanAgain, command, view.attention->next};
     }
     return {command ? Command : None, command, view.attention->next};
+}
+
+Text overdueText(const run::RunView& view, TimePoint now)
+{
+    constexpr Millis kOverdueAfter = Seconds(30);
+    const run::StepView* step = run::currentStep(view);
+    if (step == nullptr || view.attention) {
+        return {};
+    }
+    const Millis spent = now - step->busySince.value_or(now);
+    return spent > step->expected + std::max(step->expected / 2, kOverdueAfter)
+               ? Text::tr("This step is slower than expected: %1 instead of %2")
+                     .arg(durationWords(spent), durationWords(step->expected))
+               : Text();
 }
 
 } // namespace quorate::service

@@ -15,6 +15,10 @@ struct StopAdvice {
 };
 
 /// `canRollBack`: rollbackRequest does not refuse.
-[[nodiscard]] StopAdvice adviceOnStop(const run::RunView& view, bool canRollBack);
+[[nodiscard]] StopAdvice adviceOnStop(const run::RunView& view, const run::StopCause& cause,
+                                      bool canRollBack);
+
+/// Empty unless the current step of a moving run takes much longer than planned.
+[[nodiscard]] Text overdueText(const run::RunView& view, TimePoint now);
 
 } // namespace quorate::service

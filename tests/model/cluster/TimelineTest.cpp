@@ -317,6 +317,33 @@ TEST_F(Watched, OnlyTheNodeThatARunHasOutIsPlannedAndNeverALostMajority)
     EXPECT_EQ(planned[QString()], QString()) << "nobody plans to lose the majority";
 }
 
+TEST_F(Watched, AReplicaThatPausesInASwitchoverIsPlannedUnlessThatLasts)
+{
+    auto run = fixtures::runAtNodeTwo();
+    run.nodeOut.reset();
+    run::StepView& step = run.steps.front();
+    step.handsOver = true;
+    step.command = text("switchover");
+    step.attempts = 1;
+    step.startedAt = step.endedAt = clock.now();
+    runs.add(run);
+    auto identity = run.cluster;
+    identity.rules = {{.kind = AvailabilityRule::Kind::AtLeast, .count = 3}};
+    auto nodes = threeNodes();
+    const auto poll = [&](Millis later) {
+        clock.advance(later);
+        clusters.at(0).setStatus(fixtures::makeStatus(identity, nodes, clock.now()));
+    };
+    poll(Seconds(1));
+    nodes[2].state = NodeState::NotReady;
+    poll(Seconds(1));
+    ASSERT_EQ(outages().size(), 1U);
+    EXPECT_FALSE(outages().at(0).plannedBy.isEmpty());
+    poll(Seconds(61));
+    EXPECT_EQ(std::ranges::count(outages(), Text(), &Outage::plannedBy), 2)
+        << "the node and the rule";
+}
+
 TEST_F(Watched, ASilenceThatNoStepExplainsIsUnplannedAndAnIssue)
 {
     auto run = fixtures::runAtNodeTwo();

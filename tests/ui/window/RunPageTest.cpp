@@ -8,6 +8,7 @@
 #include "ui/common/widget/Notices.h"
 #include "ui/upgrade/PhaseGroups.h"
 #include "ui/upgrade/PlanFacts.h"
+#include "ui/upgrade/ProgressTable.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
 
@@ -520,6 +521,47 @@ TEST_F(RunPageTest, AScheduledRunShowsItsTimeAndAForecastThatStartsThen)
         EXPECT_EQ(lanes.start, due);
         EXPECT_EQ(lanes.voters.forecast.front().at, due);
     }
+}
+
+TEST_F(RunPageTest, AnOverdueStepIsAWarningThatLeadsToItsOutput)
+{
+    auto view = fixtures::runAtNodeTwo();
+    run::StepView& step = view.steps.at(std::size_t(view.stepNumber) - 1);
+    step.expected = Seconds(20);
+    step.startedAt = fixtures::sceneTime() - std::chrono::hours(1); // before a retry
+    step.busySince = fixtures::sceneTime() - Seconds(50);
+    openRun(view);
+    const auto* card = find<ProblemCard>("runAttention");
+    EXPECT_FALSE(card->isVisible());
+    step.busySince = fixtures::sceneTime() - Seconds(51);
+    runs.update(view);
+    EXPECT_EQ(card->content().tone, Tone::Warn);
+    EXPECT_TRUE(card->content().title.endsWith(u"51 s instead of 20 s"));
+    EXPECT_FALSE(find<QLabel>("runMeta")->text().contains(u"left"));
+    ASSERT_TRUE(press("showOutputButton"));
+    EXPECT_TRUE(find<QWidget>("stepTable")->isVisible());
+}
+
+TEST_F(RunPageTest, AFailedCheckMarksTheNodeOnWhichItFailed)
+{
+    auto view = fixtures::runAtNodeTwo();
+    view.phase = run::RunPhase::Paused;
+    view.attention.emplace().overridable.emplace_back().node = view.order.front();
+    const auto lines = progressLines(view, nullptr, fixtures::sceneTime());
+    EXPECT_EQ(lines.at(0).now.tone, Tone::Warn);
+    EXPECT_EQ(lines.at(1).now.tone, Tone::Muted);
+}
+
+TEST_F(RunPageTest, TheTabsStayInPlaceWhenARunBegins)
+{
+    open(fixtures::gatewayProdUpgrading());
+    window->resize(1366, 768);
+    test::drainEvents();
+    const int top = find<QWidget>("paneTabs")->y();
+    runs.add(fixtures::runAtNodeTwo());
+    runs.update(fixtures::runAtNodeTwo());
+    test::drainEvents();
+    EXPECT_EQ(find<QWidget>("paneTabs")->y(), top);
 }
 
 } // namespace

@@ -272,7 +272,9 @@ TEST_F(Logins, NothingFromBeforeASleepIsSent)
     const auto platform = open();
     auto started = platform->perform({a}, act::Command{.run = {u"true"_qs}}, {u"k"_qs}, {});
     clock->sleep(std::chrono::hours(1));
-    EXPECT_EQ(waitFor(started).error().kind, ErrorKind::Cancelled);
+    const Error error = waitFor(started).error();
+    EXPECT_EQ(error.kind, ErrorKind::Cancelled);
+    EXPECT_TRUE(error.message.english().contains(u"this computer was suspended"));
     EXPECT_FALSE(QFile::exists(path("a/quorate/jobs/k")));
 }
 
